@@ -49,28 +49,15 @@ export function isServerOnly(code: RefusalCode): code is ServerOnlyCode {
 
 /** Why a statement cannot wait for a lock in the embedded PostgreSQL. */
 export interface UnsupportedWait {
-  readonly kind:
-    | 'statement'
-    /** A clause that brings in another table. */
+  readonly kind: /** A clause or setting whose effect depends on the moment, such as SKIP LOCKED. */
     | 'clause'
-    /** A subquery that cannot run by itself. */
-    | 'query'
     | 'function'
-    /** Triggers, rules or partitions. */
-    | 'table'
-    | 'view'
-    /** OFFSET or WITH TIES. */
-    | 'range'
-    /** A multi-row INSERT that would get different sequence values than on a server. */
+    /** It uses a sequence before and after the wait, and another session used that sequence in between. */
     | 'sequence'
-    /** The row that a foreign key refers to was replaced during the wait. */
-    | 'parent'
-    /** FOR KEY SHARE of a row that was updated during the wait. */
-    | 'key-share'
-    | 'no-key'
-    | 'key-column'
-    /** The statement affects several rows, and the locked row is not the first. */
-    | 'rows';
-  /** The relevant SQL keywords, or the name of the table or column. */
+    /** A row that it may have skipped as a duplicate was changed during the wait. */
+    | 'conflict'
+    /** An EXCEPTION clause could catch the deadlock or the timeout that ends the wait. */
+    | 'exception';
+  /** The relevant SQL keywords, or the name of the table or function. */
   readonly words: string;
 }

@@ -41,17 +41,9 @@ export const engineRefusals: Readonly<
 
 /** Why a statement cannot wait for a lock. Each text follows the words "the statement". */
 export const waitObstacles: Readonly<Record<UnsupportedWait['kind'], (words: string) => string>> = {
-  statement: (words) => `is ${words}, and only INSERT, UPDATE, DELETE and SELECT ... FOR UPDATE can wait`,
-  clause: (words) => `has ${words}, and only a single-table statement can wait; read other tables in a subquery`,
-  query: () => 'has a subquery that refers to the outer row, locks rows, or calls a function whose result can change',
+  clause: (words) => `uses ${words} before the wait; move that part into a separate statement`,
   function: (words) => `calls ${words}, which may return a different value after the wait`,
-  table: (words) => `writes to ${words}, which has triggers, rules or partitions`,
-  view: (words) => `goes through the view ${words}; use the table instead`,
-  range: (words) => `has ${words}; use WHERE and LIMIT instead`,
   sequence: () => 'takes values from a sequence for several rows; insert the rows one by one',
-  parent: (words) => `refers to a row of ${words} whose key was rewritten during the wait`,
-  'key-share': () => 'has FOR KEY SHARE, and one of its rows was updated during the wait; use FOR SHARE',
-  'no-key': (words) => `uses ${words}, a table without a primary key`,
-  'key-column': (words) => `sets ${words}, a column of a unique key`,
-  rows: () => 'changes or locks other rows before it reaches the locked one; process the rows one by one',
+  conflict: (words) => `may have skipped a duplicate in ${words}, and rows of that table changed during the wait`,
+  exception: () => 'gets a deadlock or a timeout inside a block with EXCEPTION',
 };

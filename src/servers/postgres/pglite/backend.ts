@@ -10,6 +10,7 @@ import { copyErrorFields, describedResult, recordReportedSetting } from '../driv
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { LockWaitDetector } from '../sessions/lock-wait-detector.js';
+import { QuerySnapshots } from '../sessions/query-snapshots.js';
 import { BackendClock } from './backend-clock.js';
 import { serverSettings } from './bootstrap.js';
 import { extensionFiles } from './extension-files.js';
@@ -46,6 +47,7 @@ function copyFailFor(text: string): Uint8Array[] {
 
 /** PGlite's single PostgreSQL backend. It is driven by the wire protocol, so that no value is lost or converted. */
 export class Backend {
+  readonly snapshots: QuerySnapshots;
   readonly #pglite: PGlite;
   readonly #bundles = new Set(['pageinspect']);
   #reportsSettings = false;
@@ -56,6 +58,7 @@ export class Backend {
     readonly clock: BackendClock,
   ) {
     this.#pglite = pglite;
+    this.snapshots = new QuerySnapshots(waitDetector.memory, pglite.Module.addFunction);
   }
 
   /**

@@ -42,7 +42,7 @@ ${rawPageSql}`;
  */
 export const serverSettings = [
   'shared_buffers=4MB',
-  'max_prepared_transactions=16',
+  'max_prepared_transactions=64',
   'max_stack_depth=100kB',
   'min_wal_size=2MB',
   'max_wal_size=2MB',

@@ -25,6 +25,8 @@ export interface DatabaseState {
   readonly setsUserSettings: boolean;
   /** Whether its functions may lock rows. */
   readonly locksRows: boolean;
+  /** Whether it may have functions, procedures or rules, through which any statement could insert rows. */
+  readonly hasCode: boolean;
   /** Whether it may generate UUIDs, which come from a sequence here. */
   readonly generatesUuids: boolean;
   /** Whether its definition may expose or compare transaction ids. */
@@ -43,6 +45,7 @@ export function newDatabaseState(definition: string, roles: DatabaseRoles, readO
     changesSettings: mayChangeSettings(definition),
     setsUserSettings: maySetUserSetting(definition),
     locksRows: hasLockingClause(definition),
+    hasCode: /function|procedure|rule/i.test(definition),
     generatesUuids: /uuid/i.test(definition),
     usesTransactionIds: usesTransactionIds(definition),
   };

@@ -175,7 +175,6 @@ export class Instance {
           result: { ...turn.result, answer: present(turn.result.answer, 'answer') },
           releasesLocks: turn.releasesLocks,
         };
-    this.#waitQueue.applyCommitted(session.database, result.changes);
     if (releasesLocks) this.#waitQueue.wakeWaitersOf(session);
     const resumed = this.#resume();
     if (result.changes.length > 0) this.#savedRows.markChanged(session.database);
@@ -256,6 +255,7 @@ export class Instance {
       session.blocked = null;
       session.settings.clear();
     }
+    this.backend.snapshots.retain([]);
     this.#asServer();
     this.#savedRows.restore(state);
     this.#ids.restore(state.numbers);

@@ -1,118 +1,94 @@
-import { present } from '../../../common/base/assert.js';
 import type { Row } from '../../../common/model/sql.js';
+import { lockKinds } from './backend-locks.js';
 import { advisoryLocksConflict, type LockRequest, type RowLockRequest, rowLocksConflict } from './lock-request.js';
-import { lockKinds } from './lock-wait-detector.js';
+import type { AwaitedLock } from './lock-wait-detector.js';
 import type { LockStrength } from './row-locks.js';
 import type { Wait } from './session-scheduler.js';
+import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
-import { type DatabaseFacts, type TableFacts, withPartitions } from './table-facts.js';
-import type { RowLock } from './transaction-image.js';
-import type { BlockedForm, RowsForm, WaitingForm } from './waiting-form.js';
+import type { DatabaseFacts } from './table-facts.js';
+import { findBlockers } from './table-locks.js';
+import type { AdvisoryLock, RowLock } from './transaction-image.js';
 
-/** A supported wait: the lock that the statement needs, and the sessions that hold it. */
+/** The lock that a statement needs, and the sessions that hold it. */
 export interface ClassifiedWait {
-  readonly form: BlockedForm;
   /** Null if the statement joins no queue and only waits for the holder's transaction to end. */
   readonly request: LockRequest | null;
-  /** The row and its table. Null in a wait for a unique key, an advisory lock or a table lock. */
-  readonly ctid: string | null;
-  readonly relation: string | null;
-  /** For a table lock, this includes the sessions ahead in the queue. */
+  /** For a table lock, this includes the sessions ahead in the queue. Empty if the lock is of an unknown kind. */
   readonly holders: readonly SessionState[];
-  /** The INSERT has written its rows and waits for a parent row. */
-  readonly isForeignKeyCheck: boolean;
 }
 
 /** The first CONTEXT line of a statement that was canceled while it waited for a transaction. */
-const tupleContext = /^while (updating|deleting|locking|inserting index) tuple \((\d+,\d+)\) in relation "(.*)"$/;
+const tupleContext = /^while (.*?) tuple (\(\d+,\d+\)) in relation "(.*)"/;
 
-/** The second CONTEXT line, if the wait was in a foreign key check. */
-const foreignKeyContext = /^SQL statement "SELECT 1 FROM ONLY .* FOR KEY SHARE OF x"$/;
+/** PostgreSQL's `tupleLockExtraInfo`: the row lock that a waiter wants, by the mode of its tuple lock. */
+const strengthByMode: Readonly<Record<number, LockStrength>> = {
+  1: 'KEY SHARE',
+  2: 'SHARE',
+  7: 'NO KEY UPDATE',
+  8: 'UPDATE',
+};
 
-/**
- * Works out what a canceled statement waited for, from the lock tag and the error's CONTEXT. Returns null if a retry
- * could differ from a real wait. `keyAt` reads the key of the row at a ctid.
- */
-export function classifyWait(
-  form: WaitingForm,
-  { tag, context }: Wait,
-  facts: DatabaseFacts,
-  sessions: readonly SessionState[],
-  keyAt: (table: TableFacts, ctid: string) => Row,
-): ClassifiedWait | null {
-  if (!tag) return null;
+/** `isKey` is true in a wait for a unique key, as opposed to a row. */
+export function parseAwaitedTuple(context: string): { isKey: boolean; ctid: string; relation: string } | null {
+  const [, action, ctid, relation] = tupleContext.exec(context) ?? [];
+  return ctid && relation ? { isKey: action === 'inserting index', ctid, relation } : null;
+}
+
+/** Works out what a canceled statement waited for. The backend must be switched to `session`. */
+export function classifyWait(services: SessionServices, session: SessionState, wait: Wait): ClassifiedWait {
+  const { tag } = wait;
+  if (!tag) return { request: wait.table?.lock ?? null, holders: wait.table?.blockers ?? [] };
+  const others = [...services.sessions.values()].filter((other) => other !== session);
+  const facts = services.parking.facts(session.database);
   if (tag.kind === lockKinds.advisory) {
-    const [, high, low, kind] = tag.fields;
-    const request = { key: `${high} ${low} ${kind}`, mode: tag.mode };
-    const holders = sessions.filter(({ transaction }) =>
-      transaction?.image?.advisory.some(
-        (lock) => lock.name === request.key && advisoryLocksConflict(lock.mode, request.mode),
-      ),
-    );
-    return form.kind === 'advisory'
-      ? { form, request, ctid: null, relation: null, holders, isForeignKeyCheck: false }
-      : null;
+    const request = { key: tag.fields.slice(1).join(' '), mode: tag.mode };
+    const conflicts = ({ name, mode }: AdvisoryLock) => name === request.key && advisoryLocksConflict(mode, tag.mode);
+    return { request, holders: others.filter((other) => heldAdvisoryLocks(other).some(conflicts)) };
+  }
+  if (tag.kind === lockKinds.relation) {
+    const request = { table: facts.byOid.get(String(tag.fields[1]))?.name ?? '', mode: tag.mode };
+    const taken = tag.held
+      .filter(({ kind, fields }) => kind === tag.kind && fields[1] === tag.fields[1])
+      .map(({ mode }) => ({ ...request, mode }));
+    const held = [...(session.transaction?.tableLocks ?? []), ...taken];
+    return { request, holders: findBlockers(session, request, held, others) };
   }
   const [xid] = tag.fields;
-  const owner = findTransactionOwner(xid, sessions);
-  const [line = '', ...outer] = context.split('\n');
-  const [, action, tuple, relation = ''] = tupleContext.exec(line) ?? [];
-  if (tag.kind !== lockKinds.transaction || !owner || form.kind === 'advisory' || !tuple) return null;
-  const table = facts.byName.get(form.table);
-  if (!table || !mayWaitOn(table, form, facts)) return null;
-  const inDatabase = sessions.filter(({ database }) => database === owner.database);
-  const waitForRow = (strength: LockStrength, isForeignKeyCheck = false): ClassifiedWait => {
-    const request = { table: relation, ctid: `(${tuple})`, strength };
-    const mayHaveOtherHolders = inDatabase.some(
-      (session) => session !== owner && conflictingLocks(session, request).length > 0,
-    );
-    const key = mayHaveOtherHolders ? keyAt(present(facts.byName.get(relation), 'table of the row'), request.ctid) : [];
-    const holders = inDatabase.filter((session) => session === owner || holdsRowLock(session, request, key));
-    return { form, request, ctid: request.ctid, relation, holders, isForeignKeyCheck };
-  };
-  if (form.kind !== 'insert') return classifyRowWait(form, action, relation, outer, waitForRow, table.uniqueColumns);
-  const isInForeignKey = outer.length === 1 && foreignKeyContext.test(outer[0] ?? '');
-  if (action === 'locking' && isInForeignKey && !form.isLeading) return waitForRow('KEY SHARE', true);
-  if (outer.length > 0) return null;
-  const targets = withPartitions(table, facts);
-  const isTarget = targets.some(({ name }) => name === relation);
-  if (action === 'locking' && form.onConflict && isTarget) return waitForRow('NO KEY UPDATE');
-  // Canceling removes the new row's unique index entries, which on a server would block other sessions. So the wait
-  // must come before the first entry: in the ON CONFLICT check, or at the first unique index of a plain INSERT.
-  const hasNoIndexEntry = form.onConflict
-    ? isTarget
-    : targets.some(({ uniqueIndexes }) => uniqueIndexes[0] === relation);
-  if (action !== 'inserting index' || !hasNoIndexEntry) return null;
-  return { form, request: null, ctid: null, relation: null, holders: [owner], isForeignKeyCheck: false };
+  const owner = others.find(({ prepared }) => prepared && prepared.firstXid <= xid && xid < prepared.endXid);
+  if (tag.kind !== lockKinds.transaction || !owner) return { request: null, holders: [] };
+  const request = findQueuedRow(tag, facts);
+  const row = request ?? findUnqueuedRow(wait.context, owner);
+  const table = row && facts.byName.get(row.table);
+  if (!row || !table) return { request, holders: [owner] };
+  const candidates = others.filter(
+    (other) => other !== owner && other.database === session.database && conflictingLocks(other, row).length > 0,
+  );
+  const key = candidates.length > 0 ? services.parking.keyAt(table, row.ctid) : [];
+  return { request, holders: [owner, ...candidates.filter((other) => holdsRowLock(other, row, key))] };
 }
 
-/**
- * Whether a lock wait on this table is supported. A retry would run triggers and rules again. On a partitioned table,
- * only an INSERT may wait: for other statements, the awaited row can move to another partition, which a retry would not
- * notice.
- */
-export function mayWaitOn(table: TableFacts, { kind }: WaitingForm, facts: DatabaseFacts): boolean {
-  return kind === 'insert' ? !withPartitions(table, facts).some(({ runsCode }) => runsCode) : table.isPlain;
+/** The advisory locks of a parked transaction and of a blocked statement. */
+export function heldAdvisoryLocks({ transaction, blocked }: SessionState): AdvisoryLock[] {
+  return [...(transaction?.image?.advisory ?? []), ...(blocked?.work?.advisory ?? [])];
 }
 
-/** The session whose prepared transaction, or one of its subtransactions, has the id `xid`. */
-export function findTransactionOwner(xid: number, sessions: readonly SessionState[]): SessionState | undefined {
-  return sessions.find(({ prepared }) => prepared && prepared.firstXid <= xid && xid < prepared.endXid);
+/** A statement holds its place in the queue for a row with a tuple lock. */
+function findQueuedRow({ held }: AwaitedLock, facts: DatabaseFacts): RowLockRequest | null {
+  const lock = held.find(({ kind }) => kind === lockKinds.tuple);
+  if (!lock) return null;
+  const [, oid, block, offset] = lock.fields;
+  const [table, strength] = [facts.byOid.get(String(oid)), strengthByMode[lock.mode]];
+  return table && strength ? { table: table.name, ctid: `(${block},${offset})`, strength } : null;
 }
 
-function classifyRowWait(
-  form: RowsForm,
-  action: string | undefined,
-  relation: string,
-  outer: readonly string[],
-  waitForRow: (strength: LockStrength) => ClassifiedWait,
-  uniqueColumns: ReadonlySet<string>,
-): ClassifiedWait | null {
-  const expectedAction = { update: 'updating', delete: 'deleting', lock: 'locking' }[form.kind];
-  if (action !== expectedAction || relation !== form.table || outer.length > 0) return null;
-  // An UPDATE that changes a key takes a stronger lock, and the text does not show whether the value changes.
-  if (form.setColumns.some((column) => uniqueColumns.has(column))) return null;
-  return waitForRow(form.strength);
+/** A session that already shares a row's lock skips the queue. It wants a lock that conflicts with the owner's. */
+function findUnqueuedRow(context: string, owner: SessionState): RowLockRequest | null {
+  const tuple = parseAwaitedTuple(context);
+  if (!tuple || tuple.isKey) return null;
+  const row = { table: tuple.relation, ctid: tuple.ctid };
+  const requests = (['NO KEY UPDATE', 'UPDATE'] as const).map((strength) => ({ ...row, strength }));
+  return requests.find((request) => holdsRowLock(owner, request, [])) ?? null;
 }
 
 /**

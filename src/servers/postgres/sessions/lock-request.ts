@@ -1,5 +1,5 @@
 import type { LockStrength } from './row-locks.js';
-import type { TableLock } from './transaction-image.js';
+import type { AdvisoryLock, TableLock } from './transaction-image.js';
 
 export type LockRequest = RowLockRequest | AdvisoryLockRequest | TableLock;
 
@@ -44,4 +44,20 @@ const exclusiveMode = 7;
 /** Compares the `LOCKMODE`s of two advisory locks on the same key. */
 export function advisoryLocksConflict(one: number, other: number): boolean {
   return one === exclusiveMode || other === exclusiveMode;
+}
+
+/** A lock tag has two unsigned numbers: the halves of one bigint key, or two int keys if `kind` is 2. */
+export function toAdvisoryLock(high: number, low: number, kind: number, mode: number): AdvisoryLock {
+  const key =
+    kind === 2 ? `${high | 0}, ${low | 0}` : `${BigInt.asIntN(64, (BigInt(high) << 32n) | BigInt(low))}::bigint`;
+  return { key, name: `${high} ${low} ${kind}`, mode };
+}
+
+/** The function call that takes the lock. */
+export function advisoryLockSql({ key, mode }: AdvisoryLock): string {
+  return `pg_catalog.pg_advisory_xact_lock${mode === exclusiveMode ? '' : '_shared'}(${key})`;
+}
+
+export function isTableRequest(request: LockRequest | null | undefined): request is TableLock {
+  return request != null && 'mode' in request && 'table' in request;
 }

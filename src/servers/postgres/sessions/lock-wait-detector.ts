@@ -1,28 +1,17 @@
-import { assert, present } from '../../../common/base/assert.js';
+import { present } from '../../../common/base/assert.js';
 import type { BackendClock } from '../pglite/backend-clock.js';
+import { BackendMemory } from '../pglite/backend-memory.js';
+import { type LockTag, lockKinds, readHeldLocks, readLockTag } from './backend-locks.js';
+import { nestingLevel } from './subtransactions.js';
 
-/** PostgreSQL's `LOCKTAG` of the lock that the backend waits for, and the requested mode. */
-export interface LockTag {
-  /** `LockTagType`; see {@link lockKinds}. */
-  readonly kind: number;
-  /** The meaning of the fields depends on `kind`. For a transaction lock, the first is the transaction id. */
-  readonly fields: readonly [number, number, number, number];
-  /** `LOCKMODE`, from 1 (AccessShareLock) to 8 (AccessExclusiveLock). */
-  readonly mode: number;
+/** The lock that the backend was about to wait for, and its state at that moment. */
+export interface AwaitedLock extends LockTag {
+  readonly held: readonly LockTag[];
+  readonly nestingLevel: number;
 }
-
-/** The values of `LockTagType` that this folder handles. */
-export const lockKinds = { relation: 0, transaction: 5, advisory: 10 } as const;
 
 type Imports = Record<string, Record<string, unknown>>;
 type ServerExports = Readonly<Record<string, unknown>>;
-
-/** An instance of PostgreSQL's WebAssembly module. `memory.buffer` is replaced whenever the memory grows. */
-interface ServerInstance {
-  exports: ServerExports;
-  module: unknown;
-  readonly memory: { readonly buffer: ArrayBuffer };
-}
 
 /** Declared here because TypeScript has these types only in its DOM library, which nothing else needs. */
 declare const WebAssembly: {
@@ -56,13 +45,11 @@ const selfTestKey = 1_234_567_891;
  */
 export class LockWaitDetector {
   /** The instance that called the import last; earlier ones only ran `initdb`. */
-  #instance: ServerInstance | null = null;
-  #view: DataView<ArrayBuffer> | null = null;
-  /** Caches the addresses of exported variables, which are fixed for an instance. */
-  readonly #addresses = new Map<string, number>();
+  #instance: BackendMemory | null = null;
   #offset: number | null;
   #isWatching = false;
-  #wait: LockTag | null = null;
+  #wait: AwaitedLock | null = null;
+  #onWait: (() => void) | undefined;
 
   private constructor(offset: number | null) {
     this.#offset = offset;
@@ -101,6 +88,10 @@ export class LockWaitDetector {
     return this.#instance?.module ?? null;
   }
 
+  get memory(): BackendMemory {
+    return present(this.#instance, 'PostgreSQL');
+  }
+
   /** The offset of `waitLock` in `PGPROC`; null until it is known. */
   get offset(): number | null {
     return this.#offset;
@@ -108,22 +99,27 @@ export class LockWaitDetector {
 
   /** The next transaction id that PostgreSQL will assign. */
   nextXid(): number {
-    return this.#uint32(this.#uint32(this.#address('TransamVariables')) + nextXidOffset);
+    return this.memory.read(this.memory.variable('TransamVariables') + nextXidOffset);
   }
 
   /** Whether the open transaction is REPEATABLE READ or SERIALIZABLE. */
   keepsSnapshot(): boolean {
-    return this.#uint32(this.#address('XactIsoLevel')) >= repeatableRead;
+    return this.memory.variable('XactIsoLevel') >= repeatableRead;
   }
 
-  /** Runs `statement` and cancels it if it has to wait. `wait` is the lock that it needed, or null. */
-  cancelOnWait<T>(statement: () => T): { readonly reply: T; readonly wait: LockTag | null } {
+  /**
+   * Runs `statement` and cancels it if it has to wait. `wait` is the lock that it needed, or null. `onWait` is called
+   * just before the cancellation, and cannot run SQL.
+   */
+  cancelOnWait<T>(statement: () => T, onWait?: () => void): { readonly reply: T; readonly wait: AwaitedLock | null } {
+    this.#onWait = onWait;
     this.#wait = null;
     this.#isWatching = this.#offset !== null;
     try {
       return { reply: statement(), wait: this.#wait };
     } finally {
       this.#isWatching = false;
+      this.#onWait = undefined;
     }
   }
 
@@ -151,12 +147,11 @@ export class LockWaitDetector {
   }
 
   /** Wraps `invoke_ii` before a module is instantiated. Returns null if the module is not PostgreSQL. */
-  #wrapInvoke(env: Imports[string] | undefined): ServerInstance | null {
+  #wrapInvoke(env: Imports[string] | undefined): BackendMemory | null {
     const invoke = env?.invoke_ii;
     if (!env || typeof invoke !== 'function' || !(env.memory instanceof WebAssembly.Memory)) return null;
-    const instance: ServerInstance = { exports: {}, module: null, memory: env.memory };
+    const instance = new BackendMemory(env.memory);
     env.invoke_ii = (index: number, argument: number): unknown => {
-      if (this.#instance !== instance) this.#addresses.clear();
       this.#instance = instance;
       if (this.#isWatching && this.#wait === null) this.#cancelIfWaiting();
       return invoke(index, argument);
@@ -167,60 +162,27 @@ export class LockWaitDetector {
   #cancelIfWaiting(): void {
     this.#offset ??= this.#findWaitLockOffset(selfTestKey);
     if (this.#offset === null) return;
-    const at = this.#uint32(this.#address('MyProc')) + this.#offset;
-    const lock = this.#uint32(at);
+    const at = this.memory.variable('MyProc') + this.#offset;
+    const lock = this.memory.read(at);
     if (lock === 0) return;
-    this.#wait = this.#tagAt(lock, at);
+    const tag = readLockTag(this.memory, lock, this.memory.read(at + waitLockModeOffset));
+    this.#wait = { ...tag, held: readHeldLocks(this.memory), nestingLevel: nestingLevel(this.memory) };
+    this.#onWait?.();
     // With the latch set, the sleep returns at once, and the interrupt check after it finds the cancel request.
-    this.#setFlag(this.#address('QueryCancelPending'));
-    this.#setFlag(this.#address('InterruptPending'));
-    this.#setFlag(this.#uint32(this.#address('MyLatch')));
+    this.memory.write(this.memory.address('QueryCancelPending'), 1);
+    this.memory.write(this.memory.address('InterruptPending'), 1);
+    this.memory.write(this.memory.variable('MyLatch'), 1);
   }
 
   /** Searches `PGPROC` for a pointer to the advisory lock `key`. */
   #findWaitLockOffset(key: number): number | null {
-    const proc = this.#uint32(this.#address('MyProc'));
+    const proc = this.memory.variable('MyProc');
     for (let offset = 0; offset < procScanBytes; offset += 4) {
-      const pointer = this.#uint32(proc + offset);
-      if (pointer < lowestPointer || pointer + tagBytes > this.#memory().byteLength) continue;
-      const { kind, fields } = this.#tagAt(pointer, proc + offset);
+      const pointer = this.memory.read(proc + offset);
+      if (pointer < lowestPointer || pointer + tagBytes > this.memory.view.byteLength) continue;
+      const { kind, fields } = readLockTag(this.memory, pointer, 0);
       if (kind === lockKinds.advisory && fields[2] === key) return offset;
     }
     return null;
-  }
-
-  #tagAt(lock: number, pointer: number): LockTag {
-    const view = this.#memory();
-    const [first, second, third] = [0, 4, 8].map((offset) => view.getUint32(lock + offset, true));
-    return {
-      kind: view.getUint8(lock + 14),
-      fields: [first ?? 0, second ?? 0, third ?? 0, view.getUint16(lock + 12, true)],
-      mode: this.#uint32(pointer + waitLockModeOffset),
-    };
-  }
-
-  #address(name: string): number {
-    const cached = this.#addresses.get(name);
-    if (cached !== undefined) return cached;
-    const found = this.#instance?.exports[name];
-    assert(found instanceof WebAssembly.Global, `PostgreSQL exports no ${name}`);
-    const address = Number(found.value);
-    this.#addresses.set(name, address);
-    return address;
-  }
-
-  #uint32(at: number): number {
-    return this.#memory().getUint32(at, true);
-  }
-
-  #setFlag(at: number): void {
-    this.#memory().setInt32(at, 1, true);
-  }
-
-  #memory(): DataView<ArrayBuffer> {
-    const { buffer } = present(this.#instance, 'PostgreSQL').memory;
-    const view = this.#view?.buffer === buffer ? this.#view : new DataView(buffer);
-    this.#view = view;
-    return view;
   }
 }

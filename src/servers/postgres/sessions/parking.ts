@@ -9,18 +9,18 @@ import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { DatabaseState } from '../pglite/database-state.js';
 import { identifier, literal } from '../sql/quote.js';
 import { buildRestoreStatements } from './image-sql.js';
+import { advisoryLockSql } from './lock-request.js';
 import { emptyImage, readImage } from './read-image.js';
-import { readRowLocks } from './read-row-locks.js';
 import type { PreparedTransaction, SessionState } from './session-state.js';
 import { type DatabaseFacts, readTableFacts, type TableFacts } from './table-facts.js';
-import { firstStrongMode, modeSql, shareMode } from './table-locks.js';
+import { firstStrongMode, modeSql } from './table-locks.js';
 import type { TransactionImage } from './transaction-image.js';
 
-/** One less than `max_prepared_transactions` in bootstrap.ts. */
+/** The rest of `max_prepared_transactions` in bootstrap.ts is for blocked statements outside a transaction. */
 const maxPrepared = 15;
 
 /** Also disables foreign key checks. An image already contains the rows and locks that triggers produced. */
-export const disableTriggersSql = "SELECT pg_catalog.set_config('session_replication_role', 'replica', true)";
+const disableTriggersSql = "SELECT pg_catalog.set_config('session_replication_role', 'replica', true)";
 const enableTriggersSql = "SELECT pg_catalog.set_config('session_replication_role', 'origin', true)";
 
 /**
@@ -30,7 +30,7 @@ const enableTriggersSql = "SELECT pg_catalog.set_config('session_replication_rol
  */
 export class Parking {
   readonly #facts = new Map<string, DatabaseFacts>();
-  #preparedCount = 0;
+  readonly #prepared = new Set<SessionState>();
   #lastGid = 0;
   #lastRank = 0;
 
@@ -42,7 +42,7 @@ export class Parking {
   ) {}
 
   get preparedCount(): number {
-    return this.#preparedCount;
+    return this.#prepared.size;
   }
 
   /** The tables of `database`, read from the catalog on first use. */
@@ -54,10 +54,11 @@ export class Parking {
 
   /**
    * Parks the active transaction, which belongs to `session`, and leaves the backend idle. It first saves an image: a
-   * copy of the transaction's rows and locks. `writeHeldRows` runs after that, so unparking drops the rows it writes.
+   * copy of the transaction's rows and locks. `addWork` runs after that, so unparking drops its writes and locks. It
+   * returns whether there are any.
    * @throws EngineRefusal if parking would change behavior. `requester` names the session that needs the backend.
    */
-  park(session: SessionState, status: TransactionStatus, requester: string, writeHeldRows?: () => void): void {
+  park(session: SessionState, status: TransactionStatus, requester: string, addWork?: () => boolean): void {
     const transaction = present(session.transaction, 'open transaction');
     const { backend } = this;
     const aborted = status === 'E';
@@ -69,13 +70,14 @@ export class Parking {
     }
     if (backend.waitDetector.keepsSnapshot()) throw new EngineRefusal('isolation', [requester, session.name]);
     const hasXid = backend.waitDetector.nextXid() > transaction.firstXid;
-    if (transaction.isUntouched && !hasXid && !aborted && !writeHeldRows) {
+    if (transaction.isUntouched && !hasXid && !aborted && !addWork) {
       backend.runInternal('ROLLBACK');
       transaction.image = emptyImage(transaction, false);
       return;
     }
     if (hasXid) {
-      if (this.#preparedCount >= maxPrepared) throw new EngineRefusal('too-many', [session.name]);
+      const parked = [...this.#prepared].filter((other) => other.transaction);
+      if (parked.length >= maxPrepared) throw new EngineRefusal('too-many', [session.name]);
       // PREPARE TRANSACTION would run deferred constraints and triggers too early.
       if (!aborted && this.facts(session.database).hasDeferredChecks)
         throw new EngineRefusal('deferred', [requester, session.name]);
@@ -98,9 +100,8 @@ export class Parking {
     const locksTables = transaction.tableLocks.some(({ mode }) => mode >= firstStrongMode);
     const holdsLocks =
       locksTables || image.advisory.length > 0 || backend.waitDetector.nextXid() > transaction.firstXid;
-    const mustPrepare = writeHeldRows !== undefined || holdsLocks;
     transaction.image = image;
-    writeHeldRows?.();
+    const mustPrepare = addWork?.() || holdsLocks;
     const changesSession = transaction.changesSettings && session.settings.mayBeChanged;
     if (mustPrepare) session.prepared = this.prepare(session, transaction.firstXid);
     else backend.runInternal(changesSession ? 'COMMIT' : 'ROLLBACK');
@@ -110,30 +111,14 @@ export class Parking {
     this.identity.clear();
   }
 
-  /** Whether the session's transaction, which must be active, already has a lock on the row. */
-  hasLocked({ database, transaction }: SessionState, table: string, ctid: string): boolean {
-    const facts = this.facts(database).byName.get(table);
-    if (!facts || !transaction) return false;
+  /** Reads the key of a row; empty if the table has no key, or the current session does not see the row. */
+  keyAt({ source, key }: TableFacts, ctid: string): Row {
+    if (key.length === 0) return [];
     this.backend.runInternal(this.identity.asServerSql());
-    const locks = readRowLocks(this.backend, [facts], transaction);
-    this.backend.runInternal(this.identity.asSessionSql());
-    return locks.some((lock) => lock.ctid === ctid);
-  }
-
-  /** Reads a row that must be visible to the current session. */
-  rowAt({ source, columns }: TableFacts, ctid: string): Row {
-    this.backend.runInternal(this.identity.asServerSql());
-    const list = columns.map((column) => `"!".${identifier(column)}::text`).join(', ');
+    const list = key.map((column) => `"!".${identifier(column)}::text`).join(', ');
     const { rows } = this.backend.runInternal(`SELECT ${list} FROM ${source} "!" WHERE ctid = ${literal(ctid)}`);
     this.backend.runInternal(this.identity.asSessionSql());
-    return present(rows[0], `row at ${ctid}`);
-  }
-
-  /** Reads the key of a row that must be visible to the current session; empty if the table has no key. */
-  keyAt(table: TableFacts, ctid: string): Row {
-    if (table.key.length === 0) return [];
-    const row = this.rowAt(table, ctid);
-    return table.key.map((column) => row[table.columns.indexOf(column)] ?? null);
+    return rows[0] ?? [];
   }
 
   /** Prepares the open transaction. The backend must be in the server role. */
@@ -141,7 +126,7 @@ export class Parking {
     const gid = `inbox_sim_${++this.#lastGid}`;
     const { failure } = this.backend.script(`PREPARE TRANSACTION '${gid}'`);
     if (failure) throw new EngineRefusal('not-parked', [session.name]);
-    this.#preparedCount++;
+    this.#prepared.add(session);
     if (session.transaction) session.transaction.rank ??= ++this.#lastRank;
     return { gid, firstXid, endXid: this.backend.waitDetector.nextXid() };
   }
@@ -151,7 +136,7 @@ export class Parking {
     if (!session.prepared) return;
     this.backend.runInternal(`${command} PREPARED '${session.prepared.gid}'`);
     session.prepared = null;
-    this.#preparedCount--;
+    this.#prepared.delete(session);
   }
 
   /**
@@ -208,7 +193,9 @@ export class Parking {
     ];
     const text = [...statements, this.identity.asSessionSql()].join('; ');
     const { reply, wait } = this.backend.waitDetector.cancelOnWait(() => this.backend.script(text));
-    if (reply.failure || wait) throw new Bug(`cannot restore a parked transaction: ${reply.failure?.message}`);
+    // A blocked statement has an entry in the index of an exclusion constraint, which now comes first.
+    if (wait) throw new EngineRefusal('comes-back', [session.name]);
+    if (reply.failure) throw new Bug(`cannot restore a parked transaction: ${reply.failure.message}`);
     const counts = reply.results.slice(2, -2).map(({ tag }) => Number(tag.split(' ').at(-1)));
     if (restores.some(({ rows }, index) => rows !== null && counts[index] !== rows))
       throw new EngineRefusal('comes-back', [session.name]);
@@ -216,9 +203,7 @@ export class Parking {
 
   #restoreState(session: SessionState, { advisory, settings, sessionSettings, readOnly }: TransactionImage): void {
     const calls = [
-      ...advisory.map(
-        ({ key, mode }) => `pg_catalog.pg_advisory_xact_lock${mode === shareMode ? '_shared' : ''}(${key})`,
-      ),
+      ...advisory.map(advisoryLockSql),
       ...(sessionSettings ? session.settings.changeSql(sessionSettings) : []),
       ...settings.map(([name, value]) => `pg_catalog.set_config(${literal(name)}, ${literal(value)}, true)`),
     ];
@@ -231,6 +216,6 @@ export class Parking {
   /** Call after all prepared transactions and databases have been removed. */
   reset(): void {
     this.#facts.clear();
-    this.#preparedCount = 0;
+    this.#prepared.clear();
   }
 }

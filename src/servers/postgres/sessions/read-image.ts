@@ -6,6 +6,7 @@ import type { Backend } from '../pglite/backend.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
 import type { DatabaseState } from '../pglite/database-state.js';
 import { holdsTransactionIds } from '../server-ids.js';
+import { toAdvisoryLock } from './lock-request.js';
 import type { OpenTransaction } from './open-transaction.js';
 import { readRowLocks } from './read-row-locks.js';
 import { parseSettings, type SessionSettings } from './session-settings.js';
@@ -85,9 +86,5 @@ function hasUnrestorableChanges(changes: readonly Row[], { state }: ImageSource)
 }
 
 function parseAdvisoryLock([, , mode, high, low, kind]: Row): AdvisoryLock {
-  // `pg_locks` shows two unsigned numbers: the halves of one bigint key, or two int keys if `kind` is 2.
-  const [one, two] = [Number(high), Number(low)];
-  const key =
-    kind === '2' ? `${one | 0}, ${two | 0}` : `${BigInt.asIntN(64, (BigInt(one) << 32n) | BigInt(two))}::bigint`;
-  return { key, name: `${high} ${low} ${kind}`, mode: mode === 'ShareLock' ? 5 : 7 };
+  return toAdvisoryLock(Number(high), Number(low), Number(kind), mode === 'ShareLock' ? 5 : 7);
 }

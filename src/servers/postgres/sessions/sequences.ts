@@ -27,6 +27,18 @@ export function readSequences(backend: Backend, identity: BackendIdentity, names
   }));
 }
 
+/** Reads the current state of the given sequences only. */
+export function rereadSequences(
+  backend: Backend,
+  identity: BackendIdentity,
+  states: readonly SequenceState[],
+): SequenceState[] {
+  if (states.length === 0) return [];
+  const names = states.map(({ name }) => name);
+  const userSequences = names.filter((name) => name !== 'inbox_sim.uuid');
+  return readSequences(backend, identity, userSequences).filter(({ name }) => names.includes(name));
+}
+
 /** The entries of `before` that differ in `after`. */
 export function changedSequences(before: readonly SequenceState[], after: readonly SequenceState[]): SequenceState[] {
   return before.filter(({ name, lastValue, called }) => {

@@ -8,9 +8,10 @@ import { type SessionCall, sendCall } from '../session-call.js';
 import { mayChangeSettings } from '../sql/setting-changes.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import { finishCall, transactionStates } from './finish-call.js';
-import type { LockTag } from './lock-wait-detector.js';
+import type { AwaitedLock } from './lock-wait-detector.js';
 import { isRollbackToSavepoint, OpenTransaction, parseTransactionEnd } from './open-transaction.js';
 import type { Parking } from './parking.js';
+import { type StartedQuery, startsWithQueries } from './query-snapshots.js';
 import { checkSupported } from './refused-statements.js';
 import { readSequences, type SequenceState } from './sequences.js';
 import type { SessionServices } from './session-services.js';
@@ -29,7 +30,7 @@ export interface CallOutcome {
 
 export interface Wait {
   /** Null if the table probe found the wait. */
-  readonly tag: LockTag | null;
+  readonly tag: AwaitedLock | null;
   /** The CONTEXT of the cancellation error; see {@link PgliteReply.context}. */
   readonly context: string;
   /** The state of the sequences before the statement; empty if it is not expected to use any. */
@@ -67,11 +68,11 @@ export class SessionScheduler {
   }
 
   /** Frees the backend for the session `requester` or for an internal query. See {@link Parking.park}. */
-  parkActive(requester?: string, writeHeldRows?: () => void): void {
+  parkActive(requester?: string, addWork?: () => boolean): void {
     const session = this.#active;
     if (!session) return;
     const { parking, identity, backend } = this.services;
-    parking.park(session, this.#status, requester ?? session.name, writeHeldRows);
+    parking.park(session, this.#status, requester ?? session.name, addWork);
     this.#active = null;
     this.#status = 'I';
     if (parking.preparedCount === 0) return;
@@ -127,8 +128,8 @@ export class SessionScheduler {
     session.transaction = null;
   }
 
-  /** Runs one call. `clock` is the time at which the session sent it. */
-  run(session: SessionState, call: SessionCall, clock: Instant): CallOutcome {
+  /** Runs one call. `clock` is the time at which the session sent it. A retry passes its `earlier` queries. */
+  run(session: SessionState, call: SessionCall, clock: Instant, earlier?: readonly StartedQuery[]): CallOutcome {
     const command = this.#active === session ? null : parseTransactionEnd(call);
     if (command && session.transaction?.image) return this.#endParked(session, command);
     const image = session.transaction?.image;
@@ -141,7 +142,7 @@ export class SessionScheduler {
       restartBeforeQuery(identity, session.transaction, limits);
     backend.clock.now = clock;
     const xidBefore = backend.waitDetector.nextXid();
-    const { reply, wait } = this.#execute(session, call);
+    const { reply, wait } = this.#execute(session, call, earlier);
     if (wait || !reply)
       return {
         result: { answer: null, changes: [], transaction: transactionStates[this.#status] },
@@ -191,9 +192,11 @@ export class SessionScheduler {
   #execute(
     session: SessionState,
     call: SessionCall,
+    earlier?: readonly StartedQuery[],
   ): { readonly reply: PgliteReply | null; readonly wait: Wait | null } {
     const { backend, identity, parking, limits } = this.services;
-    const table = this.#status === 'E' ? null : probeTableWait(this.services, session, call, this.#status === 'T');
+    const table =
+      this.#status === 'E' || earlier ? null : probeTableWait(this.services, session, call, this.#status === 'T');
     const tokens = splitStatements(call.text)[0]?.tokens ?? [];
     const [first] = tokens;
     if (table && isWord(first, 'lock') && isWord(tokens.at(-1), 'nowait')) {
@@ -201,17 +204,17 @@ export class SessionScheduler {
       return { reply: sendCall(backend, { kind: 'raise', text: '55P03', parameters: [message] }, limits), wait: null };
     }
     if (table) return { reply: null, wait: { tag: null, context: '', sequences: [], table } };
-    if (parking.preparedCount === 0 || this.#status === 'E')
-      return { reply: sendCall(backend, call, limits), wait: null };
+    const send = () => (earlier ? this.#resend(session, call, earlier) : sendCall(backend, call, limits));
+    if (parking.preparedCount === 0 || this.#status === 'E') return { reply: send(), wait: null };
     const isDataStatement = call.kind === 'execute' && !isWord(first, ...controlKeywords);
     const names = parking.facts(session.database).sequences;
-    const hasDefaults = names.length > 0 || this.services.stateOf(session.database).generatesUuids;
-    const mayUseSequences =
-      isDataStatement && ((hasDefaults && isWord(first, 'insert', 'with')) || /nextval|uuid/i.test(call.text));
+    const { generatesUuids, hasCode } = this.services.stateOf(session.database);
+    const mayUseDefaults = (names.length > 0 || generatesUuids) && (hasCode || /insert|default/i.test(call.text));
+    const mayUseSequences = isDataStatement && (mayUseDefaults || /nextval|uuid/i.test(call.text));
     const sequences = mayUseSequences ? readSequences(backend, identity, names) : [];
     const guarded = isDataStatement && this.#status === 'T';
     if (guarded) backend.runInternal(`SAVEPOINT ${guardSavepoint}`);
-    const { reply, wait } = backend.waitDetector.cancelOnWait(() => sendCall(backend, call, limits));
+    const { reply, wait } = backend.waitDetector.cancelOnWait(send);
     if (wait && reply.failure?.code !== '57014') throw new EngineRefusal('waits', [session.name]);
     if (!wait) {
       if (guarded && reply.status === 'T') backend.runInternal(`RELEASE ${guardSavepoint}`);
@@ -221,6 +224,13 @@ export class SessionScheduler {
     if (!isDataStatement) throw new EngineRefusal('waits', [session.name]);
     if (guarded) backend.runInternal(`ROLLBACK TO ${guardSavepoint}; RELEASE ${guardSavepoint}`);
     return { reply, wait: { tag: wait, context: reply.context, sequences } };
+  }
+
+  #resend(session: SessionState, call: SessionCall, earlier: readonly StartedQuery[]): PgliteReply {
+    const { backend, limits } = this.services;
+    const { value, queries } = backend.snapshots.replay(earlier, () => sendCall(backend, call, limits));
+    if (!startsWithQueries(queries, earlier)) throw new EngineRefusal('waits', [session.name]);
+    return value;
   }
 
   /** Updates `session.transaction` from the reply. `xidBefore` was the next transaction id before the call. */
@@ -255,6 +265,7 @@ export class SessionScheduler {
   }
 
   reset(): void {
+    this.services.backend.snapshots.retain([]);
     if (this.#active) this.services.backend.runInternal('ROLLBACK');
     this.#active = null;
     this.#status = 'I';

@@ -16,12 +16,6 @@ export interface TableFacts {
   readonly updatable: readonly string[];
   /** The columns that identify a row: the primary key, or else a unique NOT NULL key. Empty if there is neither. */
   readonly key: readonly string[];
-  /** The columns of all unique indexes. Updating one may take a stronger row lock. */
-  readonly uniqueColumns: ReadonlySet<string>;
-  /** Unique and exclusion indexes, in the order in which an INSERT checks them. */
-  readonly uniqueIndexes: readonly string[];
-  /** True if it has no user triggers, rules or child tables, and is neither partitioned nor a partition. */
-  readonly isPlain: boolean;
   /** Whether it has user triggers or rules. */
   readonly runsCode: boolean;
   /** The name of the table that it is a partition of, if any. */
@@ -51,7 +45,7 @@ export function readTableFacts(backend: Backend, database: string): DatabaseFact
   const columns = readColumns(backend, schema);
   const indexes = readIndexes(backend, schema, columns);
   const { rows } = backend.runInternal(
-    `SELECT c.oid, c.relname, c.relkind, c.relispartition OR c.relkind = 'p' OR c.relhassubclass,
+    `SELECT c.oid, c.relname, c.relkind,
        (SELECT p.relname FROM pg_catalog.pg_inherits i JOIN pg_catalog.pg_class p ON p.oid = i.inhparent
         WHERE i.inhrelid = c.oid AND c.relispartition),
        c.relhasrules OR EXISTS (
@@ -59,11 +53,11 @@ export function readTableFacts(backend: Backend, database: string): DatabaseFact
          AND t.tgname NOT IN ('!inbox_sim_rows', '!inbox_sim_truncate'))
      FROM pg_catalog.pg_class c WHERE c.relnamespace = ${schema} AND c.relkind IN ('r', 'p')`,
   );
-  const tables = rows.map(([oid, found, kind, hasRelatives, partitionOf = null, code]): [string, TableFacts] => {
+  const tables = rows.map(([oid, found, kind, partitionOf = null, code]): [string, TableFacts] => {
     const [id, name] = [present(oid, 'oid'), present(found, 'name')];
     const layout = buildTableFacts(database, name, kind === 'p', columns.get(id) ?? [], indexes.get(id) ?? []);
     const runsCode = code === 't';
-    return [id, { ...layout, isPlain: !runsCode && hasRelatives !== 't', runsCode, partitionOf }];
+    return [id, { ...layout, runsCode, partitionOf }];
   });
   return {
     byOid: new Map(tables),
@@ -94,7 +88,7 @@ function buildTableFacts(
   isPartitioned: boolean,
   columns: readonly Column[],
   indexes: readonly UniqueIndex[],
-): Omit<TableFacts, 'isPlain' | 'runsCode' | 'partitionOf'> {
+): Omit<TableFacts, 'runsCode' | 'partitionOf'> {
   const target = `${identifier(database)}.${identifier(name)}`;
   const writable = columns.filter(({ generated }) => !generated);
   return {
@@ -105,8 +99,6 @@ function buildTableFacts(
     insertable: writable.map((column) => column.name),
     updatable: writable.filter(({ identity }) => identity !== 'a').map((column) => column.name),
     key: (indexes.find(({ isPrimary }) => isPrimary) ?? indexes.find(({ isKey }) => isKey))?.columns ?? [],
-    uniqueColumns: new Set(indexes.flatMap((index) => index.columns)),
-    uniqueIndexes: indexes.map((index) => index.name),
   };
 }
 
@@ -131,7 +123,6 @@ function readColumns(backend: Backend, schema: string): Map<string, Column[]> {
 }
 
 interface UniqueIndex {
-  readonly name: string;
   readonly isPrimary: boolean;
   /** Whether it identifies every row: not partial, no expressions, no nullable columns. */
   readonly isKey: boolean;
@@ -144,19 +135,18 @@ function readIndexes(
   columns: ReadonlyMap<string, readonly Column[]>,
 ): Map<string, UniqueIndex[]> {
   const { rows } = backend.runInternal(
-    `SELECT i.indrelid, c.relname, i.indisprimary, i.indpred IS NULL AND i.indexprs IS NULL,
+    `SELECT i.indrelid, i.indisprimary, i.indpred IS NULL AND i.indexprs IS NULL,
        (SELECT pg_catalog.string_agg(a.attname, pg_catalog.chr(1) ORDER BY a.attnum) FROM pg_catalog.pg_attribute a
         WHERE a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey::int2[]) AND a.attnum > 0)
      FROM pg_catalog.pg_index i JOIN pg_catalog.pg_class c ON c.oid = i.indexrelid
      WHERE c.relnamespace = ${schema} AND (i.indisunique OR i.indisexclusion) ORDER BY i.indexrelid`,
   );
   const indexes = new Map<string, UniqueIndex[]>();
-  for (const [found, name, isPrimary, isSimple, list] of rows) {
+  for (const [found, isPrimary, isSimple, list] of rows) {
     const oid = present(found, 'oid');
     const names = list === null || list === undefined ? [] : list.split('\u0001');
     const notNull = names.every((each) => columns.get(oid)?.some((column) => column.name === each && column.notNull));
     const index = {
-      name: present(name, 'index'),
       isPrimary: isPrimary === 't',
       isKey: isSimple === 't' && names.length > 0 && notNull,
       columns: names,

@@ -1,4 +1,5 @@
 import { isWord, splitStatements } from '../sql/split.js';
+import { isTableRequest } from './lock-request.js';
 import type { SessionState } from './session-state.js';
 import type { DatabaseFacts } from './table-facts.js';
 import type { TableLock } from './transaction-image.js';
@@ -16,10 +17,8 @@ const weakestConflict = [9, 8, 7, 5, 4, 3, 3, 2, 1];
 export const firstUserOid = "'16384'::oid";
 
 export const accessShare = 1;
-const rowShare = 2;
-const rowExclusive = 3;
-export const shareMode = 5;
-const accessExclusive = 8;
+const shareMode = 5;
+export const accessExclusive = 8;
 /** Ordinary reads and writes take only the modes below this one, which never conflict with each other. */
 export const firstStrongMode = 4;
 
@@ -52,12 +51,9 @@ export function chooseProbeMethod(text: string): 'prepare' | 'run' | null {
   return first?.text === '(' || isWord(first, ...preparable) ? 'prepare' : null;
 }
 
-/** The table locks of the session's transaction, plus the table lock held by a statement that waits for a row. */
+/** The table locks of the session's transaction, plus those that its blocked statement has taken. */
 function heldTableLocks({ transaction, blocked }: SessionState): readonly TableLock[] {
-  const held = transaction?.tableLocks ?? [];
-  const form = blocked?.form;
-  if (!form || !('table' in form)) return held;
-  return [...held, { table: form.table, mode: form.kind === 'lock' ? rowShare : rowExclusive }];
+  return [...(transaction?.tableLocks ?? []), ...(blocked?.work?.tableLocks ?? [])];
 }
 
 /**
@@ -78,9 +74,7 @@ export function findBlockers(
   const queue = others
     .flatMap((other) => {
       const { request, order } = other.blocked ?? {};
-      return request && 'mode' in request && 'table' in request && isSameTable(request)
-        ? [{ other, order: order ?? 0, mode: request.mode }]
-        : [];
+      return isTableRequest(request) && isSameTable(request) ? [{ other, order: order ?? 0, mode: request.mode }] : [];
     })
     .filter(({ order }) => order < (session.retryOrder ?? Number.POSITIVE_INFINITY))
     .toSorted((one, other) => one.order - other.order);
@@ -100,8 +94,8 @@ export function mayWaitForTable(session: SessionState, text: string, sessions: I
   if (probe === null) return false;
   if (probe === 'run') return others.some((other) => heldTableLocks(other).length > 0 || other.blocked !== null);
   return others.some(
-    ({ transaction, blocked }) =>
-      transaction?.tableLocks.some(({ mode }) => mode >= firstStrongMode) || blocked?.form.kind === 'table',
+    (other) =>
+      heldTableLocks(other).some(({ mode }) => mode >= firstStrongMode) || isTableRequest(other.blocked?.request),
   );
 }
 
@@ -109,7 +103,7 @@ export function mayWaitForTable(session: SessionState, text: string, sessions: I
 export function findExclusiveHolders(database: string, sessions: Iterable<SessionState>): string[] {
   return [...sessions]
     .filter((session) => session.database === database)
-    .filter(({ transaction }) => transaction?.tableLocks.some(({ mode }) => mode === accessExclusive))
+    .filter((session) => heldTableLocks(session).some(({ mode }) => mode === accessExclusive))
     .map(({ name }) => name);
 }
 

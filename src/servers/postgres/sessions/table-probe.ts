@@ -1,7 +1,7 @@
 import { type SessionCall, sendCall } from '../session-call.js';
 import { isName } from '../sql/defined-tables.js';
 import { isWord, splitStatements } from '../sql/split.js';
-import { lockKinds } from './lock-wait-detector.js';
+import { lockKinds } from './backend-locks.js';
 import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
 import { chooseProbeMethod, findBlockers, firstUserOid, mayWaitForTable, parseTableLocks } from './table-locks.js';

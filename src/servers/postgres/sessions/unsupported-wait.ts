@@ -1,43 +1,39 @@
 import type { UnsupportedWait } from '../../../common/model/refusal.js';
-import { isPlainCall } from '../sql/plain-sql.js';
-import { isOperator, isWord, splitStatements } from '../sql/split.js';
-import { mayWaitOn } from './classify-wait.js';
-import { formIgnoringSubqueries } from './inline-subqueries.js';
-import type { DatabaseFacts } from './table-facts.js';
+import { mayCall, someCodeToken } from '../sql/code.js';
+import { isWord } from '../sql/split.js';
+import { heldAdvisoryLocks } from './classify-wait.js';
+import type { SessionServices } from './session-services.js';
+import type { PartialWork, SessionState } from './session-state.js';
 
-/** FROM comes last: every locking SELECT has one, so it is the least likely cause. */
-const clauses = ['join', 'using', 'union', 'group', 'having', 'distinct', 'from'];
+/** A retry has a new transaction id. */
+const transactionIdFunctions = ['pg_current_xact_id', 'txid_current'];
 
-/** Finds the part of a statement to name when its wait is rejected. Pass `knownKind` if inlining a subquery failed. */
+/** Finds something that a statement did before its wait, and that a retry may not repeat even with the same snapshots. */
 export function findUnsupportedPart(
-  text: string,
-  facts: DatabaseFacts,
-  knownKind?: 'query',
-): UnsupportedWait | undefined {
-  const tokens = splitStatements(text)[0]?.tokens ?? [];
-  const [first] = tokens;
-  if (isWord(first, 'with')) return { kind: 'clause', words: 'WITH' };
-  if (!isWord(first, 'insert', 'update', 'delete', 'select')) {
-    return { kind: 'statement', words: first?.text.toUpperCase() ?? '' };
-  }
-  if (knownKind) return { kind: knownKind, words: 'SELECT' };
-  const call = tokens.findIndex(
-    (token, index) =>
-      index > 2 && isOperator(token, '(') && !isPlainCall(tokens[index - 1]) && tokens[index - 2]?.value !== 'into',
+  { sessions, stateOf }: SessionServices,
+  session: SessionState,
+  { queries, caughtError }: PartialWork,
+  statement: string,
+  context: string,
+): UnsupportedWait | null {
+  const started = [...new Set(queries.map(({ text }) => text))];
+  const hasWords = (first: string, second?: string) =>
+    started.some((text) =>
+      someCodeToken(text, (tokens, at) => isWord(tokens[at], first) && (!second || isWord(tokens[at + 1], second))),
+    );
+  if (hasWords('skip', 'locked')) return { kind: 'clause', words: 'SKIP LOCKED' };
+  if (caughtError && hasWords('nowait')) return { kind: 'clause', words: 'NOWAIT' };
+  const idFunction = transactionIdFunctions.find((name) => hasWords(name));
+  if (idFunction) return { kind: 'function', words: idFunction };
+  // PL/pgSQL evaluates simple expressions and SET without starting a query, so search the functions' source too.
+  const sources = [statement, stateOf(session.database).definition];
+  const mayFailToLock = [...sessions.values()].some(
+    (other) => other !== session && heldAdvisoryLocks(other).length > 0,
   );
-  const form = formIgnoringSubqueries(text);
-  if (!form) {
-    if (call >= 0) return { kind: 'function', words: tokens[call - 1]?.text ?? '' };
-    const has = (word: string) => tokens.some((token) => isWord(token, word));
-    if (has('offset') || has('ties')) return { kind: 'range', words: has('offset') ? 'OFFSET' : 'WITH TIES' };
-    const clause = clauses.find(has);
-    return clause ? { kind: 'clause', words: clause.toUpperCase() } : undefined;
-  }
-  const table = 'table' in form ? facts.byName.get(form.table) : undefined;
-  if (!table && 'table' in form) return { kind: 'view', words: form.table };
-  if (!table) return { kind: 'statement', words: first?.text.toUpperCase() ?? '' };
-  if (!mayWaitOn(table, form, facts)) return { kind: 'table', words: table.name };
-  const column = 'setColumns' in form ? form.setColumns.find((name) => table.uniqueColumns.has(name)) : undefined;
-  if (column !== undefined) return { kind: 'key-column', words: column };
-  return table.key.length === 0 ? { kind: 'no-key', words: table.name } : { kind: 'rows', words: table.name };
+  if (mayFailToLock && sources.some((text) => /pg_try/i.test(text) && mayCall(text, /^pg_try_advisory/)))
+    return { kind: 'function', words: 'pg_try_advisory_xact_lock' };
+  // The simulator does not see a timeout that a function sets. The `= 0` at the top of a dump sets none.
+  if (/^(?:PL\/pgSQL|SQL) function/m.test(context) && sources.some((text) => /lock_timeout(?! = 0;)/i.test(text)))
+    return { kind: 'clause', words: 'lock_timeout' };
+  return null;
 }

@@ -1,22 +1,18 @@
 import { assert, present } from '../../../common/base/assert.js';
 import type { Instant } from '../../../common/base/time.js';
-import type { RowChange } from '../../../common/model/sql.js';
 import { type Answer, EngineRefusal, type SessionResult } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { mayCall } from '../sql/code.js';
-import { type ClassifiedWait, classifyWait, findTransactionOwner, rankOf } from './classify-wait.js';
-import { type HeldRows, holdRows, planRetry } from './held-rows.js';
-import { formIgnoringSubqueries, inlineSubqueries } from './inline-subqueries.js';
-import { parseLeadingInsert } from './leading-insert.js';
-import { queuesBehind } from './lock-request.js';
+import { type ClassifiedWait, classifyWait, rankOf } from './classify-wait.js';
+import { isTableRequest, queuesBehind } from './lock-request.js';
+import { type Attempt, holdPartialWork } from './partial-work.js';
 import { retryStatement } from './retry.js';
 import { changedSequences, readSequences, type SequenceState } from './sequences.js';
 import type { SessionScheduler, Wait } from './session-scheduler.js';
 import type { SessionServices } from './session-services.js';
 import type { BlockedStatement, SessionState } from './session-state.js';
-import { findRows, ReferencedRow, TargetRows } from './target-rows.js';
+import { omitSkippedRows, watchRows } from './skipped-rows.js';
 import { findUnsupportedPart } from './unsupported-wait.js';
-import { parseWaitingForm, type RowsForm, type WaitingForm } from './waiting-form.js';
 
 /** The final result of a statement that was blocked. */
 export interface ResumedCall extends Omit<SessionResult, 'resumed' | 'answer'> {
@@ -37,6 +33,9 @@ interface BlockResult {
   /** True for a deadlock victim, whose error releases locks. */
   readonly releasesLocks: boolean;
 }
+
+/** An error that ends a wait is raised outside the statement, where an EXCEPTION clause cannot catch it. */
+const exceptionClause = { kind: 'exception', words: '' } as const;
 
 /**
  * Simulates PostgreSQL's lock queues, because canceling a statement removes it from the real ones. Records which
@@ -64,7 +63,8 @@ export class WaitQueue {
 
   /** Fails the session's blocked statement with SQLSTATE `code`. */
   cancel(session: SessionState, code: string, message: string, clock: Instant): ResumedCall {
-    present(session.blocked, `waiting statement of ${session.name}`);
+    const { mayCatch } = present(session.blocked, `waiting statement of ${session.name}`);
+    if (mayCatch && code === '55P03') throw new EngineRefusal('waits', [session.name], exceptionClause);
     session.blocked = null;
     if (!session.transaction) this.scheduler.rollBack(session);
     const { result } = this.scheduler.run(session, { kind: 'raise', text: code, parameters: [message] }, clock);
@@ -79,26 +79,19 @@ export class WaitQueue {
     for (const { blocked } of this.#waiters()) if (blocked.waitsFor.includes(session)) blocked.shouldRetry = true;
   }
 
-  applyCommitted(database: string, changes: readonly RowChange[]): void {
-    for (const { session, blocked } of this.#waiters()) {
-      if (session.database !== database) continue;
-      blocked.rows?.applyCommitted(changes);
-      blocked.parent?.applyCommitted(changes);
-    }
-  }
-
   /** Retries the statements with `shouldRetry` set, oldest first, including those that a retry unblocks. */
   resume(): ResumedCall[] {
     const ended: ResumedCall[] = [];
     for (;;) {
-      const next = this.#waiters().find(({ blocked }) => blocked.shouldRetry);
+      const waiters = this.#waiters();
+      this.services.backend.snapshots.retain(waiters.flatMap(({ blocked }) => blocked.work?.queries ?? []));
+      const next = waiters.find(({ blocked }) => blocked.shouldRetry);
       if (!next) return ended;
       next.blocked.shouldRetry = false;
       const result = this.#retry(next.session, next.blocked);
       if (result.answer.kind === 'blocked') continue;
       const { answer, changes, transaction } = result;
       ended.push({ session: next.session.id, answer, changes, transaction });
-      this.applyCommitted(next.session.database, changes);
       this.wakeWaitersOf(next.session);
     }
   }
@@ -114,45 +107,45 @@ export class WaitQueue {
 
   #block(
     session: SessionState,
-    original: SessionCall,
+    call: SessionCall,
     wait: Wait,
     clock: Instant,
     previous: BlockedStatement | null,
   ): BlockResult {
-    // A statement that waited for a table lock has not read any row yet, so treat it as new.
-    const previousForm = previous?.form.kind === 'table' ? null : previous?.form;
-    const knownForm = previousForm ?? parseLeadingInsert(original.text);
-    const call = knownForm || wait.table ? original : this.#inlineSubqueries(session, original, wait);
-    const form = knownForm ?? (call.kind === 'execute' ? parseWaitingForm(call.text) : null);
-    const classified = this.#classify(session, form, wait, call);
+    const classified = classifyWait(this.services, session, wait);
+    const { request, holders } = classified;
+    if (!holders[0]) throw new EngineRefusal('waits', [session.name]);
+    const names = [session.name, holders[0].name];
     const order = previous?.order ?? ++this.#lastOrder;
-    const queueOrder = previous && previousForm ? previous.queueOrder : ++this.#lastOrder;
+    const isSameQueue = previous && JSON.stringify(previous.request) === JSON.stringify(request);
+    const queueOrder = isSameQueue ? previous.queueOrder : ++this.#lastOrder;
+    // Those behind it in its former queue may now wait for another session, or for none.
+    if (previous && !isSameQueue) this.wakeWaitersOf(session);
     const waitsFor = this.#directBlockers(session, classified, queueOrder);
+    // In a transaction, the scheduler adds a savepoint of its own.
+    const statementLevel = session.transaction ? session.transaction.savepoints.length + 2 : 1;
+    const mayCatch = (wait.tag?.nestingLevel ?? 0) > statementLevel;
     if (waitsFor.some((other) => this.#reaches(other, session))) {
+      if (mayCatch) throw new EngineRefusal('waits', names, exceptionClause);
       const { result, releasesLocks } = this.scheduler.raiseDeadlock(session, clock);
       return { result: { ...result, answer: present(result.answer, 'deadlock') }, releasesLocks };
     }
     const sequencesBefore = this.#usedSequences(session, wait, previous?.sequencesBefore ?? []);
-    const rows =
-      'alias' in classified.form
-        ? this.#findTargetRows(session, classified.form, classified, original, previous)
-        : null;
-    const parent = previous?.parent ?? this.#findReferencedRow(session, classified);
     const transaction = session.transaction ? 'open' : 'none';
     if (session.transaction?.canOnlyEnd) throw new EngineRefusal('comes-back', [session.name]);
-    const plan = planRetry(this.services, session, classified, call, sequencesBefore);
-    this.#park(session, plan.held);
+    const queries = previous?.work?.queries ?? [];
+    if (!wait.tag) this.scheduler.parkActive(session.name);
+    const held = wait.tag
+      ? this.#hold(session, { call, tag: wait.tag, queries, sequences: sequencesBefore }, wait.context, names)
+      : { call, work: null, watched: [] };
     session.blocked = {
-      call: plan.call,
+      ...held,
       order,
       queueOrder,
       clock,
-      form: classified.form,
       sequencesBefore,
-      sequencesAfter: plan.sequencesAfter,
-      rows,
-      parent,
-      request: classified.request,
+      mayCatch,
+      request,
       waitsFor,
       shouldRetry: false,
     };
@@ -169,56 +162,10 @@ export class WaitQueue {
     return [...earlier, ...changedSequences(candidates, current)];
   }
 
-  #inlineSubqueries(session: SessionState, call: SessionCall, { tag }: Wait): SessionCall {
-    const inlined = call.kind === 'execute' ? inlineSubqueries(this.services.backend, call) : call;
-    if (inlined) return inlined;
-    const holder = findTransactionOwner(tag?.fields[0] ?? 0, [...this.services.sessions.values()]);
-    throw this.#refusal(session, call, holder, 'query');
-  }
-
-  #findReferencedRow(
-    session: SessionState,
-    { isForeignKeyCheck, relation, ctid }: ClassifiedWait,
-  ): ReferencedRow | null {
-    if (!isForeignKeyCheck) return null;
-    const table = present(this.services.parking.facts(session.database).byName.get(relation ?? ''), 'referenced table');
-    return new ReferencedRow(table, this.services.parking.rowAt(table, present(ctid, 'ctid')));
-  }
-
-  #refusal(
-    { name, database }: SessionState,
-    { text }: SessionCall,
-    holder?: SessionState,
-    knownKind?: 'query',
-  ): EngineRefusal {
-    const obstacle = findUnsupportedPart(text, this.services.parking.facts(database), knownKind);
-    return new EngineRefusal('waits', [name, ...(holder ? [holder.name] : [])], obstacle);
-  }
-
-  /** Determines what the statement is waiting for. Throws `EngineRefusal` if the wait is not supported. */
-  #classify(session: SessionState, form: WaitingForm | null, wait: Wait, call: SessionCall): ClassifiedWait {
-    if (wait.table) {
-      const { lock: request, blockers: holders } = wait.table;
-      return { form: { kind: 'table' }, request, ctid: null, relation: null, holders, isForeignKeyCheck: false };
-    }
-    const { parking, sessions } = this.services;
-    const facts = parking.facts(session.database);
-    const classified =
-      form && classifyWait(form, wait, facts, [...sessions.values()], (table, ctid) => parking.keyAt(table, ctid));
-    if (!classified) {
-      const holders = [...sessions.values()].filter(({ prepared }) => prepared);
-      throw this.#refusal(session, call, holders.find(({ database }) => database === session.database) ?? holders[0]);
-    }
-    const { request } = classified;
-    // A session that already has a lock on the row skips the queue, whose members may be waiting for it.
-    const alreadyHolds = request && 'ctid' in request && parking.hasLocked(session, request.table, request.ctid);
-    return alreadyHolds ? { ...classified, request: null } : classified;
-  }
-
   /** The sessions that `pg_blocking_pids` would report on a server. */
   #directBlockers(session: SessionState, { request, holders }: ClassifiedWait, queueOrder: number): SessionState[] {
     // For a table lock, `holders` already includes the sessions queued ahead.
-    if (request && !('ctid' in request || 'key' in request)) return [...holders];
+    if (isTableRequest(request)) return [...holders];
     const ahead = this.#waiters()
       .filter(
         ({ session: other, blocked }) =>
@@ -242,43 +189,34 @@ export class WaitQueue {
     return from.blocked?.waitsFor.some((next) => this.#reaches(next, to, seen)) ?? false;
   }
 
-  /** Throws a refusal if the statement waits at any row but its first: canceling has unlocked the earlier rows. */
-  #findTargetRows(
+  /** Frees the backend, and keeps the statement's work until the retry. `names` are the sessions for a refusal. */
+  #hold(
     session: SessionState,
-    form: RowsForm,
-    classified: ClassifiedWait,
-    original: SessionCall,
-    previous: BlockedStatement | null,
-  ): TargetRows {
-    const { backend, parking } = this.services;
-    const table = present(parking.facts(session.database).byName.get(form.table), `table ${form.table}`);
-    const originalForm = formIgnoringSubqueries(original.text);
-    assert(originalForm !== null && 'alias' in originalForm, `the statement of ${session.name} has no rows form`);
-    const found = table.key.length === 0 ? [] : findRows(backend, originalForm, table, original);
-    const tracked = previous?.rows;
-    const remaining = tracked ? tracked.intersect(found) : found;
-    if (remaining[0]?.[0] !== classified.ctid) throw this.#refusal(session, original, classified.holders[0]);
-    const keys = found.map((row) => row.slice(1));
-    return tracked ?? new TargetRows(form, table, keys);
-  }
-
-  /** Frees the backend, and keeps `held` in a prepared transaction until the retry. */
-  #park(session: SessionState, held: HeldRows | null): void {
-    const { backend, parking } = this.services;
-    const writeRows = () => holdRows(this.services, session, present(held, 'rows'));
-    if (session.transaction) {
-      this.scheduler.parkActive(session.name, held ? writeRows : undefined);
-    } else if (held) {
-      const firstXid = backend.waitDetector.nextXid();
-      backend.runInternal('BEGIN');
-      writeRows();
-      session.prepared = parking.prepare(session, firstXid);
-    }
+    attempt: Attempt,
+    context: string,
+    names: readonly string[],
+  ): Pick<BlockedStatement, 'call' | 'work' | 'watched'> {
+    const { services, scheduler } = this;
+    const shortened = omitSkippedRows(services, session, attempt, context);
+    const { call } = shortened ?? attempt;
+    const work = holdPartialWork(scheduler, session, shortened ?? attempt);
+    const obstacle = work && findUnsupportedPart(services, session, work, call.text, context);
+    if (work && !obstacle)
+      return { call, work, watched: shortened ? [] : watchRows(scheduler, session, work, context) };
+    // Drop the partial work, which must never be committed.
+    if (session.transaction) scheduler.switchTo(session);
+    else scheduler.rollBack(session);
+    throw new EngineRefusal('waits', names, obstacle);
   }
 
   #retry(session: SessionState, blocked: BlockedStatement): CallResult {
-    const { wait, result } = retryStatement(this.services, this.scheduler, session, blocked);
-    if (wait) return this.#block(session, blocked.call, wait, blocked.clock, blocked).result;
-    return { ...result, answer: present(result.answer, 'answer') };
+    session.retryOrder = blocked.order;
+    try {
+      const { wait, result } = retryStatement(this.scheduler, session, blocked);
+      if (wait) return this.#block(session, blocked.call, wait, blocked.clock, blocked).result;
+      return { ...result, answer: present(result.answer, 'answer') };
+    } finally {
+      session.retryOrder = null;
+    }
   }
 }

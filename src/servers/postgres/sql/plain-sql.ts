@@ -25,12 +25,6 @@ const plainFunctions = [
   ...['cardinality', 'array_cat', 'array_remove', 'array_to_string', 'string_to_array'],
 ];
 
-/** Aggregate, window and set-returning functions that depend only on their input. */
-const aggregates = [
-  ...['count', 'sum', 'min', 'max', 'avg', 'bool_and', 'bool_or', 'every', 'string_agg', 'array_agg', 'json_agg'],
-  ...['jsonb_agg', 'row_number', 'rank', 'lag', 'lead', 'generate_series', 'unnest', 'jsonb_array_elements'],
-];
-
 /** Keywords and type names that may precede a parenthesis without being a function call. */
 const nonCallWords = [
   ...['values', 'conflict', 'in', 'and', 'or', 'not', 'where', 'set', 'any', 'all', 'some', 'returning', 'as', 'row'],
@@ -55,24 +49,19 @@ const multiRowKeywords = [
   'window',
 ];
 
-/**
- * Whether the tokens from `start` on call only plain functions and stay within one table. With `isQuery`, joins,
- * subqueries and aggregates are allowed, but row locks such as FOR UPDATE are not.
- */
-export function isPlainSql(tokens: readonly Token[], start: number, isQuery = false): boolean {
+/** Whether the tokens from `start` on call only plain functions and stay within one table. */
+export function isPlainSql(tokens: readonly Token[], start: number): boolean {
   return tokens.every((token, index) => {
     if (index < start) return true;
-    if (isQuery && isWord(token, 'for') && isWord(tokens[index + 1], 'update', 'share', 'no', 'key')) return false;
     if (isWord(token, 'with') && isWord(tokens[index + 1], 'time') && isWord(tokens[index + 2], 'zone')) return true;
-    if (!isQuery && isWord(token, ...multiRowKeywords)) return false;
+    if (isWord(token, ...multiRowKeywords)) return false;
     if (!isOperator(token, '(') || index === start) return true;
-    const name = tokens[index - 1];
-    return isPlainCall(name) || (isQuery && isWord(name, ...aggregates));
+    return isPlainCall(tokens[index - 1]);
   });
 }
 
 /** Whether `name` followed by a parenthesis is either a call of a plain function or not a call at all. */
-export function isPlainCall(name: Token | undefined): boolean {
+function isPlainCall(name: Token | undefined): boolean {
   if (name?.kind === 'word') return plainFunctions.includes(name.value) || nonCallWords.includes(name.value);
   return name?.kind !== 'identifier';
 }

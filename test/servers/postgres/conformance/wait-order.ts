@@ -161,7 +161,7 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       );
     });
 
-    itWhere(allWait)('for two others need both: at once for a table, and one after the other for a row', async () => {
+    it('for two others need both: at once for a table, and one after the other for a row', async () => {
       const [a, b, c, d] = await four(2);
       await b.execute('SELECT * FROM other');
       await a.execute('SELECT * FROM other');

@@ -6,6 +6,7 @@ import { openPostgres } from '../../../../src/servers/postgres/server/open-postg
 import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
 import { openServer } from '../../../support/server.js';
 import { compare, emptyTally } from './compare.js';
+import { compoundWaits } from './compound.js';
 import { fixed, scheduleOf } from './fixed.js';
 import { Player } from './player.js';
 import { schedules } from './schedule.js';
@@ -38,6 +39,12 @@ afterAll(async () => {
 describe('the embedded engine and a server give the same replies', () => {
   it.each(fixed)('%s', async (_what, steps) => {
     expect(await compare(scheduleOf(steps), players.ours, players.real, emptyTally())).toBe(null);
+  });
+
+  it.each(compoundWaits)('in a wait, %s', { tags: 'slow' }, async (_what, steps) => {
+    const ours = await players.ours.play(scheduleOf(steps));
+    expect(ours).toEqual(await players.real.play(scheduleOf(steps)));
+    expect(ours.lines).toContainEqual(expect.stringContaining('blocked by'));
   });
 
   it(`${count} schedules`, { tags: 'slow', timeout: longestMilliseconds }, async () => {

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { compoundStatements } from './compound.js';
 
 /** One statement of one session. */
 export interface Step {
@@ -293,6 +294,7 @@ export const schedules: fc.Arbitrary<Schedule> = fc.noBias(
     schedulesOf(fc.oneof(...relays)),
     schedulesOf(fc.oneof(...jobs)),
     schedulesOf(fc.oneof(...takers)),
+    schedulesOf(fc.constantFrom(...compoundStatements(1, 2), ...compoundStatements(2, 1))),
     schedulesOf(fc.oneof(...markers, ...rows, ...relays, ...others)),
   ),
 );

@@ -1,3 +1,5 @@
+import { compoundSchema } from './compound.js';
+
 /** The tables of both seeds in which sessions collide, and a partial unique index. */
 export const schema = `
 CREATE TABLE inbox (event_id text PRIMARY KEY);
@@ -14,7 +16,7 @@ CREATE TABLE inventory (product_id text PRIMARY KEY, reserved int NOT NULL);
 CREATE TABLE jobs (id int PRIMARY KEY, tries int NOT NULL, code char(3) NOT NULL);
 CREATE TABLE leases (name text NOT NULL, owner text NOT NULL, gone boolean NOT NULL DEFAULT false);
 CREATE UNIQUE INDEX one_lease ON leases (name) WHERE NOT gone;
-`;
+${compoundSchema}`;
 
 /** The groups of tables that must be truncated together, each with the SQL that restores its initial rows. */
 const groups: readonly (readonly [tables: readonly string[], fill: readonly string[]])[] = [
@@ -36,6 +38,10 @@ const groups: readonly (readonly [tables: readonly string[], fill: readonly stri
   [['inventory'], ["INSERT INTO inventory VALUES ('p1', 0), ('p2', 0)"]],
   // These ids sort differently as text.
   [['jobs'], ["INSERT INTO jobs VALUES (1, 0, 'aa'), (2, 0, 'ab'), (10, 0, 'ac')"]],
+  [
+    ['totals', 'marks', 'notes', 'orders'],
+    ['INSERT INTO totals VALUES (1, 0), (2, 0)', 'INSERT INTO notes VALUES (1, 0), (2, 0)'],
+  ],
   [['leases'], ["INSERT INTO leases VALUES ('l1', 'x')"]],
 ];
 

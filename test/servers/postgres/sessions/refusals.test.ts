@@ -7,13 +7,8 @@ import { openServer } from '../../../support/server.js';
 const schema = `
 CREATE TABLE t(id int PRIMARY KEY, v int);
 INSERT INTO t VALUES (1, 0), (2, 0), (3, 0);
-CREATE VIEW seen AS SELECT * FROM t;
-CREATE TABLE two(a int UNIQUE, b int UNIQUE);
 CREATE TABLE keyless(v int);
 INSERT INTO keyless VALUES (1);
-CREATE TABLE watched(id int PRIMARY KEY);
-CREATE FUNCTION watch() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
-CREATE TRIGGER watch BEFORE INSERT ON watched FOR EACH ROW EXECUTE FUNCTION watch();
 CREATE TABLE stamped(id int PRIMARY KEY, xid xid8 DEFAULT pg_current_xact_id())`;
 
 let server: PgliteServer;
@@ -118,41 +113,30 @@ describe('after another session has run, a transaction can only end', () => {
 
 describe('a wait that could end differently on a server is rejected, with the reason', () => {
   it.each([
-    ['UPDATE t SET v = 2 WHERE id = 2', 'UPDATE t SET v = 1', 'rows', 't'],
-    ['UPDATE t SET v = 2 WHERE id = 1', 'UPDATE t SET v = (SELECT t.v) WHERE id = 1', 'query', 'SELECT'],
     [
       'UPDATE t SET v = 2 WHERE id = 1',
-      'UPDATE t SET v = 3 WHERE id = (SELECT id FROM t ORDER BY id LIMIT 1 FOR UPDATE)',
-      ...['query', 'SELECT'],
-    ],
-    ['UPDATE t SET v = 2 WHERE id = 1', 'DO $$ BEGIN UPDATE t SET v = 3 WHERE id = 1; END $$', ...['statement', 'DO']],
-    ['UPDATE t SET v = 2 WHERE id = 1', 'UPDATE t SET v = 3 FROM keyless k WHERE id = k.v', 'clause', 'FROM'],
-    [
-      'UPDATE t SET v = 2 WHERE id = 1',
-      'MERGE INTO t USING keyless k ON id = k.v WHEN MATCHED THEN DELETE',
-      ...['statement', 'MERGE'],
+      'UPDATE t SET v = (SELECT v FROM keyless FOR UPDATE SKIP LOCKED)',
+      'clause',
+      'SKIP LOCKED',
     ],
     [
       'UPDATE t SET v = 2 WHERE id = 1',
-      'UPDATE t SET v = width_bucket(1, 0, 2, 2) WHERE id = 1',
+      "DO $$ BEGIN SET LOCAL lock_timeout = '1s'; DELETE FROM t; END $$",
+      'clause',
+      'lock_timeout',
+    ],
+    [
+      'INSERT INTO stamped VALUES (1)',
+      'INSERT INTO stamped VALUES (1, pg_current_xact_id())',
       'function',
-      'width_bucket',
+      'pg_current_xact_id',
     ],
     [
-      'UPDATE t SET v = 2 WHERE id = 1',
-      'WITH k AS (SELECT 1 AS id) UPDATE t SET v = 3 FROM k WHERE t.id = k.id',
-      ...['clause', 'WITH'],
+      'SELECT pg_advisory_xact_lock(1)',
+      'SELECT pg_try_advisory_xact_lock(1), pg_advisory_xact_lock(1)',
+      'function',
+      'pg_try_advisory_xact_lock',
     ],
-    ['UPDATE t SET v = 2 WHERE id = 1', 'SELECT * FROM seen FOR UPDATE', 'view', 'seen'],
-    ['UPDATE t SET v = 2 WHERE id = 1', 'SELECT * FROM t OFFSET 1 FOR UPDATE', 'range', 'OFFSET'],
-    ['UPDATE t SET v = 2 WHERE id = 1', 'SELECT * FROM t JOIN keyless ON true FOR UPDATE', 'clause', 'JOIN'],
-    ['UPDATE t SET v = 2 WHERE id = 2', 'UPDATE t SET v = (SELECT 1)', 'rows', 't'],
-    ['INSERT INTO two VALUES (1, 1)', 'INSERT INTO two VALUES (2, 1)', 'no-key', 'two'],
-    ['UPDATE keyless SET v = 2', 'UPDATE keyless SET v = 3', 'no-key', 'keyless'],
-    ['INSERT INTO watched VALUES (1)', 'INSERT INTO watched VALUES (1)', 'table', 'watched'],
-    ['INSERT INTO t VALUES (4, 4)', 'UPDATE t SET id = 4 WHERE id = 1', 'key-column', 'id'],
-    ['UPDATE t SET v = 2 WHERE id = 1', 'UPDATE t SET id = 1 WHERE id = 1', 'key-column', 'id'],
-    ['TRUNCATE keyless', 'DO $$ BEGIN PERFORM * FROM keyless; END $$', 'statement', 'DO'],
   ])('%s | %s', async (holds, waits, kind, words) => {
     const [a, b] = await three();
     await a.begin();
@@ -171,15 +155,39 @@ describe('a wait that could end differently on a server is rejected, with the re
     expect(await refusalOf(c.execute('SELECT pg_advisory_xact_lock_shared(1)'))).toEqual(['waits', 'C', 'B']);
   });
 
-  it('for a row whose key another session writes again', async () => {
-    const [a, b] = await three('CREATE TABLE p(id int PRIMARY KEY, v int); CREATE TABLE c(id int REFERENCES p)');
-    await a.execute('INSERT INTO p VALUES (1, 1), (2, 2)');
+  it.each([
+    ['INSERT INTO s(v) SELECT unnest(ARRAY[1, 2]) ON CONFLICT DO NOTHING', 'DELETE FROM s WHERE v = 1', 'conflict'],
+    [
+      `DO $$ BEGIN BEGIN INSERT INTO s(v) VALUES (1); EXCEPTION WHEN OTHERS THEN END;
+       INSERT INTO s(v) VALUES (2); END $$`,
+      'DELETE FROM s WHERE v = 1',
+      'conflict',
+    ],
+    ['INSERT INTO s(v) VALUES (2), (3) ON CONFLICT DO NOTHING', 'INSERT INTO s(v) VALUES (4)', 'sequence'],
+  ])('%s, if another session runs %s', async (waits, meanwhile, kind) => {
+    const [a, b, c] = await three('CREATE TABLE s(id serial, v int UNIQUE); INSERT INTO s(v) VALUES (1)');
     await a.begin();
-    await a.execute('DELETE FROM p WHERE id = 1');
-    const waits = await b.execute('INSERT INTO c VALUES (1)');
-    expect(waits.answer).toEqual({ kind: 'blocked', by: ['A'] });
-    await a.execute('UPDATE p SET v = 3 WHERE id = 2');
-    await a.execute('INSERT INTO p VALUES (1, 2)');
-    expect(await refusalOf(a.commit())).toEqual(['waits', 'B']);
+    await a.execute('INSERT INTO s(v) VALUES (2)');
+    expect((await b.execute(waits)).answer).toEqual({ kind: 'blocked', by: ['A'] });
+    await c.execute(meanwhile);
+    await expect(a.commit()).rejects.toMatchObject({ reason: 'waits', sessions: ['B'], obstacle: { kind } });
+  });
+
+  it('for a deadlock that an EXCEPTION clause could catch', async () => {
+    const [a, b] = await three('CREATE TABLE t(id int PRIMARY KEY); INSERT INTO t VALUES (1), (2)');
+    await a.begin();
+    await b.begin();
+    await a.execute('DELETE FROM t WHERE id = 1');
+    await b.execute('DELETE FROM t WHERE id = 2');
+    await a.execute('DELETE FROM t');
+    const caught = b.execute('DO $$ BEGIN DELETE FROM t; EXCEPTION WHEN OTHERS THEN END $$');
+    await expect(caught).rejects.toMatchObject({ sessions: ['B', 'A'], obstacle: { kind: 'exception' } });
+  });
+
+  it('in a block that has already committed', async () => {
+    const [a, b] = await three();
+    await a.begin();
+    await a.execute('DELETE FROM t');
+    expect(await refusalOf(b.execute('DO $$ BEGIN COMMIT; DELETE FROM t; END $$'))).toEqual(['waits', 'B', 'A']);
   });
 });
