@@ -10,8 +10,9 @@ import type {
   TableRows,
 } from '../../../servers/postgres/database.js';
 import { type Route, routeBetween } from './route.js';
-import { emptyReply, mayHoldNothing, type Query, type Reply, type ServerState } from './server-state.js';
+import { emptyReply, type Query, type QueryResult, type Reply, type ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
+import { mayHoldNothing } from './state-changes.js';
 
 interface DefinedDatabase {
   readonly name: string;
@@ -19,16 +20,8 @@ interface DefinedDatabase {
   database: Database;
 }
 
-export interface QueryResult {
-  readonly reply: Reply;
-  /** The transaction had no locks or writes and was rolled back. The session's next statement begins it again. */
-  readonly holdsNothing: boolean;
-  /** The session's uncommitted changes. Left empty if they follow from the statement and its reply. */
-  readonly uncommitted: readonly RowChange[];
-}
-
-/** A write that copies rows, so that the written values depend on when it ran. */
-const copiesRows = /\b(?:insert|update|merge)\b[\s\S]*\bselect\b/i;
+/** A statement that writes nothing, or only values that it contains. Other writes depend on when they ran. */
+const hasFixedWrites = /^\s*(?:insert\b(?![\s\S]*\b(?:select|update)\b)|(?!insert|update|delete|merge|with|do)\w)/i;
 
 /** A function can write or lock without the calling statement showing it. */
 const definesCode = /\bcreate\s+(?:or\s+replace\s+)?(?:function|procedure)\b/i;
@@ -53,8 +46,6 @@ export class BackingServer {
   /** If true, the databases must be recreated before the next query. */
   #isReleased = false;
   #current: ServerState | null = null;
-  /** The cache hits to replay in order to catch up with the run; null if the run did not start from `#current`. */
-  #skipped: Query[] | null = null;
 
   constructor(readonly server: DatabaseServer) {}
 
@@ -100,24 +91,11 @@ export class BackingServer {
   /** Records that the server is now in `state`. */
   markAt(state: ServerState): void {
     this.#current = state;
-    this.#skipped = [];
-  }
-
-  /** Records that the run continues from `state`. */
-  startFrom(state: ServerState | null): void {
-    this.#skipped = state !== null && state === this.#current ? [] : null;
-  }
-
-  /** Records a cache hit: `query` took the run to `state` without reaching the server. */
-  skip(query: Query, state: ServerState): void {
-    if (state === this.#current) this.#skipped = [];
-    else this.#skipped?.push(query);
   }
 
   /** Forces a restore before the next query. */
   forgetState(): void {
     this.#current = null;
-    this.#skipped = null;
   }
 
   /** Puts the server into `state` by the shortest route. */
@@ -139,35 +117,38 @@ export class BackingServer {
     this.markAt(state);
   }
 
-  /** The shortest route from the current state; null if there is none or restoring the baseline is cheaper. */
+  /** The route from the current state; null if there is none. */
   #routeTo(state: ServerState): Route | null {
-    const routes: Route[] = [];
-    if (this.#skipped) routes.push({ sessionsToClose: [], queries: this.#skipped });
+    const route = this.#current && routeBetween(this.#current, state);
     // A rollback does not reset counters.
-    const between = this.#current && !this.hasCounters ? routeBetween(this.#current, state) : null;
-    if (between) routes.push(between);
-    const lengthOf = ({ sessionsToClose, queries }: Route) => sessionsToClose.length + queries.length;
-    const [shortest] = routes.toSorted((one, other) => lengthOf(one) - lengthOf(other));
-    return shortest && lengthOf(shortest) <= state.baseline.since.length + 2 ? shortest : null;
+    return this.hasCounters && route?.sessionsToClose.length ? null : route;
   }
 
-  async run(query: Query): Promise<QueryResult> {
-    if (isInterruption(query)) {
-      return {
-        reply: { ...emptyReply(''), resumed: this.#withSessionKeys(await this.#interrupt(query)) },
-        uncommitted: [],
-        holdsNothing: false,
-      };
-    }
-    const executed = present((await Promise.all(this.#execute(query))).at(-1), 'reply');
-    const session = this.#sessionOf(query);
-    const isOpen = executed.transaction === 'open' && executed.answer.kind !== 'blocked';
-    const uncommitted = isOpen && (this.hasCounters || copiesRows.test(query.text)) ? await session.uncommitted() : [];
+  /** Runs a query. The server must be in `state`. */
+  async run(query: Query, { open }: ServerState): Promise<QueryResult> {
+    const executed = isInterruption(query)
+      ? { ...emptyReply(''), resumed: await this.#interrupt(query) }
+      : present((await Promise.all(this.#execute(query))).at(-1), 'reply');
     const reply = { ...executed, resumed: this.#withSessionKeys(executed.resumed) };
-    const holdsNothing =
-      query.beginAt !== null && mayHoldNothing(query, reply, this.hasCounters) && (await this.#holdsNothing(session));
-    if (holdsNothing) await session.execute('ROLLBACK');
+    const uncommitted = [await this.#readWrites(query, reply)];
+    for (const each of reply.resumed) {
+      const blocked = open.find(({ session }) => session === each.session)?.blockedQuery;
+      uncommitted.push(await this.#readWrites(blocked ?? query, each));
+    }
+    const mayBeEmpty = query.beginAt !== null && mayHoldNothing(query, reply, this.hasCounters);
+    const holdsNothing = mayBeEmpty && (await this.#holdsNothing(this.#sessionOf(query)));
+    if (holdsNothing) await this.#sessionOf(query).execute('ROLLBACK');
     return { reply, uncommitted, holdsNothing };
+  }
+
+  /** Reads a session's uncommitted changes after a statement, unless the statement and its reply determine them. */
+  async #readWrites(query: Query, { answer, transaction }: Omit<Reply, 'resumed'>): Promise<readonly RowChange[]> {
+    const isDetermined = !this.hasCounters && !this.#definesCode && hasFixedWrites.test(query.text);
+    return isDetermined || transaction !== 'open' || answer.kind === 'blocked' ? [] : this.uncommitted(query.session);
+  }
+
+  get #definesCode(): boolean {
+    return this.#defined.some(({ definition }) => definesCode.test(definition));
   }
 
   /** Sends the deferred BEGIN, if any, and then the statement. Returns the replies in that order. */
@@ -203,7 +184,7 @@ export class BackingServer {
    * locked.
    */
   async #holdsNothing(session: Session): Promise<boolean> {
-    if (this.#defined.some(({ definition }) => definesCode.test(definition))) return false;
+    if (this.#definesCode) return false;
     const { answer } = await session.execute('SELECT pg_catalog.pg_current_xact_id_if_assigned() IS NULL');
     return answer.kind === 'done' && answer.result.rows[0]?.[0] === 't';
   }

@@ -16,15 +16,9 @@ import { checkConcurrentStatement } from '../../../servers/postgres/sessions/ref
 import { BackingServer } from './backing-server.js';
 import { CachingSession, type SessionHost } from './caching-session.js';
 import { initialStateId, ReplyCache } from './reply-cache.js';
-import {
-  collectInitialRows,
-  emptyReply,
-  type PendingQuery,
-  type Query,
-  type ServerState,
-  type StateTracker,
-} from './server-state.js';
+import { emptyReply, type PendingQuery, type Query, type ServerState, type StateTracker } from './server-state.js';
 import { sessionKey } from './session-key.js';
+import { collectInitialRows } from './state-changes.js';
 
 interface CachedResult extends SessionResult {
   readonly resumed: readonly (ResumedStatement & { readonly session: CachingSession })[];
@@ -47,6 +41,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   #current: ServerState | null = null;
   #clock: Instant = scenarioStart;
   #isClockStopped = false;
+  #separatesDatabases = false;
   /** The queries not yet taken by the search; null once a reply depended on other sessions' deferred BEGINs. */
   #recentQueries: Query[] | null = [];
 
@@ -85,7 +80,6 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
 
   async loadReplies(pending: readonly PendingQuery[]): Promise<void> {
     await this.#cache.loadReplies(pending);
-    this.#backing.startFrom(this.#current);
   }
 
   rowsIdOf(state: number): number {
@@ -113,7 +107,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   }
 
   async #readTables(database: string): Promise<readonly TableRows[]> {
-    const current = await this.#currentState();
+    const current = this.#cache.partFor(await this.#currentState(), database);
     const cached = current.tables.get(database);
     if (cached) return cached;
     await this.#backing.moveTo(current);
@@ -137,6 +131,10 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     this.#isClockStopped = true;
   }
 
+  separateDatabases(): void {
+    this.#separatesDatabases = true;
+  }
+
   save(): Promise<SavedState> {
     throw new EngineRefusal('saved-state', []);
   }
@@ -150,7 +148,6 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     this.#clock = scenarioStart;
     this.#sessions.clear();
     this.#current = this.#initial;
-    this.#backing.startFrom(this.#initial);
   }
 
   /** Call this before other code uses the underlying server. The cache stays valid. */
@@ -185,11 +182,9 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     const { key, database, deferredBegin } = session;
     const query = { ...request, session: key, database, beginAt: deferredBegin, clock: this.#clock };
     this.#recentQueries?.push(query);
-    const cached = this.#cache.find(current, query);
-    const found = cached ?? (await this.#cache.load(current, query));
+    const found = this.#cache.find(current, query) ?? (await this.#cache.load(current, query));
     if ('refusal' in found) throw found.refusal;
     this.#current = found.to;
-    if (cached && !found.holdsNothing) this.#backing.skip(query, found.to);
     if (!found.holdsNothing) session.deferredBegin = null;
     const resumed = found.reply.resumed.map(({ session: other, database: _, ...rest }) => ({
       ...(rest as Omit<ResumedStatement, 'session'>),
@@ -230,8 +225,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   }
 
   /** Reads the session's uncommitted changes, bypassing the cache. */
-  async uncommitted({ key }: CachingSession): Promise<readonly RowChange[]> {
-    const current = await this.#currentState();
+  async uncommitted({ key, database }: CachingSession): Promise<readonly RowChange[]> {
+    const current = this.#cache.partFor(await this.#currentState(), database);
     if (!current.open.some(({ session }) => session === key)) return [];
     await this.#backing.moveTo(current);
     return this.#backing.uncommitted(key);
@@ -270,6 +265,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       sessionStatements: new Map(),
       counterUses: [],
     });
+    if (this.#separatesDatabases) this.#cache.separateDatabases(start);
     this.#backing.markAt(start);
     this.#initial = start;
     this.#current = start;

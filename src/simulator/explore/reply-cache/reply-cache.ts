@@ -1,19 +1,19 @@
 import { present } from '../../../common/base/assert.js';
 import { EngineRefusal } from '../../../servers/postgres/database.js';
-import type { BackingServer, QueryResult } from './backing-server.js';
+import type { BackingServer } from './backing-server.js';
+import { DatabaseParts } from './database-parts.js';
+import { EquivalentReplies, type RecordedReply } from './equivalent-replies.js';
 import { compareByRoute } from './route.js';
-import {
-  type CachedReply,
-  type CacheEntry,
-  fingerprintReply,
-  type NewState,
-  type PendingQuery,
-  type Query,
-  type ServerState,
-  serverStateKey,
-  stateAfter,
+import type {
+  CachedReply,
+  CacheEntry,
+  NewState,
+  PendingQuery,
+  Query,
+  QueryResult,
+  ServerState,
 } from './server-state.js';
-import { type RecordedReply, SymmetricReplies } from './symmetric-replies.js';
+import { fingerprintReply, isAtRest, serverStateKey, stateAfter } from './state-changes.js';
 
 /** The id of the state before the first query. It is valid even before that state is interned. */
 export const initialStateId = 1;
@@ -21,44 +21,73 @@ export const initialStateId = 1;
 /** PostgreSQL's replies as a graph: each server state maps a query to its reply and the next state. */
 export class ReplyCache {
   misses = 0;
-  readonly #symmetric = new SymmetricReplies();
+  readonly #equivalent = new EquivalentReplies();
   readonly #states = new Map<string, ServerState>();
   readonly #byId: ServerState[] = [];
   /** An id for each distinct set of committed rows, keyed by its JSON. */
   readonly #rowsIds = new Map<string, number>();
+  #parts: DatabaseParts | null = null;
 
   constructor(readonly backing: BackingServer) {}
 
-  /** Finds the entry for this query, or for the same query under other session names. Null on a miss. */
+  /** Caches each database's replies separately from now on. Call this before the first query. */
+  separateDatabases(initial: ServerState): void {
+    this.#parts = new DatabaseParts(initial, (state, key) => this.intern(state, key));
+  }
+
+  /** The state that the backing server must be in to answer for `database`. */
+  partFor(state: ServerState, database: string): ServerState {
+    return this.#parts?.get(state, database) ?? state;
+  }
+
+  /** Finds the entry for this query, or for an equivalent one. Null on a miss. */
   find(state: ServerState, query: Query): CacheEntry | null {
     const text = queryKey(query);
     const cached = state.replies.get(text);
-    const symmetric = cached ? null : this.#symmetric.find(state, query);
-    if (!symmetric) return cached ?? null;
-    const found = this.#createEntry(state, query, symmetric);
-    state.replies.set(text, found);
-    return found;
+    if (cached) return cached;
+    const part = this.partFor(state, query.database);
+    const found = part === state ? this.#findEquivalent(state, query) : this.find(part, query);
+    return found && this.#store(state, query, found);
+  }
+
+  #findEquivalent(state: ServerState, query: Query): CacheEntry | null {
+    const recorded = this.#equivalent.find(state, query);
+    if (!recorded || recorded.holdsNothing) return recorded && this.#createEntry(state, query, recorded);
+    const next = stateAfter(state, query, recorded);
+    if (!isAtRest(next)) return this.#createEntry(state, query, { ...recorded, baseline: null });
+    // A new state at rest needs a baseline, which only the server can save.
+    const hasBaseline = recorded.baseline || this.#states.has(serverStateKey(next, this.backing.hasCounters));
+    return hasBaseline ? this.#createEntry(state, query, recorded) : null;
+  }
+
+  /** Caches an entry of the query's database in `state`. */
+  #store(state: ServerState, query: Query, entry: CacheEntry): CacheEntry {
+    const parts = this.#parts;
+    const stored = parts && 'to' in entry ? { ...entry, to: parts.replace(state, query.database, entry.to) } : entry;
+    state.replies.set(queryKey(query), stored);
+    return stored;
   }
 
   /** Runs the query on the backing server and caches the reply or the refusal. */
   async load(state: ServerState, query: Query): Promise<CacheEntry> {
+    const part = this.partFor(state, query.database);
+    if (part !== state) return this.#store(state, query, await this.load(part, query));
     this.misses++;
     let found: CacheEntry;
     try {
       await this.backing.moveTo(state);
-      const result = await this.backing.run(query);
+      const result = await this.backing.run(query, state);
       const recorded = { ...result, baseline: await this.#saveBaseline(state, query, result) };
       const entry = this.#createEntry(state, query, recorded);
       this.backing.markAt(entry.to);
-      this.#symmetric.add(state, query, recorded);
+      this.#equivalent.add(state, query, recorded);
       found = entry;
     } catch (error) {
       this.backing.forgetState();
       if (!(error instanceof EngineRefusal)) throw error;
       found = { refusal: error };
     }
-    state.replies.set(queryKey(query), found);
-    return found;
+    return this.#store(state, query, found);
   }
 
   /** Like `find`, but by state id and reduced to the data that the search needs. */
@@ -71,11 +100,13 @@ export class ReplyCache {
 
   /** Loads the missing replies, in an order that keeps the routes between their states short. */
   async loadReplies(pending: readonly PendingQuery[]): Promise<void> {
-    const all = pending.map(({ serverStateId, query }) => ({ state: this.#stateById(serverStateId), query }));
+    const all = pending.map(({ serverStateId, query }) => ({
+      state: this.partFor(this.#stateById(serverStateId), query.database),
+      query,
+    }));
     for (const { state, query } of all.toSorted(compareByRoute)) {
-      // An earlier query of this batch may have been symmetric to this one.
+      // An earlier query of this batch may have been equivalent to this one.
       if (this.find(state, query)) continue;
-      this.backing.startFrom(state);
       await this.load(state, query);
     }
   }
@@ -86,8 +117,7 @@ export class ReplyCache {
   }
 
   /** Returns the stored state equal to `state`, adding it if it is new. */
-  intern(state: NewState): ServerState {
-    const key = serverStateKey(state, this.backing.hasCounters);
+  intern(state: NewState, key = serverStateKey(state, this.backing.hasCounters)): ServerState {
     const cached = this.#states.get(key);
     if (cached) return cached;
     const rows = JSON.stringify([...state.rows]);
@@ -103,25 +133,17 @@ export class ReplyCache {
     return present(this.#byId[id - initialStateId], `state ${id}`);
   }
 
-  #createEntry(
-    state: ServerState,
-    query: Query,
-    { reply, uncommitted, holdsNothing, baseline }: RecordedReply,
-  ): Exclude<CacheEntry, { refusal: unknown }> {
-    const next = holdsNothing ? null : stateAfter(state, query, reply, uncommitted);
+  #createEntry(state: ServerState, query: Query, recorded: RecordedReply): Exclude<CacheEntry, { refusal: unknown }> {
+    const { reply, holdsNothing, baseline } = recorded;
+    const next = holdsNothing ? null : stateAfter(state, query, recorded);
     const to = next ? this.intern(baseline ? { ...next, baseline, counterUses: [] } : next) : state;
     return { reply, to, holdsNothing };
   }
 
   /** Saves a new baseline if the query leaves no open transaction and no session state. */
-  async #saveBaseline(
-    state: ServerState,
-    query: Query,
-    { reply, uncommitted, holdsNothing }: QueryResult,
-  ): Promise<RecordedReply['baseline']> {
-    if (holdsNothing) return null;
-    const { open, sessionStatements } = stateAfter(state, query, reply, uncommitted);
-    return open.length === 0 && sessionStatements.size === 0 ? { saved: await this.backing.save(), since: [] } : null;
+  async #saveBaseline(state: ServerState, query: Query, result: QueryResult): Promise<RecordedReply['baseline']> {
+    if (result.holdsNothing || !isAtRest(stateAfter(state, query, result))) return null;
+    return { saved: await this.backing.save(), since: [] };
   }
 }
 

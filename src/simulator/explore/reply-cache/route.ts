@@ -1,6 +1,7 @@
 import { compareStrings } from '../../../common/base/compare.js';
 import type { SavedState } from '../../../servers/postgres/database.js';
 import type { Query, ServerState } from './server-state.js';
+import { isAborted } from './state-changes.js';
 
 /** Takes the server from one state to another without a restore: close some sessions, then run some queries. */
 export interface Route {
@@ -34,8 +35,7 @@ export function routeBetween(from: ServerState, to: ServerState): Route | null {
 
 /** Whether the session's transaction is open and has not released its locks by aborting. */
 function isOpen({ open }: ServerState, session: string): boolean {
-  const statements = open.find((each) => each.session === session)?.statements;
-  return statements !== undefined && statements[0]?.text !== 'aborted';
+  return open.some((each) => each.session === session && !isAborted(each));
 }
 
 interface QueryInState {

@@ -5,6 +5,7 @@ import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-ru
 import { type Move, moveText } from '../free-run/move.js';
 import { isDatabaseOnly } from '../free-run/run-state.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
+import { hasIndependentDatabases } from '../reply-cache/database-parts.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
 import { type FaultBound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
@@ -40,6 +41,7 @@ export class Explorer {
 
   static async open(setup: RunSetup, server: DatabaseServer & StateTracker, bound: FaultBound): Promise<Explorer> {
     if (!setup.time.inSql) server.stopClock();
+    if (hasIndependentDatabases(setup.scenario)) server.separateDatabases();
     return new Explorer(setup, server, bound, await startRun(setup, server));
   }
 

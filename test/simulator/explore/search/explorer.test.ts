@@ -41,6 +41,7 @@ function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
     cachedReply: () => null,
     loadReplies: async () => {},
     stopClock: () => {},
+    separateDatabases: () => {},
     rowsIdOf: () => ++states,
   };
   return new Proxy(plain, {

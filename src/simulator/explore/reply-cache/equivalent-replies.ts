@@ -1,38 +1,43 @@
 import { present } from '../../../common/base/assert.js';
-import type { RowChange } from '../../../common/model/sql.js';
 import type { Answer } from '../../../servers/postgres/database.js';
-import type { NewState, Query, Reply, ServerState } from './server-state.js';
+import type { NewState, Query, QueryResult, ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
+import { isAborted } from './state-changes.js';
 
-/** A reply, with the data needed to compute the next state. */
-export interface RecordedReply {
-  readonly reply: Reply;
-  readonly holdsNothing: boolean;
-  /** The session's uncommitted changes, if the statement and reply do not determine them. */
-  readonly uncommitted: readonly RowChange[];
+export interface RecordedReply extends QueryResult {
   /** The new baseline, if the query left nothing open. */
   readonly baseline: NewState['baseline'] | null;
 }
 
 /**
- * Caches replies regardless of session names (symmetry reduction). PostgreSQL ignores the names, so two consumers that
- * do the same work need only one query.
+ * Caches replies regardless of what cannot affect them: session names (symmetry reduction) and the aborted transactions
+ * of other sessions. So two consumers that do the same work need only one query.
  */
-export class SymmetricReplies {
+export class EquivalentReplies {
   readonly #states = new Map<ServerState, AnonymousKey>();
   readonly #replies = new Map<string, { readonly sessions: readonly string[]; readonly recorded: RecordedReply }>();
 
-  /** Finds the reply to a symmetric query and translates its session names. */
+  /** Finds the reply to an equivalent query and translates its session names. */
   find(state: ServerState, query: Query): RecordedReply | null {
-    const { text, sessions } = anonymizeQuery(this.#anonymousKey(state), query);
+    const { text, sessions } = this.#queryKey(state, query);
     const cached = this.#replies.get(text);
     return cached ? renameSessions(cached.recorded, cached.sessions, sessions) : null;
   }
 
   add(state: ServerState, query: Query, recorded: RecordedReply): void {
-    const { text, sessions } = anonymizeQuery(this.#anonymousKey(state), query);
+    const { text, sessions } = this.#queryKey(state, query);
+    const baseline = endsOwnTransaction(state, query) ? null : recorded.baseline;
     // Replies refer to sessions by name, so duplicate names could not be translated.
-    if (new Set(sessions.map(nameOfKey)).size === sessions.length) this.#replies.set(text, { sessions, recorded });
+    if (new Set(sessions.map(nameOfKey)).size === sessions.length)
+      this.#replies.set(text, { sessions, recorded: { ...recorded, baseline } });
+  }
+
+  #queryKey(state: ServerState, query: Query): AnonymousKey {
+    const own = state.open.find(({ session }) => session === query.session);
+    const { text, sessions } = endsOwnTransaction(state, query)
+      ? { text: '', sessions: [] }
+      : this.#anonymousKey(state);
+    return anonymizeQuery({ text: `${own && isAborted(own)} ${text}`, sessions }, query);
   }
 
   #anonymousKey(state: ServerState): AnonymousKey {
@@ -48,6 +53,14 @@ interface AnonymousKey {
   readonly sessions: readonly string[];
 }
 
+/**
+ * Whether the query only discards its session's work, and no statement waits for that. The reply then does not depend on
+ * any rows or locks.
+ */
+function endsOwnTransaction({ waiting }: ServerState, { kind, text }: Query): boolean {
+  return waiting.length === 0 && (kind === 'close' || kind === 'raise' || text === 'ROLLBACK');
+}
+
 /** Extends the key of a state with a query. */
 function anonymizeQuery(state: AnonymousKey, { session, ...query }: Query): AnonymousKey {
   const isKnown = state.sessions.includes(session);
@@ -58,12 +71,13 @@ function anonymizeQuery(state: AnonymousKey, { session, ...query }: Query): Anon
 
 function anonymizeState({
   rowsId,
-  open,
+  open: transactions,
   waiting,
   sessionStatements,
   counterUses,
   baseline,
 }: ServerState): AnonymousKey {
+  const open = transactions.filter((each) => !isAborted(each));
   const sessions = [...new Set([...open.map(({ session }) => session), ...waiting, ...sessionStatements.keys()])];
   const state = [
     rowsId,

@@ -1,0 +1,67 @@
+// A reply normally depends only on the database that the query goes to. So the cache stores replies for states in which
+// a single database has changed, and treats every other state as a combination of those parts. The number of queries
+// then grows with the sum of the databases' states, not with their product.
+
+import { buildDefinitions } from '../../engine/world/databases.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { NewState, ServerState } from './server-state.js';
+
+/** Any open transaction on the server affects these values. */
+const serverWideValues = /xid|xact_id|xmin|xmax|snapshot/i;
+/** Databases affect each other if several use the same one of these. */
+const sharedResources = [/uuid/i, /advisory/i];
+
+export function hasIndependentDatabases(scenario: Scenario): boolean {
+  const { processes, actors, branches } = scenario;
+  const statements = branches.flatMap(({ steps }) => steps.filter((step) => step.action === 'sql'));
+  const sqlByDatabase = (buildDefinitions(scenario, undefined) ?? []).map(([database, definition]) => {
+    const code = processes.filter((each) => each.database === database).map((each) => each.programOptions.code);
+    const steps = statements.filter(({ actor, session }) =>
+      actors.some(({ name, sessions }) => name === actor && sessions[session] === database),
+    );
+    return [definition, ...code, ...steps.map(({ statement }) => statement.text)].join('\n');
+  });
+  const countUsers = (pattern: RegExp) => sqlByDatabase.filter((sql) => pattern.test(sql)).length;
+  const sharesNothing = countUsers(serverWideValues) === 0 && sharedResources.every((each) => countUsers(each) <= 1);
+  return sqlByDatabase.length > 1 && sharesNothing;
+}
+
+export class DatabaseParts {
+  /** The parts of each state, by database. A database without a part is in its initial state. */
+  readonly #parts = new Map<ServerState, ReadonlyMap<string, ServerState>>();
+
+  constructor(
+    readonly initial: ServerState,
+    readonly intern: (state: NewState, key: string) => ServerState,
+  ) {}
+
+  /** The state in which `database` is as in `state`, and all other databases are untouched. */
+  get(state: ServerState, database: string): ServerState {
+    return this.#parts.get(state)?.get(database) ?? this.initial;
+  }
+
+  /** Returns `state` with another part for `database`. Only a part, not a combination, can be restored. */
+  replace(state: ServerState, database: string, part: ServerState): ServerState {
+    const parts = new Map(this.#parts.get(state));
+    if (part === this.initial) parts.delete(database);
+    else {
+      parts.set(database, part);
+      this.#parts.set(part, new Map([[database, part]]));
+    }
+    const all = [...parts.values()].sort((one, other) => one.id - other.id);
+    if (all.length <= 1) return all[0] ?? this.initial;
+    const rows = [...parts].flatMap(([name, each]) => [...each.rows].filter(([table]) => table.startsWith(`${name}.`)));
+    const combined = this.intern(
+      {
+        ...this.initial,
+        rows: new Map([...this.initial.rows, ...rows]),
+        open: all.flatMap(({ open }) => open),
+        waiting: all.flatMap(({ waiting }) => waiting),
+        sessionStatements: new Map(all.flatMap(({ sessionStatements }) => [...sessionStatements])),
+      },
+      all.map(({ id }) => id).join(),
+    );
+    this.#parts.set(combined, parts);
+    return combined;
+  }
+}
