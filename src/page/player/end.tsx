@@ -124,7 +124,8 @@ function Suggestions({ playback }: { playback: Playback }) {
   const branchOffer = branch && (
     <li>
       <button type="button" class="link" onClick={() => show(branch)}>
-        {words.nextBranch} {branchName(branch, lang)}
+        {branch.picture.alwaysShown ? words.fork(branches.indexOf(branch) + 1, branches.length) : words.nextBranch}{' '}
+        {branchName(branch, lang)}
       </button>
     </li>
   );
