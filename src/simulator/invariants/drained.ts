@@ -25,23 +25,23 @@ const texts = {
   evidence: {
     'record-unresolved': ({ record, event, group, error }) => ({
       en: `group ${group} is stuck at ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it is never processed' : `each delivery fails (${error})`}.`,
-      ru: `Группа ${group} застряла на ${record} ${event === '-' ? '' : `(${event})`}: ${error === '-' ? 'запись остаётся необработанной' : `каждая доставка кончается ошибкой ${error}`}.`,
+      ru: `Группа ${group} застряла на ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'запись остаётся необработанной' : `обработка каждый раз падает с ошибкой ${error}`}.`,
     }),
     'no-position': ({ group, partition }) => ({
       en: `group ${group} has no offset in ${partition} to continue from, and auto.offset.reset=none picks no offset.`,
-      ru: `У группы ${group} нет в ${partition} offset, с которого можно читать дальше, а auto.offset.reset=none не выбирает offset сам.`,
+      ru: `Группе ${group} неоткуда продолжить чтение ${partition}: подходящего offset нет, а auto.offset.reset=none запрещает его сбрасывать.`,
     }),
     'offset-behind': ({ group, partition, position, end }) => ({
       en: `every record of ${partition} is processed, but group ${group} is still at offset ${position} of ${end}.`,
-      ru: `Все записи ${partition} обработаны, но группа ${group} стоит на ${position} из ${end}.`,
+      ru: `Все записи ${partition} обработаны, но группа ${group} всё ещё стоит на offset ${position} из ${end}.`,
     }),
     'row-pending': ({ event, table }) => ({
       en: `${event} is still unpublished in ${table}.`,
-      ru: `Событие ${event} так и не отправлено из ${table}.`,
+      ru: `Событие ${event} так и не отправлено из таблицы ${table}.`,
     }),
     unfinished: ({ actor }) => ({
       en: `${actor} still has a transaction open or is waiting for a reply.`,
-      ru: `У ${actor} открыта транзакция, или он ждёт ответа.`,
+      ru: `${actor} не завершил транзакцию или всё ещё ждёт ответа.`,
     }),
   },
 } satisfies InvariantTexts;

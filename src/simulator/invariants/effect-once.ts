@@ -14,7 +14,7 @@ const texts = {
   evidence: {
     'effect-again': ({ effect, event, actor, first }) => ({
       en: `${actor} repeated the external call ${effect} for ${event}${actor === first ? '' : `, after ${first}`}.`,
-      ru: `${actor} ещё раз выполнил ${effect} для ${event}${actor === first ? '' : `, уже после ${first}`}.`,
+      ru: `${actor} повторно вызвал ${effect} для ${event}${actor === first ? '' : `, хотя это уже сделал ${first}`}.`,
     }),
   },
 } satisfies InvariantTexts;

@@ -5,6 +5,7 @@ import { eventKey, findBySourceId } from './event-ids.js';
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type HeldRecords, releaseRecords } from './held-records.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { placeText, withPlaceKind } from './place-kind.js';
 import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
 
 const texts = {
@@ -18,13 +19,13 @@ const texts = {
     ru: 'Ни один получатель не получил двух событий с одним ключом.',
   },
   evidence: {
-    'later-before-earlier': ({ event, later, key, where }) => ({
-      en: `${event} appears after ${later} in ${where}, although it happened first; both have the key ${key}.`,
-      ru: `Событие ${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+    'later-before-earlier': ({ event, later, key, where, placeKind }) => ({
+      en: `${event} appears after ${later} in ${placeText(placeKind, where).en}, although it happened first; both have the key ${key}.`,
+      ru: `В ${placeText(placeKind, where).ru} событие ${later} обогнало более раннее ${event}, хотя у обоих ключ ${key}.`,
     }),
     'overtaken-in-retry': ({ event, later, key, via }) => ({
-      en: `${event} went through ${via} and was applied after ${later}, although it happened first; both have the key ${key}.`,
-      ru: `Событие ${event} прошло через ${via} и обработано после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+      en: `${event} went through topic ${via} and was applied after ${later}, although it happened first; both have the key ${key}.`,
+      ru: `Пока событие ${event} шло через топик ${via}, его обогнало более позднее ${later}, хотя у обоих ключ ${key}.`,
     }),
   },
 } satisfies InvariantTexts;
@@ -145,5 +146,6 @@ function checkArrival(
     return;
   }
   const args = { event, later: last.event, key, where: group ?? topic };
-  addEvidence(state.findings, { code: 'later-before-earlier', step: world.step, args });
+  const evidence = { code: 'later-before-earlier', step: world.step, args } as const;
+  addEvidence(state.findings, withPlaceKind(group === null ? 'topic' : 'group', evidence));
 }

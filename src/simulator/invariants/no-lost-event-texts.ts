@@ -29,39 +29,39 @@ export const texts = {
     }),
     'lost-by-compaction': ({ event, record, group }) => ({
       en: `group ${group} never applied ${event}: compaction removed ${record} first.`,
-      ru: `Группа ${group} не обработала ${event}: компакция удалила его запись (${record}) раньше.`,
+      ru: `Группа ${group} не успела обработать ${event}: запись (${record}) удалила компакция.`,
     }),
     'lost-in-election': ({ event, record }) => ({
       en: `Kafka acknowledged ${event}, but the new leader does not have ${record}.`,
-      ru: `Kafka подтвердила ${event}, но у нового лидера его записи (${record}) нет.`,
+      ru: `Kafka подтвердила приём события ${event}, но до нового лидера запись (${record}) не дошла.`,
     }),
     'lost-in-transaction': ({ event, table, record }) => ({
       en: `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
-      ru: `Событие ${event} сохранено в ${table}, но транзакция Kafka с его записью (${record}) не закоммичена.`,
+      ru: `Событие ${event} есть в таблице ${table}, но транзакция Kafka, в которой его отправили (${record}), не закоммичена.`,
     }),
     'lost-unparked': ({ record, group, topic }) => ({
-      en: `group ${group} will not read ${record} again, but neither applied it nor sent it to ${topic}.`,
-      ru: `Группа ${group} больше не прочитает ${record}, хотя не обработала эту запись и не отправила её в ${topic}.`,
+      en: `group ${group} will not read ${record} again, but neither applied it nor sent it to topic ${topic}.`,
+      ru: `Группа ${group} пропустила запись (${record}): не обработала её и не отправила в топик ${topic}.`,
     }),
     'lost-after-parking': ({ record, group, topic }) => ({
-      en: `group ${group} dead-lettered ${record} to ${topic}, but that copy was deleted before any group applied it.`,
-      ru: `Группа ${group} отправила ${record} в ${topic}, но копия удалена раньше, чем её обработали.`,
+      en: `group ${group} dead-lettered ${record} to topic ${topic}, but that copy was deleted before any group applied it.`,
+      ru: `Группа ${group} переложила запись (${record}) в топик ${topic}, но оттуда её удалили раньше, чем успели обработать.`,
     }),
     'lost-tombstone': ({ event, table, key }) => ({
       en: `${event} of ${table} is in Kafka, but its tombstone for the key ${key} is not.`,
-      ru: `${event} из ${table} есть в Kafka, а его tombstone для ключа ${key} туда не попал.`,
+      ru: `Событие ${event} из таблицы ${table} попало в Kafka, а его tombstone для ключа ${key} — нет.`,
     }),
     'lost-part': ({ event, table, number, count }) => ({
       en: `${event} of ${table} becomes ${count} records, but record ${number} is not in Kafka.`,
-      ru: `Для ${event} из ${table} запись ${number} из ${count} не попала в Kafka.`,
+      ru: `Событие ${event} из таблицы ${table} попало в Kafka не целиком: не хватает записи ${number} из ${count}.`,
     }),
     'lost-before-publish': ({ event, table }) => ({
       en: `${event} counts as published in ${table}, but it is not in Kafka.`,
-      ru: `Событие ${event} в ${table} числится отправленным, но в Kafka его нет.`,
+      ru: `Судя по таблице ${table}, событие ${event} уже отправлено, но в Kafka его нет.`,
     }),
     'never-published': ({ event, table }) => ({
       en: `${event} has a row in ${table}, but it is not in Kafka.`,
-      ru: `Событие ${event} сохранено в ${table}, но в Kafka не попало.`,
+      ru: `Событие ${event} есть в таблице ${table}, но в Kafka не попало.`,
     }),
   },
 } satisfies InvariantTexts;

@@ -26,19 +26,19 @@ const texts = {
   evidence: {
     'event-without-fact': ({ event, record, table }) => ({
       en: `${record} carries ${event}, but ${table} never had a committed row for it.`,
-      ru: `В Kafka лежит событие ${event} (${record}), а закоммиченной строки для него в ${table} никогда не было.`,
+      ru: `Событие ${event} ушло в Kafka (${record}), а его строку в ${table} так и не закоммитили.`,
     }),
     'row-of-aborted': ({ event, table, record }) => ({
       en: `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
-      ru: `У ${event} есть строка в ${table}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+      ru: `Событие ${event} попало в таблицу ${table}, хотя транзакция Kafka, в которой его отправили (${record}), не закоммичена.`,
     }),
     'call-of-aborted': ({ event, effect, record }) => ({
       en: `${effect} was called for ${event}, but the transaction of ${record} did not commit.`,
-      ru: `Вызов ${effect} для ${event} выполнен, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+      ru: `Для события ${event} вызвали ${effect}, хотя транзакция Kafka, в которой его отправили (${record}), не закоммичена.`,
     }),
     'record-of-aborted': ({ event, topic, record }) => ({
-      en: `${event} was forwarded to ${topic}, but the transaction of ${record} did not commit.`,
-      ru: `Событие ${event} отправлено дальше в ${topic}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+      en: `${event} was forwarded to topic ${topic}, but the transaction of ${record} did not commit.`,
+      ru: `Событие ${event} переслали в топик ${topic}, хотя исходная транзакция Kafka (${record}) не закоммичена.`,
     }),
   },
 } satisfies InvariantTexts;

@@ -22,7 +22,7 @@ const waits = (what: string) => ['not-exercised', `The data may still catch up: 
 const unread = waits('group main has yet to process orders-0@0 and commit its offset');
 const miscounted = (found: number) => [
   'violated',
-  `app.items.n is ${found} for id=1, but should be 10.1 (initial value: 10, distinct events in orders: 1).`,
+  `app.items.n is ${found} for id=1, but should be 10.1 (initial value: 10, distinct events in topic orders: 1).`,
 ];
 
 test.each<[string, string, string[], string[]]>([
@@ -33,9 +33,9 @@ test.each<[string, string, string[], string[]]>([
     [write('(1, null), (2, 2)'), 'C: INSERT INTO items VALUES (3, 3), (1, 1)'],
     [
       'violated',
-      'app.items has n=10 for id=1, but the newest state in shop.items is n=NULL.',
-      'id=2 is in shop.items, but has no row in app.items.',
-      'app.items has a row for id=3, which is deleted or never existed in shop.items.',
+      'app.items has n=10 for id=1, but the newest state in table shop.items is n=NULL.',
+      'id=2 is in table shop.items, but has no row in table app.items.',
+      'app.items has a row for id=3, which is deleted or never existed in table shop.items.',
       'app.items has more than one row for id=1.',
     ],
   ],
@@ -47,20 +47,25 @@ test.each<[string, string, string[], string[]]>([
     waits('e1 is waiting in shop.outbox to be published'),
   ],
   ['a copy in a transaction', copy, ['C: BEGIN'], waits('C has a transaction open or is waiting for a reply')],
-  ['an empty source', copy, ['C: DELETE FROM items'], ['not-exercised', 'Nothing in shop.items has a value for id.']],
+  [
+    'an empty source',
+    copy,
+    ['C: DELETE FROM items'],
+    ['not-exercised', 'Nothing in table shop.items has a value for id.'],
+  ],
   ['a copied deletion', copy, [write('(1, 1)'), 'W: DELETE FROM items', 'C: DELETE FROM items'], ['holds']],
   ['a late duplicate', ofTopic(), [e1, e2, e1, set(0.2), commit(3)], ['holds']],
   [
     'an older version',
     ofTopic('version: v'),
     [e1, e2, set(0.2), commit(2)],
-    ['violated', 'app.items has n=0.2 for id=1, but the newest state in orders is n=0.1.'],
+    ['violated', 'app.items has n=0.2 for id=1, but the newest state in topic orders is n=0.1.'],
   ],
   [
     'an omitted field',
     ofTopic('columns: { n: v }'),
     [e2, send('e3'), commit(2)],
-    ['violated', 'app.items has n=10 for id=1, but the newest state in orders is v=9.'],
+    ['violated', 'app.items has n=10 for id=1, but the newest state in topic orders is v=9.'],
   ],
   [
     'a tombstone',
@@ -68,7 +73,7 @@ test.each<[string, string, string[], string[]]>([
     [e1, e2, 'W: { produce: { topic: orders, key: k, value: null } }', 'C: DELETE FROM items'],
     ['holds'],
   ],
-  ['a misspelt field', ofTopic('version: w'), [e1], ['not-exercised', 'Nothing in orders has a value for w.']],
+  ['a misspelt field', ofTopic('version: w'), [e1], ['not-exercised', 'Nothing in topic orders has a value for w.']],
   [
     'two rows for a fact',
     rows,
@@ -99,15 +104,20 @@ test.each<[string, string, string[], string[]]>([
     'a lost call',
     everyCall,
     [e1, e2, commit(2)],
-    ['violated', 'id=1 is in orders (events: e1, e2), but charge was never called for it.'],
+    ['violated', 'id=1 is in topic orders (events: e1, e2), but charge was never called for it.'],
   ],
   [
     'a lost row',
     everyRow,
     [e1, e2, "C: INSERT INTO done VALUES ('e1', 10)", commit(2)],
-    ['violated', 'v=9 is in orders (events: e2), but has no row in app.done.'],
+    ['violated', 'v=9 is in topic orders (events: e2), but has no row in table app.done.'],
   ],
-  ['a topic without facts', everyRow, [send('a')], ['not-exercised', 'No new event in orders has a value for v.']],
+  [
+    'a topic without facts',
+    everyRow,
+    [send('a')],
+    ['not-exercised', 'No new event in topic orders has a value for v.'],
+  ],
   [
     'a call for a reused id',
     everyCall,
@@ -120,7 +130,7 @@ test.each<[string, string, string[], string[]]>([
   ['a double count before the commit', counter(), [e1, e1, set(10.2)], miscounted(10.2)],
   ['a skipped event', counter(), [e1, commit(1)], miscounted(10)],
   ['a counter that is behind', counter(), [e1], unread],
-  ['no amounts', counter('add: m'), [e1], ['not-exercised', 'There is no event to count in orders with m.']],
+  ['no amounts', counter('add: m'), [e1], ['not-exercised', 'There is no event to count in topic orders with m.']],
   [
     'a custom invariant of the same name',
     '{ name: once-per-fact, database: app, sql: TABLE items, message: Mine. }',
@@ -140,7 +150,7 @@ test.each([
   expect(await verdictTexts(server, withReplica)).toEqual(expected);
 });
 
-const lacksTicket = ['violated', 'ticket_id=k is in db.tickets, but has no row in app.tickets.'];
+const lacksTicket = ['violated', 'ticket_id=k is in table db.tickets, but has no row in table app.tickets.'];
 
 test.each([
   ['has yet to poll', 0, '', 'advance: 1s', waits('e1 is waiting in db.outbox to be published')],

@@ -51,7 +51,7 @@ const judge = (steps: readonly string[], records?: string[], invariants = all) =
   verdictTexts(server, billing(invariants, steps, records));
 const skipsBad = 'group billing never applied bad: it continues from offset 1 and skips orders-0@0.';
 const unhandled = 'C committed offset 1 for group billing before orders-0@0 was processed.';
-const unparked = 'group billing will not read orders-0@0 again, but neither applied it nor sent it to dlq.';
+const unparked = 'group billing will not read orders-0@0 again, but neither applied it nor sent it to topic dlq.';
 
 describe.each([
   ['with an id', bad, skipsBad],
@@ -83,7 +83,7 @@ describe.each([
       [rejects(), commit, 'delete-records: { topic: dlq, partition: 0, before: end }'],
       [
         'violated',
-        'group billing dead-lettered orders-0@0 to dlq, but that copy was deleted before any group applied it.',
+        'group billing dead-lettered orders-0@0 to topic dlq, but that copy was deleted before any group applied it.',
         'holds',
         'holds',
       ],
@@ -133,7 +133,7 @@ test('key-order tracks a dead-lettered event', async () => {
   const steps = [park, 'C: { fetch: 1 }', pay('good'), `C: "INSERT INTO payments VALUES ('bad', 1)"`];
   expect(await judge(steps, [bad, good], 'key-order')).toEqual([
     'violated',
-    'bad went through dlq and was applied after good, although it happened first; both have the key anna.',
+    'bad went through topic dlq and was applied after good, although it happened first; both have the key anna.',
   ]);
 });
 
@@ -146,7 +146,7 @@ test('data invariants do not wait for a dead-lettered event, and still count the
   expect(await withTotal(5)).toEqual(['holds', 'holds']);
   expect(await withTotal(20)).toEqual([
     'violated',
-    'shop.totals.n is 20, but should be 10 (initial value: 0, distinct events in orders: 1).',
+    'shop.totals.n is 20, but should be 10 (initial value: 0, distinct events in topic orders: 1).',
     'holds',
   ]);
 });

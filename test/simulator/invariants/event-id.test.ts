@@ -144,7 +144,7 @@ test('key-order follows the id into a dead-letter topic, and explore distinguish
   const options = { invariants: 'key-order', group: 'dead-letter: retry' };
   expect(await verdictTexts(server, shop('event-id: header.id', steps, options))).toEqual([
     'violated',
-    'e1 went through retry and was applied after e2, although it happened first; both have the key k.',
+    'e1 went through topic retry and was applied after e2, although it happened first; both have the key k.',
   ]);
   const text = shop(
     `event-id: header.id, records: [{ ${record('e1')} }]`,

@@ -17,6 +17,7 @@ const before = (step: number, event: string, later: string, where = topic, key =
   code: 'later-before-earlier',
   step,
   args: { event, later, key, where },
+  shownArgs: { event, later, key, where, placeKind: where === topic ? 'topic' : 'group' },
 });
 
 /** Rows of the source, committed in this order. */

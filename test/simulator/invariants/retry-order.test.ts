@@ -24,7 +24,7 @@ test.each<[string, (actor: string, event: string) => string]>([
   };
   expect(await judge(apply('C', 'e2'), apply('R', 'e1'))).toEqual([
     'violated',
-    'e1 went through retry and was applied after e2, although it happened first; both have the key k.',
+    'e1 went through topic retry and was applied after e2, although it happened first; both have the key k.',
   ]);
   expect(await judge(apply('R', 'e1'), apply('C', 'e2'), apply('R', 'e1'))).toEqual(['holds']);
 });

@@ -3,6 +3,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { nodeHost } from '../../../src/common/platform/node/host.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { openPostgres } from '../../../src/servers/postgres/server/open-postgres.js';
+import {
+  allowsOutcome,
+  findNewRowEvents,
+  newHandlerProgress,
+} from '../../../src/simulator/invariants/handler-contract.js';
+import { compareWithBuiltIn, recordContentKey } from '../../../src/simulator/invariants/matches-built-in.js';
 import { locateViolations } from '../../../src/simulator/invariants/violations/locate-violations.js';
 import { eventsOf } from '../../../src/simulator/trace/steps.js';
 import { sharedServer } from '../../support/embedded-server.js';
@@ -143,6 +149,23 @@ function testOn(open: () => Promise<DatabaseServer>): void {
 
 describe('on PGlite', () => {
   testOn(async () => openServer());
+
+  test("an external handler's row matches the event and the built-in variant's row by value", async () => {
+    const steps = [send('1', '7'), 'fetch', insert('a', '7.0')];
+    const { trace, world } = await play(server, scenario(['numeric'], '', steps, role('effect', 'a')));
+    const gains = findNewRowEvents(eventsOf(trace, 'rows-committed').at(-1)!, world);
+    const progress = { ...newHandlerProgress(), commits: [{ operation: 1, gains, isKnown: true, isConfirmed: true }] };
+    const check = (event: string) => {
+      const rows = [{ table: 'a', event, columns: ['v'], values: [event] }];
+      const handlings = new Map([[recordContentKey(world.recordsOf('7')[0]!), { kind: 'valid', rows } as const]]);
+      const comparison = compareWithBuiltIn([{ processes: ['C'], database: 'd', handlings }], trace, world);
+      return [comparison?.verdict, allowsOutcome(progress, 'applied', event, ['effect'])];
+    };
+    expect([check('7'), check('8')]).toEqual([
+      ['holds', true],
+      ['violated', false],
+    ]);
+  });
 
   test('only a challenge compares expected tables by type', async () => {
     const areTablesMet = async (text: string) =>

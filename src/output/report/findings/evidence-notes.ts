@@ -8,7 +8,10 @@ export function evidenceNotes(runs: readonly Run[], file: string): string {
     .flatMap(({ branch, invariants }) =>
       invariants.flatMap(({ name, announced, evidence, furtherEvidence }) => {
         if (announced) return [];
-        const notes = evidence.flatMap(({ code, shownArgs }) => (shownArgs ? [sentences[code](shownArgs)] : []));
+        // The kind of a place alone is not worth repeating the problem for.
+        const notes = evidence.flatMap(({ code, shownArgs }) =>
+          shownArgs && !shownArgs.placeKind ? [sentences[code](shownArgs)] : [],
+        );
         if (furtherEvidence > 0) notes.push(atEnd.evidenceCut(evidence.length, furtherEvidence));
         return notes.map((note) => `${[file, branch.name ?? [], name, note].flat().join(': ')}\n`);
       }),

@@ -6,8 +6,8 @@ import { listExternalHandlers } from '../../../simulator/scenario/external-handl
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { PictureEnd } from '../../picture/picture.js';
 import { problemsOf } from '../../stored/problems/problems.js';
-import { notExercisedReason } from '../../stored/problems/run-findings.js';
 import { describeHandlerBugs } from '../findings/external-handler.js';
+import { explainNotExercised } from '../findings/not-exercised.js';
 import type { Report } from '../report.js';
 import { deadLetterTexts } from '../run-report/dead-letters.js';
 import { missingIdTexts } from '../run-report/missing-ids.js';
@@ -53,7 +53,7 @@ function buildVerdict(
   const skipped = invariant.columns?.skipped.join(', ') ?? '';
   const evidence = sentences((format) => [
     ...evidenceTexts(invariant, format, run, { isMessageShown: true }),
-    verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
+    verdict === 'not-exercised' && explainNotExercised(invariant, format.wording),
     hasExternalHandler && announced && format.wording.programReport.unavoidable(name),
     skipped && format.words.skippedColumns(skipped),
     ...(name === 'no-lost-event' ? deadLetterTexts(run.world, format) : []),

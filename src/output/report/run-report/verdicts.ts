@@ -8,7 +8,7 @@ import { locateViolations } from '../../../simulator/invariants/violations/locat
 import { isOptionalOperation } from '../../../simulator/trace/external-handler.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { problemsOf, unmetInStepText } from '../../stored/problems/problems.js';
-import { notExercisedReason } from '../../stored/problems/run-findings.js';
+import { explainNotExercised } from '../findings/not-exercised.js';
 import { type Formatter, indent } from '../formatter.js';
 import { describeFoundRow, type Violation } from '../narration/violation.js';
 import { deadLetterAdvice, deadLetterTexts } from './dead-letters.js';
@@ -162,7 +162,7 @@ export function invariantReasons(run: Run, format: Formatter): string[] {
   return [
     ...unexpected,
     ...unexercised.map(
-      (invariant) => `${words.notExercised(invariant.name)} ${notExercisedReason(invariant, wording)}`,
+      (invariant) => `${words.notExercised(invariant.name)} ${explainNotExercised(invariant, wording)}`,
     ),
     ...(unexercised.length > 0 && !hasExternalHandler ? [wording.atEnd.howToExercise] : []),
   ];

@@ -1,6 +1,7 @@
 import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
+import { placeText, withPlaceKind } from '../place-kind.js';
 import { fieldsKey, isCopied, isOlder, keyTypes, pairType } from './comparison.js';
 import { type FieldReader, type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
@@ -14,33 +15,33 @@ export const copyTexts = {
   },
   example: 'invariants:\n  - copy-matches-source: { copy: cache.items, source: shop.items, key: id }',
   evidence: {
-    'copy-differs': ({ copy, source, key, found, newest }) => ({
-      en: `${copy} has ${found} for ${key}, but the newest state in ${source} is ${newest}.`,
-      ru: `В ${copy} для ${key} записано ${found}, а последнее состояние в ${source} — ${newest}.`,
+    'copy-differs': ({ copy, source, placeKind, key, found, newest }) => ({
+      en: `${copy} has ${found} for ${key}, but the newest state in ${placeText(placeKind, source).en} is ${newest}.`,
+      ru: `В таблице ${copy} у строки с ${key} стоит ${found}, хотя по последним данным в ${placeText(placeKind, source).ru} должно быть ${newest}.`,
     }),
-    'copy-lacks-row': ({ copy, source, key }) => ({
-      en: `${key} is in ${source}, but has no row in ${copy}.`,
-      ru: `${key} есть в ${source}, а в ${copy} такой строки нет.`,
+    'copy-lacks-row': ({ copy, source, placeKind, key }) => ({
+      en: `${key} is in ${placeText(placeKind, source).en}, but has no row in table ${copy}.`,
+      ru: `Данные с ${key} есть в ${placeText(placeKind, source).ru}, но до таблицы ${copy} не дошли.`,
     }),
-    'copy-has-extra-row': ({ copy, source, key }) => ({
-      en: `${copy} has a row for ${key}, which is deleted or never existed in ${source}.`,
-      ru: `В ${copy} лишняя строка ${key}: в ${source} её удалили или никогда не было.`,
+    'copy-has-extra-row': ({ copy, source, placeKind, key }) => ({
+      en: `${copy} has a row for ${key}, which is deleted or never existed in ${placeText(placeKind, source).en}.`,
+      ru: `В таблице ${copy} лишняя строка с ${key}: в ${placeText(placeKind, source).ru} эти данные удалены или их там не было.`,
     }),
     'copy-repeats-row': ({ copy, key }) => ({
       en: `${copy} has more than one row for ${key}.`,
-      ru: `В ${copy} несколько строк с ${key}.`,
+      ru: `В таблице ${copy} несколько строк с ${key}.`,
     }),
-    'source-lacks-values': ({ source, names }) => ({
-      en: `Nothing in ${source} has a value for ${names}.`,
-      ru: `В ${source} нет данных с ${names}.`,
+    'source-lacks-values': ({ source, placeKind, names }) => ({
+      en: `Nothing in ${placeText(placeKind, source).en} has a value for ${names}.`,
+      ru: `В ${placeText(placeKind, source).ru} нет ни одного значения ${names}.`,
     }),
-    'source-repeats-key': ({ source, key }) => ({
-      en: `${source} has several rows for ${key}; name the column that orders them in "version".`,
-      ru: `В ${source} несколько строк с ${key}; укажите в "version" колонку, которая задаёт их порядок.`,
+    'source-repeats-key': ({ source, placeKind, key }) => ({
+      en: `${key} has several rows in ${placeText(placeKind, source).en}; name the column that orders them in "version".`,
+      ru: `В ${placeText(placeKind, source).ru} несколько строк с ${key}; укажите в "version" колонку, которая задаёт их порядок.`,
     }),
-    'no-shared-columns': ({ copy, source }) => ({
-      en: `${copy} and ${source} share only the key; name what to compare in "columns".`,
-      ru: `У ${copy} и ${source} общий только ключ; укажите в "columns", что сравнивать.`,
+    'no-shared-columns': ({ copy, source, placeKind }) => ({
+      en: `${copy} and ${placeText(placeKind, source).en} share only the key; name what to compare in "columns".`,
+      ru: `В таблице ${copy} и в ${placeText(placeKind, source).ru} нет общих полей, кроме ключа. Укажите в "columns", что сравнивать.`,
     }),
   },
 } satisfies DataInvariantTexts;
@@ -75,7 +76,8 @@ export function copyMatchesSource(spec: CopySpec): Invariant<State, Code> {
     },
     interest: (event) =>
       changesTopic(event) || ['drain-began', 'run-ended', 'rows-committed'].includes(event.kind) ? 'event' : 'nothing',
-    verdict: (state, world) => (state.unfinished ? checkCopy(spec, state, world) : toVerdict(newFindings())),
+    verdict: (state, world) =>
+      state.unfinished ? withSourceKind(spec, checkCopy(spec, state, world)) : toVerdict(newFindings()),
   };
 }
 
@@ -124,6 +126,16 @@ function checkCopy(spec: CopySpec, state: State, world: WorldState): Verdict<Cod
   const skipped = candidates.map(({ column }) => column).filter((column) => !compared.includes(column));
   const holds = toVerdict({ ...findings, exercised: true });
   return spec.columns || all.length === 0 ? holds : { ...holds, columns: { compared, skipped } };
+}
+
+function withSourceKind({ source }: CopySpec, verdict: Verdict<Code>): Verdict<Code> {
+  const kind = 'topic' in source ? 'topic' : 'table';
+  const { evidence, reason } = verdict;
+  return {
+    ...verdict,
+    evidence: evidence.map((each) => withPlaceKind(kind, each)),
+    ...(reason && { reason: withPlaceKind(kind, reason) }),
+  };
 }
 
 function describeSides({ copy, source }: CopySpec) {

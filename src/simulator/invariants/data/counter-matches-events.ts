@@ -19,16 +19,16 @@ export const counterTexts = {
     'invariants:\n  - counter-matches-events:\n      { counter: shop.stock.reserved, topic: orders, add: amount, key: sku }',
   evidence: {
     'counter-differs': ({ counter, key, found, expected, start, count, topic }) => ({
-      en: `${counter} is ${found}${key ? ` for ${key}` : ''}, but should be ${expected} (initial value: ${start}, distinct events in ${topic}: ${count}).`,
-      ru: `Счётчик ${counter}${key ? ` для ${key}` : ''} равен ${found}, а должно быть ${expected} (начальное значение: ${start}, разных событий в ${topic}: ${count}).`,
+      en: `${counter} is ${found}${key ? ` for ${key}` : ''}, but should be ${expected} (initial value: ${start}, distinct events in topic ${topic}: ${count}).`,
+      ru: `Счётчик ${counter}${key ? ` для ${key}` : ''} показывает ${found} вместо ${expected} (в начале было ${start}, уникальных событий в топике ${topic} — ${count}).`,
     }),
     'no-event-to-count': ({ topic, names }) => ({
-      en: `There is no event to count in ${topic}${names ? ` with ${names}` : ''}.`,
-      ru: `В ${topic} нет событий${names ? ` с ${names}` : ''}, которые можно посчитать.`,
+      en: `There is no event to count in topic ${topic}${names ? ` with ${names}` : ''}.`,
+      ru: `Считать нечего: в топике ${topic} нет событий${names ? ` с ${names}` : ''}.`,
     }),
     'counter-not-a-number': ({ counter, found }) => ({
       en: `${counter} has the value ${found}, which is not a number.`,
-      ru: `В ${counter} лежит не число: ${found}.`,
+      ru: `В колонке ${counter} лежит не число: ${found}.`,
     }),
   },
 } satisfies DataInvariantTexts;

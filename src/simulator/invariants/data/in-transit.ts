@@ -13,7 +13,7 @@ export const inTransitTexts = {
   }),
   'waits-for-relay': ({ event, table }) => ({
     en: `The data may still catch up: ${event} is waiting in ${table} to be published.`,
-    ru: `Данные ещё могут сойтись: ${event} ждёт отправки в ${table}.`,
+    ru: `Данные ещё могут сойтись: событие ${event} лежит в таблице ${table} и ждёт отправки.`,
   }),
   'waits-for-replica': ({ database }) => ({
     en: `The data may still catch up: replica ${database} is behind its primary.`,
@@ -21,7 +21,7 @@ export const inTransitTexts = {
   }),
   'waits-for-client': ({ actor }) => ({
     en: `The data may still catch up: ${actor} has a transaction open or is waiting for a reply.`,
-    ru: `Данные ещё могут сойтись: у ${actor} открыта транзакция, или он ждёт ответа.`,
+    ru: `Данные ещё могут сойтись: ${actor} не завершил транзакцию или ждёт ответа.`,
   }),
 } satisfies EvidenceTexts;
 

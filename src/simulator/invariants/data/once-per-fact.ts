@@ -26,47 +26,47 @@ export const factTexts = {
   evidence: {
     'rows-of-one-fact': ({ table, fact, count, events }) => ({
       en: `${table} has ${count} rows for ${fact}${events ? ` (events: ${events})` : ''}.`,
-      ru: `Дубль: строка с ${fact} записана в ${table} ${timesInRussian(count)}${events ? ` (события: ${events})` : ''}.`,
+      ru: `Строка с ${fact} попала в таблицу ${table} ${timesInRussian(count)}${eventsInRussian(events)}.`,
     }),
     'calls-for-one-fact': ({ effect, fact, count, events }) => ({
       en: `${effect} was called ${count} times for ${fact} (events: ${events}).`,
-      ru: `Дубль: ${effect} для ${fact} вызван ${timesInRussian(count)} (события: ${events}).`,
+      ru: `Вызов ${effect} для ${fact} выполнен ${timesInRussian(count)}${eventsInRussian(events)}.`,
     }),
     'fact-without-row': ({ table, fact, topic, events }) => ({
-      en: `${fact} is in ${topic} (events: ${events}), but has no row in ${table}.`,
-      ru: `Для ${fact} есть события в ${topic} (${events}), но нет строки в ${table}.`,
+      en: `${fact} is in topic ${topic} (events: ${events}), but has no row in table ${table}.`,
+      ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а в таблице ${table} такой строки нет.`,
     }),
     'fact-without-call': ({ effect, fact, topic, events }) => ({
-      en: `${fact} is in ${topic} (events: ${events}), but ${effect} was never called for it.`,
-      ru: `Для ${fact} есть события в ${topic} (${events}), но не было вызова ${effect}.`,
+      en: `${fact} is in topic ${topic} (events: ${events}), but ${effect} was never called for it.`,
+      ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а вызова ${effect} так и не было.`,
     }),
     'records-of-one-fact': ({ output, fact, count }) => ({
-      en: `${output} has ${count} committed records for ${fact}.`,
-      ru: `Дубль: запись с ${fact} закоммичена в ${output} ${timesInRussian(count)}.`,
+      en: `${fact} has ${count} committed records in topic ${output}.`,
+      ru: `Запись с ${fact} закоммичена в топик ${output} ${timesInRussian(count)}.`,
     }),
     'fact-without-record': ({ output, fact, topic, events }) => ({
-      en: `${fact} is in ${topic} (events: ${events}), but has no committed record in ${output}.`,
-      ru: `Для ${fact} есть события в ${topic} (${events}), но нет закоммиченной записи в ${output}.`,
+      en: `${fact} is in topic ${topic} (events: ${events}), but has no committed record in topic ${output}.`,
+      ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а в топике ${output} такой закоммиченной записи нет.`,
     }),
     'fact-of-aborted': ({ fact, topic }) => ({
-      en: `${fact} was handled, but no transaction committed it to ${topic}.`,
-      ru: `Событие с ${fact} обработано, хотя ни одна транзакция с ним в ${topic} не закоммичена.`,
+      en: `${fact} was handled, but no transaction committed it to topic ${topic}.`,
+      ru: `Событие с ${fact} обработано, хотя в топик ${topic} его так и не закоммитили.`,
     }),
     'no-record-with-fact': ({ output, names }) => ({
-      en: `No committed record in ${output} has a value for ${names}.`,
-      ru: `В ${output} нет закоммиченных записей со значением в ${names}.`,
+      en: `No committed record in topic ${output} has a value for ${names}.`,
+      ru: `В топике ${output} нет закоммиченных записей со значением ${names}.`,
     }),
     'call-of-unknown-fact': ({ effect, fact }) => ({
       en: `It is unclear whether ${effect} was called for ${fact}: the check needs an event in Kafka with a unique id.`,
       ru: `Неясно, был ли вызов ${effect} для ${fact}: для этого в Kafka нужно событие с уникальным id.`,
     }),
     'no-event-with-fact': ({ topic, names }) => ({
-      en: `No new event in ${topic} has a value for ${names}.`,
-      ru: `В ${topic} нет новых событий со значением в ${names}.`,
+      en: `No new event in topic ${topic} has a value for ${names}.`,
+      ru: `В топике ${topic} нет новых событий со значением ${names}.`,
     }),
     'no-row-with-fact': ({ table, names }) => ({
       en: `No row in ${table} has a value for ${names}.`,
-      ru: `В ${table} нет строк со значением в ${names}.`,
+      ru: `В таблице ${table} нет строк со значением ${names}.`,
     }),
     'no-call-with-fact': ({ effect, names }) => ({
       en: `${effect} was never called for an event in Kafka that has ${names}.`,
@@ -74,6 +74,10 @@ export const factTexts = {
     }),
   },
 } satisfies DataInvariantTexts;
+
+function eventsInRussian(events = ''): string {
+  return events && ` (${events.includes(', ') ? 'события' : 'событие'} ${events})`;
+}
 
 type Code = keyof typeof factTexts.evidence | InTransit['code'];
 

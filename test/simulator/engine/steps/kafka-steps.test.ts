@@ -184,7 +184,14 @@ describe('a delayed produce', () => {
     expect(run.invariants.map(({ verdict, evidence }) => [verdict, evidence])).toEqual([
       [
         'violated',
-        [{ code: 'later-before-earlier', step: 3, args: { event: 'e1', later: 'e2', key: 'k', where: 't' } }],
+        [
+          {
+            code: 'later-before-earlier',
+            step: 3,
+            args: { event: 'e1', later: 'e2', key: 'k', where: 't' },
+            shownArgs: { event: 'e1', later: 'e2', key: 'k', where: 't', placeKind: 'topic' },
+          },
+        ],
       ],
     ]);
     expect(run.verdict).toBe('as-announced');

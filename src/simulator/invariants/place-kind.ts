@@ -1,0 +1,19 @@
+// A topic, a table and a group can have the same name, so a message must say which one it means.
+
+import type { LocalText } from '../../common/model/text.js';
+import type { Evidence } from './invariant.js';
+
+const russianNouns: Readonly<Record<string, string>> = { topic: 'топике', table: 'таблице', group: 'группе' };
+
+/** Adds the argument `placeKind` for human-readable reports only. */
+export function withPlaceKind<Piece extends Pick<Evidence, 'args'>>(
+  placeKind: 'topic' | 'table' | 'group',
+  evidence: Piece,
+): Piece {
+  return { ...evidence, shownArgs: { ...evidence.args, placeKind } };
+}
+
+/** Completes "in ...", for example with `topic orders`. */
+export function placeText(kind: string | undefined, name = ''): LocalText {
+  return kind ? { en: `${kind} ${name}`, ru: `${russianNouns[kind]} ${name}` } : { en: name, ru: name };
+}
