@@ -3,18 +3,20 @@ import { type Exploration, type ExploreOptions, explore } from '../../src/simula
 import type { BaseScenario } from '../../src/simulator/scenario/generate/scenario-yaml.js';
 import { loadValidScenario } from './play.js';
 
-export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Partial<Omit<BaseScenario, 'source'>> {
+export interface Wanted
+  extends Pick<ExploreOptions, 'bound' | 'chooser' | 'signal'>,
+    Partial<Omit<BaseScenario, 'source'>> {
   /** The maximum number of schedules to run. */
   readonly schedules?: number;
 }
 
 /** Explores a scenario given as text; by default its first branch. */
 export function explored(server: DatabaseServer, source: string, wanted: Wanted): Promise<Exploration> {
-  const { schedules = Number.POSITIVE_INFINITY, bound, chooser, ...rest } = wanted;
+  const { schedules = Number.POSITIVE_INFINITY, bound, chooser, signal, ...rest } = wanted;
   const scenario = loadValidScenario(source);
   const branch = scenario.branches[0]?.name ?? null;
   const world = { source, scenario, branch, variant: null, processes: 1, ...rest };
-  return explore(world, server, { bound, chooser, shouldStop: ({ played }) => played >= schedules });
+  return explore(world, server, { bound, chooser, signal, shouldStop: ({ played }) => played >= schedules });
 }
 
 /** A history consumer and one event for each of the listed partitions. */

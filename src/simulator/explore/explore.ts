@@ -82,6 +82,8 @@ export interface Exploration {
    * incomplete, but a report must name them.
    */
   readonly skippedOverlaps: ReadonlyMap<EngineRefusal['reason'], number>;
+  /** Whether another session could affect a statement between its inner steps, where the search cannot pause it. */
+  readonly skipsInnerRaces: boolean;
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
   readonly endless: number;
   readonly actors: readonly ExploredActor[];
@@ -156,6 +158,7 @@ export async function explore(
     queries: cachingServer.queries,
     refused: space.refused,
     skippedOverlaps: space.skippedOverlaps,
+    skipsInnerRaces: explorer.innerRaces.found,
     endless: space.endless,
   };
 }
@@ -170,7 +173,15 @@ export function summarizeGraph(
   counterexample: Counterexample | null,
 ): Omit<
   Exploration,
-  'complete' | 'hitStateLimit' | 'states' | 'played' | 'queries' | 'refused' | 'skippedOverlaps' | 'endless'
+  | 'complete'
+  | 'hitStateLimit'
+  | 'states'
+  | 'played'
+  | 'queries'
+  | 'refused'
+  | 'skippedOverlaps'
+  | 'skipsInnerRaces'
+  | 'endless'
 > {
   const { base } = setup;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));

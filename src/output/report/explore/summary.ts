@@ -217,6 +217,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
         ]
       : []),
     ...(skippedOverlaps.size > 0 ? [texts.skippedOverlaps([...skippedOverlaps.keys()])] : []),
+    ...(exploration.skipsInnerRaces ? [texts.innerRaces] : []),
     ...(exploration.endless > 0 ? [texts.endless(exploration.endless)] : []),
     ...(unavoidable.schedules > 0n ? [texts.unavoidableIn(format(unavoidable.schedules))] : []),
   ];

@@ -39,7 +39,7 @@ function hasTransactionControl(sql: string): boolean {
   return someCodeToken(sql, (tokens, index, isBody) => isBody && isWord(tokens[index], 'commit', 'rollback'));
 }
 
-function listFunctions(schema: string): string[] {
+export function listFunctions(schema: string): string[] {
   const tokens = codeTokens(schema);
   return tokens.flatMap((token, index) => {
     const nameIndex = index + (isOperator(tokens[index + 2], '.') ? 3 : 1);

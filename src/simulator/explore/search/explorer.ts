@@ -11,6 +11,7 @@ import { type FaultBound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
 import { finishAndCheck } from './end-check.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
+import { InnerRaceDetector } from './inner-races.js';
 import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
 import { type MoveFailure, TransitionCache } from './transition-cache.js';
 
@@ -23,6 +24,7 @@ export class Explorer {
   readonly played = { schedules: 0, moves: 0 };
   readonly space: StateSpace;
   readonly root: SearchState;
+  readonly innerRaces: InnerRaceDetector;
   readonly interner: StateInterner;
   /** The run that supplied the root state. The first schedule reuses it. */
   #unusedRun: FreeRun | null;
@@ -33,6 +35,7 @@ export class Explorer {
     bound: FaultBound,
     run: FreeRun,
   ) {
+    this.innerRaces = new InnerRaceDetector(setup.scenario);
     this.interner = new StateInterner(server);
     this.space = new StateSpace(new TransitionCache(run.participants, server), bound);
     this.root = this.space.internState(this.interner.capture(run), noFaultsUsed);
@@ -132,6 +135,7 @@ export class Explorer {
   }
 
   async #checkEndState(run: FreeRun, state: SearchState): Promise<void> {
+    this.innerRaces.inspect(run.world);
     try {
       const { violated, unavoidable } = await finishAndCheck(run);
       this.space.recordVerdict(state, { violated, unavoidable });

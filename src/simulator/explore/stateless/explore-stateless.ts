@@ -59,6 +59,7 @@ export async function exploreStateless(
     queries: 0,
     refused,
     skippedOverlaps: search.skippedOverlaps,
+    skipsInnerRaces: search.innerRaces.found,
     endless: search.endless,
     stateless: {
       queued: chooser || cannotRun() ? null : tree.queuedByKind(),

@@ -14,6 +14,7 @@ import { countFault, type FaultBound, noFaultsUsed } from '../search/bound.js';
 import type { Chooser } from '../search/chooser.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
 import { finishAndCheck } from '../search/end-check.js';
+import { InnerRaceDetector } from '../search/inner-races.js';
 import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';
 import { measureFootprint } from './footprint.js';
 import { violatedByReference } from './reference-run.js';
@@ -70,6 +71,7 @@ export class StatelessSearch {
    * excludes them.
    */
   readonly unavoidable = { schedules: 0, violated: new Set<string>() };
+  readonly innerRaces: InnerRaceDetector;
   readonly #enabled: EnabledMoves;
 
   constructor(
@@ -81,6 +83,7 @@ export class StatelessSearch {
     this.tree = new ScheduleTree(({ actor, action, fault, site, occurrence }) =>
       [programs.get(actor), action, fault, site?.step, occurrence].join(),
     );
+    this.innerRaces = new InnerRaceDetector(setup.scenario);
     this.#enabled = new EnabledMoves(options.bound);
   }
 
@@ -116,6 +119,7 @@ export class StatelessSearch {
     const { run } = attempt.recorder;
     const steps = attempt.recorder.steps();
     this.options.onEnd?.(run);
+    this.innerRaces.inspect(run.world);
     this.sawDifferentRecords ||= hasDifferentRecords(run);
     try {
       this.#recordEnd(attempt, steps, await this.#checkEndState(attempt));

@@ -1,0 +1,55 @@
+// A nonblocking lock request (try-lock, SKIP LOCKED, NOWAIT) comes after the statement's snapshot. The lock's holder can
+// commit in between: the statement then gets the lock, but does not see the holder's writes.
+
+import { codeTokens, functionNameAt } from './code.js';
+import type { Token } from './lexer.js';
+import { isOperator, isWord } from './split.js';
+
+const isTryLock = (tokens: readonly Token[], at: number) => functionNameAt(tokens, at).startsWith('pg_try_advisory_');
+
+/** Whether the token belongs to SKIP LOCKED or NOWAIT. */
+function isWaitPolicy(tokens: readonly Token[], at: number): boolean {
+  const isSkipLocked = (start: number) => isWord(tokens[start], 'skip') && isWord(tokens[start + 1], 'locked');
+  return isWord(tokens[at], 'nowait') || isSkipLocked(at) || isSkipLocked(at - 1);
+}
+
+/** Whether the statement requests such a lock, and also reads rows that PostgreSQL does not recheck after locking. */
+export function readsBeforeNonblockingLock(tokens: readonly Token[]): boolean {
+  const sources = tokens.filter(
+    (token, at) => isWord(token, 'from', 'join', 'merge') && !isWord(tokens[at - 1], 'delete', 'distinct'),
+  ).length;
+  return tokens.some((_, at) => (sources > 0 && isTryLock(tokens, at)) || (sources > 1 && isWaitPolicy(tokens, at)));
+}
+
+/**
+ * Makes every such request wait, also in dollar-quoted function bodies. A statement that waits for the holder's commit
+ * has the same result as the original one that is delayed until then. Line numbers do not change.
+ */
+export function withBlockingLocks(text: string): string {
+  const tokens = codeTokens(text);
+  const replacements = new Map<Token | undefined, string>();
+  for (const [at, token] of tokens.entries()) {
+    if (isWaitPolicy(tokens, at)) replacements.set(token, '');
+    if (token.kind === 'dollar-string' && isWord(tokens[at - 1], 'as', 'do'))
+      replacements.set(
+        token,
+        token.text.replace(token.value, () => withBlockingLocks(token.value)),
+      );
+    if (!isTryLock(tokens, at)) continue;
+    // The result must be true, and must still be a function call, which is also valid in FROM and after a schema.
+    replacements.set(token, `booleq(true, ${token.value.replace('try_', '')}`);
+    replacements.set(findClosingParenthesis(tokens.slice(at + 1)), ') IS NOT NULL)');
+  }
+  const parts = tokens.map(
+    (token, at) => text.slice(tokens[at - 1]?.end, token.start) + (replacements.get(token) ?? token.text),
+  );
+  return parts.join('') + text.slice(tokens.at(-1)?.end);
+}
+
+function findClosingParenthesis(tokens: readonly Token[]): Token | undefined {
+  let depth = 0;
+  return tokens.find((token) => {
+    if (isOperator(token, '(')) depth++;
+    return isOperator(token, ')') && --depth === 0;
+  });
+}

@@ -1,0 +1,52 @@
+// The search interrupts a statement only at a lock wait. This file finds the statements for which that may hide a race.
+
+import { codeTokens, functionNameAt } from '../../../servers/postgres/sql/code.js';
+import { readsBeforeNonblockingLock } from '../../../servers/postgres/sql/nonblocking-locks.js';
+import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
+import { listFunctions } from '../../engine/operations/autocommit-writes.js';
+import type { World } from '../../engine/world/world.js';
+import type { Scenario } from '../../scenario/scenario.js';
+
+/** Inspects the statements that runs have sent to a database with several participants. */
+export class InnerRaceDetector {
+  /** Whether one of them runs a function or a trigger, or takes a nonblocking lock after its snapshot. */
+  found = false;
+  readonly #inspected = new Set<string>();
+  readonly #functions: readonly string[];
+  readonly #triggerTables: readonly string[];
+
+  constructor({ databases }: Scenario) {
+    const schemas = databases.flatMap(({ schema }) => (schema.kind === 'custom' ? schema.sql : []));
+    this.#functions = schemas.flatMap(listFunctions);
+    this.#triggerTables = schemas.flatMap(listTriggerTables);
+  }
+
+  inspect(world: World): void {
+    for (const event of world.recorder.events) {
+      if (this.found) return;
+      if (event.kind !== 'operation' || !event.sql || this.#inspected.has(event.sql.text)) continue;
+      const { actor, sql } = event;
+      if (this.#hasInnerSteps(sql.text))
+        this.found = [...world.participant(actor).databases.keys()].some((name) => world.sharesDatabase(actor, name));
+      else this.#inspected.add(sql.text);
+    }
+  }
+
+  #hasInnerSteps(statement: string): boolean {
+    const tokens = codeTokens(statement);
+    const writes = tokens.some((token) => isWord(token, 'insert', 'update', 'delete'));
+    const runsCode = tokens.some(
+      ({ value }, at) =>
+        this.#functions.includes(functionNameAt(tokens, at)) || (writes && this.#triggerTables.includes(value)),
+    );
+    return runsCode || isWord(tokens[0], 'call', 'do') || readsBeforeNonblockingLock(tokens);
+  }
+}
+
+function listTriggerTables(schema: string): string[] {
+  return splitStatements(schema).flatMap(({ tokens }) => {
+    if (!tokens.slice(1, 4).some((token) => isWord(token, 'trigger'))) return [];
+    const on = tokens.findIndex((token) => isWord(token, 'on'));
+    return tokens[on + (isOperator(tokens[on + 2], '.') ? 3 : 1)]?.value ?? [];
+  });
+}
