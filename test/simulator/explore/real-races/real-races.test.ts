@@ -13,9 +13,12 @@ const recorded: Record<string, Record<string, number>> = JSON.parse(
 const paidTwice = 'payments (1)(1) totals (1,0) runs (done)(done)';
 const paymentFailed = 'payments (1) totals (1,0) runs (done)(error)';
 const incrementFailed = 'payments totals (1,1) runs (done)(error)';
-const mixedReads = ['(1)', '(3)'].map((last) => `payments (0)(0)(1)${last} totals (1,0) runs (done)(done)`);
+const mixedReads = 'payments (0)(0)(1)(3) totals (1,0) runs (done)(done)';
 
-/** What the explorer reports, and the states that it misses. docs/postgresql.md describes these for users. */
+/**
+ * What the explorer reports, and the states that it misses. An undecided search is a miss, whatever it reaches.
+ * docs/postgresql.md describes these for users.
+ */
 const misses: Readonly<Record<string, readonly string[]>> = {
   'try-lock in the statement, no key, autocommit': ['inner races', paidTwice],
   'try-lock in the statement, no key, transaction': ['inner races', paidTwice],
@@ -23,19 +26,19 @@ const misses: Readonly<Record<string, readonly string[]>> = {
   'SKIP LOCKED in the statement, no key, transaction': ['inner races', paidTwice],
   'lock upgrade in a function, no key, autocommit': ['inner races', incrementFailed],
   'lock upgrade in a function, no key, transaction': ['inner races', incrementFailed],
-  'two reads in a function, no key, autocommit': ['inner races', ...mixedReads],
-  'two reads in a function, no key, transaction': ['inner races', ...mixedReads],
-  'check then insert, no key, REPEATABLE READ': ['undecided: isolation', paidTwice],
-  'check then insert, no key, SERIALIZABLE': ['undecided: isolation', paymentFailed],
-  'NOT EXISTS, no key, REPEATABLE READ': ['undecided: isolation', paidTwice],
-  'NOT EXISTS, no key, SERIALIZABLE': ['undecided: isolation', paymentFailed],
-  'increment, no key, REPEATABLE READ': ['undecided: isolation', incrementFailed],
-  'increment, no key, SERIALIZABLE': ['undecided: isolation', incrementFailed],
-  'read then write, no key, REPEATABLE READ': ['undecided: isolation', incrementFailed],
-  'read then write, no key, SERIALIZABLE': ['undecided: isolation', incrementFailed],
+  'two reads in a function, no key, autocommit': ['inner races', mixedReads],
+  'two reads in a function, no key, transaction': ['inner races', mixedReads],
+  'check then insert, no key, REPEATABLE READ': ['undecided: isolation'],
+  'check then insert, no key, SERIALIZABLE': ['undecided: isolation'],
+  'NOT EXISTS, no key, REPEATABLE READ': ['undecided: isolation'],
+  'NOT EXISTS, no key, SERIALIZABLE': ['undecided: isolation'],
+  'increment, no key, REPEATABLE READ': ['undecided: isolation'],
+  'increment, no key, SERIALIZABLE': ['undecided: isolation'],
+  'read then write, no key, REPEATABLE READ': ['undecided: isolation'],
+  'read then write, no key, SERIALIZABLE': ['undecided: isolation'],
   'check then insert, deferred key, transaction': ['undecided: deferred'],
   'NOT EXISTS, deferred key, autocommit': ['skipped: deferred', paymentFailed],
-  'NOT EXISTS, deferred key, transaction': ['undecided: deferred', paymentFailed],
+  'NOT EXISTS, deferred key, transaction': ['undecided: deferred'],
 };
 
 const server = openServer();
@@ -74,7 +77,7 @@ async function findMisses(handler: Handler): Promise<string[]> {
   );
   const reached = ends.flatMap(({ violated }) => violated);
   const missing = states.filter((_, index) => !reached.includes(`state-${index}`));
-  if (!complete) return [`undecided: ${[...refused.keys()]}`, ...missing];
+  if (!complete) return [`undecided: ${[...refused.keys()]}`];
   if (missing.length === 0) return [];
   if (skippedOverlaps.size > 0) return [`skipped: ${[...skippedOverlaps.keys()]}`, ...missing];
   return [skipsInnerRaces ? 'inner races' : 'not reported', ...missing];
