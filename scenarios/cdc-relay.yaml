@@ -30,8 +30,8 @@ processes:
   relay: { program: relay, variant: cdc, database: tickets, topic: tickets.status.v1 }
   history: { program: history, variant: inbox, group: history, database: history }
 actors:
-  slow-request: { database: tickets, formerly: W1 }
-  fast-request: { database: tickets, formerly: W2 }
+  long-request: { database: tickets, formerly: W1 }
+  quick-request: { database: tickets, formerly: W2 }
 invariants:
   - no-lost-event
   - no-phantom-event
@@ -39,16 +39,16 @@ invariants:
   - drained
 
 steps:
-  - slow-request: BEGIN
-  - slow-request: |
+  - long-request: BEGIN
+  - long-request: |
       INSERT INTO outbox (event_id, ticket_id, payload) VALUES ('event-ticket-900', 'ticket-42',
         '{"event_id": "event-ticket-900", "ticket_id": "ticket-42", "from_status": "open", "to_status": "resolved", "changed_at": "2026-10-03T08:00:00Z"}')
-  - fast-request: |
+  - quick-request: |
       INSERT INTO outbox (event_id, ticket_id, payload) VALUES ('event-ticket-700', 'ticket-7',
         '{"event_id": "event-ticket-700", "ticket_id": "ticket-7", "from_status": "open", "to_status": "closed", "changed_at": "2026-10-03T08:00:30Z"}')
     say:
-      en: slow-request holds seq 1 in an open transaction. fast-request gets seq 2 and commits at once.
-      ru: slow-request получил seq 1 и держит транзакцию. fast-request получает seq 2 и сразу коммитит.
+      en: long-request holds seq 1 in an open transaction. quick-request gets seq 2 and commits at once.
+      ru: long-request получил seq 1 и держит транзакцию. quick-request получает seq 2 и сразу коммитит.
 
 branches:
   commit-order:
@@ -63,7 +63,7 @@ branches:
           ru: >-
             Это CDC (change data capture), как в Debezium: relay читает журнал PostgreSQL (WAL) через слот репликации.
             Строки он не отмечает, а подтверждает слоту позицию, до которой всё отправил.
-      - slow-request: COMMIT
+      - long-request: COMMIT
       - run: relay
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700, event-ticket-900] } } }
         ask:
@@ -78,8 +78,8 @@ branches:
             - { en: "Both rows, this time in seq order", ru: "Обе строки, теперь по порядку seq" }
           right: 2
           because:
-            en: The slot follows the order of commits, not of INSERTs, and slow-request committed second.
-            ru: Слот идёт по порядку COMMIT, а не INSERT, и slow-request закоммитил вторым.
+            en: The slot follows the order of commits, not of INSERTs, and long-request committed second.
+            ru: Слот идёт по порядку COMMIT, а не INSERT, и long-request закоммитил вторым.
       - run: { process: history, until: idle }
         expect: { outcome: applied }
     end:
@@ -99,7 +99,7 @@ branches:
   crash:
     title: { en: the relay crashes before it confirms, ru: "relay падает, не подтвердив позицию" }
     steps:
-      - slow-request: COMMIT
+      - long-request: COMMIT
       - run: relay
         fault: { confirm: { kind: crash-before, occurrence: 2 } }
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700, event-ticket-900] } } }
@@ -139,12 +139,12 @@ branches:
     steps:
       - run: relay
         expect: { log: { tickets.status.v1: { 0: [event-ticket-700] } } }
-      - slow-request: COMMIT
+      - long-request: COMMIT
       - recreate-slot: relay
         say:
-          en: A failover loses the slot before the relay has read slow-request's commit.
-          ru: Слот пропал при failover, и relay не успел прочитать транзакцию slow-request.
-      - fast-request: |
+          en: A failover loses the slot before the relay has read long-request's commit.
+          ru: Слот пропал при failover, и relay не успел прочитать транзакцию long-request.
+      - quick-request: |
           INSERT INTO outbox (event_id, ticket_id, payload) VALUES ('event-ticket-901', 'ticket-42',
             '{"event_id": "event-ticket-901", "ticket_id": "ticket-42", "from_status": "resolved", "to_status": "closed", "changed_at": "2026-10-03T08:01:00Z"}')
       - run: relay

@@ -31,10 +31,10 @@ actors:
 invariants:
   - no-lost-event
   - name: good-orders-are-paid
-    sql: SELECT 'order-2' AS waiting WHERE NOT EXISTS (SELECT FROM payments WHERE event_id = 'order-2')
+    sql: SELECT 'order-2' AS event_id WHERE NOT EXISTS (SELECT FROM payments WHERE event_id = 'order-2')
     message:
-      en: Nothing is wrong with this order, but it is not paid.
-      ru: С этим заказом всё в порядке, но он не оплачен.
+      en: Boris placed a valid order, but it is still not paid.
+      ru: С заказом Бориса всё в порядке, но он так и не оплачен.
 define:
   charge: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
 
@@ -98,7 +98,7 @@ steps:
 branches:
   # Stored links refer to this run as "main".
   main:
-    title: { en: endless retries, ru: бесконечные ретраи }
+    title: { en: retries only, ru: только ретраи }
     steps:
       - check: { lag: { billing: { orders: { 0: 2, 1: 0 } } } }
         ask:

@@ -26,31 +26,31 @@ topics:
 processes:
   relay: { program: relay, strategy: id-cursor, database: tickets, topic: tickets.status.v1 }
 actors:
-  slow-request: { database: tickets, formerly: W1 }
-  fast-request: { database: tickets, formerly: W2 }
+  long-request: { database: tickets, formerly: W1 }
+  quick-request: { database: tickets, formerly: W2 }
 invariants:
   - no-lost-event
   - no-phantom-event
 
 steps:
-  - slow-request: BEGIN
-  - slow-request: |
+  - long-request: BEGIN
+  - long-request: |
       INSERT INTO outbox (event_id, ticket_id, payload)
       VALUES ('event-ticket-900', 'ticket-42', '{"event_id": "event-ticket-900", "to_status": "resolved"}') RETURNING seq
     expect: { rows: [[1]] }
   - advance: 1s
-  - fast-request: |
+  - quick-request: |
       INSERT INTO outbox (event_id, ticket_id, payload)
       VALUES ('event-ticket-700', 'ticket-7', '{"event_id": "event-ticket-700", "to_status": "closed"}') RETURNING seq
     expect: { rows: [[2]] }
     say:
-      en: fast-request commits at once, while slow-request's transaction is still open.
-      ru: fast-request коммитит сразу, а транзакция slow-request ещё открыта.
+      en: quick-request commits at once, while long-request's transaction is still open.
+      ru: quick-request коммитит сразу, а транзакция long-request ещё открыта.
   - run: relay
     say:
       en: This relay does not set published_at. It saves the last seq in relay_cursor.
       ru: Этот relay не трогает published_at, а пишет последний seq в relay_cursor.
-  - slow-request: COMMIT
+  - long-request: COMMIT
   - run: relay
     ask:
       question:

@@ -36,8 +36,8 @@ topics:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0 } }
 actors:
-  slow-request: { database: tickets, formerly: W1 }
-  fast-request: { database: tickets, formerly: W2 }
+  long-request: { database: tickets, formerly: W1 }
+  quick-request: { database: tickets, formerly: W2 }
   poller-1: { database: tickets, memory: { cursor: 0 }, formerly: R1 }
   poller-2: { database: tickets, memory: { cursor: 0 }, formerly: R2 }
   history: { database: history, group: history, formerly: C1 }
@@ -46,16 +46,16 @@ invariants:
   - one-row-per-event
 
 steps:
-  - slow-request: BEGIN
-  - slow-request: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42') RETURNING seq
+  - long-request: BEGIN
+  - long-request: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42') RETURNING seq
     expect: { rows: [[1]] }
     say:
       en: The ticket service handles both requests in parallel. This one will take longer.
       ru: Сервис тикетов обрабатывает оба запроса параллельно. Этот займёт больше времени.
-  - fast-request: BEGIN
-  - fast-request: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-43') RETURNING seq
+  - quick-request: BEGIN
+  - quick-request: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-43') RETURNING seq
     expect: { rows: [[2]] }
-  - fast-request: COMMIT
+  - quick-request: COMMIT
 
 branches:
   cursor:
@@ -66,11 +66,11 @@ branches:
         expect: { rows: [[2, event-ticket-901, ticket-43]] }
         ask:
           question:
-            en: slow-request has not committed yet. The relay poller-1 polls for rows above its cursor, which starts at 0. What will it get?
-            ru: Транзакция slow-request ещё открыта. Relay poller-1 выбирает строки после курсора, а курсор равен 0. Что он получит?
+            en: long-request has not committed yet. The relay poller-1 polls for rows above its cursor, which starts at 0. What will it get?
+            ru: Транзакция long-request ещё открыта. Relay poller-1 выбирает строки после курсора, а курсор равен 0. Что он получит?
           answers:
             - { en: "Rows 1 and 2, at once", ru: "Строки 1 и 2, сразу" }
-            - { en: "Rows 1 and 2, after waiting for slow-request", ru: "Строки 1 и 2, когда дождётся slow-request" }
+            - { en: "Rows 1 and 2, after waiting for long-request", ru: "Строки 1 и 2, когда дождётся long-request" }
             - { en: "Only row 2, at once", ru: "Только строку 2, сразу" }
           right: 3
           because:
@@ -86,7 +86,7 @@ branches:
         say:
           en: poller-1 keeps the seq of the last event that it sent in memory. That number is its cursor.
           ru: poller-1 запоминает seq последнего отправленного события. Это число в памяти и есть курсор.
-      - slow-request: COMMIT
+      - long-request: COMMIT
         expect: { tag: COMMIT }
       - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         expect: { rows: [] }
@@ -137,7 +137,7 @@ branches:
       - poller-1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 1 }
-      - slow-request: COMMIT
+      - long-request: COMMIT
         expect: { tag: COMMIT }
       - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: batch
@@ -191,7 +191,7 @@ branches:
         say:
           en: poller-1 moves its cursor to 2. In this branch it reads rows but does not send them.
           ru: poller-1 сдвигает курсор на 2. В этой ветке он только читает, без отправки.
-      - slow-request: COMMIT
+      - long-request: COMMIT
         expect: { tag: COMMIT }
       - poller-2: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         as: batch

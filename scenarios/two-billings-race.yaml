@@ -84,10 +84,10 @@ branches:
         say:
           en: >-
             In this version of billing, inbox has no primary key. A SELECT looks for the marker instead, and returns "new"
-            if there is none.
+            if there is none. We will need keyed_inbox later.
           ru: >-
             В этой версии billing у inbox нет первичного ключа. Вместо него маркер ищет SELECT: если маркера нет, он
-            отвечает new.
+            отвечает new. Таблица keyed_inbox понадобится позже.
       - billing-1: { do: mark }
       - billing-1: { do: charge }
       - billing-2: BEGIN

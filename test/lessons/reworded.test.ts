@@ -56,7 +56,7 @@ test('a link may use the former name of an actor', async () => {
 test.each([
   ['C1: fetch', 'history: fetch'],
   ['kill R1', 'crash: poller-1'],
-  ["W1: SELECT 'W1'", `slow-request: "SELECT 'W1'"`],
+  ["W1: SELECT 'W1'", `long-request: "SELECT 'W1'"`],
 ])('play accepts the former name in %s', (typed, yaml) => {
   expect(readStep(typed, bundledScenario('sequence-gap'), () => 0).yaml).toBe(yaml);
 });

@@ -266,8 +266,11 @@ describe('list and show', () => {
   test('show describes a scenario without running it', async () => {
     const { code, out } = await cli(['show', 'history-first-refused']);
     expect(code).toBe(0);
-    expect(out.split('\n').slice(0, 9)).toEqual([
+    expect(out.split('\n').slice(0, 12)).toEqual([
       'history-first-refused · The history row goes before the marker',
+      'After losing an event, the history team swaps the order of its two transactions.',
+      'Now an agent resolves ticket-42, and her manager expects to see that in the',
+      'report.',
       'Swapping the two transactions does not help: the foreign key rejects a history',
       'row without a marker. No bad data is stored, but every delivery fails, and the',
       'committed offset never moves. A transactional inbox needs both writes in one',
