@@ -14,10 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.close());
 
-/**
- * The parts of the cases that need a server: isolation levels above READ COMMITTED, and rows that a statement misses
- * after a lock wait.
- */
+/** The parts of the cases that need a server, such as isolation levels above READ COMMITTED. */
 test.each(casesIn(new URL('./', import.meta.url)))('$name', async ({ scenario }) => {
   const runs = await runAllBranches(scenario, server);
   expect([overallVerdict(runs), runFindings(runs, wordings.en, limits.report)]).toEqual(['as-announced', []]);

@@ -136,7 +136,7 @@ const together: readonly Fact[] = [
   },
 ];
 
-/** Statements that re-read rows after a lock wait. An engine without `allWait` rejects them with a specific reason. */
+/** Statements that re-read rows after a lock wait. */
 const readingAgain: readonly Fact[] = [
   {
     fact: 'insert-or-select in one statement comes back empty after waiting, and the next statement sees the row (C4)',
@@ -198,7 +198,7 @@ function replyLine({ answer, resumed }: SessionResult): string {
   return [inLine(answer), ...resumed.map((each) => `${each.session.name}: ${inLine(each.answer)}`)].join('; ');
 }
 
-export function describeFacts(server: ServerOf, { allWait, aboveReadCommitted }: EngineTraits): void {
+export function describeFacts(server: ServerOf, { aboveReadCommitted }: EngineTraits): void {
   async function sessions(): Promise<(name: string) => Session> {
     const database = await server().createDatabase('d', schema);
     const all = new Map(['A', 'B'].map((name) => [name, database.session(name)]));
@@ -225,7 +225,7 @@ export function describeFacts(server: ServerOf, { allWait, aboveReadCommitted }:
   describe('a value seen on PostgreSQL', () => {
     it.each(alone)('$fact', play);
     it.each(together)('$fact', play);
-    it.each(readingAgain)('$fact', allWait ? play : refused);
+    it.each(readingAgain)('$fact', play);
     it.each(above)('$fact', aboveReadCommitted ? play : refused);
 
     it('pg_xact_status says in progress, committed or aborted (C11)', async () => {

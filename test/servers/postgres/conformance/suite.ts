@@ -36,7 +36,7 @@ export interface EngineTraits {
   readonly saves: boolean;
   /** Whether each session has its own connection, with the state that belongs to one. */
   readonly ownSessions: boolean;
-  /** Whether every statement may wait for a lock, and not only those of some forms. */
+  /** Whether a COMMIT may wait, and a blocked statement may share a sequence with other sessions. */
   readonly allWait: boolean;
   /** Whether the victim of a deadlock is always the statement that closes the cycle, even a COMMIT. */
   readonly exactVictims: boolean;
