@@ -36,6 +36,7 @@ it('grades every lesson whose only program is history', () => {
 it.each([
   ['inbox', 'crash-before-first-commit', 2],
   ['oneStatement', 'commit-lost-in-network', 2],
+  ['oneStatement', 'concurrent-duplicate', 6],
   ['catchesConflict', 'select-then-insert-race', 1],
   ['selectsAndCatches', 'select-then-insert-race', 1],
   ['commitsDuplicate', 'duplicate-900', 2],
@@ -50,6 +51,7 @@ it.each([
 });
 
 withSlowRows(it, { only: ['beginsOnPool', 'noRollback'] }).each([
+  ['answersFromSnapshot', 'concurrent-duplicate', ['applied-for-duplicate']],
   ['doesNothing', 'duplicate-900', ['nothing-stored']],
   ['alwaysUnknown', 'select-then-insert-race', ['never-stored']],
   ['autocommits', 'split-transaction-bug', ['two-transactions']],

@@ -135,6 +135,15 @@ function perProcess(create: (context: FakeContext) => FakeHandler): FakeHandler 
 }
 
 export const wrong = {
+  answersFromSnapshot: async ({ value }, { query }) => {
+    const { rows } = await query(
+      `WITH marker AS (INSERT INTO inbox VALUES ($1) ON CONFLICT DO NOTHING RETURNING event_id),
+         saved AS (INSERT INTO history_events SELECT event_id, $2, $3, $4, $5 FROM marker)
+         SELECT 1 FROM inbox WHERE event_id = $1`,
+      ...Object.values<string>(JSON.parse(value ?? '')),
+    );
+    return rows.length === 0 ? 'applied' : 'already-applied';
+  },
   swapsStatuses: withEvent((event) => ({ ...event, from_status: event.to_status, to_status: event.from_status })),
   dropsTimeZone: withEvent((event) => ({ ...event, changed_at: event.changed_at?.slice(0, 19) })),
   lowersId: withEvent((event) => ({ ...event, event_id: event.event_id?.toLowerCase() })),

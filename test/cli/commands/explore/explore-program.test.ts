@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { quoteForPosix } from '../../../../src/common/text/visible.js';
+import { actorRace, handlerRace, insertUnlessStored } from '../../../support/autocommit.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { historyWorld } from '../../../support/explore.js';
@@ -64,3 +65,15 @@ test('--postgres gives a built-in variant the same table as the embedded Postgre
   };
   expect(await resultOf('--postgres', (await sharedServer()).url)).toEqual(await resultOf());
 });
+
+test.each([
+  ['processes', handlerRace([insertUnlessStored])],
+  ['actors', actorRace],
+])('a saved autocommit race between %s also fails on a real server', { tags: 'slow' }, (_, source) =>
+  inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'race.yaml'), source);
+    await cli(['explore', 'race.yaml', '--faults', 'none', '--save', 'saved.yaml'], { cwd });
+    const { code, out } = await cli(['run', 'saved.yaml', '--postgres', (await sharedServer()).url], { cwd });
+    expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('e1 has 2 rows') });
+  }),
+);

@@ -91,6 +91,20 @@ describe('the reply cache', () => {
     }
   });
 
+  it.each(['LOCK TABLE inbox', 'SELECT pg_advisory_xact_lock(1)'])(
+    'forgets %s and an injected error at ROLLBACK',
+    async (lock) => {
+      await remembered.reset();
+      const session = (await remembered.createDatabase('d', definition)).session('S0');
+      const initial = remembered.state;
+      await session.begin();
+      await session.execute(lock);
+      await session.raise('53200');
+      await session.rollback();
+      expect(remembered.state).toBe(initial);
+    },
+  );
+
   it('still works after other code has used the server', async () => {
     const schedule: Schedule = [
       { session: 0, text: 'BEGIN' },
