@@ -172,7 +172,7 @@ export interface TableRows {
 }
 
 export interface InitialTable extends TableRows {
-  /** The type OID of each column; for a domain, that of its base type. */
+  /** The type OID of each column; for a domain, that of its base type; 0 for other user-defined types. */
   readonly types: readonly number[];
 }
 

@@ -100,6 +100,14 @@ export class ServerIds {
   }
 }
 
+/** PostgreSQL's `FirstNormalObjectId`. */
+const firstUserOid = 16_384;
+
+/** Replaces the OID of each user-defined type with 0, because it depends on the server's history. */
+export function keepBuiltInTypes(types: readonly number[] = []): number[] {
+  return types.map((type) => (type < firstUserOid ? type : 0));
+}
+
 function holdsIds(types: readonly number[]): boolean {
   return types.some((type) => kindOfType.has(type));
 }

@@ -167,6 +167,14 @@ describe('on PGlite', () => {
     ]);
   });
 
+  test('the trace does not depend on the OID of an enum', async () => {
+    const text = scenario(['mood'], '', [insert('a', 'ok')]).replace(
+      'schema:',
+      "schema: CREATE TYPE mood AS ENUM ('ok');",
+    );
+    expect((await play(server, text)).trace).toEqual((await play(server, text)).trace);
+  });
+
   test('only a challenge compares expected tables by type', async () => {
     const areTablesMet = async (text: string) =>
       eventsOf((await play(server, text)).trace, 'expectation').flatMap(({ subject, met }) =>

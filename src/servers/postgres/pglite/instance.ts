@@ -10,7 +10,7 @@ import { type ConversionResult, EngineRefusal, type SavedState, type TableRows }
 import { checkDefinition } from '../definition-failed.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { ReplyLimits } from '../reply-reader.js';
-import { ServerIds } from '../server-ids.js';
+import { keepBuiltInTypes, ServerIds } from '../server-ids.js';
 import type { SessionCall } from '../session-call.js';
 import { convertValue } from '../sessions/convert-value.js';
 import { Parking } from '../sessions/parking.js';
@@ -229,7 +229,7 @@ export class Instance {
     return readTables(this.backend, tables).map(({ table, result }) => {
       columnTypes.set(table, result.types);
       const { columns, rows } = this.#ids.renumberResult(result);
-      return { table, columns, rows, types: result.types };
+      return { table, columns, rows, types: keepBuiltInTypes(result.types) };
     });
   }
 

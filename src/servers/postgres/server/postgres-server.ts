@@ -12,6 +12,7 @@ import {
   type TableRows,
 } from '../database.js';
 import { DriverSql } from '../driver/driver-sql.js';
+import { keepBuiltInTypes } from '../server-ids.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import type { TypedTable } from '../table.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
@@ -128,7 +129,8 @@ export class PostgresServer implements DatabaseServer {
   }
 
   #toDatabase(state: ServerDatabase, tables: readonly TypedTable[]): Database {
-    const initial = this.#toTableRows(tables).map((rows, at) => ({ ...rows, types: tables[at]?.result.types ?? [] }));
+    const types = tables.map(({ result }) => keepBuiltInTypes(result.types));
+    const initial = this.#toTableRows(tables).map((rows, at) => ({ ...rows, types: types[at] ?? [] }));
     return {
       name: state.name,
       initial,

@@ -192,7 +192,7 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
       for (const names of [['a', 'b'], ['a'], ['a', 'b']]) {
         for (const name of names) {
           const { initial } = await server().createDatabase(name, 'CREATE TABLE t(a int)');
-          expect(initial).toEqual([{ table: 't', columns: ['a'], rows: [] }]);
+          expect(initial).toEqual([{ table: 't', columns: ['a'], types: [23], rows: [] }]);
         }
         await server().reset();
       }
