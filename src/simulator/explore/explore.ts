@@ -14,6 +14,7 @@ import { findCounterexample } from './counterexample/find-counterexample.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
 import { notGuaranteedBy, prepareSetup, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.js';
 import { CachingServer } from './reply-cache/caching-server.js';
+import { findUnusedSurrogateKeys } from './reply-cache/surrogate-keys.js';
 import type { FaultBound } from './search/bound.js';
 import type { Chooser } from './search/chooser.js';
 import { Explorer } from './search/explorer.js';
@@ -135,7 +136,7 @@ export async function explore(
   { bound, shouldStop, chooser, signal, onShorten }: ExploreOptions,
 ): Promise<Exploration> {
   const setup = prepareSetup(base);
-  const cachingServer = new CachingServer(server);
+  const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
   const explorer = await Explorer.open(setup, cachingServer, bound);
   const { root, space, played } = explorer;
   for (let more = true; more && space.size < limits.explore.states; ) {

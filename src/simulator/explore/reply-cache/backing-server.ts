@@ -13,6 +13,7 @@ import { type Route, routeBetween } from './route.js';
 import { emptyReply, type Query, type QueryResult, type Reply, type ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
 import { mayHoldNothing } from './state-changes.js';
+import { hideKeys, type SurrogateKey } from './surrogate-keys.js';
 
 interface DefinedDatabase {
   readonly name: string;
@@ -47,7 +48,11 @@ export class BackingServer {
   #isReleased = false;
   #current: ServerState | null = null;
 
-  constructor(readonly server: DatabaseServer) {}
+  constructor(
+    readonly server: DatabaseServer,
+    /** If not empty, these columns hold all of the server's counter values, and replies hide them. */
+    private hiddenKeys: readonly SurrogateKey[],
+  ) {}
 
   get databases(): readonly { readonly name: string; readonly initial: readonly TableRows[] }[] {
     return this.#defined.map(({ database }) => database);
@@ -56,6 +61,11 @@ export class BackingServer {
   async define(name: string, definition: string): Promise<Database> {
     if (this.#defined.length === 0) await this.server.reset();
     const database = await this.server.createDatabase(name, definition);
+    // Initial rows reach the trace with their real keys.
+    if (
+      database.initial.some(({ table, rows }) => rows.length > 0 && this.hiddenKeys.some((key) => key.table === table))
+    )
+      this.hiddenKeys = [];
     this.#defined.push({ name, definition, database });
     return database;
   }
@@ -82,6 +92,7 @@ export class BackingServer {
   /** Saves a baseline. No transaction may be open. */
   async save(): Promise<SavedState> {
     const saved = await this.server.save();
+    if (this.hiddenKeys.length > 0) return saved;
     // One sequence always exists: the one that generates UUIDs.
     this.hasCounters ||=
       saved.sequences.length > 1 || this.#defined.some(({ definition }) => usesCounter.test(definition));
@@ -129,7 +140,11 @@ export class BackingServer {
     const executed = isInterruption(query)
       ? { ...emptyReply(''), resumed: await this.#interrupt(query) }
       : present((await Promise.all(this.#execute(query))).at(-1), 'reply');
-    const reply = { ...executed, resumed: this.#withSessionKeys(executed.resumed) };
+    const reply = {
+      ...executed,
+      changes: this.#hideKeys(executed.changes),
+      resumed: this.#withSessionKeys(executed.resumed),
+    };
     const uncommitted = [await this.#readWrites(query, reply)];
     for (const each of reply.resumed) {
       const blocked = open.find(({ session }) => session === each.session)?.blockedQuery;
@@ -190,7 +205,20 @@ export class BackingServer {
   }
 
   async uncommitted(key: string): Promise<readonly RowChange[]> {
-    return present(this.#sessions.get(key), `session ${key}`).uncommitted();
+    return this.#hideKeys(await present(this.#sessions.get(key), `session ${key}`).uncommitted());
+  }
+
+  #hideKeys(changes: readonly RowChange[]): readonly RowChange[] {
+    const keys = this.hiddenKeys;
+    if (keys.length === 0) return changes;
+    return changes.map((change) => {
+      const { table, before, after } = change;
+      return {
+        ...change,
+        before: before && hideKeys(keys, table, before),
+        after: after && hideKeys(keys, table, after),
+      };
+    });
   }
 
   database(name: string): Database {
@@ -202,7 +230,7 @@ export class BackingServer {
     const keys = new Map([...this.#sessions].map(([key, session]) => [session, key]));
     return resumed.map(({ session, ...rest }) => {
       const key = present(keys.get(session), `session ${session.name}`);
-      return { ...rest, session: key, database: databaseOfKey(key) };
+      return { ...rest, changes: this.#hideKeys(rest.changes), session: key, database: databaseOfKey(key) };
     });
   }
 }

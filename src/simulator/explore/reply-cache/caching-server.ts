@@ -19,6 +19,7 @@ import { initialStateId, ReplyCache } from './reply-cache.js';
 import { emptyReply, type PendingQuery, type Query, type ServerState, type StateTracker } from './server-state.js';
 import { sessionKey } from './session-key.js';
 import { collectInitialRows } from './state-changes.js';
+import type { SurrogateKey } from './surrogate-keys.js';
 
 interface CachedResult extends SessionResult {
   readonly resumed: readonly (ResumedStatement & { readonly session: CachingSession })[];
@@ -45,8 +46,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   /** The queries not yet taken by the search; null once a reply depended on other sessions' deferred BEGINs. */
   #recentQueries: Query[] | null = [];
 
-  constructor(server: DatabaseServer) {
-    this.#backing = new BackingServer(server);
+  constructor(server: DatabaseServer, hiddenKeys: readonly SurrogateKey[] = []) {
+    this.#backing = new BackingServer(server, hiddenKeys);
     this.#cache = new ReplyCache(this.#backing);
   }
 

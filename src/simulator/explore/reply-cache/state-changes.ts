@@ -20,7 +20,7 @@ const onlyReads =
   /^\s*select\b(?![\s\S]*\b(?:for\s+(?:no\s+key\s+|key\s+)?(?:update|share)|\w*xact\w*|txid\w*|nextval|setval|set_config|pg_notify)\b|[\s\S]*advisory)/i;
 const leavesNoSessionState =
   /^\s*(?:begin|start|commit|end|rollback|abort|savepoint|release|insert|update|delete|select|with|values|merge|table|show|lock|call|set\s+(?:local|transaction|constraints))\b(?![\s\S]*(?:advisory(?!_xact)|set_config|pg_notify))/i;
-const mayLockRows = /\b(?:update|delete|merge|share)\b/i;
+const mayLockRows = /\b(?:update|delete|merge|share|call)\b|^\s*select\b(?!\s+pg_advisory)/i;
 const mayUseCounter = /\b(?:insert|merge|nextval|setval|\w*uuid\w*)\b/i;
 
 export function collectInitialRows(

@@ -36,7 +36,8 @@ export class StateInterner {
   readonly #shared = new PartInterner<SharedState>();
   readonly #locals = new PartInterner<LocalState>();
   readonly #invariants = new PartInterner<null>();
-  readonly #kinds = new Map<string, unknown>();
+  readonly #kinds = new PartInterner<null>();
+  readonly #kindIds = new Map<string, number>();
 
   constructor(readonly server: StateTracker) {}
 
@@ -68,11 +69,13 @@ export class StateInterner {
    * Returns a participant's symmetry class. Processes whose specs differ only in name share a class, and therefore
    * local states. Each actor has a separate class.
    */
-  #kindOf({ world }: FreeRun, actor: string): unknown {
-    const { name, ...kind } = world.processes.get(actor)?.spec ?? { name: null, actor };
-    const known = this.#kinds.get(actor) ?? kind;
-    this.#kinds.set(actor, known);
-    return known;
+  #kindOf({ world }: FreeRun, actor: string): number {
+    const known = this.#kindIds.get(actor);
+    if (known !== undefined) return known;
+    const { name: _, ...kind } = world.processes.get(actor)?.spec ?? { name: null, actor };
+    const { id } = this.#kinds.intern(canonicalJson(kind), null);
+    this.#kindIds.set(actor, id);
+    return id;
   }
 }
 

@@ -1,0 +1,101 @@
+// A rolled-back INSERT uses up a sequence value, so a column like `id serial` turns one state into many that differ only
+// in their ids. If no SQL reads or sets such a column, its values cannot affect a run, and the cache hides them.
+
+import type { Row } from '../../../common/model/sql.js';
+import { blockTokens, codeTokens } from '../../../servers/postgres/sql/code.js';
+import type { Token } from '../../../servers/postgres/sql/lexer.js';
+import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
+import { listSqlStatements, parseCode } from '../../programs/written/code.js';
+import type { Scenario } from '../../scenario/scenario.js';
+
+export interface SurrogateKey {
+  readonly table: string;
+  readonly column: string;
+  /** The column's position in its table. */
+  readonly index: number;
+}
+
+const generatedValue = /\b(?:\w*serial\d?|as identity|default gen_random_uuid)\b/;
+/** Any other counter, and the ways to use a column without naming it. */
+const mayObserveKeys =
+  /serial\d?\b|identity|sequence|nextval|uuid|xid|snapshot|to_json|\b(?:natural|like|inherits|partition|alter|view|execute)\b|(?<!count \( )\*/;
+
+const toText = (tokens: readonly Token[]) => tokens.map(({ value }) => value).join(' ');
+
+/**
+ * Returns all generated keys if none can affect a run, and otherwise an empty list. Only handlers with inline code on one
+ * database are analyzed.
+ */
+export function findUnusedSurrogateKeys({ databases, processes, branches }: Scenario): SurrogateKey[] {
+  const hasActorSql = branches.some(({ steps }) => steps.some(({ action }) => action === 'sql'));
+  const [database, other] = databases;
+  if (database?.schema.kind !== 'custom' || other || hasActorSql || database.rows.length > 0) return [];
+  if (processes.some(({ program }) => program !== 'handler')) return [];
+  const { keys, rest } = splitSchema(database.schema.sql);
+  const statements = processes.flatMap(({ programOptions }) =>
+    listSqlStatements(parseCode(programOptions.code ?? '', 'handler')),
+  );
+  // A handler can use a column of its query's result only by name.
+  const code = statements.map(({ text }) => text.replace(/^select\s+\*/i, 'SELECT'));
+  const queries = branches.flatMap(({ customInvariants }) => customInvariants.map(({ sql }) => sql));
+  const tokens = [...rest, ...codeTokens([...code, ...queries].join('\n'))];
+  const text = toText(tokens).toLowerCase();
+  const checks = JSON.stringify([database.bindings, branches.map(({ dataInvariants }) => dataInvariants)]);
+  const words = new Set(`${text} ${checks}`.split(/\W+/));
+  const isUsed = (key: SurrogateKey) => words.has(key.column) || mayInsertByPosition(key, tokens);
+  return mayObserveKeys.test(text) || keys.some(isUsed) ? [] : keys;
+}
+
+/** Separates the definitions of generated keys from the schema's other tokens, including those in function bodies. */
+function splitSchema(sql: string): { keys: SurrogateKey[]; rest: Token[] } {
+  const keys: SurrogateKey[] = [];
+  const rest: Token[] = [];
+  for (const { tokens } of splitStatements(sql)) {
+    const open = tokens.findIndex((token) => isOperator(token, '('));
+    const isTable = isWord(tokens[0], 'create') && isWord(tokens[1], 'table');
+    const definitions = (isTable ? splitList(tokens, open) : []).filter(([first]) => !isTableConstraint(first));
+    const hidden = definitions.flatMap((definition, index) => {
+      const [column = '', table = ''] = [definition[0]?.value, tokens[open - 1]?.value];
+      const type = toText(definition.slice(1));
+      if (!/^[a-z_\d]+$/.test(column) || !generatedValue.test(type) || /check|references|\( \w/.test(type)) return [];
+      keys.push({ table, column, index });
+      return definition;
+    });
+    rest.push(...tokens.filter((token) => !hidden.includes(token)), ...blockTokens({ tokens }));
+  }
+  return { keys, rest };
+}
+
+function isTableConstraint(first: Token | undefined): boolean {
+  return isWord(first, 'constraint', 'primary', 'unique', 'check', 'foreign', 'exclude');
+}
+
+/** Whether an INSERT without a column list may set the key. The INSERT of a MERGE names no table, so it always may. */
+function mayInsertByPosition({ table, index }: SurrogateKey, tokens: readonly Token[]): boolean {
+  return tokens.some((token, at) => {
+    if (!isWord(token, 'insert')) return false;
+    if (!isWord(tokens[at + 1], 'into')) return isWord(tokens[at + 1], 'values', 'overriding');
+    if (tokens[at + 2]?.value !== table) return isOperator(tokens[at + 3], '.');
+    if (!isWord(tokens[at + 3], 'values')) return !isOperator(tokens[at + 3], '(') || isWord(tokens[at + 4], 'select');
+    const value = splitList(tokens, at + 4)[index];
+    return value !== undefined && !isWord(value[0], 'default');
+  });
+}
+
+/** Splits the parenthesized list that starts at `open` into its items. */
+function splitList(tokens: readonly Token[], open: number): Token[][] {
+  const items: Token[][] = [[]];
+  let depth = 0;
+  for (const token of tokens.slice(open + 1)) {
+    if (isOperator(token, '(') || isOperator(token, '[')) depth++;
+    if ((isOperator(token, ')') || isOperator(token, ']')) && --depth < 0) break;
+    if (depth === 0 && isOperator(token, ',')) items.push([]);
+    else items.at(-1)?.push(token);
+  }
+  return items;
+}
+
+/** Replaces the keys in a row of `table` with NULL. */
+export function hideKeys(keys: readonly SurrogateKey[], table: string, row: Row): Row {
+  return row.map((value, at) => (keys.some((key) => key.table === table && key.index === at) ? null : value));
+}
