@@ -2,14 +2,17 @@
 
 import { platform } from '#platform';
 import { present } from '../../common/base/assert.js';
+import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
 import { type DatabaseServer, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
+import { findConcurrencyLesson } from '../../simulator/course/course.js';
+import { currentCourse } from '../../simulator/course/current-course.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
 import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
 import { StepRefused } from '../../simulator/engine/step-runner.js';
 import { explore, type Progress } from '../../simulator/explore/explore.js';
-import type { Challenge } from '../../simulator/scenario/challenge.js';
+import type { FixChallenge } from '../../simulator/scenario/challenge.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { resolveBound } from '../explore.js';
@@ -22,28 +25,28 @@ import {
   setupCodeError,
 } from './code-errors.js';
 import { applyPartTexts, type EditedChallenge, type PartTexts } from './edited-challenge.js';
+import { explainLoss, type LossFeedback } from './feedback/loss.js';
+import { describeCoverage } from './feedback/win.js';
 import { challengeTexts } from './texts.js';
 
 /** The result of an attack. It is plain data, so that a worker can send it to the page. */
 export type AttackResult =
   /**
    * The search completed without a violation. `schedules` is a count, stored as a string because it may be huge.
-   * `remark` points out a weakness in the code.
+   * `tried` says what was and was not tested, and `remark` points out a weakness in the code.
    */
-  | { readonly kind: 'won'; readonly schedules: string; readonly remark?: LocalText }
+  | { readonly kind: 'won'; readonly schedules: string; readonly tried: LocalText; readonly remark?: LocalText }
   /**
    * `source` is a scenario that reproduces the shortest attack. `isOtherInput` means that the code passed the first
    * branch but failed a later one.
    */
-  | {
+  | (LossFeedback & {
       readonly kind: 'lost';
       readonly source: string;
       readonly branch: string | null;
       readonly faults: number;
       readonly isOtherInput: boolean;
-      /** Why the code is stuck, if it is. */
-      readonly why?: LocalText;
-    }
+    })
   /** The code cannot run. `line` is 1-based within the part. */
   | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }
   /** Neither won nor lost. */
@@ -51,6 +54,8 @@ export type AttackResult =
 
 export interface AttackOptions {
   readonly signal?: AbortSignal;
+  /** The later lesson that adds a second instance. By default, it is looked up in the current course. */
+  readonly concurrencyLesson?: number | null;
   /** Called with the number of schedules run so far. */
   onProgress?(executed: number): void;
 }
@@ -69,7 +74,8 @@ export async function attack(
   let edited: EditedChallenge | null = null;
   try {
     edited = applyPartTexts(loaded, texts);
-    return await new Attacker(edited, server, options).attackAllBranches();
+    const { concurrencyLesson = findConcurrencyLesson(currentCourse(), loaded.file.target) } = options;
+    return await new Attacker(edited, server, { ...options, concurrencyLesson }).attackAllBranches();
   } catch (thrown) {
     const error = thrown instanceof ScenarioFailed && edited ? setupCodeError(thrown, edited.scenario) : thrown;
     if (error instanceof StudentCodeError)
@@ -92,7 +98,10 @@ function requireExercised({ invariants }: Run): AttackResult | null {
 }
 
 class Attacker {
-  readonly #challenge: Challenge & { readonly kind: 'mend' };
+  readonly #challenge: FixChallenge;
+  readonly #faultFreeRuns: Run[] = [];
+  readonly #firedFaults = new Set<FaultKind>();
+  #skipsOverlaps = false;
   #runCount = 0;
   #schedules = 0n;
   #reportedAt = 0;
@@ -114,24 +123,40 @@ class Attacker {
       if (end?.kind === 'lost') return end;
       open ??= end;
     }
+    if (open) return open;
+    const tried = describeCoverage(this.edited.scenario, {
+      runs: this.#faultFreeRuns,
+      faults: [...this.#firedFaults],
+      maxFaults: this.#challenge.maxFaults,
+      skipsOverlaps: this.#skipsOverlaps,
+      concurrencyLesson: this.options.concurrencyLesson ?? null,
+    });
     const remark = openTransactionRemark(this.edited.scenario);
-    return open ?? { kind: 'won', schedules: String(this.#schedules), ...(remark && { remark }) };
+    return { kind: 'won', schedules: String(this.#schedules), tried, ...(remark && { remark }) };
   }
 
   /** Attacks one branch. Returns null if no attack succeeds. */
   async #attackBranch(branch: BranchSpec): Promise<AttackResult | null> {
     const { source, scenario } = this.edited;
     const { faults, maxFaults, copies } = this.#challenge;
-    const lost = (text: string, name: string | null, count: number, why: LocalText | null): AttackResult => ({
+    const lost = async (
+      text: string,
+      name: string | null,
+      count: number,
+      run: Run,
+      whyStuck: LocalText | null,
+    ): Promise<AttackResult> => ({
       ...{ kind: 'lost', source: this.#asPlainScenario(text), branch: name, faults: count },
-      ...{ isOtherInput: branch !== scenario.branches[0], ...(why && { why }) },
+      isOtherInput: branch !== scenario.branches[0],
+      ...(await explainLoss(run, whyStuck, scenario, this.#challenge)),
     });
     // `violates` describes the author's starting code, not the student's.
     const [withoutFaults, stuck] = await this.#run(scenario, { ...branch, end: { ...branch.end, violates: null } });
     if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return cannotRun('limit');
     const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
     if (lacksWork || withoutFaults.invariants.some(({ verdict }) => verdict === 'violated'))
-      return lost(source, branch.name, 0, stuck);
+      return lost(source, branch.name, 0, withoutFaults, stuck);
+    this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return requireExercised(withoutFaults);
     const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
     const { signal } = this.options;
@@ -141,10 +166,12 @@ class Attacker {
       signal,
     });
     [this.#runCount, this.#schedules] = [this.#runCount + search.played, this.#schedules + search.schedules];
+    for (const kind of search.fired) this.#firedFaults.add(kind);
+    this.#skipsOverlaps ||= search.skippedOverlaps.size > 0;
     const { counterexample } = search;
     if (counterexample) {
-      const [, why] = await this.#run(counterexample.scenario, counterexample.run.branch);
-      return lost(counterexample.text, null, counterexample.faults, why);
+      const [run, whyStuck] = await this.#run(counterexample.scenario, counterexample.run.branch);
+      return lost(counterexample.text, null, counterexample.faults, run, whyStuck);
     }
     const [refusal] = search.refused.keys();
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };

@@ -2,6 +2,8 @@ import { present } from '../../common/base/assert.js';
 import type { PageChallenge, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
 import type { Report } from '../../output/report/report.js';
+import { findConcurrencyLesson } from '../../simulator/course/course.js';
+import { currentCourse } from '../../simulator/course/current-course.js';
 import { type Point, pointKey } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun } from '../../simulator/stepping/edited-run.js';
 import { availableFields } from '../challenge/fields.js';
@@ -28,7 +30,8 @@ export function toPageChallenge(
     fields: part.kind === 'code' ? availableFields(part.of, scenario) : [],
   }));
   const shared = { goal: challenge.goal, hints: challenge.hints, teaches, parts };
-  if (challenge.kind === 'mend') return { ...shared, kind: 'mend' };
+  if (challenge.kind === 'mend')
+    return { ...shared, kind: 'mend', concurrencyLesson: findConcurrencyLesson(currentCourse(), file.target) };
   const start = uneditedRun({ source: file.text, scenario, branch: run.branch.name, variant: null, processes: 1 }, run);
   const solution = challenge.solution.map((move) => ({
     at: toOperationPosition(moveToEdit(move).at),

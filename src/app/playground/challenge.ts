@@ -1,16 +1,12 @@
 // Evaluates a challenge attempt, and draws the resulting run.
 
 import { present } from '../../common/base/assert.js';
-import { limits } from '../../common/base/limits.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../output/picture/picture.js';
-import { sentence } from '../../output/report/picture/local-text.js';
 import { buildPicture } from '../../output/report/picture/picture.js';
-import { summarizeUnmet } from '../../output/stored/problems/difference.js';
 import { runBranch } from '../../simulator/engine/run.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { eventsOf } from '../../simulator/trace/steps.js';
 import { type AttackResult, attack } from '../challenge/attack.js';
 import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.js';
 import { scoreMoves } from '../challenge/moves.js';
@@ -51,12 +47,17 @@ export async function playMoves(
   return { ...scoreMoves(edited, challenge), picture, operations, notices: skippedEditNotices(edited) };
 }
 
+interface FixAttempt {
+  readonly source: Source;
+  readonly texts: PartTexts;
+  /** It comes from the page, because the worker knows only the bundled course. */
+  readonly concurrencyLesson?: number | null;
+}
+
 export interface FixAttemptResult {
   readonly end: AttackResult;
   /** The shortest attack after a loss, and the run without faults after a win. */
   readonly picture: Picture | null;
-  /** The first of the author's expectations that this run does not meet. */
-  readonly unmet?: LocalText;
 }
 
 /**
@@ -64,18 +65,21 @@ export interface FixAttemptResult {
  * @throws UsageError or NothingPlayed
  */
 export async function attackCode(
-  { source, texts }: { readonly source: Source; readonly texts: PartTexts },
+  { source, texts, concurrencyLesson = null }: FixAttempt,
   context: PlaygroundContext<number>,
 ): Promise<FixAttemptResult> {
   const { lang, signal, onProgress } = context;
   const loaded = loadSource(source, lang);
   const engine = await context.engine({ withoutScenarioTimeout: true });
-  const end = await withExplainedErrors(attack(loaded, texts, engine.server, { signal, onProgress }), loaded);
+  const end = await withExplainedErrors(
+    attack(loaded, texts, engine.server, { signal, onProgress, concurrencyLesson }),
+    loaded,
+  );
   if (end.kind === 'won')
-    return { end, ...(await runAndDraw(loaded, applyPartTexts(loaded, texts).scenario, null, engine)) };
+    return { end, picture: await runAndDraw(loaded, applyPartTexts(loaded, texts).scenario, null, engine) };
   if (end.kind !== 'lost') return { end, picture: null };
   const { scenario } = loadSource({ ...('text' in source && source), text: end.source }, lang);
-  return { end, ...(await runAndDraw(loaded, scenario, end.branch, engine)) };
+  return { end, picture: await runAndDraw(loaded, scenario, end.branch, engine) };
 }
 
 async function runAndDraw(loaded: LoadedScenario, scenario: Scenario, name: string | null, { server }: PostgresEngine) {
@@ -87,8 +91,5 @@ async function runAndDraw(loaded: LoadedScenario, scenario: Scenario, name: stri
     loaded,
   );
   const report = { scenario, runs: [run], options: { target: loaded.file.target, variant: null, lang: loaded.lang } };
-  const picture = buildPicture(report, run, present(run.sessions, 'session history'));
-  const failed = eventsOf(run.trace, 'expectation').find(({ met }) => !met);
-  const unmet = failed && sentence(({ wording }) => summarizeUnmet(failed, wording, limits.report));
-  return { picture, ...(unmet && { unmet }) };
+  return buildPicture(report, run, present(run.sessions, 'session history'));
 }

@@ -50,5 +50,6 @@ export type PageChallenge = {
   readonly parts: readonly PagePart[];
 } & (
   | { readonly kind: 'break'; readonly operations: readonly PageOperation[]; readonly solution: readonly PageMove[] }
-  | { readonly kind: 'mend' }
+  /** `concurrencyLesson` is the number of a later lesson that adds a second instance. */
+  | { readonly kind: 'mend'; readonly concurrencyLesson: number | null }
 );

@@ -1,7 +1,7 @@
 import { programs } from '../programs/registry.js';
 import { withFormerNames } from '../scenario/former-names.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { CatalogEntry } from './course.js';
+import type { CatalogEntry, TestedProgram } from './course.js';
 import { type AuthoredQuestion, courseQuestions } from './questions.js';
 
 export function toCatalogEntry({ id, title, teaches, processes, actors, branches, challenge }: Scenario): CatalogEntry {
@@ -14,7 +14,27 @@ export function toCatalogEntry({ id, title, teaches, processes, actors, branches
     variants: [...new Set([...defaults, ...all.map(({ name }) => name)])],
     questions: courseQuestions(id, collectAuthoredQuestions(branches), (text) => withFormerNames(text, { actors })),
     ...(challenge && { challenge: challenge.kind }),
+    ...(challenge?.kind === 'mend' && { testedPrograms: listTestedPrograms({ processes, challenge }) }),
   };
+}
+
+export function listTestedPrograms({
+  processes,
+  challenge,
+}: Pick<Scenario, 'processes' | 'challenge'>): TestedProgram[] {
+  if (challenge?.kind !== 'mend') return [];
+  const editable = challenge.parts.flatMap(({ id, solution }) => (solution === null ? [] : id));
+  const tested = processes.filter(
+    ({ name, database }) => editable.includes(`code:${name}`) || editable.includes(`schema:${database}`),
+  );
+  return tested.map(({ program, database, consumer }) => {
+    const peers = tested.filter(
+      (each) => each.program === program && each.database === database && each.consumer?.group === consumer?.group,
+    );
+    // The search adds no instances of a program that handles requests.
+    const takesRequests = programs.some(({ name, request }) => name === program && request);
+    return { program, instances: Math.max(peers.length, takesRequests ? 1 : challenge.copies) };
+  });
 }
 
 export function collectAuthoredQuestions(branches: Scenario['branches']): AuthoredQuestion[] {

@@ -12,6 +12,14 @@ export interface CatalogEntry {
   readonly questions: readonly CourseQuestion[];
   /** The challenge type; absent for a lesson. */
   readonly challenge?: 'break' | 'mend';
+  /** Present for a fix challenge. */
+  readonly testedPrograms?: readonly TestedProgram[];
+}
+
+/** A program whose code or schema a student edits, and how many instances of it run at once. */
+export interface TestedProgram {
+  readonly program: string;
+  readonly instances: number;
 }
 
 export type ChallengeEntry = CatalogEntry & Required<Pick<CatalogEntry, 'challenge'>>;
@@ -77,4 +85,19 @@ export function courseEntries({ path = [], chapters }: Pick<Course, 'path' | 'ch
 
 export function isChallenge(entry: CatalogEntry): entry is ChallengeEntry {
   return entry.challenge !== undefined;
+}
+
+/** Returns the number of the first later lesson whose challenge runs several instances of the same kind of program. */
+export function findConcurrencyLesson({ path = [] }: Pick<Course, 'path'>, challengeId: string): number | null {
+  const tested = path.flatMap(({ challenges }, at) =>
+    challenges.flatMap(({ id, testedPrograms = [] }) =>
+      testedPrograms.map((each) => ({ ...each, id, lesson: at + 1 })),
+    ),
+  );
+  const own = tested.filter(({ id }) => id === challengeId);
+  const later = tested.find(
+    ({ program, instances, lesson }) =>
+      instances > 1 && own.some((each) => each.program === program && each.lesson < lesson),
+  );
+  return later?.lesson ?? null;
 }

@@ -7,6 +7,7 @@ import { readScenario } from '../../../src/app/scenario-files.js';
 import { runBranch } from '../../../src/simulator/engine/run.js';
 import { root } from '../../project/docs/pages.js';
 import { openServer } from '../../support/server.js';
+import { renderFeedback } from './feedback-text.js';
 import { billing, charge, mark, solutions, usual } from './solutions.js';
 
 const server = openServer();
@@ -25,9 +26,11 @@ test('every bundled fix challenge has three correct and three buggy test solutio
 describe.each(Object.entries(solutions))('in %s', (id, { right, wrong }) => {
   for (const [end, some] of Object.entries({ won: right, lost: wrong }))
     for (const [name, texts] of Object.entries(some))
-      test(`${name} is ${end}`, { tags: 'slow', timeout: 60_000 }, async () =>
-        expect(await attacked(id, texts)).toMatchObject({ kind: end }),
-      );
+      test(`${name} is ${end}`, { tags: 'slow', timeout: 60_000 }, async () => {
+        const result = await attacked(id, texts);
+        expect(result).toMatchObject({ kind: end });
+        if (end === 'lost') expect(renderFeedback(result, texts)).toMatchSnapshot();
+      });
 });
 
 test('a failed solution produces a counterexample scenario, and reports whether it needs different orders', async () => {
@@ -77,9 +80,11 @@ test.each<[PartTexts, string]>([
 test('a failed solution reports the line where the code is stuck', { tags: 'slow', timeout: 60_000 }, async () => {
   expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
     kind: 'lost',
-    why: { en: expect.stringMatching(/^Line 2 fails on every attempt, so billing .* says: duplicate key value/) },
+    why: {
+      en: expect.stringMatching(/redelivered\. Line 2 fails on every attempt, so billing .* says: duplicate key value/),
+    },
   });
-  expect(await attacked('save-boris', {})).not.toHaveProperty('why');
+  expect(await attacked('save-boris', {})).toMatchObject({ why: { en: expect.not.stringContaining('stuck') } });
 });
 
 test('a loss distinguishes a missing offset commit from an error in an `on` section', {
@@ -89,13 +94,19 @@ test('a loss distinguishes a missing offset commit from an error in an `on` sect
   const keep = 'INSERT INTO bad_orders VALUES (:event_id, :value)';
   const told = async (...lines: string[]) => {
     const end = await attacked('get-past-the-bad-order', billing([...usual, 'on bad data', ...lines]));
-    return end.kind === 'lost' ? (end.why?.en.slice(0, 26) ?? 'lost') : end;
+    return end.kind === 'lost'
+      ? /billing reached the end of|Line \d+ (?:fails on every attempt|wrote .*)/.exec(end.why.en)?.[0]
+      : end;
   };
   expect([
     await told(`${keep} ON CONFLICT DO NOTHING`),
     await told(keep, 'commit offset'),
     await told('INSERT INTO bad_orders VALUES (:event_id, :customer) ON CONFLICT DO NOTHING', 'commit offset'),
-  ]).toEqual(['billing reached the end of', 'Line 9 fails on every atte', 'lost']);
+  ]).toEqual([
+    'billing reached the end of',
+    'Line 9 fails on every attempt',
+    'Line 9 wrote (order-2, Boris) to bad_orders.',
+  ]);
 });
 
 test('LOCK needs no semicolon, NULL checks work, and an open transaction produces a note', {
@@ -107,7 +118,7 @@ test('LOCK needs no semicolon, NULL checks work, and an open transaction produce
     await attacked('save-boris', billing([...start, 'end', 'COMMIT', 'commit offset'])),
     await attacked('save-boris', billing([...start, 'COMMIT', 'end', 'commit offset'])),
   ];
-  const won = { kind: 'won', schedules: expect.any(String) };
+  const won = { kind: 'won', schedules: expect.any(String), tried: expect.any(Object) };
   const remark = { en: expect.stringContaining('without a COMMIT or ROLLBACK'), ru: expect.any(String) };
   expect(ends).toEqual([won, { ...won, remark }]);
 });

@@ -42,6 +42,6 @@ test('a loss includes a diagram of the attack, and a code error does not', async
 
 test('reports what is missing if the code does nothing', async () => {
   const texts = { 'code:shop': 'BEGIN' };
-  const { unmet } = await attackCode({ source: { lesson: 'keep-every-order' }, texts }, context);
-  expect(unmet?.en).toContain('orders');
+  const { end } = await attackCode({ source: { lesson: 'keep-every-order' }, texts }, context);
+  expect(end).toMatchObject({ what: { en: expect.stringContaining('shop.orders') } });
 });

@@ -1,15 +1,19 @@
 import type { AttackResult } from '../../../app/challenge/attack.js';
 import { loadFile } from '../../../app/load.js';
 import { present } from '../../../common/base/assert.js';
-import { describeImpact, finalTableLines } from '../../../output/report/challenge/ending.js';
-import { partLines } from '../../../output/report/challenge/parts.js';
+import { finalTableLines } from '../../../output/report/challenge/ending.js';
+import { numberedLines, partLines } from '../../../output/report/challenge/parts.js';
 import { shortTimelineLines } from '../../../output/report/challenge/short-timeline.js';
 import { runBranch } from '../../../simulator/engine/run.js';
-import type { Challenge } from '../../../simulator/scenario/challenge.js';
+import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';
 import type { GameContext } from './game.js';
 
-export type FixChallenge = Challenge & { readonly kind: 'mend' };
+export type Loss = AttackResult & { readonly kind: 'lost' };
+
+export function blamedLines(loss: Loss | null, partId: string): number[] {
+  return (loss?.lines ?? []).flatMap(({ part, line }) => (part === partId ? line : []));
+}
 
 export async function showAttack(
   end: AttackResult,
@@ -21,17 +25,18 @@ export async function showAttack(
   const { format } = screen;
   const { paint, language } = format;
   const texts = screen.texts.attack;
-  if (end.kind === 'lost') await showLoss(end, context);
+  if (end.kind === 'lost') await showLoss(end, challenge, draft, context);
   else if (end.kind === 'undecided') screen.say(`○ ${texts.undecided} ${end.why[language]}`, paint.warning);
   else if (end.kind === 'won')
     screen.show([
-      ...format.item(`✓ ${texts.won(BigInt(end.schedules).toLocaleString(language))}`, 0).map(paint.good),
-      ...format.prose(texts.schedule(challenge.maxFaults), 2).map(paint.quiet),
+      ...format.item(`✓ ${texts.won}`, 0).map(paint.good),
+      ...format.prose(end.tried[language], 2),
       ...(end.remark ? format.item(`! ${end.remark[language]}`, 0).map(paint.warning) : []),
     ]);
   else {
     const part = challenge.parts.find(({ id }) => id === end.part);
-    if (part) screen.show(partLines(part, draft.textOf(part), loaded.scenario, format, end.line ?? undefined));
+    if (part)
+      screen.show(partLines(part, draft.textOf(part), loaded.scenario, format, end.line === null ? [] : [end.line]));
     const place = end.line === null ? '' : `${screen.texts.editor.line(end.line)}: `;
     screen.show([
       ...format.item(`✗ ${texts.mistake}`, 0).map(paint.bad),
@@ -41,7 +46,9 @@ export async function showAttack(
 }
 
 async function showLoss(
-  end: AttackResult & { readonly kind: 'lost' },
+  end: Loss,
+  { parts }: FixChallenge,
+  draft: Draft,
   { screen, loaded, server }: GameContext,
 ): Promise<void> {
   const { format } = screen;
@@ -53,10 +60,24 @@ async function showLoss(
   const run = await runBranch(scenario, executed, await server(), { withPicture: true });
   screen.show([format.paint.heading(lost(end.faults)), ...shortTimelineLines(scenario, run, 'start', format)]);
   screen.show(finalTableLines(run, format));
-  const harm = describeImpact(run, format);
+  const excerpt = parts.flatMap((part) => {
+    const marked = blamedLines(end, part.id);
+    return numberedLines(draft.textOf(part), marked, format).filter((_, at) => marked.includes(at + 1));
+  });
   screen.show([
-    ...(harm ? format.item(`✗ ${harm}`, 0).map(format.paint.bad) : []),
-    ...(end.why ? format.prose(end.why[format.language], 2) : []),
-    ...(end.isOtherInput ? format.prose(otherInput, 2) : []),
+    ...format.item(`✗ ${end.what[format.language]}`, 0).map(format.paint.bad),
+    ...format.prose(end.why[format.language], 2),
+    ...excerpt.flat(),
+    ...(end.isOtherInput ? format.prose(otherInput, 2).map(format.paint.quiet) : []),
   ]);
+}
+
+export function showViolations({ violations }: Loss, { screen }: GameContext): undefined {
+  const { format } = screen;
+  screen.show(
+    violations.flatMap(({ invariant, details }) => [
+      ...format.item(`✗ ${invariant}`, 0).map(format.paint.bad),
+      ...details.flatMap((text) => format.prose(text[format.language], 2)),
+    ]),
+  );
 }

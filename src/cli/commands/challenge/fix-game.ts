@@ -4,10 +4,10 @@ import { availableFields } from '../../../app/challenge/fields.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import { meaningLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines, roleOf } from '../../../output/report/challenge/parts.js';
-import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
+import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import { StatusLine } from '../../terminal/status-line.js';
-import { type FixChallenge, showAttack } from './attack-report.js';
+import { blamedLines, type Loss, showAttack, showViolations } from './attack-report.js';
 import { Draft } from './draft.js';
 import { configuredEditor, editInFile } from './external-editor.js';
 import type { Game, GameContext } from './game.js';
@@ -23,6 +23,8 @@ export class FixGame implements Game {
   /** The parts that the student may change, the code first. */
   readonly #editableParts: readonly ChallengePart[];
   #isAttacked = false;
+  /** The last attack's loss, until the code changes. */
+  #loss: Loss | null = null;
 
   constructor(
     private readonly context: GameContext,
@@ -35,7 +37,7 @@ export class FixGame implements Game {
     );
     this.#draft = new Draft(this.#editableParts, draftPath);
     this.#hints = new Hints(challenge, context.screen, () =>
-      open.flatMap((part) => (part.solution === part.start ? [] : this.#renderPart(part, part.solution ?? ''))),
+      open.flatMap((part) => (part.solution === part.start ? [] : this.#renderPart(part, part.solution ?? '', []))),
     );
   }
 
@@ -65,6 +67,7 @@ export class FixGame implements Game {
     const { screen } = this.context;
     const { menu, editor, attack } = screen.texts;
     const own = configuredEditor();
+    const loss = this.#loss;
     const choices: (Choice<Action> | false)[] = [
       { value: () => this.#attack(), name: attack.start },
       ...this.#editableParts.map((part) => ({
@@ -78,6 +81,8 @@ export class FixGame implements Game {
         name: menu.takeSolution,
       },
       { value: () => this.#showAll(), name: menu.overview },
+      loss !== null &&
+        loss.violations.length > 0 && { value: () => showViolations(loss, this.context), name: attack.violations },
       this.#draft.isChanged && { value: () => this.#restart(), name: menu.restart },
       { value: () => true, name: menu.quit },
     ];
@@ -85,8 +90,12 @@ export class FixGame implements Game {
     return screen.choose(menu.question, offered, offered[this.#isAttacked ? 1 : 0]?.value);
   }
 
-  #renderPart(part: ChallengePart, text = this.#draft.textOf(part)): string[] {
-    return partLines(part, text, this.context.loaded.scenario, this.context.screen.format);
+  #renderPart(
+    part: ChallengePart,
+    text = this.#draft.textOf(part),
+    marked = blamedLines(this.#loss, part.id),
+  ): string[] {
+    return partLines(part, text, this.context.loaded.scenario, this.context.screen.format, marked);
   }
 
   #showAll(): undefined {
@@ -107,6 +116,7 @@ export class FixGame implements Game {
       onProgress: (executed) => status?.update(() => progress(executed)),
     }).finally(() => status?.clear());
     this.#isAttacked = true;
+    this.#loss = end.kind === 'lost' ? end : null;
     this.isWon = end.kind === 'won';
     await showAttack(end, this.challenge, this.#draft, this.context);
   }
@@ -114,6 +124,7 @@ export class FixGame implements Game {
   #save(texts: PartTexts): void {
     this.#draft.change(texts, this.#hints.hasShownSolution);
     this.#isAttacked = false;
+    this.#loss = null;
   }
 
   #showChanged(parts: readonly ChallengePart[]): undefined {
@@ -130,7 +141,8 @@ export class FixGame implements Game {
 
   async #edit(part: ChallengePart): Promise<undefined> {
     const save = (text: string) => this.#save({ [part.id]: text });
-    await new LineEditor(this.context, part, this.#draft.textOf(part), this.#hints.lines(1), save).run();
+    const marked = blamedLines(this.#loss, part.id);
+    await new LineEditor(this.context, part, this.#draft.textOf(part), marked, this.#hints.lines(1), save).run();
     this.#showChanged([part]);
   }
 

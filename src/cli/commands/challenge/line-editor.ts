@@ -1,7 +1,7 @@
 import { normalizeTypography } from '../../../app/challenge/edited-challenge.js';
 import { availableFields } from '../../../app/challenge/fields.js';
 import { meaningLines, reminderLines } from '../../../output/report/challenge/keywords.js';
-import { partLines, roleOf, splitLines } from '../../../output/report/challenge/parts.js';
+import { lineMargin, partLines, roleOf, splitLines } from '../../../output/report/challenge/parts.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { GameContext } from './game.js';
@@ -18,6 +18,8 @@ export class LineEditor {
     private readonly context: GameContext,
     private readonly part: ChallengePart,
     text: string,
+    /** The 1-based lines that caused the last loss. The first change clears them. */
+    private marked: readonly number[],
     /** Shown while the student types. */
     private readonly hint: readonly string[],
     private readonly onChange: (text: string) => void,
@@ -39,11 +41,14 @@ export class LineEditor {
     const { screen } = this.context;
     const { whichLine, append, done, explain } = screen.texts.editor;
     // A plain menu numbers its entries itself.
-    const nameOf = (line: string, at: number) => (screen.isPlain ? line : `${String(at + 1).padStart(2)}  ${line}`);
+    const nameOf = (line: string, at: number) => {
+      const isMarked = this.marked.includes(at + 1);
+      return (screen.isPlain ? (isMarked ? '▶ ' : '') : lineMargin(at + 1, isMarked)) + line;
+    };
     return screen.choose<LineChoice>(
       whichLine,
       [
-        ...this.#lines.map((line, at) => ({ value: at, name: nameOf(line, at), short: line })),
+        ...this.#lines.map((line, at) => ({ value: at, name: nameOf(line, at), short: line, isCode: true })),
         { value: 'append', name: append },
         { value: 'done', name: done },
         ...(this.part.kind === 'code' ? [{ value: 'explain' as const, name: explain }] : []),
@@ -100,7 +105,7 @@ export class LineEditor {
     const { screen, loaded } = this.context;
     const { format } = screen;
     screen.show([
-      ...partLines(this.part, lines.join('\n'), loaded.scenario, format, at + 1),
+      ...partLines(this.part, lines.join('\n'), loaded.scenario, format, [at + 1]),
       ...this.#helpLines(reminderLines).map(format.paint.quiet),
       ...this.hint,
     ]);
@@ -117,6 +122,7 @@ export class LineEditor {
   #setLines(lines: readonly string[], cursor: number): void {
     this.#lines = this.part.kind === 'code' ? reindent(lines) : lines;
     this.#cursor = cursor;
+    this.marked = [];
     this.onChange(this.#lines.join('\n'));
   }
 }

@@ -1,5 +1,7 @@
 import { splitGraphemes, widthOf } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { highlight } from '../../../output/report/challenge/highlight.js';
+import { paintSpans } from '../../../output/report/challenge/parts.js';
 import { block, type Formatter } from '../../../output/report/formatter.js';
 import { challengeWordings } from '../../../output/wording/challenge-wordings.js';
 import type { ChallengeWording } from '../../../output/wording/en/challenge.js';
@@ -56,13 +58,20 @@ export class Screen {
     if (!(await pager.finish())) throw new PromptDismissed();
   }
 
-  async choose<T>(question: string, choices: readonly Choice<T>[], preselected?: T): Promise<T> {
+  async choose<T>(
+    question: string,
+    choices: readonly (Choice<T> & { isCode?: boolean })[],
+    preselected?: T,
+  ): Promise<T> {
     await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu);
-    const shown = choices.map(({ value, name, short = name }) => ({
-      value,
-      name: this.#truncate(escapeControlChars(name)),
-      short: escapeControlChars(short.trim()),
-    }));
+    const shown = choices.map(({ value, name, short = name, isCode }) => {
+      const text = this.#truncate(escapeControlChars(name));
+      return {
+        value,
+        name: isCode ? paintSpans(highlight(text).flat(), this.format) : text,
+        short: escapeControlChars(short.trim()),
+      };
+    });
     return this.prompter.choose(question, shown, preselected);
   }
 

@@ -7,6 +7,7 @@ import type { Challenge, ChallengePart } from '../../../simulator/scenario/chall
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
+import { highlight, type SyntaxSpan } from './highlight.js';
 
 export function goalLines({ title }: Scenario, { kind, goal }: Challenge, format: Formatter): string[] {
   const { language, paint } = format;
@@ -28,22 +29,57 @@ export function splitLines(text: string): string[] {
   return text.trim() === '' ? [] : text.trimEnd().split('\n');
 }
 
-/** Renders a part with line numbers. `marked` is the 1-based line to highlight. */
+/** Renders a part with line numbers. `marked` lists the 1-based lines to point at. */
 export function partLines(
   part: ChallengePart,
   text: string,
   scenario: Scenario,
   format: Formatter,
-  marked?: number,
+  marked: readonly number[] = [],
 ): string[] {
+  return [
+    ...format.prose(partTitle(part, scenario, format), 0).map(format.paint.quiet),
+    ...numberedLines(text, marked, format).flat(),
+  ];
+}
+
+/** Renders each line of the text, wrapped into one or more rows. */
+export function numberedLines(text: string, marked: readonly number[], format: Formatter): string[][] {
   const { paint, columns } = format;
-  const numbered = splitLines(text).flatMap((line, index) => {
-    const isMarked = index + 1 === marked;
-    const margin = `${isMarked ? '▶' : ' '}${String(index + 1).padStart(2)}  `;
-    return wrapValue(escapeControlChars(line.replaceAll('\t', '  ')), columns - margin.length).map(
-      (piece, at) =>
-        (at === 0 ? (isMarked ? paint.warning : paint.quiet)(margin) : ' '.repeat(margin.length)) + paint.code(piece),
-    );
+  const lines = splitLines(text).map((line) => escapeControlChars(line.replaceAll('\t', '  ')));
+  const spans = highlight(lines.join('\n'));
+  return lines.map((line, index) => {
+    const isMarked = marked.includes(index + 1);
+    const margin = lineMargin(index + 1, isMarked);
+    let end = 0;
+    return wrapValue(line, columns - margin.length).map((row, at) => {
+      const code = row.trimStart();
+      const start = line.indexOf(code, end);
+      end = start + code.length;
+      const painted = start < 0 ? code : paintSpans(spans[index] ?? [], format, start, end);
+      const left = at === 0 ? (isMarked ? paint.warning : paint.quiet)(margin) : ' '.repeat(margin.length);
+      return left + row.slice(0, row.length - code.length) + painted;
+    });
   });
-  return [...format.prose(partTitle(part, scenario, format), 0).map(paint.quiet), ...numbered];
+}
+
+export function lineMargin(line: number, isMarked: boolean): string {
+  return `${isMarked ? '▶' : ' '}${String(line).padStart(2)}  `;
+}
+
+/** Colors the characters of a line from `start` up to `end`. */
+export function paintSpans(spans: readonly SyntaxSpan[], { paint }: Formatter, start = 0, end = Infinity): string {
+  const colors = {
+    plain: String,
+    keyword: paint.code,
+    parameter: paint.question,
+    literal: paint.good,
+    comment: paint.quiet,
+  };
+  let [painted, offset] = ['', 0];
+  for (const { kind, text } of spans) {
+    painted += colors[kind](text.slice(Math.max(0, start - offset), Math.max(0, end - offset)));
+    offset += text.length;
+  }
+  return painted;
 }

@@ -76,12 +76,11 @@ export const challenge = {
     progress: (executed: number) => `schedules tried: ${executed}`,
     lost: (faults: number): string =>
       faults === 0 ? 'The code fails even without a fault:' : `The code fails after ${pluralize(faults, 'fault')}:`,
-    otherInput: 'This run uses different orders than the task: the code must work for any input.',
+    otherInput: 'This run uses other test data: the code must work for any input.',
     mistake: 'The code cannot run.',
     undecided: 'The result is inconclusive.',
-    won: (schedules: string) => `You win! Your code survived every schedule (${schedules} in total).`,
-    schedule: (faults: number) =>
-      `A schedule is one possible order of operations, with at most ${pluralize(faults, 'fault')}.`,
+    won: 'You win!',
+    violations: 'Show the violated invariants',
   },
 
   editor: {

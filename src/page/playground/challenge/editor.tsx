@@ -1,6 +1,8 @@
 import './editor.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
+import { highlight } from '../../../output/report/challenge/highlight.js';
+import { CodeLine } from './code-line.js';
 import type { ChallengeLabels } from './labels.js';
 import { endOfLine, lineAt, withLineMoved } from './lines.js';
 
@@ -10,11 +12,13 @@ interface Props {
   readonly words: ChallengeLabels;
   /** The error to show. `line` is 1-based. */
   readonly mistake: { readonly line: number | null; readonly why: string } | null;
+  /** The 1-based lines that caused a loss. */
+  readonly marked: readonly number[];
   onChange(text: string): void;
 }
 
-/** A plain textarea over a hidden copy of its text. The copy provides the height, line numbers and highlights. */
-export function Editor({ part, text, words, mistake, onChange }: Props) {
+/** A transparent textarea over a copy of its text. The copy provides the height, line numbers and colors. */
+export function Editor({ part, text, words, mistake, marked, onChange }: Props) {
   const { field, line, follow, choose, move } = useCurrentLine(text, onChange);
   const id = `part-${part.id}`;
   const onKeyDown = (event: KeyboardEvent) => {
@@ -32,14 +36,14 @@ export function Editor({ part, text, words, mistake, onChange }: Props) {
       </div>
       <div class="editor-text">
         <div aria-hidden="true">
-          {text.split('\n').map((each, index) => (
+          {highlight(text).map((spans, index) => (
             <div
               class="editor-line"
               data-current={part.kind === 'code' && index === line}
-              data-wrong={index + 1 === mistake?.line}
+              data-wrong={index + 1 === mistake?.line || marked.includes(index + 1)}
             >
               <b onPointerDown={() => choose(index)}>{index + 1}</b>
-              <span>{each || ' '}</span>
+              <CodeLine spans={spans} />
             </div>
           ))}
         </div>

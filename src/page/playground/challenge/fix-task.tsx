@@ -1,9 +1,7 @@
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
-import { Prose } from '../../popup/terms.js';
 import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
 import { Editor } from './editor.js';
 import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
-import { describeFirstViolation, faultMoments } from './shown-run.js';
 import { type AttackResult, useAttack } from './use-attack.js';
 import type { Game } from './use-challenge.js';
 import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
@@ -19,6 +17,7 @@ export function FixTask({ game }: { game: Game }) {
     result?.end.kind === 'mistake' && result.end.part === part.id && textOf(part) === textOf(part, result.texts)
       ? { line: result.end.line, why: result.end.why[lang] }
       : null;
+  const blamed = result?.end.kind === 'lost' && !isOutdated ? result.end.lines : [];
   const isAtLine = own.some(({ id }) => result?.end.kind === 'mistake' && result.end.part === id);
   const restart = () => {
     if (!confirm(words.confirmRestart)) return;
@@ -32,6 +31,7 @@ export function FixTask({ game }: { game: Game }) {
         <Editor
           key={part.id}
           {...{ part, words, text: textOf(part), mistake: mistakeIn(part) }}
+          marked={blamed.flatMap((each) => (each.part === part.id ? each.line : []))}
           onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
         />
       ))}
@@ -87,13 +87,12 @@ function AttackButton({ game: { words, client }, attack: { played, start, stop }
 function Result({ game, result, isOutdated }: { game: Game; result: AttackResult; isOutdated: boolean }) {
   const { words, lang } = game;
   const { end, picture } = result;
-  const title = end.kind === 'lost' ? words.lost(end.faults) : words[end.kind];
-  const harm = picture && describeFirstViolation(picture);
+  const title = end.kind === 'lost' ? end.what[lang] : words[end.kind];
   return (
     <Verdict end={end.kind} title={title} result={result}>
       {isOutdated && <p class="lab-hint">{words.outdated}</p>}
-      {'why' in end && <p>{end.why?.[lang]}</p>}
-      {end.kind === 'won' && <p>{words.survived(BigInt(end.schedules).toLocaleString(lang))}</p>}
+      {'why' in end && <p>{end.why[lang]}</p>}
+      {end.kind === 'won' && <p>{end.tried[lang]}</p>}
       {end.kind === 'won' && end.remark && (
         <p class="lab-notice" data-kind="warning">
           {end.remark[lang]}
@@ -102,15 +101,17 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
       {end.kind === 'won' && <AfterWin game={game} />}
       {end.kind === 'lost' && picture && (
         <>
-          {end.isOtherInput && <p>{words.otherInput}</p>}
-          {faultMoments(picture).map((at) => (
-            <p>
-              <Prose text={picture.moments[at - 1]?.text ?? ''} />
-            </p>
-          ))}
-          <p class="challenge-harm">{harm?.[lang] ?? words.lacksWork}</p>
-          {!harm && result.unmet && <p>{result.unmet[lang]}</p>}
-          <FinalRows game={game} picture={picture} />
+          {end.faults === 0 && <p class="lab-hint">{words.noFault}</p>}
+          {end.isOtherInput && <p class="lab-hint">{words.otherInput}</p>}
+          <details class="challenge-details" data-part="violations">
+            <summary>{words.details}</summary>
+            <FinalRows game={game} picture={picture} />
+            {end.violations.map(({ invariant, details }) => (
+              <p>
+                ✗ <code>{invariant}</code>: {details.map((text) => text[lang]).join(' ')}
+              </p>
+            ))}
+          </details>
         </>
       )}
       {picture && <JumpButtons game={game} />}

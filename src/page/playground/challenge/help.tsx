@@ -1,8 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
+import { highlight } from '../../../output/report/challenge/highlight.js';
 import { pathLinks } from '../../course/lesson-page.js';
 import { Prose } from '../../popup/terms.js';
+import { CodeLine } from './code-line.js';
 import type { Game } from './use-challenge.js';
 
 /** Reveals the hints one at a time, followed by the solution in `children`. */
@@ -69,8 +71,10 @@ export function FoldedPart({ game: { words }, part, isOpen }: { game: Game; part
 export function Listing({ text }: { text: string }) {
   return (
     <div class="challenge-listing">
-      {text.split('\n').map((line) => (
-        <div>{line || ' '}</div>
+      {highlight(text).map((spans) => (
+        <div>
+          <CodeLine spans={spans} />
+        </div>
       ))}
     </div>
   );

@@ -1,3 +1,4 @@
+import type { LossFeedback } from '../../../app/challenge/feedback/loss.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Picture } from '../../../output/picture/picture.js';
 import type { Run } from '../../player/runs.js';
@@ -22,6 +23,15 @@ export function shownRun(picture: Picture, caption: Caption, start = picture): R
     // As in any edited run, show all participants from the start.
     original: { id: '' },
   };
+}
+
+/** Keeps only the violation that the verdict describes, so that the diagram marks its rows without restating it. */
+export function withOneViolation(picture: Picture, { what, violations }: LossFeedback): Picture {
+  const moments = picture.moments.map(({ breaches, ...moment }) => {
+    const breach = breaches?.find(({ invariant }) => invariant === violations[0]?.invariant);
+    return breach ? { ...moment, breaches: [{ ...breach, text: what, evidence: [] }] } : moment;
+  });
+  return { ...picture, moments, end: { ...picture.end, invariants: [] } };
 }
 
 /** Returns the 1-based numbers of the moments that have a fault. */

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { FixAttemptResult } from '../../../app/playground/challenge.js';
 import { labels } from './labels.js';
-import { faultMoments } from './shown-run.js';
+import { faultMoments, withOneViolation } from './shown-run.js';
 import type { ChallengeWork } from './stored-work.js';
 import type { Game } from './use-challenge.js';
 
@@ -10,7 +10,7 @@ export interface AttackResult extends FixAttemptResult {
   readonly texts: ChallengeWork['texts'];
 }
 
-export function useAttack({ client, source, lang, start: first, work: { texts }, show, win }: Game) {
+export function useAttack({ challenge, client, source, lang, start: first, work: { texts }, show, win }: Game) {
   const running = useRef<AbortController | null>(null);
   /** The number of schedules run so far; null if no attack is running. */
   const [played, setPlayed] = useState<number | null>(null);
@@ -31,15 +31,18 @@ export function useAttack({ client, source, lang, start: first, work: { texts },
     const { signal } = running.current;
     setPlayed(0);
     const onProgress = (count: number) => signal.aborted || setPlayed(count);
+    const concurrencyLesson = challenge.kind === 'mend' ? challenge.concurrencyLesson : null;
     const attacked = await client
-      .call('attackCode', { source, texts }, { lang, signal, onProgress })
+      .call('attackCode', { source, texts, concurrencyLesson }, { lang, signal, onProgress })
       .catch(({ message }: Error) => undecided(message));
     if (signal.aborted) return;
     setPlayed(null);
     setResult({ ...attacked, texts });
     const { end, picture } = attacked;
     if (end.kind === 'won') win();
-    if (picture) show(picture, end.kind === 'won' ? 'survived' : 'attack', faultMoments(picture)[0] ?? 'end');
+    if (picture && end.kind === 'lost')
+      show(withOneViolation(picture, end), 'attack', faultMoments(picture)[0] ?? 'end');
+    else if (picture) show(picture, 'survived', 'end');
     else show(first, 'startCode', 0);
   };
   const stop = () => {

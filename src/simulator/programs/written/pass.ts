@@ -18,6 +18,8 @@ const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
 export class CodeExecution {
   /** The rows changed and the records sent in this pass. */
   readonly work: unknown[] = [];
+  /** Called before each instruction, including an `if` or a loop. */
+  onInstruction: ((instruction: Instruction) => void) | undefined;
   #inTransaction = false;
   #last: SqlResult | null = null;
   /** The columns of the most recently returned rows. They shadow fields with the same name. */
@@ -68,6 +70,7 @@ export class CodeExecution {
 
   async #runBlock(body: readonly Instruction[], row: Fields | null, last?: Instruction): Promise<void> {
     for (const each of body) {
+      this.onInstruction?.(each);
       if (each.kind === 'if') await this.#runBlock(rowCount(this.#last) > 0 ? each.withRow : each.without, row);
       else if (each.kind === 'each') for (const one of toNamedRows(this.#last)) await this.#runBlock(each.body, one);
       else if (each.kind === 'sql') await this.#query(each, row);

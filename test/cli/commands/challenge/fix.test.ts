@@ -21,11 +21,15 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
         const loss = await student.pick(attack.start);
         expect(loss).toContain(attack.lost(1));
         expect(oneLine(loss)).toMatch(
-          /INSERT INTO inbox VALUES \('order-.'\).* ✗ .* event_id .* ✗ .*billing\.payments/,
+          /INSERT INTO inbox VALUES \('order-.'\).* ✗ .* event_id .* ✗ .*(?:never paid|неоплаченным).* ▶ 3 COMMIT/,
+        );
+        expect(loss).not.toContain('every-order-is-paid-once');
+        expect(oneLine(await student.pick(attack.violations))).toMatch(
+          /✗ every-order-is-paid-once .*billing\.payments/,
         );
         expect(await student.pick('(1 ')).toContain(hint(1, ''));
 
-        await student.pick(editor.change.code('billing'));
+        expect(await student.pick(editor.change.code('billing'))).toContain('▶ 3  COMMIT');
         await student.pick(editor.append, textPrompt);
         await student.type('SELECT :nothing', textPrompt);
         await student.type('');
@@ -45,7 +49,7 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
         await student.pick(editor.actions.move);
         await student.pick(editor.above('commit offset'));
         await student.pick(editor.done);
-        expect(await student.pick(attack.start, next)).toContain(`✓ ${attack.won('#').split('#')[0]}`);
+        expect(await student.pick(attack.start, next)).toContain(`✓ ${attack.won}`);
         expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, [id]]);
       }),
     );

@@ -1,8 +1,9 @@
 import { type AttackResult, attack } from '../../../../app/challenge/attack.js';
 import { locateCodeError, type SolutionFile } from '../../../../app/challenge/solution-file.js';
 import type { Language } from '../../../../common/model/text.js';
+import type { FixChallenge } from '../../../../simulator/scenario/challenge.js';
 import { StatusLine } from '../../../terminal/status-line.js';
-import { type FixChallenge, showAttack } from '../../challenge/attack-report.js';
+import { showAttack } from '../../challenge/attack-report.js';
 import { Draft } from '../../challenge/draft.js';
 import type { GameContext } from '../../challenge/game.js';
 import type { Grade, GradeOrErrors } from './grade.js';

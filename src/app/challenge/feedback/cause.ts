@@ -1,0 +1,123 @@
+// Chooses the explanation for a harm. Each sentence states only what the trace shows.
+
+import { describeResult, explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.js';
+import { describeSend, describeWrite, explainMissing, explainPending } from './missing-cause.js';
+import type { Narrator } from './narrator.js';
+import { isApplied } from './passes.js';
+import { findFailure, findGuard, flatten, listWrites } from './writes.js';
+
+/** Returns sentences without a capital letter or a period; none if no known pattern fits. */
+export function explainCause(narrator: Narrator): string[] {
+  const { harm, process, run } = narrator;
+  const ownTables = (name = '') =>
+    name.startsWith(`${process.database}.`) ? [name.slice(process.database.length + 1)] : [];
+  const withRole = (role: 'source' | 'effect') =>
+    run.world.tablesOf(role, process.database).map(({ table }) => table.info.name);
+  const tables = ownTables(harm.table);
+  if (harm.evidence?.code === 'row-pending') return explainPending(narrator, tables[0] ?? '');
+  switch (harm.kind) {
+    case 'duplicated':
+      return explainRepeatedWork(narrator, tables);
+    case 'missing': {
+      if (process.role === 'handler')
+        return explainMissing(narrator, { tables: tables.length > 0 ? tables : withRole('effect'), maySend: false });
+      if (tables.length > 0 && harm.invariant !== 'no-lost-event')
+        return explainMissing(narrator, { tables, maySend: false });
+      return explainMissing(narrator, { tables: process.role === 'poller' ? [] : withRole('source'), maySend: true });
+    }
+    case 'unexpected': {
+      const sources = process.role === 'endpoint' ? ownTables(harm.evidence?.args.source) : [];
+      return sources.length > 0
+        ? explainMissing(narrator, { tables: sources, maySend: false })
+        : explainValues(narrator, tables);
+    }
+    case 'wrong':
+      return explainValues(narrator, tables);
+    case 'stuck':
+      return [];
+    default:
+      return explainOtherHarm(narrator, tables);
+  }
+}
+
+function explainRepeatedWork(narrator: Narrator, tables: readonly string[]): string[] {
+  const [first, second] = listWrites(narrator.passes).filter(
+    (write) => write.change.kind === 'insert' && tables.includes(write.change.table) && narrator.isAffected(write),
+  );
+  if (first && second) {
+    const foreign = [second, first].find(({ pass }) => !narrator.attempts.includes(pass));
+    if (!foreign) return explainDuplicate(narrator, first, second);
+    return [narrator.texts.forEvent(foreign.pass.record?.event ?? '', describeWrite(narrator, foreign))];
+  }
+  const [, resend] = listSends(narrator);
+  return resend
+    ? [...describeFaults(narrator), narrator.texts.sentAgain(narrator.mention(resend), narrator.event)]
+    : [];
+}
+
+function listSends(narrator: Narrator) {
+  const lines = narrator.attempts.flatMap((pass) => pass.lines);
+  return lines.filter((line) => line.instruction.kind === 'send' && isApplied(line) && narrator.carriesEvent(line));
+}
+
+/** Shows the values that the code wrote last or, if another process writes the table, the values that it passed on. */
+function explainValues(narrator: Narrator, tables: readonly string[]): string[] {
+  const writes = listWrites(narrator.passes).filter((write) => write.change.after && narrator.isAffected(write));
+  const own = writes.filter(({ change }) => tables.includes(change.table));
+  const [first, last] = [own[0], own.at(-1)];
+  if (first && last) {
+    const isRedelivery =
+      first.pass !== last.pass && first.pass.record?.event && first.pass.record.event === last.pass.record?.event;
+    return [
+      ...(isRedelivery ? [explainRedelivery(narrator, first.pass, last.pass)] : []),
+      describeWrite(narrator, last),
+    ];
+  }
+  const [send] = listSends(narrator);
+  return send ? describeSend(narrator, send) : writes.slice(-2).map((write) => describeWrite(narrator, write));
+}
+
+/** Explains a wrong counter, a custom invariant or an unmet expectation from how often each event changed the table. */
+function explainOtherHarm(narrator: Narrator, tables: readonly string[]): string[] {
+  const passes = narrator.attempts.length > 0 ? narrator.attempts : narrator.passes;
+  const writes = listWrites(passes).filter(({ change }) => change.after && tables.includes(change.table));
+  for (const [at, second] of writes.entries()) {
+    const event = second.pass.record?.event;
+    const first = writes.slice(0, at).find(({ pass }) => pass !== second.pass && pass.record?.event === event);
+    if (event && first) return explainDuplicate(narrator.focusOn(event), first, second);
+  }
+  for (const [at, second] of writes.entries()) {
+    const first = writes[at - 1];
+    const race = first && explainRace(narrator, first, second);
+    if (race) return [race];
+  }
+  if (tables.length === 0) return [];
+  const unapplied = passes.filter(
+    ({ record }) => record?.event && writes.every(({ pass }) => pass.record?.event !== record.event),
+  );
+  const event = (unapplied.find(findFailure) ?? unapplied[0])?.record?.event;
+  const last = writes.at(-1);
+  if (last && !event) return [...describeFaults(narrator), describeWrite(narrator, last)];
+  return explainMissing(event ? narrator.focusOn(event) : narrator, { tables, maySend: false });
+}
+
+export function describeFaults(narrator: Narrator): string[] {
+  const lines = narrator.passes.flatMap((pass) => pass.lines);
+  return lines.flatMap((line) => (line.operation.fault ? narrator.describeFailure(line) : []));
+}
+
+/** Explains how a process got to the attempt that it now repeats forever, and marks the line that fails. */
+export function explainWayToStuck(narrator: Narrator): string[] {
+  const [first, last] = [narrator.attempts[0], narrator.attempts.at(-1)];
+  if (!first || !last) return [];
+  const pathOf = (pass: typeof first) =>
+    String(pass.lines.map(({ instruction, operation }) => [instruction.line, operation.client]));
+  const story = first.record && pathOf(first) !== pathOf(last) ? [explainRedelivery(narrator, first, last)] : [];
+  const end = last.lines.at(-1);
+  if (end?.operation.error) narrator.mention(end);
+  const instruction = flatten(last.process.code.main).findLast(({ kind }) => kind === 'commit-offset');
+  const guard = instruction && !findFailure(last) && findGuard(last, instruction);
+  return guard
+    ? [...story, narrator.texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction }))]
+    : story;
+}

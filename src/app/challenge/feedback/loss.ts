@@ -1,0 +1,139 @@
+// Tells a student what went wrong in a run, and why.
+
+import { type LocalText, toOneLine } from '../../../common/model/text.js';
+import { describeImpact } from '../../../output/report/challenge/ending.js';
+import type { Formatter } from '../../../output/report/formatter.js';
+import { localText, sentence } from '../../../output/report/picture/local-text.js';
+import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Instruction } from '../../../simulator/programs/written/code.js';
+import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { describeFaults, explainCause, explainWayToStuck } from './cause.js';
+import { affectedRows, findHarm, type Harm } from './harm.js';
+import { Narrator } from './narrator.js';
+import { type CodeProcess, listCodeProcesses, type Pass, tracePasses } from './passes.js';
+
+export interface LossFeedback {
+  /** What went wrong, in the author's words if there are any. */
+  readonly what: LocalText;
+  readonly why: LocalText;
+  /** The lines of the instructions that `why` names. `line` is 1-based within the part. */
+  readonly lines: readonly { readonly part: string; readonly line: number }[];
+  /** The first one is the violation that `what` describes. */
+  readonly violations: readonly { readonly invariant: string; readonly details: readonly LocalText[] }[];
+}
+
+/** `scenario` is the challenge with the student's code. `whyStuck` explains why work remains, if it does. */
+export async function explainLoss(
+  run: Run,
+  whyStuck: LocalText | null,
+  scenario: Scenario,
+  challenge: FixChallenge,
+): Promise<LossFeedback> {
+  const harm = findHarm(run, challenge.losses);
+  const processes = listCodeProcesses(scenario);
+  const passes = await tracePasses(run.trace, processes);
+  const editable = processes.filter(({ name }) =>
+    challenge.parts.some(({ id, solution }) => id === `code:${name}` && solution !== null),
+  );
+  const process = findResponsible(editable.length > 0 ? editable : processes, harm, run, passes);
+  const mentioned = new Set<Instruction>();
+  const why = localText(({ language }) => {
+    const texts = feedbackWordings[language].why;
+    if (!process) return texts.unknown;
+    const narrator = new Narrator(run, harm, process, passes, language, mentioned);
+    const stuck = harm.invariant === 'drained' && whyStuck?.[language];
+    const cause = stuck ? explainWayToStuck(narrator) : explainCause(narrator);
+    const isKnown = stuck || cause.length > 0;
+    const names = [...run.world.processes.keys(), narrator.event];
+    return [
+      ...(isKnown ? cause : describeFaults(narrator)).map((clause) => toSentence(clause, names)),
+      stuck || (!isKnown && texts.unknown),
+      editable.length !== 1 && processes.length > 1 && mentioned.size > 0 && texts.linesOf(process.name),
+    ]
+      .filter(Boolean)
+      .join(' ');
+  });
+  const numbers = [...new Set([...mentioned].flatMap(listLineNumbers))].sort((one, other) => one - other);
+  return {
+    what: localText((format) => describeHarm(harm, run, challenge, format)),
+    why,
+    lines: numbers.map((line) => ({ part: `code:${process?.name}`, line })),
+    violations: listViolations(run, harm),
+  };
+}
+
+/** A name at the start of a sentence keeps its case. */
+function toSentence(clause: string, names: readonly string[]): string {
+  const startsWithName = names.some((name) => clause.startsWith(`${name} `));
+  return `${startsWithName ? clause : clause.charAt(0).toUpperCase() + clause.slice(1)}.`;
+}
+
+function listLineNumbers(instruction: Instruction): number[] {
+  return (instruction.kind === 'sql' ? instruction.text : '').split('\n').map((_, at) => instruction.line + at);
+}
+
+/** Picks the last process that the event reached on its way from a request to a consumer. */
+function findResponsible(candidates: readonly CodeProcess[], harm: Harm, { world }: Run, passes: readonly Pass[]) {
+  const table = harm.kind === 'unexpected' ? (harm.evidence?.args.source ?? '') : harm.table;
+  const isConsumed = (process: CodeProcess) =>
+    passes.some(
+      (pass) =>
+        pass.process === process && (harm.events.length === 0 || harm.events.includes(pass.record?.event ?? '')),
+    );
+  const isInOutbox = passes.some(({ process, lines }) =>
+    world
+      .tablesOf('source', process.database)
+      .some(({ table: { info } }) =>
+        lines.some(({ changes }) =>
+          changes.some((change) => change.table === info.name && harm.events.some((id) => change.after?.includes(id))),
+        ),
+      ),
+  );
+  const ownsTable = ({ database }: CodeProcess) => table === '' || table.startsWith(`${database}.`);
+  return (
+    candidates.find((each) => each.role === 'handler' && ownsTable(each) && isConsumed(each)) ??
+    candidates.find(({ role }) => role === 'poller' && isInOutbox && harm.kind !== 'unexpected') ??
+    candidates.find(({ role }) => role === 'endpoint') ??
+    candidates[0]
+  );
+}
+
+function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Formatter): string {
+  const { invariant, kind, evidence, table, events, key, fields } = harm;
+  const { language } = format;
+  const texts = feedbackWordings[language].what;
+  if (!evidence) return describeImpact(run, format) ?? '';
+  const { code, args, shownArgs } = evidence;
+  if (code === 'query-found-rows') return toOneLine(args[language] ?? '');
+  const times = texts.times(Number(args.count ?? affectedRows(harm, run).length));
+  const template = losses.find((each) => each.invariant === invariant && each.kind === kind)?.text[language];
+  const authored =
+    template && fillIn(template, (name) => (name === 'times' && kind === 'duplicated' ? times : fields(name)));
+  if (authored) return toOneLine(authored);
+  const event = events.length === 1 ? events[0] : key;
+  if (event && code === 'row-pending') return texts.pending(event, table);
+  if (event && code === 'offset-behind' && !kind) return texts.offsetBehind(event);
+  if (event && kind === 'missing' && invariant === 'no-lost-event') return texts.lost(event);
+  if (event && kind) return texts[kind]({ event, table, times, source: args.source ?? '' });
+  return format.wording.evidence[code](args, shownArgs);
+}
+
+/** Returns null if a placeholder has no value. */
+function fillIn(template: string, lookUp: (name: string) => string | null | undefined): string | null {
+  const pieces = template.split(/\$\{\s*(.*?)\s*\}/).map((piece, at) => (at % 2 === 0 ? piece : lookUp(piece)));
+  return pieces.some((piece) => piece == null) ? null : pieces.join('');
+}
+
+function listViolations({ invariants }: Run, { invariant }: Harm): LossFeedback['violations'] {
+  return invariants
+    .filter(({ verdict }) => verdict === 'violated')
+    .sort((one, other) => Number(other.name === invariant) - Number(one.name === invariant))
+    .map(({ name, evidence }) => ({
+      invariant: name,
+      details: evidence.map(({ code, args, shownArgs }) =>
+        sentence(({ wording }) => wording.evidence[code](args, shownArgs)),
+      ),
+    }));
+}

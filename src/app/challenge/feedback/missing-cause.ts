@@ -1,0 +1,145 @@
+// Explains why an event was never written to a table, or never sent.
+
+import type { Instruction } from '../../../simulator/programs/written/code.js';
+import { describeResult } from './duplicate-cause.js';
+import type { Narrator } from './narrator.js';
+import { type ExecutedLine, isApplied, type Pass, rowCount } from './passes.js';
+import { findFailure, findGuard, flatten, isQuery, listWrites, type Write, writesTo } from './writes.js';
+
+/** The work that was not done: a write to one of the tables, or else a send. */
+export interface MissingWork {
+  readonly tables: readonly string[];
+  readonly maySend: boolean;
+}
+
+export function explainMissing(narrator: Narrator, work: MissingWork): string[] {
+  const { texts, event, attempts, process } = narrator;
+  const removal = listWrites(narrator.passes).findLast(
+    (write) => work.tables.includes(write.change.table) && narrator.isAffected(write),
+  );
+  if (removal?.change.kind === 'delete')
+    return [texts.deleted(narrator.mention(removal.line), event, removal.change.table)];
+  const failed = attempts.find((pass) => findFailure(pass)?.operation.fault) ?? attempts.findLast(findFailure);
+  const failure = failed && findFailure(failed);
+  const last = attempts.at(-1);
+  if (!failed || !failure) {
+    if (process.role === 'poller') return explainUnsent(narrator, work);
+    const [first] =
+      attempts.length > 0
+        ? attempts
+        : process.role === 'endpoint' && narrator.passes.length === 1
+          ? narrator.passes
+          : [];
+    if (first) return explainSkippedWork(narrator, first, work, false);
+    return process.role === 'endpoint' ? [texts.noWork(event, work.tables, work.maySend)] : [];
+  }
+  const effects = (isWanted: (line: ExecutedLine) => boolean) =>
+    failed.lines.filter(isWanted).flatMap((line) => describeEffect(narrator, failed, line) ?? []);
+  const before = effects(({ sentAt }) => sentAt <= failure.sentAt);
+  const after = effects(({ sentAt }) => sentAt > failure.sentAt);
+  const story = [
+    texts.interrupted(before, narrator.describeFailure(failure)),
+    ...(after.length > 0 ? [texts.continued(after)] : []),
+  ];
+  if (last && last !== failed) return [...story, ...explainSkippedWork(narrator, last, work, true)];
+  return [...story, texts.noRetry[process.role](event)];
+}
+
+/** Returns a clause for a line whose effect no rollback can undo; null for any other line. */
+function describeEffect(narrator: Narrator, pass: Pass, line: ExecutedLine): string | null {
+  const { effect } = narrator.texts;
+  const { kind } = line.instruction;
+  if (!isApplied(line)) return null;
+  if (kind === 'commit-offset') return effect.offset(narrator.mention(line));
+  if (kind === 'send') return narrator.carriesEvent(line) ? effect.send(narrator.mention(line), narrator.event) : null;
+  const writes = listWrites([pass]).filter(
+    (write) => write.commit === line && (pass.record || narrator.isAffected(write)),
+  );
+  const tables = [...new Set(writes.map(({ change }) => change.table))];
+  return tables.length > 0 ? effect.commit(narrator.mention(line), tables.join(', ')) : null;
+}
+
+export function describeWrite(narrator: Narrator, { line, change: { table, after } }: Write): string {
+  return narrator.texts.wrote(narrator.mention(line), (after ?? []).map((value) => value ?? 'NULL').join(', '), table);
+}
+
+/** Explains why a pass did not do the work, although no fault interrupted it. */
+function explainSkippedWork(
+  narrator: Narrator,
+  pass: Pass,
+  { tables, maySend }: MissingWork,
+  isRetry: boolean,
+): string[] {
+  const { texts, event } = narrator;
+  const doesWork = (instruction: Instruction) =>
+    (maySend && instruction.kind === 'send') || tables.some((table) => writesTo(instruction, table));
+  const say = (clause: string) => [isRetry ? texts.onRetry(clause) : texts.forEvent(event, clause)];
+  const written = listWrites([pass]).find(({ change }) => change.after && tables.includes(change.table));
+  if (written) return say(describeWrite(narrator, written));
+  const failure = findFailure(pass);
+  if (failure) return say(narrator.describeFailure(failure));
+  const tried = pass.lines.findLast(({ instruction }) => doesWork(instruction));
+  if (tried?.instruction.kind === 'send') return describeSend(narrator, tried);
+  if (tried && rowCount(tried) === 0) return say(describeResult(narrator, tried));
+  if (tried) return explainRollback(narrator, pass, tried).flatMap(say);
+  const instruction = flatten(pass.process.code.main).find(doesWork);
+  const guard = instruction && findGuard(pass, instruction);
+  if (guard) return say(texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction })));
+  return [texts.noWork(event, tables, maySend)];
+}
+
+/** Returns a clause if the line's transaction was rolled back. */
+function explainRollback(narrator: Narrator, { lines }: Pass, line: ExecutedLine): string[] {
+  const control = lines.filter(({ instruction }) => ['begin', 'commit', 'rollback'].includes(instruction.kind));
+  const end = control.find(({ sentAt }) => sentAt > line.sentAt);
+  const isInTransaction = control.findLast(({ sentAt }) => sentAt < line.sentAt)?.instruction.kind === 'begin';
+  if (!isInTransaction || end?.instruction.kind === 'commit') return [];
+  const { rolledBack, notCommitted } = narrator.texts;
+  return [end ? rolledBack(narrator.mention(end), narrator.mention(line)) : notCommitted(narrator.mention(line))];
+}
+
+export function describeSend(narrator: Narrator, line: ExecutedLine): string[] {
+  const { trace } = narrator.run;
+  const appended = trace.slice(0, line.endedAt).findLast((event) => event.kind === 'record-appended');
+  return appended ? [narrator.texts.sent(narrator.mention(line), appended.record.value ?? '')] : [];
+}
+
+/** Explains why a poller never sent a row, although nothing failed. */
+function explainUnsent(narrator: Narrator, work: MissingWork): string[] {
+  const { texts, event, attempts, passes, process, allPasses } = narrator;
+  const sends = attempts.flatMap(({ lines }) => lines).filter(({ instruction }) => instruction.kind === 'send');
+  const withoutId = sends.find(({ operation }) => !operation.values?.[0]);
+  if (withoutId) return describeSend(narrator, withoutId);
+  const stored = listWrites(allPasses).find((write) => write.pass.process !== process && narrator.isAffected(write));
+  const storedAt = stored?.commit.endedAt ?? 0;
+  const mark = listWrites(attempts).find((write) => narrator.isAffected(write));
+  if (mark) {
+    const query = mark.pass.lines.findLast((line) => isQuery(line) && line.sentAt < mark.line.sentAt);
+    return [
+      ...(query && query.sentAt < storedAt ? [texts.storedAfterQuery(event, narrator.mention(query))] : []),
+      texts.markedUnsent(narrator.mention(mark.line), event, mark.change.table),
+    ];
+  }
+  if (attempts[0]) return explainSkippedWork(narrator, attempts[0], work, false);
+  const query = passes.at(-1)?.decisions.at(-1)?.tested ?? passes.at(-1)?.lines.find(isQuery);
+  if (!query) return [texts.noWork(event, [], true)];
+  const sentIds = passes.flatMap(({ lines }) =>
+    lines.flatMap(({ instruction, operation }) => (instruction.kind === 'send' && operation.values?.[0]) || []),
+  );
+  const higher = sentIds.find((id) => id.localeCompare(event, 'en', { numeric: true }) > 0);
+  return [texts.neverSelected(narrator.mention(query), event, higher ?? null)];
+}
+
+/** Explains why an outbox row is still pending. */
+export function explainPending(narrator: Narrator, table: string): string[] {
+  const pass = narrator.attempts.at(-1);
+  const send = pass?.lines.find(
+    (line) => line.instruction.kind === 'send' && isApplied(line) && narrator.carriesEvent(line),
+  );
+  if (!pass || !send) return explainMissing(narrator, { tables: [], maySend: true });
+  const hasMark = flatten(pass.process.code.main).some((each) => writesTo(each, table));
+  return [
+    narrator.texts.sentUnmarked(narrator.mention(send), narrator.event),
+    ...(hasMark ? explainSkippedWork(narrator, pass, { tables: [table], maySend: false }, false) : []),
+  ];
+}

@@ -1,0 +1,77 @@
+import { effectOnRequest, isCrash, isLoss } from '../../../common/model/fault.js';
+import type { Language } from '../../../common/model/text.js';
+import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
+import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Instruction } from '../../../simulator/programs/written/code.js';
+import { type Harm, isAffectedRow } from './harm.js';
+import type { CodeProcess, ExecutedLine, Pass } from './passes.js';
+import { listWrites, type Write } from './writes.js';
+
+/** Describes what one process did with the affected event, and collects the lines that it mentions. */
+export class Narrator {
+  readonly texts: FeedbackWording['why'];
+  /** The name of the affected event. */
+  readonly event: string;
+  /** All passes of the process. */
+  readonly passes: readonly Pass[];
+  /** The passes that handled the affected event. */
+  readonly attempts: readonly Pass[];
+
+  constructor(
+    readonly run: Run,
+    readonly harm: Harm,
+    readonly process: CodeProcess,
+    readonly allPasses: readonly Pass[],
+    readonly language: Language,
+    readonly mentioned: Set<Instruction>,
+  ) {
+    this.texts = feedbackWordings[language].why;
+    this.event = (harm.events.length === 1 ? harm.events[0] : harm.key) || this.texts.theEvent;
+    this.passes = allPasses.filter((pass) => pass.process === process);
+    this.attempts = this.passes.filter((pass) => this.#handlesEvent(pass));
+  }
+
+  /** Narrows the story to one event, if the violation itself names none or several. */
+  focusOn(event: string): Narrator {
+    const harm = { ...this.harm, events: [event], key: '' };
+    return new Narrator(this.run, harm, this.process, this.allPasses, this.language, this.mentioned);
+  }
+
+  /** Returns the line's number, and marks the line. */
+  mention({ instruction }: Pick<ExecutedLine, 'instruction'>): number {
+    this.mentioned.add(instruction);
+    return instruction.line;
+  }
+
+  isAffected({ pass, change: { table, before, after } }: Write): boolean {
+    return isAffectedRow(this.harm, this.run, `${pass.process.database}.${table}`, after ?? before);
+  }
+
+  /** Whether the line sent or received the affected event's id. */
+  carriesEvent({ operation: { sql, values = [], result } }: ExecutedLine): boolean {
+    const all = [...values, ...(sql?.values ?? []), ...(result?.kind === 'sql' ? result.rows.flat() : [])];
+    return this.harm.events.some((event) => all.includes(event));
+  }
+
+  /** Returns a clause that says how a line failed. */
+  describeFailure(line: ExecutedLine): string {
+    const { actor, fault, error, server } = line.operation;
+    const { failure } = this.texts;
+    const number = this.mention(line);
+    const wasExecuted = effectOnRequest(fault?.kind) === 'executed';
+    if (isCrash(fault?.kind)) return (wasExecuted ? failure.crashAfter : failure.crashBefore)(actor, number);
+    if (isLoss(fault?.kind) && !wasExecuted) return failure.lostRequest(number);
+    if (isLoss(fault?.kind)) return (server === 'done' ? failure.lostSuccess : failure.lostReply)(number);
+    return fault ? failure.transient(number) : failure.error(number, error?.code ?? '');
+  }
+
+  #handlesEvent(pass: Pass): boolean {
+    const { events, key } = this.harm;
+    if (events.length === 0 && key === '') return true;
+    if (pass.record && events.length > 0) return events.includes(pass.record.event ?? '');
+    return (
+      pass.lines.some((line) => this.carriesEvent(line)) || listWrites([pass]).some((write) => this.isAffected(write))
+    );
+  }
+}

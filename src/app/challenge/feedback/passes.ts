@@ -1,0 +1,151 @@
+// Maps the operations of a trace to lines of code. A trace has no line numbers, and two lines may have the same text, so
+// the interpreter runs the code again on the recorded replies.
+
+import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
+import { parseRowCount, type RowChange, type SqlResult } from '../../../common/model/sql.js';
+import { type Ports, SqlError } from '../../../simulator/programs/ports.js';
+import { type Code, type CodeRole, type Instruction, parseCode } from '../../../simulator/programs/written/code.js';
+import { CodeExecution } from '../../../simulator/programs/written/pass.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { OperationDone, RecordRef, TraceEvent } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+
+/** All trace events of one operation. Positions are indexes into the trace. */
+interface TracedOperation {
+  /** The last event, which has the final result. */
+  operation: OperationDone;
+  readonly sentAt: number;
+  /** For an autocommit write, the position of its commit. */
+  endedAt: number;
+  readonly clock: number;
+  /** The changes that this operation committed. */
+  readonly changes: RowChange[];
+}
+
+export interface ExecutedLine extends Readonly<TracedOperation> {
+  readonly instruction: Instruction;
+}
+
+/** An `if` or a loop that was reached, and the statement whose result it tested. */
+export interface Decision {
+  readonly block: Instruction;
+  readonly tested: ExecutedLine;
+}
+
+export interface CodeProcess {
+  readonly name: string;
+  readonly role: CodeRole;
+  readonly database: string;
+  readonly code: Code;
+}
+
+/** One run of a process's code, for a record, a request or a poll. */
+export interface Pass {
+  readonly process: CodeProcess;
+  /** The instance's name. */
+  readonly actor: string;
+  readonly record: RecordRef | undefined;
+  readonly startedAt: number;
+  readonly clock: number;
+  readonly lines: readonly ExecutedLine[];
+  readonly decisions: readonly Decision[];
+}
+
+export const rowCount = ({ operation: { result } }: ExecutedLine) =>
+  result?.kind === 'sql' ? parseRowCount(result.tag) : null;
+
+/** Whether the server applied the request, even if the client never found out. */
+export const isApplied = ({ operation }: ExecutedLine) => operation.server === 'done';
+
+export function listCodeProcesses(scenario: Scenario): CodeProcess[] {
+  return scenario.processes.flatMap(({ name, program, database, programOptions: { code } }) => {
+    const role = program as CodeRole;
+    return code === undefined ? [] : { name, role, database: database ?? '', code: parseCode(code, role) };
+  });
+}
+
+/** Lists the passes in the order in which they started. */
+export async function tracePasses(trace: readonly TraceEvent[], processes: readonly CodeProcess[]): Promise<Pass[]> {
+  const passes: Pass[] = [];
+  for (const operations of groupByUnit(trace)) {
+    const [first] = operations;
+    if (!first || first.operation.unit === 0) continue;
+    const { actor } = first.operation;
+    // An additional instance is named after its process, with a numeric suffix.
+    const process =
+      processes.find(({ name }) => name === actor) ?? processes.find(({ name }) => name === actor.replace(/-\d+$/, ''));
+    const [record] = operations.flatMap(({ operation }) =>
+      operation.client === 'ok' ? fetchedRecords(operation) : [],
+    );
+    if (!process || (process.role === 'handler' && !record)) continue;
+    const replayed = await replay(process.code, operations);
+    passes.push({ process, actor, record, startedAt: first.sentAt, clock: first.clock, ...replayed });
+  }
+  return passes;
+}
+
+function groupByUnit(trace: readonly TraceEvent[]): TracedOperation[][] {
+  const units = new Map<string, TracedOperation[]>();
+  let changes: RowChange[] = [];
+  let clock = 0;
+  for (const [at, event] of trace.entries()) {
+    if (event.kind === 'world-began' || event.kind === 'clock-advanced') clock = event.clock;
+    if (event.kind === 'step-began') changes = [];
+    // A commit is recorded just before the operation that caused it.
+    if (event.kind === 'rows-committed') changes = [...event.changes];
+    if (event.kind !== 'operation') continue;
+    const key = `${event.actor} ${event.unit}`;
+    const unit = units.get(key) ?? [];
+    units.set(key, unit);
+    const isImplicit = event.name === IMPLICIT_COMMIT;
+    const known = isImplicit ? unit.at(-1) : unit.find(({ operation }) => operation.id === event.id);
+    if (known) {
+      const { name, result, fault } = known.operation;
+      // An implicit commit is part of its statement, so only its failure changes the statement's outcome.
+      if (!isImplicit) known.operation = { ...event, fault: event.fault ?? fault };
+      else if (event.client !== 'ok') known.operation = { ...event, name, result };
+      known.endedAt = at;
+      known.changes.push(...changes);
+    } else unit.push({ operation: event, sentAt: at, endedAt: at, clock, changes });
+    changes = [];
+  }
+  return [...units.values()];
+}
+
+class EndOfRecording extends Error {}
+
+async function replay(code: Code, operations: readonly TracedOperation[]): Promise<Pick<Pass, 'lines' | 'decisions'>> {
+  const lines: ExecutedLine[] = [];
+  const decisions: Decision[] = [];
+  let instruction: Instruction | undefined;
+  let next = 0;
+  const answer = (name: OperationDone['name']) => async (): Promise<SqlResult> => {
+    next = operations.findIndex(({ operation }, at) => at >= next && operation.name === name) + 1;
+    const traced = operations[next - 1];
+    if (!traced || !instruction) {
+      next = operations.length;
+      throw new EndOfRecording();
+    }
+    // The interpreter also rolls back on its own, which is not a line of the code.
+    if (name !== 'rollback' || instruction.kind === 'rollback') lines.push({ ...traced, instruction });
+    const { client, error, result } = traced.operation;
+    if (client === 'crashed' || client === 'waiting') throw new EndOfRecording();
+    if (client !== 'ok' && name !== 'commit-offset') throw new SqlError(error?.code ?? '', null, '');
+    return result?.kind === 'sql' ? result : { tag: '', columns: [], rows: [] };
+  };
+  const perform = (name: OperationDone['name']) => async () => void (await answer(name)());
+  const ports: Pick<Ports, 'sql' | 'producer'> = {
+    sql: { begin: perform('begin'), query: answer('sql'), commit: perform('commit'), rollback: perform('rollback') },
+    producer: { topic: '', send: perform('produce'), enqueue: () => ({ deliver: perform('produce') }) },
+  };
+  const execution = new CodeExecution(ports, {}, perform('commit-offset'));
+  execution.onInstruction = (block) => {
+    instruction = block;
+    const tested = lines.findLast(
+      (line) => line.instruction.kind === 'sql' && !line.instruction.savepoint && line.operation.client === 'ok',
+    );
+    if (tested && (block.kind === 'if' || block.kind === 'each')) decisions.push({ block, tested });
+  };
+  await execution.run(code).catch((error: unknown) => (error instanceof EndOfRecording ? null : Promise.reject(error)));
+  return { lines, decisions };
+}

@@ -1,0 +1,82 @@
+// Tells a student what a winning solution was tested with, and what it was not.
+
+import { FAULT_KINDS, type FaultKind, isCrash, isDelay, isError, isLoss } from '../../../common/model/fault.js';
+import type { LocalText } from '../../../common/model/text.js';
+import { localText } from '../../../output/report/picture/local-text.js';
+import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
+import type { FeedbackWording } from '../../../output/wording/en/challenge-feedback.js';
+import { listTestedPrograms } from '../../../simulator/course/catalog-entry.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+
+export interface Coverage {
+  /** The fault-free run of each branch. */
+  readonly runs: readonly Run[];
+  /** The kinds of fault that the search injected. */
+  readonly faults: readonly FaultKind[];
+  readonly maxFaults: number;
+  /** Whether the embedded PostgreSQL refused to run some statement while an autocommit write was uncommitted. */
+  readonly skipsOverlaps: boolean;
+  /** The number of a later lesson whose challenge runs several instances. */
+  readonly concurrencyLesson: number | null;
+}
+
+export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalText {
+  const { runs, faults, maxFaults, skipsOverlaps, concurrencyLesson } = coverage;
+  const programs = listTestedPrograms(scenario);
+  const instances = Math.max(1, ...programs.map((each) => each.instances));
+  const pairs = runs
+    .map(listInputs)
+    .flatMap((inputs) => inputs.flatMap((later, at) => inputs.slice(0, at).map((earlier) => ({ earlier, later }))));
+  const isOutOfOrder = pairs.some(
+    ({ earlier, later }) => later.isNew && later.id.localeCompare(earlier.id, 'en', { numeric: true }) < 0,
+  );
+  const gaps = pairs.flatMap(({ earlier, later }) => (earlier.id === later.id ? later.clock - earlier.clock : []));
+  const timePasses = runs.some(({ branch }) => branch.steps.some(({ action }) => action === 'advance'));
+  const consumes = programs.some(({ program }) => program === 'handler');
+  const unused = FAULT_KINDS.filter((kind) => !isDelay(kind) && !faults.includes(kind));
+  return localText(({ language }) => {
+    const texts = feedbackWordings[language].win;
+    const tried = [
+      faults.length > 0 ? texts.faults(nameFaults(faults, texts), maxFaults) : texts.noFaults,
+      instances > 1 && texts.instances(instances),
+      isOutOfOrder && texts.outOfOrder,
+      gaps.length > 0 && texts.duplicate(Math.max(...gaps)),
+    ];
+    const untried = [
+      ...(faults.length > 0 ? [...nameFaults(unused, texts), texts.moreFaults(maxFaults + 1)] : [texts.anyFaults]),
+      !isOutOfOrder && texts.outOfOrder,
+      consumes && !timePasses && texts.lateDuplicate,
+      skipsOverlaps && texts.overlaps,
+      instances === 1 && texts.secondInstance(concurrencyLesson),
+    ];
+    return texts.sentence(
+      tried.filter((each) => each !== false),
+      untried.filter((each) => each !== false),
+    );
+  });
+}
+
+function nameFaults(kinds: readonly FaultKind[], { faultNames }: FeedbackWording['win']): string[] {
+  const [crashes, losses] = [kinds.filter(isCrash), kinds.filter(isLoss)];
+  return [
+    ...(crashes.length > 1 ? [faultNames.crash] : crashes.map((kind) => faultNames[kind])),
+    ...(losses.length > 1 ? [faultNames.loss] : losses.map((kind) => faultNames[kind])),
+    ...(kinds.some(isError) ? [faultNames.error] : []),
+  ];
+}
+
+/** Lists the ids of the requests or, if there are none, of the records. What the student's code sends is not input. */
+function listInputs({ trace, branch: { steps } }: Run) {
+  const requests = steps.map((step) => (step.action === 'run' ? step.request : null));
+  const inputs: { id: string; clock: number; isNew: boolean }[] = [];
+  let clock = 0;
+  for (const event of trace) {
+    if (event.kind === 'world-began' || event.kind === 'clock-advanced') clock = event.clock;
+    const id = requests.some(Boolean)
+      ? event.kind === 'step-began' && requests[event.step - 1]?.event_id
+      : event.kind === 'record-appended' && event.event;
+    if (id) inputs.push({ id, clock, isNew: inputs.every((each) => each.id !== id) });
+  }
+  return inputs;
+}

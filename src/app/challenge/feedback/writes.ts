@@ -1,0 +1,77 @@
+// Finds the lines that write a table, and the checks that decide whether they run.
+
+import type { RowChange } from '../../../common/model/sql.js';
+import type { Instruction } from '../../../simulator/programs/written/code.js';
+import { type ExecutedLine, isApplied, type Pass, rowCount } from './passes.js';
+
+/** A committed row change. In autocommit mode, `line` and `commit` are the same. */
+export interface Write {
+  readonly pass: Pass;
+  readonly line: ExecutedLine;
+  readonly commit: ExecutedLine;
+  readonly change: RowChange;
+}
+
+/** Lists the instructions together with those nested in them. */
+export function flatten(instructions: readonly Instruction[]): Instruction[] {
+  return instructions.flatMap((each) => [
+    each,
+    ...flatten(each.kind === 'if' ? [...each.withRow, ...each.without] : each.kind === 'each' ? each.body : []),
+  ]);
+}
+
+export function sqlWords(instruction: Instruction): string[] {
+  if (instruction.kind !== 'sql') return [];
+  return instruction.tokens.flatMap(({ kind, value }) => (kind === 'word' || kind === 'identifier' ? value : []));
+}
+
+const writeClauses = {
+  insert: ['into'],
+  update: ['update', 'into'],
+  delete: ['delete from', 'merge into'],
+  truncate: ['truncate', 'truncate table'],
+};
+
+/** Whether the statement names the table as the target of such a change. The default covers inserts too. */
+export function writesTo(instruction: Instruction, table: string, kind: RowChange['kind'] = 'update'): boolean {
+  const words = sqlWords(instruction).filter((word) => word !== 'only' && word !== 'public');
+  return writeClauses[kind].some((clause) => ` ${words.join(' ')} `.includes(` ${clause} ${table} `));
+}
+
+/** Lists the committed changes in commit order. A change that cannot be traced to one statement gets its COMMIT's line. */
+export function listWrites(passes: readonly Pass[]): Write[] {
+  const writes = passes.flatMap((pass) =>
+    pass.lines.flatMap((commit, at) => {
+      const before = pass.lines.slice(0, at);
+      const begin = before.findLastIndex(({ instruction }) => instruction.kind === 'begin');
+      const statements = commit.instruction.kind === 'commit' ? before.slice(begin + 1).filter(isApplied) : [commit];
+      return commit.changes.map((change) => ({ pass, commit, change, line: findWriter(change, commit, statements) }));
+    }),
+  );
+  return writes.sort((one, other) => one.commit.endedAt - other.commit.endedAt);
+}
+
+function findWriter(change: RowChange, commit: ExecutedLine, statements: readonly ExecutedLine[]): ExecutedLine {
+  const { table, kind } = change;
+  const effective = statements.filter((line) => line.instruction.kind === 'sql' && rowCount(line) !== 0);
+  const direct = effective.filter(({ instruction }) => writesTo(instruction, table, kind));
+  const similar = commit.changes.filter((each) => each.table === table && each.kind === kind);
+  if (direct.length === similar.length) return direct[similar.indexOf(change)] ?? commit;
+  // A function or a trigger writes a table that the statement does not name.
+  const [only, another] = direct.length > 0 ? direct : effective;
+  return only && !another ? only : commit;
+}
+
+/** Finds the statement that the innermost reached `if` or loop around `instruction` tested. */
+export function findGuard({ decisions }: Pass, instruction: Instruction): ExecutedLine | undefined {
+  return decisions.findLast(({ block }) => flatten([block]).includes(instruction))?.tested;
+}
+
+export const isQuery = ({ operation: { result } }: ExecutedLine) =>
+  result?.kind === 'sql' && result.tag.startsWith('SELECT');
+
+/** Finds the line with an injected fault, or else the first one with an error. */
+export function findFailure({ lines }: Pass): ExecutedLine | undefined {
+  const failures = lines.filter(({ operation }) => operation.client !== 'ok' && (operation.fault || operation.error));
+  return failures.find(({ operation }) => operation.fault) ?? failures[0];
+}

@@ -1,0 +1,54 @@
+// Syntax highlighting for a challenge's code and schemas, shared by the terminal and the page.
+
+import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
+
+export type SyntaxKind = 'plain' | 'keyword' | 'parameter' | 'literal' | 'comment';
+
+export interface SyntaxSpan {
+  readonly kind: SyntaxKind;
+  readonly text: string;
+}
+
+const keywords = new Set(
+  `after all alter and any as asc before begin between by call case cast check commit conflict constraint create default
+  delete desc distinct do drop each else end except exclusive execute exists false for foreign from function group having
+  if in index insert interval into is isolation join key language left level like limit lock locked matched merge mode no
+  not nothing nowait null offset on or order primary procedure references release replace returning returns rollback row
+  rows savepoint select send set share skip start table then to transaction trigger true truncate union unique update using
+  values when where with`.split(/\s+/),
+);
+const errorSection = /^\s*on\s+(?:duplicate|bad\s+data|any\s+error)\b/i;
+
+/** Splits each line into spans. Joined together, they are exactly the line, even if the code is invalid. */
+export function highlight(text: string): SyntaxSpan[][] {
+  const tokens = tokenize(text);
+  const lines: SyntaxSpan[][] = [[]];
+  const add = (kind: SyntaxKind, part: string) => {
+    for (const [at, piece] of part.split('\n').entries()) {
+      if (at > 0) lines.push([]);
+      if (piece !== '') lines.at(-1)?.push({ kind, text: piece });
+    }
+  };
+  let end = 0;
+  for (const [at, token] of tokens.entries()) {
+    const span = token.start < end ? null : classify(token, tokens[at + 1], text);
+    if (!span) continue;
+    add('plain', text.slice(end, token.start));
+    add(span.kind, span.text);
+    end = token.start + span.text.length;
+  }
+  add('plain', text.slice(end));
+  return lines;
+}
+
+function classify(
+  { kind, value, text, start, end }: Token,
+  next: Token | undefined,
+  source: string,
+): SyntaxSpan | null {
+  if (text === ':' && next?.kind === 'word' && next.start === end) return { kind: 'parameter', text: text + next.text };
+  if (kind === 'comment') return { kind, text };
+  if (kind === 'string' || kind === 'dollar-string') return { kind: 'literal', text };
+  if (kind !== 'word' || !keywords.has(value)) return null;
+  return { kind: 'keyword', text: errorSection.exec(source.slice(start))?.[0] ?? text };
+}

@@ -1,0 +1,140 @@
+import { durationText } from '../../../common/text/duration.js';
+import type { FeedbackWording } from '../en/challenge-feedback.js';
+import { pluralize } from './pluralize.js';
+
+const list = (items: readonly string[], type: Intl.ListFormatType = 'conjunction') =>
+  new Intl.ListFormat('ru', { type }).format(items);
+const unseen = 'поэтому не увидели изменений друг друга';
+
+// "Строка" is both a line and a table row. In these messages it is always a line.
+export const challengeFeedback: FeedbackWording = {
+  what: {
+    times: (count) => (count === 2 ? 'дважды' : pluralize(count, 'раз', 'раза', 'раз')),
+    duplicated: ({ event, table, times }) => `Событие ${event} попало в таблицу ${table} ${times}.`,
+    missing: ({ event, table }) => `События ${event} нет в таблице ${table}.`,
+    wrong: ({ event, table }) => `В таблице ${table} неверные данные для ${event}.`,
+    unexpected: ({ event, table, source }) => `${event} есть в таблице ${table}, хотя в ${source} его нет.`,
+    stuck: ({ event }) => `Консьюмер застрял на ${event}.`,
+    lost: (event) => `Событие ${event} потерялось.`,
+    pending: (event, table) => `Событие ${event} так и числится неотправленным в таблице ${table}.`,
+    offsetBehind: (event) => `Kafka так и не узнает, что событие ${event} обработано.`,
+  },
+
+  why: {
+    theEvent: 'без id',
+    unknown: 'Чтобы найти причину, посмотрите прогон по шагам.',
+    linesOf: (process) => `Это строки из кода ${process}.`,
+    failure: {
+      crashBefore: (actor, line) => `${actor} упал перед строкой ${line}`,
+      crashAfter: (actor, line) => `${actor} упал сразу после строки ${line}`,
+      lostRequest: (line) => `запрос из строки ${line} потерялся в сети`,
+      lostReply: (line) => `ответ на запрос из строки ${line} потерялся`,
+      lostSuccess: (line) => `строка ${line} выполнилась, но ответ потерялся`,
+      transient: (line) => `строка ${line} упала с временной ошибкой`,
+      error: (line, code) => `строка ${line} упала с ошибкой ${code}`,
+    },
+    result: {
+      query: {
+        some: (line) => `запрос в строке ${line} вернул данные`,
+        none: (line) => `запрос в строке ${line} ничего не нашёл`,
+      },
+      insert: {
+        some: (line) => `INSERT в строке ${line} сработал`,
+        none: (line) => `INSERT в строке ${line} ничего не вставил`,
+      },
+      change: {
+        some: (line) => `запрос в строке ${line} изменил данные`,
+        none: (line) => `запрос в строке ${line} ничего не изменил`,
+      },
+    },
+    effect: {
+      offset: (line) => `строка ${line} закоммитила offset`,
+      send: (line, event) => `строка ${line} отправила событие ${event}`,
+      commit: (line, tables) => `строка ${line} закоммитила изменения в ${tables}`,
+    },
+    race: {
+      beforeLine: (check, commit) =>
+        `оба инстанса выполнили строку ${check} раньше, чем хоть один дошёл до строки ${commit}, ${unseen}`,
+      beforeCommit: (check, commit) =>
+        `оба инстанса выполнили строку ${check} раньше, чем хоть один закоммитил результат строки ${commit}, ${unseen}`,
+      inStatement: (line) =>
+        `оба инстанса выполнили строку ${line} раньше, чем хоть один закоммитил её результат, ${unseen}`,
+      oneSided: (reader, check, writer, commit) =>
+        `${reader} выполнил строку ${check} раньше, чем ${writer} сделал коммит в строке ${commit}, поэтому не увидел его изменений`,
+    },
+    again: {
+      handled: (event) => `код обработал событие ${event} ещё раз`,
+      duplicate: (event, gap) => `${gap > 0 ? `через ${delay(gap)} ` : ''}отдельной записью пришёл дубль ${event}`,
+      afterFailure: (failure, event) => `${failure}, поэтому событие ${event} пришло повторно`,
+      bothInstances: (event) => `событие ${event} получили оба инстанса`,
+      noOffsetCommit: (event) =>
+        `код завершился без «commit offset», поэтому после перезапуска событие ${event} пришло повторно`,
+    },
+    secondWrite: {
+      afterCleanup: (cleanup, marker, line, table) =>
+        `строка ${cleanup} уже удалила его id из ${marker}, и строка ${line} снова записала данные в ${table}`,
+      afterCheck: (result, line, table) => `для дубля ${result}, и строка ${line} снова записала данные в ${table}`,
+      despiteCheck: (check, line, table) =>
+        `на этот раз строка ${check} ничего не вставила, но строка ${line} всё равно записала данные в ${table}`,
+      unchecked: (line, table) => `ничто не помешало строке ${line} снова записать данные в ${table}`,
+    },
+    twiceInOnePass: (first, second, event, table) =>
+      first === second
+        ? `строка ${first} записала ${event} в ${table} несколько раз`
+        : `${event} записали в ${table} и строка ${first}, и строка ${second}`,
+    interrupted: (effects, failure) => (effects.length > 0 ? `${effects.join(', ')}, а потом ${failure}` : failure),
+    continued: (effects) => `после этого ${effects.join(', а ')}`,
+    noRetry: {
+      handler: (event) => `повторно событие ${event} уже не пришло`,
+      endpoint: (event) => `доделать работу для события ${event} некому: ретрая нет`,
+      poller: (event) => `в следующие выборки событие ${event} уже не попало`,
+    },
+    onRetry: (clause) => `при повторной обработке ${clause}`,
+    forEvent: (event, clause) => `для события ${event} ${clause}`,
+    skipped: (result, line) => `${result}, поэтому строка ${line} не выполнилась`,
+    notCommitted: (line) => `строка ${line} выполнилась, но COMMIT после неё не было, и транзакция откатилась`,
+    rolledBack: (rollback, line) => `строка ${rollback} откатила результат строки ${line}`,
+    noWork: (event, tables, maySend) =>
+      `код ${[...tables.map((table) => `не записал ${event} в таблицу ${table}`), ...(maySend ? [`не отправил ${event} в Kafka`] : [])].join(' и ')}`,
+    deleted: (line, event, table) => `строка ${line} удалила ${event} из ${table}`,
+    wrote: (line, values, table) => `строка ${line} записала в ${table} значения (${values})`,
+    sent: (line, value) => `строка ${line} отправила ${value}`,
+    sentAgain: (line, event) => `строка ${line} отправила ${event} второй раз`,
+    sentUnmarked: (line, event) => `строка ${line} отправила ${event}, но отметка об отправке так и не появилась`,
+    storedAfterQuery: (event, line) => `событие ${event} закоммитили уже после выборки в строке ${line}`,
+    markedUnsent: (line, event, table) =>
+      `строка ${line} изменила ${event} в ${table}, хотя в Kafka это событие не ушло`,
+    neverSelected: (line, event, higher) =>
+      `${higher ? `сначала ушло событие ${higher}, у которого id больше, а ` : ''}запрос в строке ${line} так и не вернул ${event}`,
+  },
+
+  win: {
+    sentence: (tried, untried) => `Код выдержал ${list(tried)}; без проверки остались ${list(untried)}.`,
+    faultNames: {
+      crash: 'падение',
+      'crash-before': 'падение перед запросом',
+      'crash-after': 'падение после запроса',
+      loss: 'потеря сообщения',
+      'lost-request': 'потеря запроса',
+      'lost-reply': 'потеря ответа',
+      error: 'ошибка',
+    },
+    faults: (names, max) =>
+      `${max === 1 ? 'сбой на любом шаге' : `до ${max} сбоев на любых шагах`} (${list(names, 'disjunction')})`,
+    noFaults: 'любой порядок операций',
+    anyFaults: 'сбои',
+    moreFaults: (count) => `${pluralize(count, 'сбой', 'сбоя', 'сбоев')} за один прогон`,
+    instances: (count) => `${pluralize(count, 'инстанс', 'инстанса', 'инстансов')} одновременно`,
+    secondInstance: (lesson) => `второй инстанс${lesson ? ` (он появится в уроке ${lesson})` : ''}`,
+    outOfOrder: 'id не по порядку',
+    duplicate: (gap) => `дубль${gap > 0 ? ` через ${delay(gap)}` : ''}`,
+    overlaps:
+      'запросы другой сессии между записью и её автокоммитом (для такого SQL встроенный PostgreSQL этого не умеет)',
+    lateDuplicate: 'поздний дубль',
+  },
+};
+
+function delay(milliseconds: number): string {
+  const days = Math.floor(milliseconds / 86_400_000);
+  return days === 0 ? durationText(milliseconds, 'ru') : days === 1 ? 'сутки' : pluralize(days, 'день', 'дня', 'дней');
+}
