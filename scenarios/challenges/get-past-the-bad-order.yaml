@@ -27,7 +27,7 @@ challenge:
     every-order-is-paid-once:
       duplicated:
         en: ${customer} paid ${times} for ${event_id}.
-        ru: ${customer} платит за ${event_id} ${times}.
+        ru: ${customer} ${times} платит за ${event_id}.
       missing:
         en: ${customer} never paid for ${event_id}.
         ru: Заказ ${event_id} (${customer}) остался неоплаченным.

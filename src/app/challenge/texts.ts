@@ -47,12 +47,12 @@ export const challengeTexts = {
     ru: `Но в одной из веток кода ${process} после BEGIN нет ни COMMIT, ни ROLLBACK. Здесь транзакцию за вас откатывает симулятор. В настоящей программе она осталась бы открытой и держала бы блокировки.`,
   }),
   noOffsetCommit: (process: string) => ({
-    en: `${process} reached the end of its code without "commit offset". The offset is not committed, so this record is redelivered after every restart.`,
-    ru: `${process} дошёл до конца кода, не выполнив «commit offset». Offset не закоммичен, поэтому запись приходит снова после каждого перезапуска.`,
+    en: `${process} reached the end of its code without "commit offset". The record is redelivered after every restart.`,
+    ru: `${process} дошёл до конца кода, не выполнив «commit offset». Запись приходит снова после каждого перезапуска.`,
   }),
   failsAgain: (line: number, process: string, why: { readonly en: string; readonly ru: string }) => ({
-    en: `Line ${line} fails on every attempt, so ${process} is stuck. ${why.en}`,
-    ru: `Строка ${line} падает при каждой попытке, поэтому ${process} застрял. ${why.ru}`,
+    en: `Line ${line} fails on every attempt that ${process} makes. ${why.en}`,
+    ru: `Строка ${line} в ${process} падает при каждой попытке. ${why.ru}`,
   }),
   needed: (problem: string, isRussian: boolean) =>
     isRussian

@@ -81,10 +81,12 @@ test('a failed solution reports the line where the code is stuck', { tags: 'slow
   expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
     kind: 'lost',
     why: {
-      en: expect.stringMatching(/redelivered\. Line 2 fails on every attempt, so billing .* says: duplicate key value/),
+      en: expect.stringMatching(
+        /redelivered\. Line 2 fails on every attempt that billing .* says: duplicate key value/,
+      ),
     },
   });
-  expect(await attacked('save-boris', {})).toMatchObject({ why: { en: expect.not.stringContaining('stuck') } });
+  expect(await attacked('save-boris', {})).toMatchObject({ why: { en: expect.not.stringContaining('every attempt') } });
 });
 
 test('a loss distinguishes a missing offset commit from an error in an `on` section', {

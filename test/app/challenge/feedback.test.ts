@@ -64,9 +64,9 @@ test.each<[string, string, PartTexts]>([
     relay('SELECT event_id, customer, 1 AS amount FROM outbox WHERE NOT sent'),
   ],
   [
-    'a relay that omits a column',
+    'a relay that sends bad data',
     'mend-the-relay',
-    relay('SELECT event_id, customer, NULL AS amount FROM outbox WHERE NOT sent'),
+    relay("SELECT event_id, customer, 'x' AS amount FROM outbox WHERE NOT sent"),
   ],
   ['a wrong amount', 'save-boris', billing(usual.with(3, charge.replace(':amount', '1')))],
   ['identical lines', 'save-boris', billing(usual.toSpliced(3, 0, charge, charge))],
@@ -78,6 +78,15 @@ test.each<[string, string, PartTexts]>([
 
 test.each<[string, string, PartTexts]>([
   ['a race between lines', 'two-billings', {}],
+  ['an offset commit inside the transaction', 'work-and-bookmark', {}],
+  [
+    'an instance that skips a locked event',
+    'two-billings',
+    billing(
+      ['BEGIN', 'SELECT 1 WHERE pg_try_advisory_xact_lock(1)', 'if row', ...usual.slice(1, 5), ...usual.slice(4)],
+      timedInbox,
+    ),
+  ],
   [
     'a race in one statement',
     'two-billings',

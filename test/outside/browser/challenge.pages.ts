@@ -73,3 +73,19 @@ it.each(['make-boris-pay-twice', 'save-boris'])(
     expect([await student.storedWins(), await axeFindings(page)]).toEqual([[], []]);
   },
 );
+
+it('states a loss once, marks its lines until the code changes, and folds the invariants', async () => {
+  const student = await studentAt('two-billings', 'laptop');
+  const { page } = student;
+  expect(await student.attack()).toBe('lost');
+  const [text = ''] = await page.locator('body').allInnerTexts();
+  expect(text.match(/paid twice|has 2 rows|every-order-is-paid-once/g)).toEqual(['paid twice']);
+  expect(text).toContain('Both instances ran line 2 before either reached line 7');
+  expect(await page.locator('[data-wrong=true] b').allTextContents()).toEqual(['2', '7']);
+  expect(await page.locator('[data-wrong=true] [data-syntax=parameter]').allTextContents()).toEqual([':event_id']);
+  await student.press(page.locator('[data-part=violations] summary'));
+  expect(String(await student.result.allInnerTexts())).toContain('every-order-is-paid-once');
+  expect(await axeFindings(page)).toEqual([]);
+  await student.write(code, 'BEGIN\nCOMMIT');
+  expect(await page.locator('[data-wrong=true]').count()).toBe(0);
+});

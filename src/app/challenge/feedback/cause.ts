@@ -110,9 +110,14 @@ export function describeFaults(narrator: Narrator): string[] {
 export function explainWayToStuck(narrator: Narrator): string[] {
   const [first, last] = [narrator.attempts[0], narrator.attempts.at(-1)];
   if (!first || !last) return [];
+  // The consumer is stuck on what the student's producer sent.
+  if (narrator.process.role !== 'handler' && !findFailure(last)) return explainValues(narrator, []);
   const pathOf = (pass: typeof first) =>
     String(pass.lines.map(({ instruction, operation }) => [instruction.line, operation.client]));
-  const story = first.record && pathOf(first) !== pathOf(last) ? [explainRedelivery(narrator, first, last)] : [];
+  const triedToCommit =
+    findFailure(first) || first.lines.some(({ instruction }) => instruction.kind === 'commit-offset');
+  const story =
+    first.record && triedToCommit && pathOf(first) !== pathOf(last) ? [explainRedelivery(narrator, first, last)] : [];
   const end = last.lines.at(-1);
   if (end?.operation.error) narrator.mention(end);
   const instruction = flatten(last.process.code.main).findLast(({ kind }) => kind === 'commit-offset');

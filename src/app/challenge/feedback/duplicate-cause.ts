@@ -76,6 +76,8 @@ function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, chan
       write.line.sentAt <= check.sentAt,
   );
   if (cleanup) return secondWrite.afterCleanup(narrator.mention(cleanup.line), cleanup.change.table, number, table);
+  if (guard && !readsRows(guard) && rowCount(guard) && sqlWords(guard.instruction).includes('nothing'))
+    return secondWrite.noConflict(narrator.mention(guard), number, table);
   if (guard) return secondWrite.afterCheck(describeResult(narrator, guard), number, table);
   const ignored = pass.lines.find(
     (each) => each.sentAt < line.sentAt && rowCount(each) === 0 && sqlWords(each.instruction).includes('conflict'),

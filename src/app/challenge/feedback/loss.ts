@@ -107,16 +107,18 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   if (!evidence) return describeImpact(run, format) ?? '';
   const { code, args, shownArgs } = evidence;
   if (code === 'query-found-rows') return toOneLine(args[language] ?? '');
-  const times = texts.times(Number(args.count ?? affectedRows(harm, run).length));
+  const count = Number(args.count ?? affectedRows(harm, run).length);
   const template = losses.find((each) => each.invariant === invariant && each.kind === kind)?.text[language];
+  // An author may write one sentence for both languages.
+  const { times } = feedbackWordings[/\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en'].what;
   const authored =
-    template && fillIn(template, (name) => (name === 'times' && kind === 'duplicated' ? times : fields(name)));
+    template && fillIn(template, (name) => (name === 'times' && kind === 'duplicated' ? times(count) : fields(name)));
   if (authored) return toOneLine(authored);
   const event = events.length === 1 ? events[0] : key;
   if (event && code === 'row-pending') return texts.pending(event, table);
   if (event && code === 'offset-behind' && !kind) return texts.offsetBehind(event);
   if (event && kind === 'missing' && invariant === 'no-lost-event') return texts.lost(event);
-  if (event && kind) return texts[kind]({ event, table, times, source: args.source ?? '' });
+  if (event && kind) return texts[kind]({ event, table, times: texts.times(count), source: args.source ?? '' });
   return format.wording.evidence[code](args, shownArgs);
 }
 

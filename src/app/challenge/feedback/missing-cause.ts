@@ -21,7 +21,6 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
     return [texts.deleted(narrator.mention(removal.line), event, removal.change.table)];
   const failed = attempts.find((pass) => findFailure(pass)?.operation.fault) ?? attempts.findLast(findFailure);
   const failure = failed && findFailure(failed);
-  const last = attempts.at(-1);
   if (!failed || !failure) {
     if (process.role === 'poller') return explainUnsent(narrator, work);
     const [first] =
@@ -30,19 +29,64 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
         : process.role === 'endpoint' && narrator.passes.length === 1
           ? narrator.passes
           : [];
-    if (first) return explainSkippedWork(narrator, first, work, false);
+    if (first) return explainSkippedWork(narrator, first, work);
     return process.role === 'endpoint' ? [texts.noWork(event, work.tables, work.maySend)] : [];
   }
-  const effects = (isWanted: (line: ExecutedLine) => boolean) =>
-    failed.lines.filter(isWanted).flatMap((line) => describeEffect(narrator, failed, line) ?? []);
-  const before = effects(({ sentAt }) => sentAt <= failure.sentAt);
-  const after = effects(({ sentAt }) => sentAt > failure.sentAt);
-  const story = [
-    texts.interrupted(before, narrator.describeFailure(failure)),
-    ...(after.length > 0 ? [texts.continued(after)] : []),
+  return explainInterruption(narrator, failed, failure, work);
+}
+
+function explainInterruption(narrator: Narrator, failed: Pass, failure: ExecutedLine, work: MissingWork): string[] {
+  const { texts, event, attempts, process } = narrator;
+  const effects = (pass: Pass, isWanted: (line: ExecutedLine) => boolean = () => true) =>
+    pass.lines.filter(isWanted).flatMap((line) => describeEffect(narrator, pass, line) ?? []);
+  const continuation = (clauses: string[]) => (clauses.length > 0 ? [texts.continued(clauses)] : []);
+  const before = effects(failed, ({ sentAt }) => sentAt <= failure.sentAt);
+  const after = continuation(effects(failed, ({ sentAt }) => sentAt > failure.sentAt));
+  const interruption = describeEffect(narrator, failed, failure)
+    ? texts.unacknowledged(before, failure.operation.client === 'crashed' ? failed.actor : null)
+    : texts.interrupted(before, narrator.describeFailure(failure));
+  const retry = attempts.find(
+    (pass) => pass !== failed && (pass.lines.find(isStatement)?.endedAt ?? 0) > failure.endedAt,
+  );
+  if (retry) return [interruption, ...after, ...explainSkippedWork(narrator, retry, work, texts.onRetry)];
+  const story = [addConsequence(narrator, interruption, failed, failure, work), ...after];
+  const peer = attempts.find(({ actor }) => actor !== failed.actor);
+  if (!peer) return [...story, texts.noRetry[process.role](event)];
+  const skipped = explainSkippedWork(narrator, peer, work, (clause) => texts.meanwhile(peer.actor, clause));
+  return [
+    ...story,
+    ...skipped,
+    ...continuation(effects(peer, ({ instruction }) => instruction.kind === 'commit-offset')),
   ];
-  if (last && last !== failed) return [...story, ...explainSkippedWork(narrator, last, work, true)];
-  return [...story, texts.noRetry[process.role](event)];
+}
+
+const isStatement = ({ instruction }: ExecutedLine) => instruction.kind === 'sql';
+
+function isWork(instruction: Instruction, { tables, maySend }: MissingWork): boolean {
+  return (maySend && instruction.kind === 'send') || tables.some((table) => writesTo(instruction, table));
+}
+
+/** Extends a clause about a failure with the line that it undid or prevented. */
+function addConsequence(
+  narrator: Narrator,
+  clause: string,
+  pass: Pass,
+  failure: ExecutedLine,
+  work: MissingWork,
+): string {
+  const { texts, process } = narrator;
+  const isStored = listWrites([pass]).some(({ change }) => work.tables.includes(change.table));
+  if (isStored || isWork(failure.instruction, work)) return clause;
+  const undone = pass.lines.find(
+    (line) => line.sentAt < failure.sentAt && isWork(line.instruction, work) && rowCount(line),
+  );
+  if (undone) return texts.soRolledBack(clause, narrator.mention(undone));
+  const sections = [process.code.main, ...process.code.catches.map(({ body }) => body)].map(flatten);
+  const section = sections.find((each) => each.includes(failure.instruction)) ?? [];
+  const instruction = section.slice(section.indexOf(failure.instruction)).find((each) => isWork(each, work));
+  // The code continues after a failed offset commit.
+  const hasStopped = failure.instruction.kind !== 'commit-offset' || failure.operation.client === 'crashed';
+  return instruction && hasStopped ? texts.soNeverRan(clause, narrator.mention({ instruction })) : clause;
 }
 
 /** Returns a clause for a line whose effect no rollback can undo; null for any other line. */
@@ -67,13 +111,13 @@ export function describeWrite(narrator: Narrator, { line, change: { table, after
 function explainSkippedWork(
   narrator: Narrator,
   pass: Pass,
-  { tables, maySend }: MissingWork,
-  isRetry: boolean,
+  work: MissingWork,
+  introduce = (clause: string) => narrator.texts.forEvent(narrator.event, clause),
 ): string[] {
   const { texts, event } = narrator;
-  const doesWork = (instruction: Instruction) =>
-    (maySend && instruction.kind === 'send') || tables.some((table) => writesTo(instruction, table));
-  const say = (clause: string) => [isRetry ? texts.onRetry(clause) : texts.forEvent(event, clause)];
+  const { tables, maySend } = work;
+  const doesWork = (instruction: Instruction) => isWork(instruction, work);
+  const say = (clause: string) => [introduce(clause)];
   const written = listWrites([pass]).find(({ change }) => change.after && tables.includes(change.table));
   if (written) return say(describeWrite(narrator, written));
   const failure = findFailure(pass);
@@ -120,7 +164,7 @@ function explainUnsent(narrator: Narrator, work: MissingWork): string[] {
       texts.markedUnsent(narrator.mention(mark.line), event, mark.change.table),
     ];
   }
-  if (attempts[0]) return explainSkippedWork(narrator, attempts[0], work, false);
+  if (attempts[0]) return explainSkippedWork(narrator, attempts[0], work);
   const query = passes.at(-1)?.decisions.at(-1)?.tested ?? passes.at(-1)?.lines.find(isQuery);
   if (!query) return [texts.noWork(event, [], true)];
   const sentIds = passes.flatMap(({ lines }) =>
@@ -140,6 +184,6 @@ export function explainPending(narrator: Narrator, table: string): string[] {
   const hasMark = flatten(pass.process.code.main).some((each) => writesTo(each, table));
   return [
     narrator.texts.sentUnmarked(narrator.mention(send), narrator.event),
-    ...(hasMark ? explainSkippedWork(narrator, pass, { tables: [table], maySend: false }, false) : []),
+    ...(hasMark ? explainSkippedWork(narrator, pass, { tables: [table], maySend: false }) : []),
   ];
 }

@@ -81,6 +81,8 @@ export const challengeFeedback = {
         `line ${cleanup} had already deleted it from ${marker}, so line ${line} wrote to ${table} again`,
       afterCheck: (result: string, line: number, table: string) =>
         `${result} for the duplicate, so line ${line} wrote to ${table} again`,
+      noConflict: (check: number, line: number, table: string) =>
+        `no unique key rejected the duplicate on line ${check}, so line ${line} wrote to ${table} again`,
       despiteCheck: (check: number, line: number, table: string) =>
         `line ${check} inserted nothing this time, but line ${line} still wrote to ${table}`,
       unchecked: (line: number, table: string) => `nothing stopped line ${line} from writing to ${table} again`,
@@ -91,10 +93,15 @@ export const challengeFeedback = {
         : `lines ${first} and ${second} both wrote ${event} to ${table}`,
     interrupted: (effects: readonly string[], failure: string) =>
       effects.length > 0 ? `${effects.join(', ')}, and then ${failure}` : failure,
+    unacknowledged: (effects: readonly string[], crashed: string | null) =>
+      `${effects.join(', ')}, ${crashed ? `and then ${crashed} crashed` : 'but the reply was lost'}`,
+    soNeverRan: (failure: string, line: number) => `${failure}, so line ${line} never ran`,
+    soRolledBack: (failure: string, line: number) => `${failure}, so line ${line} was rolled back`,
+    meanwhile: (actor: string, clause: string) => `meanwhile, in ${actor}, ${clause}`,
     continued: (effects: readonly string[]) => `after that, ${list(effects)}`,
     noRetry: {
       handler: (event: string) => `Kafka never redelivered ${event}`,
-      endpoint: (event: string) => `nothing retries the rest of the work for ${event}`,
+      endpoint: (event: string) => `the client does not retry ${event}`,
       poller: (event: string) => `no later poll picked up ${event}`,
     },
     onRetry: (clause: string) => `on the next attempt, ${clause}`,

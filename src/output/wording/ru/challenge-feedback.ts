@@ -74,6 +74,8 @@ export const challengeFeedback: FeedbackWording = {
       afterCleanup: (cleanup, marker, line, table) =>
         `строка ${cleanup} уже удалила его id из ${marker}, и строка ${line} снова записала данные в ${table}`,
       afterCheck: (result, line, table) => `для дубля ${result}, и строка ${line} снова записала данные в ${table}`,
+      noConflict: (check, line, table) =>
+        `конфликта по уникальному ключу в строке ${check} не возникло, и строка ${line} снова записала данные в ${table}`,
       despiteCheck: (check, line, table) =>
         `на этот раз строка ${check} ничего не вставила, но строка ${line} всё равно записала данные в ${table}`,
       unchecked: (line, table) => `ничто не помешало строке ${line} снова записать данные в ${table}`,
@@ -81,12 +83,17 @@ export const challengeFeedback: FeedbackWording = {
     twiceInOnePass: (first, second, event, table) =>
       first === second
         ? `строка ${first} записала ${event} в ${table} несколько раз`
-        : `${event} записали в ${table} и строка ${first}, и строка ${second}`,
+        : `строки ${first} и ${second} обе записали ${event} в ${table}`,
     interrupted: (effects, failure) => (effects.length > 0 ? `${effects.join(', ')}, а потом ${failure}` : failure),
+    unacknowledged: (effects, crashed) =>
+      `${effects.join(', ')}, ${crashed ? `а потом ${crashed} упал` : 'но ответ потерялся'}`,
+    soNeverRan: (failure, line) => `${failure}, поэтому до строки ${line} дело не дошло`,
+    soRolledBack: (failure, line) => `${failure}, поэтому результат строки ${line} откатился`,
+    meanwhile: (actor, clause) => `тем временем у ${actor} ${clause}`,
     continued: (effects) => `после этого ${effects.join(', а ')}`,
     noRetry: {
       handler: (event) => `повторно событие ${event} уже не пришло`,
-      endpoint: (event) => `доделать работу для события ${event} некому: ретрая нет`,
+      endpoint: (event) => `клиент запрос ${event} не повторяет`,
       poller: (event) => `в следующие выборки событие ${event} уже не попало`,
     },
     onRetry: (clause) => `при повторной обработке ${clause}`,
