@@ -6,6 +6,7 @@ import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
 import { withKeys } from '../../common/yaml/rewrite.js';
 import { type DatabaseServer, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
+import { withBlockingLocks } from '../../servers/postgres/sql/nonblocking-locks.js';
 import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
@@ -24,7 +25,7 @@ import {
   StudentCodeError,
   setupCodeError,
 } from './code-errors.js';
-import { applyPartTexts, type EditedChallenge, type PartTexts } from './edited-challenge.js';
+import { applyPartTexts, type EditedChallenge, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { explainLoss, type LossFeedback } from './feedback/loss.js';
 import { describeCoverage } from './feedback/win.js';
 import { challengeTexts } from './texts.js';
@@ -75,7 +76,11 @@ export async function attack(
   try {
     edited = applyPartTexts(loaded, texts);
     const { concurrencyLesson = findConcurrencyLesson(currentCourse(), loaded.file.target) } = options;
-    return await new Attacker(edited, server, { ...options, concurrencyLesson }).attackAllBranches();
+    const attacker = new Attacker(edited, server, { ...options, concurrencyLesson });
+    const result = await attacker.attackAllBranches();
+    if (result.kind !== 'won' || !attacker.skipsInnerRaces) return result;
+    const onProgress = (executed: number) => options.onProgress?.(attacker.runCount + executed);
+    return (await attackWithBlockingLocks(loaded, texts, server, { ...options, onProgress })) ?? result;
   } catch (thrown) {
     const error = thrown instanceof ScenarioFailed && edited ? setupCodeError(thrown, edited.scenario) : thrown;
     if (error instanceof StudentCodeError)
@@ -85,6 +90,27 @@ export async function attack(
     if (error instanceof SetupStopped || error instanceof LimitExceeded) return cannotRun('limit');
     throw error;
   }
+}
+
+/**
+ * The search cannot pause a statement between its snapshot and a nonblocking lock request, but a lock wait has the same
+ * effect. Returns null if that reveals no bug.
+ */
+async function attackWithBlockingLocks(
+  loaded: LoadedScenario,
+  texts: PartTexts,
+  server: DatabaseServer,
+  options: AttackOptions,
+): Promise<AttackResult | null> {
+  const { parts } = present(loaded.scenario.challenge, 'challenge');
+  const originals = parts.map(({ id, start }) => [id, normalizeTypography(texts[id] ?? start)] as const);
+  const blocking = Object.fromEntries(originals.map(([id, text]) => [id, withBlockingLocks(text)]));
+  if (originals.every(([id, text]) => blocking[id] === text)) return null;
+  const result = await attack(loaded, blocking, server, options);
+  // Unfinished work alone may be caused by the added waits.
+  if (result.kind === 'lost' && result.violations.some(({ invariant }) => invariant !== 'drained'))
+    return { ...result, why: challengeTexts.lateLock(result.why) };
+  return options.signal?.aborted ? { kind: 'undecided', why: challengeTexts.stopped } : null;
 }
 
 const cannotRun = (reason: string): AttackResult => ({
@@ -98,11 +124,12 @@ function requireExercised({ invariants }: Run): AttackResult | null {
 }
 
 class Attacker {
+  runCount = 0;
+  skipsInnerRaces = false;
   readonly #challenge: FixChallenge;
   readonly #faultFreeRuns: Run[] = [];
   readonly #firedFaults = new Set<FaultKind>();
   #skipsOverlaps = false;
-  #runCount = 0;
   #schedules = 0n;
   #reportedAt = 0;
 
@@ -128,6 +155,7 @@ class Attacker {
       runs: this.#faultFreeRuns,
       faults: [...this.#firedFaults],
       maxFaults: this.#challenge.maxFaults,
+      skipsInnerRaces: this.skipsInnerRaces,
       skipsOverlaps: this.#skipsOverlaps,
       concurrencyLesson: this.options.concurrencyLesson ?? null,
     });
@@ -165,9 +193,10 @@ class Attacker {
       shouldStop: this.#createStopCheck(),
       signal,
     });
-    [this.#runCount, this.#schedules] = [this.#runCount + search.played, this.#schedules + search.schedules];
+    [this.runCount, this.#schedules] = [this.runCount + search.played, this.#schedules + search.schedules];
     for (const kind of search.fired) this.#firedFaults.add(kind);
     this.#skipsOverlaps ||= search.skippedOverlaps.size > 0;
+    this.skipsInnerRaces ||= search.skipsInnerRaces;
     const { counterexample } = search;
     if (counterexample) {
       const [run, whyStuck] = await this.#run(counterexample.scenario, counterexample.run.branch);
@@ -198,7 +227,7 @@ class Attacker {
     return async ({ played, foundViolation }) => {
       if (foundViolation) foundAt = Math.min(foundAt, played);
       if (platform.host.milliseconds() - this.#reportedAt >= progressMilliseconds) {
-        this.options.onProgress?.(this.#runCount + played);
+        this.options.onProgress?.(this.runCount + played);
         await platform.host.nextTurn();
         this.#reportedAt = platform.host.milliseconds();
       }

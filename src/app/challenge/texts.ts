@@ -24,6 +24,10 @@ export const challengeTexts = {
     en: 'No attack has succeeded so far, but there are too many to try them all. Make the code shorter.',
     ru: 'Пока ни одна атака не удалась, но их слишком много, чтобы перебрать все. Сократите код.',
   },
+  lateLock: (why: { readonly en: string; readonly ru: string }) => ({
+    en: `${why.en} A statement can get a lock just after its holder commits, and still use what it read before. To show this timing, the replay makes your lock wait.`,
+    ru: `${why.ru} Запрос может получить блокировку сразу после чужого коммита, но работать с данными, прочитанными до него. Чтобы показать этот момент, в прогоне ваша блокировка заменена на ждущую.`,
+  }),
   stopped: { en: 'The attack was stopped before it finished.', ru: 'Атака остановлена до конца перебора.' },
   unchecked: (name: string) => ({
     en: `The invariant ${name} had nothing to check in this run, so the code is incomplete.`,

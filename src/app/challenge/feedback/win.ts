@@ -17,12 +17,14 @@ export interface Coverage {
   readonly maxFaults: number;
   /** Whether the embedded PostgreSQL refused to run some statement while an autocommit write was uncommitted. */
   readonly skipsOverlaps: boolean;
+  /** See `Exploration.skipsInnerRaces`. */
+  readonly skipsInnerRaces: boolean;
   /** The number of a later lesson whose challenge runs several instances. */
   readonly concurrencyLesson: number | null;
 }
 
 export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalText {
-  const { runs, faults, maxFaults, skipsOverlaps, concurrencyLesson } = coverage;
+  const { runs, faults, maxFaults, skipsOverlaps, skipsInnerRaces, concurrencyLesson } = coverage;
   const programs = listTestedPrograms(scenario);
   const instances = Math.max(1, ...programs.map((each) => each.instances));
   const pairs = runs
@@ -48,6 +50,7 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
       !isOutOfOrder && texts.outOfOrder,
       consumes && !timePasses && texts.lateDuplicate,
       skipsOverlaps && texts.overlaps,
+      skipsInnerRaces && texts.innerRaces,
       instances === 1 && texts.secondInstance(concurrencyLesson),
     ];
     return texts.sentence(

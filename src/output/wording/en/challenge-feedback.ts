@@ -148,6 +148,7 @@ export const challengeFeedback = {
     duplicate: (gap: number) => `a duplicate${gap > 0 ? ` ${delay(gap)} later` : ''}`,
     overlaps:
       'another session running between an autocommit write and its commit (the embedded PostgreSQL cannot do that for this SQL)',
+    innerRaces: 'races inside a single statement or function',
     lateDuplicate: 'a late duplicate',
   },
 };

@@ -137,6 +137,7 @@ export const challengeFeedback: FeedbackWording = {
     duplicate: (gap) => `дубль${gap > 0 ? ` через ${delay(gap)}` : ''}`,
     overlaps:
       'запросы другой сессии между записью и её автокоммитом (для такого SQL встроенный PostgreSQL этого не умеет)',
+    innerRaces: 'гонки внутри одного запроса или функции',
     lateDuplicate: 'поздний дубль',
   },
 };
