@@ -113,7 +113,10 @@ invariants:
       en: An order was paid with a zero or negative amount.
       ru: Заказ оплачен нулевой или отрицательной суммой.
   - name: bad-order-is-kept-whole
-    sql: SELECT event_id FROM bad_orders WHERE value IS NULL OR value NOT LIKE '%"customer"%'
+    sql: >-
+      SELECT event_id FROM bad_orders
+      WHERE NOT replace(coalesce(value, ''), ' ', '')
+      LIKE ALL (ARRAY['%"event_id":"' || event_id || '"%', '%"customer":"%', '%"amount":%'])
     message:
       en: bad_orders does not contain the full record, so nobody can fix the order later.
       ru: В bad_orders лежит не вся запись, и заказ потом не получится исправить.

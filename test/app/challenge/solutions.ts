@@ -64,7 +64,11 @@ const tryKeep = `${keep} ON CONFLICT DO NOTHING`;
 
 export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record<string, PartTexts>>>> = {
   'save-boris': {
-    right: { ...once, 'a SELECT first, which one copy may do': billing(selectFirst) },
+    right: {
+      ...once,
+      'a SELECT first, which one copy may do': billing(selectFirst),
+      'a numeric amount': billing(usual, withInbox.replace('integer', 'numeric(10, 2)')),
+    },
     wrong: {
       ...{ ...notOnce, ...ofTransactions },
       'a marker whose result is ignored': billing(['BEGIN', tryMark, charge, 'COMMIT', 'commit offset']),
@@ -179,7 +183,12 @@ export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record
     },
   },
   'two-billings': {
-    right: { ...once, 'only the key': { 'schema:billing': withInbox } },
+    right: {
+      ...once,
+      'only the key': { 'schema:billing': withInbox },
+      'an advisory lock': billing(selectFirst.toSpliced(1, 0, 'SELECT pg_advisory_xact_lock(hashtext(:event_id))')),
+      'a table lock': billing(selectFirst.toSpliced(1, 0, 'LOCK TABLE inbox IN EXCLUSIVE MODE')),
+    },
     wrong: {
       'a lock on a row that is not there': billing(selectFirst.with(1, `${look} FOR UPDATE`)),
       'ON CONFLICT without a key': billing(usual),
@@ -199,6 +208,14 @@ export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record
     right: {
       'a section for bad data': billing([...usual, 'on bad data', tryKeep, 'commit offset']),
       'the same behind the inbox': billing([...usual, 'on bad data', ...usual.with(3, keep)]),
+      'a savepoint': billing([
+        ...usual.toSpliced(3, 0, 'SAVEPOINT s'),
+        'on bad data',
+        'ROLLBACK TO SAVEPOINT s',
+        keep,
+        'COMMIT',
+        'commit offset',
+      ]),
       'a look at the amount': billing([
         'SELECT 1 WHERE CAST(:amount AS text) IS NULL',
         ...['if row', tryKeep, 'commit offset', 'else', ...usual, 'end'],
@@ -208,6 +225,12 @@ export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record
       'the order is skipped': billing([...usual, 'on bad data', 'commit offset']),
       'any error puts it aside': billing([...usual, 'on any error', tryKeep, 'commit offset']),
       'the offset before it is kept': billing([...usual, 'on bad data', 'commit offset', tryKeep]),
+      'only the customer is kept': billing([
+        ...usual,
+        'on bad data',
+        tryKeep.replace(':value', "json_build_object('customer', :customer::text)"),
+        'commit offset',
+      ]),
       'it is kept only once': billing([...usual, 'on bad data', keep, 'commit offset']),
       'it is paid with nothing': billing(
         usual.with(3, charge.replace(':amount', 'coalesce(CAST(:amount AS integer), 0)')),
