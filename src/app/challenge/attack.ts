@@ -45,7 +45,6 @@ export type AttackResult =
       readonly kind: 'lost';
       readonly source: string;
       readonly branch: string | null;
-      readonly faults: number;
       readonly isOtherInput: boolean;
     })
   /** The code cannot run. `line` is 1-based within the part. */
@@ -170,11 +169,10 @@ class Attacker {
     const lost = async (
       text: string,
       name: string | null,
-      count: number,
       run: Run,
       whyStuck: LocalText | null,
     ): Promise<AttackResult> => ({
-      ...{ kind: 'lost', source: this.#asPlainScenario(text), branch: name, faults: count },
+      ...{ kind: 'lost', source: this.#asPlainScenario(text), branch: name },
       isOtherInput: branch !== scenario.branches[0],
       ...(await explainLoss(run, whyStuck, scenario, this.#challenge)),
     });
@@ -183,7 +181,7 @@ class Attacker {
     if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return cannotRun('limit');
     const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
     if (lacksWork || withoutFaults.invariants.some(({ verdict }) => verdict === 'violated'))
-      return lost(source, branch.name, 0, withoutFaults, stuck);
+      return lost(source, branch.name, withoutFaults, stuck);
     this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return requireExercised(withoutFaults);
     const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
@@ -200,7 +198,7 @@ class Attacker {
     const { counterexample } = search;
     if (counterexample) {
       const [run, whyStuck] = await this.#run(counterexample.scenario, counterexample.run.branch);
-      return lost(counterexample.text, null, counterexample.faults, run, whyStuck);
+      return lost(counterexample.text, null, run, whyStuck);
     }
     const [refusal] = search.refused.keys();
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };

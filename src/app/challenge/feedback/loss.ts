@@ -18,6 +18,8 @@ export interface LossFeedback {
   /** What went wrong, in the author's words if there are any. */
   readonly what: LocalText;
   readonly why: LocalText;
+  /** The number of faults in the run, including restarts that interrupt the code. */
+  readonly faults: number;
   /** The lines of the instructions that `why` names. `line` is 1-based within the part. */
   readonly lines: readonly { readonly part: string; readonly line: number }[];
   /** The first one is the violation that `what` describes. */
@@ -59,9 +61,17 @@ export async function explainLoss(
   return {
     what: localText((format) => describeHarm(harm, run, challenge, format)),
     why,
+    faults: countFaults(run, passes),
     lines: numbers.map((line) => ({ part: `code:${process?.name}`, line })),
     violations: listViolations(run, harm),
   };
+}
+
+function countFaults({ trace }: Run, passes: readonly Pass[]): number {
+  const injected = new Set(trace.flatMap((event) => (event.kind === 'operation' && event.fault ? event.id : [])));
+  return (
+    injected.size + passes.filter(({ lines }) => lines.some(({ sentAt }) => trace[sentAt]?.kind === 'process')).length
+  );
 }
 
 /** A name at the start of a sentence keeps its case. */

@@ -78,7 +78,7 @@ export async function tracePasses(trace: readonly TraceEvent[], processes: reado
       operation.client === 'ok' ? fetchedRecords(operation) : [],
     );
     if (!process || (process.role === 'handler' && !record)) continue;
-    const replayed = await replay(process.code, operations);
+    const replayed = await replay(process.code, operations, findRestart(trace, operations.at(-1) ?? first));
     passes.push({ process, actor, record, startedAt: first.sentAt, clock: first.clock, ...replayed });
   }
   return passes;
@@ -112,20 +112,40 @@ function groupByUnit(trace: readonly TraceEvent[]): TracedOperation[][] {
   return [...units.values()];
 }
 
+/** Describes the process's next restart as a crash. Shrinking can replace a crash with the restart of a paused process. */
+function findRestart(
+  trace: readonly TraceEvent[],
+  { operation, endedAt, clock }: TracedOperation,
+): TracedOperation | null {
+  const at = trace.findIndex(
+    (event, index) => index > endedAt && event.kind === 'process' && event.name === operation.actor,
+  );
+  const crash = {
+    fault: { kind: 'crash-before' },
+    client: 'crashed',
+    server: 'nothing',
+    result: null,
+    error: null,
+  } as const;
+  return at < 0 ? null : { operation: { ...operation, ...crash }, sentAt: at, endedAt: at, clock, changes: [] };
+}
+
 class EndOfRecording extends Error {}
 
-async function replay(code: Code, operations: readonly TracedOperation[]): Promise<Pick<Pass, 'lines' | 'decisions'>> {
+async function replay(
+  code: Code,
+  operations: readonly TracedOperation[],
+  restart: TracedOperation | null,
+): Promise<Pick<Pass, 'lines' | 'decisions'>> {
   const lines: ExecutedLine[] = [];
   const decisions: Decision[] = [];
   let instruction: Instruction | undefined;
   let next = 0;
   const answer = (name: OperationDone['name']) => async (): Promise<SqlResult> => {
     next = operations.findIndex(({ operation }, at) => at >= next && operation.name === name) + 1;
-    const traced = operations[next - 1];
-    if (!traced || !instruction) {
-      next = operations.length;
-      throw new EndOfRecording();
-    }
+    const traced = operations[next - 1] ?? restart;
+    if (next === 0) next = operations.length;
+    if (!traced || !instruction) throw new EndOfRecording();
     // The interpreter also rolls back on its own, which is not a line of the code.
     if (name !== 'rollback' || instruction.kind === 'rollback') lines.push({ ...traced, instruction });
     const { client, error, result } = traced.operation;

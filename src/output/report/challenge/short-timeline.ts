@@ -28,7 +28,12 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
   const entries = withoutIdle(buildEntries(scenario, run, format));
   const first = from === 'fault' ? entries.findIndex(({ operation }) => operation?.fault) : 0;
   const { shown, repeaters } = withoutRepeats(entries.slice(Math.max(0, first)));
-  const needed = shown.filter((each, at) => each.unit !== '' || isFollowedByWork(each, shown.slice(at + 1)));
+  const interruptsWork = ({ moment: { actor, step } }: TimelineEntry, at: number) =>
+    run.branch.steps[step - 1]?.action === 'restart' &&
+    shown.slice(0, at).findLast(({ moment }) => moment.actor === actor)?.operation?.client === 'ok';
+  const needed = shown.filter(
+    (each, at) => each.unit !== '' || interruptsWork(each, at) || isFollowedByWork(each, shown.slice(at + 1)),
+  );
   const { again } = challengeWordings[format.language].story;
   const rest = [
     ...(needed.length > maxMoments ? [format.wording.furtherOperations(needed.length - maxMoments)] : []),
