@@ -173,9 +173,9 @@ const wrong: readonly Case[] = [
     bound: { faults: [], maxFaults: 0, crashes: 0 },
     schedules: 200,
     steps: [
-      `long-request: ${insert('900', '42', 'resolved')}`,
-      'run relay',
       `quick-request: ${insert('700', '7', 'closed')}`,
+      'run relay',
+      `long-request: ${insert('900', '42', 'resolved')}`,
     ],
     violated: ['no-lost-event'],
   },
