@@ -20,7 +20,8 @@ function simulate({ source, variant, branch, edits }: RunSpec): PlaygroundRunRes
     picture: { moments: [] },
   }));
   const trace = { ...first, branches, scenario: { id: 'demo' }, options: { variant: variant ?? 'good' } };
-  return { trace, variants: variants.map((name) => ({ name })) } as unknown as PlaygroundRunResult;
+  const publicText = textOf(source) === 'task and answers' ? 'task' : undefined;
+  return { trace, publicText, variants: variants.map((name) => ({ name })) } as unknown as PlaygroundRunResult;
 }
 
 function memory(): Tab['storage'] {
@@ -71,6 +72,16 @@ it.each([
   ['bad.v2', 'two'],
 ])('opens a link to the variant %s and the branch %s', async (variant, branch) => {
   expect(seen(await newTab({ run: `${variant}.${branch}` }).load())).toEqual({ ...asWritten, variant, branch });
+});
+
+it("a link omits a challenge's test solutions, but the author's tab keeps them after a reload", async () => {
+  const tab = newTab();
+  const store = await tab.load();
+  await type(store, 'task and answers');
+  expect([seen(await newTab(store.state.address).load()).source, seen(await tab.load())]).toEqual([
+    { text: 'task' },
+    seen(store),
+  ]);
 });
 
 it('shows no run for a link that has lost its edits', async () => {

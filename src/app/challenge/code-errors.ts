@@ -69,7 +69,7 @@ export function setupCodeError(
 }
 
 /** These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. */
-const invalidStatementCodes = /^(?:42|0A|3F|08P01)/;
+const invalidStatementCodes = /^(?:42|0A|3F)/;
 const normalizePlaceholders = (text: string) => text.replace(placeholders, '?');
 
 /** PostgreSQL's error messages, by operation id. */
@@ -125,7 +125,7 @@ function codeErrorAt(failed: OperationDone, messages: Messages, scenario: Scenar
   const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
   const sqlState = failed.error?.code ?? '';
   const message = messages.get(failed.id) ?? sqlState;
-  const details = { written: statement?.text ?? text, sent: text, offset, sqlState, message };
+  const details = { written: statement?.text ?? text, sent: text, offset, message };
   const isLateRollback =
     sqlState === '25P01' &&
     statement?.savepoint === 'rollback-to' &&

@@ -30,8 +30,7 @@ const messages = {
 /** Matches a parameter as the student writes it, or as it is sent. */
 export const placeholders = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
 
-const commandsWithoutParameters =
-  /^(?:alter|comment|create|do|drop|listen|lock|notify|release|rollback|savepoint|set|truncate)$/;
+const commandsWithoutParameters = /^(?:do|listen|lock|notify|release|rollback|savepoint|set|truncate)$/;
 
 export interface FailedStatement {
   readonly written: string;
@@ -39,33 +38,27 @@ export interface FailedStatement {
   readonly sent: string;
   /** Where PostgreSQL located the error in `sent`. */
   readonly offset: number;
-  readonly sqlState: string;
   readonly message: string;
 }
 
 /** Returns null if no parameter caused the error. `fields` are the names that the code can use. */
 export function explainParameterError(statement: FailedStatement, fields: readonly string[]): LocalText | null {
-  const { written, sent, offset, sqlState, message } = statement;
+  const { written, sent, offset, message } = statement;
   const tokens = tokenize(sent);
   const command = tokens[0]?.value ?? '';
   const token = tokens.find(({ end }) => offset < end);
   const known = fields.map((field) => `:${field}`);
-  const nameAt = (start: number) => {
-    const index = [...sent.matchAll(placeholders)].findIndex((match) => match.index === start);
-    return parameterAt(written.match(placeholders)?.[index] ?? '', 0);
-  };
-  const name = nameAt(offset);
+  const index = [...sent.matchAll(placeholders)].findIndex((match) => match.index === offset);
+  const name = parameterAt(written.match(placeholders)?.[index] ?? '', 0);
   if (token?.kind === 'string' || token?.kind === 'dollar-string' || token?.kind === 'identifier') {
-    if (name) return command === 'do' ? messages.inDo(name) : messages.inDefinition(name);
+    if (name && command === 'do') return messages.inDo(name);
     const quoted = offset === token.start && token.text.match(placeholders)?.find((each) => known.includes(each));
     return quoted ? messages.inQuotes(quoted) : null;
   }
-  if (name && token?.kind !== 'parameter') return explainMissingValue(name, known);
-  // PostgreSQL reports no position if it finds no use for the values that were sent.
-  const rejected = sqlState === '08P01' ? nameAt(tokens.find(({ kind }) => kind === 'parameter')?.start ?? -1) : name;
-  if (!rejected) return null;
-  if (commandsWithoutParameters.test(command)) return messages.inCommand(rejected, command.toUpperCase());
-  return message.startsWith('syntax error') ? messages.misplaced(rejected) : null;
+  if (!name) return null;
+  if (token?.kind !== 'parameter') return explainMissingValue(name, known);
+  if (commandsWithoutParameters.test(command)) return messages.inCommand(name, command.toUpperCase());
+  return message.startsWith('syntax error') ? messages.misplaced(name) : null;
 }
 
 /** Returns null unless the schema has a parameter at `offset`, where PostgreSQL located an error. */

@@ -39,6 +39,7 @@ function homework(language: ExampleName): Job {
 export const templateJobs: Readonly<Record<TemplateName, Job>> = {
   operations: scenario,
   program: scenario,
+  challenge: scenario,
   go: consumer,
   typescript: consumer,
   python: consumer,

@@ -13,6 +13,7 @@ import { newCourse } from './new-course.js';
 import { newExample } from './new-example.js';
 import { createFiles, pathExists } from './new-files.js';
 import { newService } from './new-service.js';
+import { challengeTemplate } from './templates/challenge.js';
 import { operationsTemplate } from './templates/operations.js';
 import { programTemplate } from './templates/program.js';
 import {
@@ -34,6 +35,7 @@ export interface NewFlags {
 const templates: Readonly<Record<ScenarioTemplateName, Template>> = {
   operations: operationsTemplate,
   program: programTemplate,
+  challenge: challengeTemplate,
 };
 
 /** Creates a scenario file, a course, an external handler or a service from a template. Returns the exit code. */

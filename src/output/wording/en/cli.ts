@@ -133,6 +133,7 @@ export const en = {
   templates: {
     operations: 'operations: you write each SQL statement and Kafka operation as a step',
     program: 'program: a built-in consumer and a fault',
+    challenge: 'challenge: an exercise in which students fix a consumer',
   },
   examples,
   nothingWritten: 'interrupted; nothing was written',

@@ -118,6 +118,7 @@ export const ru = {
   templates: {
     operations: 'operations: вы сами пишете в шагах SQL и операции Kafka',
     program: 'program: консьюмер с готовой программой и сбой',
+    challenge: 'challenge: задача, в которой студент чинит консьюмер',
   },
   examples,
   nothingWritten: 'прервано; ничего не записано',

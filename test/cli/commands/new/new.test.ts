@@ -14,19 +14,25 @@ const schemaText = readFileSync(new URL('../../../../dist/scenario.schema.json',
 const schemaOf = (text: string) => /^# yaml-language-server: \$schema=(\S+)\n/.exec(text)?.[1] ?? '';
 
 withSlowRows(describe, { except: ['ru'] }).each(LANGUAGES)('new --lang %s', (lang) => {
-  test.each(['operations', 'program'])('%s: loads without warnings and runs as expected', async (template) => {
-    await inFolder(async (folder) => {
-      const made = await make(folder, 'my-own', '--template', template, '--lang', lang);
-      expect(made).toEqual({ code: 0, signal: null, out: 'my-own.yaml\n', err: '' });
-      const text = readFileSync(join(folder, 'my-own.yaml'), 'utf8');
-      expect(/\p{Script=Cyrillic}/u.test(text)).toBe(lang === 'ru');
-      const checked = await cli(['validate', '--strict', 'my-own.yaml'], { cwd: folder });
-      expect(checked).toMatchObject({ code: 0, out: '1 scenario, 0 with errors, 0 warnings\n' });
-      expect(await cli(['run', './my-own.yaml', '--lang', lang], { cwd: folder })).toMatchObject({ code: 0, err: '' });
-      const validate = new Ajv({ strict: false }).compile(JSON.parse(schemaText) as object);
-      expect(validate(parse(text)), JSON.stringify(validate.errors)).toBe(true);
-    });
-  });
+  test.each(['operations', 'program', 'challenge'])(
+    '%s: loads without warnings and runs as expected',
+    async (template) => {
+      await inFolder(async (folder) => {
+        const made = await make(folder, 'my-own', '--template', template, '--lang', lang);
+        expect(made).toEqual({ code: 0, signal: null, out: 'my-own.yaml\n', err: '' });
+        const text = readFileSync(join(folder, 'my-own.yaml'), 'utf8');
+        expect(/\p{Script=Cyrillic}/u.test(text)).toBe(lang === 'ru');
+        const checked = await cli(['validate', '--strict', 'my-own.yaml'], { cwd: folder });
+        expect(checked).toMatchObject({ code: 0, out: '1 scenario, 0 with errors, 0 warnings\n' });
+        expect(await cli(['run', './my-own.yaml', '--lang', lang], { cwd: folder })).toMatchObject({
+          code: 0,
+          err: '',
+        });
+        const validate = new Ajv({ strict: false }).compile(JSON.parse(schemaText) as object);
+        expect(validate(parse(text)), JSON.stringify(validate.errors)).toBe(true);
+      });
+    },
+  );
 });
 
 describe('the schema for the editor', () => {
@@ -73,7 +79,10 @@ describe('the schema for the editor', () => {
 describe('usage errors of new', () => {
   test.each([
     [[], 'a new scenario needs an id: inbox-sim new <id>'],
-    [['one'], 'a new scenario needs a template: use --template operations or --template program'],
+    [
+      ['one'],
+      'a new scenario needs a template: use --template operations or --template program or --template challenge',
+    ],
     [['One', '--template', 'program'], expect.stringMatching(/^"One" is not a valid id; /)],
     [['../one', '--template', 'program'], expect.stringMatching(/^"\.\.\/one" is not a valid id; /)],
     [['-', '--template', 'program'], expect.stringMatching(/^"-" is not a valid id; /)],

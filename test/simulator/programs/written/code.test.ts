@@ -13,6 +13,8 @@ test.each([
   ['SELECT 1 FROM a\nFOR UPDATE\nfor each row\nsend\nend', 4],
   ['SELECT CASE WHEN true THEN 1\nELSE 2\nEND\nelse\nend', 3],
   ["SELECT 'a;\nCOMMIT' -- b;\n/* c\nCOMMIT */\non bad data", 2],
+  ['SELECT 1\nDO\n$$ BEGIN END $$\nLANGUAGE plpgsql\ncommit offset', 3],
+  ['INSERT INTO a VALUES (1) ON CONFLICT\nDO NOTHING', 1],
   ['SELECT 1\nUNION ALL\nSELECT 2', 1],
   ['INSERT INTO a VALUES (1\nCOMMIT', 2],
 ])('%j has %i instructions', (text, count) => {

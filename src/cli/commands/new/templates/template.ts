@@ -1,7 +1,7 @@
 import type { Language } from '../../../../common/model/text.js';
 
-export const SCENARIO_TEMPLATES = ['operations', 'program'] as const;
-/** `operations` scripts actors step by step; `program` runs a program with a fault. */
+export const SCENARIO_TEMPLATES = ['operations', 'program', 'challenge'] as const;
+/** `operations` scripts actors step by step; `program` runs a program with a fault; `challenge` is an exercise. */
 export type ScenarioTemplateName = (typeof SCENARIO_TEMPLATES)[number];
 
 export const EXAMPLES = ['go', 'typescript', 'python', 'java'] as const;

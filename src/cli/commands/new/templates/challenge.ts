@@ -1,0 +1,138 @@
+import { inLanguage, type Template, yamlId } from './template.js';
+
+type Translate = ReturnType<typeof inLanguage>;
+
+/** A fix challenge on a custom schema. docs/challenges.md walks through it. */
+export const challengeTemplate: Template = (id, language) => {
+  const t = inLanguage(language);
+  return `\
+# ${t('Play: ', 'Решить задачу:    ')}  inbox-sim run ./${id}.yaml
+# ${t('Test: ', 'Проверить задачу: ')}  inbox-sim test ./${id}.yaml
+# ${t('Grade:', 'Проверить решение:')}  inbox-sim run ./${id}.yaml --solution answer.yaml
+id: ${yamlId(id)}
+# ${t('You can write a text in both languages: {en: ..., ru: ...}', 'Текст можно написать на двух языках: {en: ..., ru: ...}')}
+title: ${t('Bonus points, exactly once', 'Бонусы ровно один раз')}
+# ${t('Shown after any win.', 'Показывается после любого верного решения.')}
+teaches: ${t('Kafka can deliver a record again, so a consumer must be idempotent.', 'Kafka может доставить запись повторно, поэтому консьюмер должен быть идемпотентным.')}
+
+${renderSetup(t)}
+${renderChecks(t)}
+${renderTask(t)}
+${renderTestSolutions(t)}`;
+};
+
+const renderSetup = (t: Translate) => `\
+# ${t('The starter schema and code, with the bug.', 'Исходные схема и код, с багом.')}
+databases:
+  loyalty:
+    schema: |
+      CREATE TABLE bonuses (event_id text, customer text, points integer);
+      CREATE TABLE inbox (event_id text PRIMARY KEY);
+    roles: { effect: bonuses }
+topics:
+  purchases: { partitions: 1 }
+groups:
+  loyalty: { topic: purchases, reset: earliest }
+processes:
+  loyalty:
+    program: handler
+    database: loyalty
+    group: loyalty
+    code: |
+      INSERT INTO bonuses VALUES (:event_id, :customer, :points)
+      commit offset
+`;
+
+const renderChecks = (t: Translate) => `\
+# ${t('A solution wins if these invariants hold in every run.', 'Решение верное, если эти инварианты выполняются в каждом прогоне.')}
+invariants:
+  - once-per-fact:
+      name: one-bonus-per-purchase
+      table: loyalty.bonuses
+      fact: [event_id, customer, points]
+      topic: purchases
+  - one-row-per-event
+  - drained
+
+# ${t('Each branch is one input. The later ones rule out shortcuts.', 'Каждая ветка — отдельный набор входных данных. Вторая и третья отсекают обходные пути.')}
+events:
+  anna: { topic: purchases, value: { event_id: purchase-1, customer: Anna, points: 50 } }
+  vera-7: { topic: purchases, value: { event_id: purchase-7, customer: Vera, points: 20 } }
+  vera-1: { topic: purchases, value: { event_id: purchase-1, customer: Vera, points: 20 } }
+branches:
+  main:
+    steps:
+      - shop: { produce: anna }
+      - run: loyalty
+  similar-purchases:
+    steps:
+      - shop: { produce: vera-7 }
+      - shop: { produce: vera-1 }
+      - run: { process: loyalty, until: idle }
+  late-duplicate:
+    steps:
+      - shop: { produce: anna }
+      - run: loyalty
+      - advance: 25h
+      - shop: { produce: vera-7 }
+      - shop: { produce: anna }
+      - run: { process: loyalty, until: idle }
+    end:
+      violates: [one-bonus-per-purchase, one-row-per-event]
+`;
+
+const renderTask = (t: Translate) => `\
+challenge:
+  goal: >-
+    ${t('Credit the points for every purchase exactly once, even if loyalty crashes,', 'Начислите бонусы за каждую покупку ровно один раз, даже если loyalty падает,')}
+    ${t('ids arrive out of order, or a duplicate arrives a day later.', 'id приходят не по порядку, а дубль — через сутки.')}
+  hints:
+    - ${t('What happens if loyalty crashes right after the INSERT?', 'Что будет, если loyalty упадёт сразу после INSERT?')}
+    - ${t('Store the event id in inbox, in the same transaction as the bonus.', 'Сохраните id события в inbox в одной транзакции с бонусами.')}
+  max-faults: 1
+  instances: 1
+  # ${t('These branches run once as written, without injected faults.', 'Эти ветки выполняются один раз, как написаны, без перебора сбоев.')}
+  scripted: [late-duplicate]
+  # ${t('The first sentence of a loss. inbox-sim adds the reason.', 'Первая фраза о неверном решении. Причину inbox-sim допишет сам.')}
+  losses:
+    one-bonus-per-purchase:
+      duplicated: \${customer} ${t('got the points for', 'получает бонусы за')} \${event_id} \${times}.
+      missing: \${customer} ${t('never got the points for', 'остаётся без бонусов за')} \${event_id}.
+  # ${t('Students can edit only the parts listed here. An empty value keeps the starter text.', 'Студент может менять только перечисленные здесь части. Пустое значение оставляет исходный текст.')}
+  solution:
+    schema:
+      loyalty:
+    code:
+      loyalty: |
+        BEGIN
+        INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+        if row
+          INSERT INTO bonuses VALUES (:event_id, :customer, :points)
+        end
+        COMMIT
+        commit offset
+`;
+
+const renderTestSolutions = (t: Translate) => `\
+  # ${t('"inbox-sim test" grades these too. Sites and links omit them.', 'Эти решения тоже проверяет "inbox-sim test". На сайт и в ссылки они не попадают.')}
+  must-win:
+    unique-key:
+      schema:
+        loyalty: CREATE TABLE bonuses (event_id text UNIQUE, customer text, points integer);
+      code:
+        loyalty: |
+          INSERT INTO bonuses VALUES (:event_id, :customer, :points) ON CONFLICT DO NOTHING
+          commit offset
+  must-lose:
+    offset-first:
+      code:
+        loyalty: |
+          commit offset
+          INSERT INTO bonuses VALUES (:event_id, :customer, :points)
+    one-bonus-per-customer:
+      code:
+        loyalty: |
+          DELETE FROM bonuses WHERE customer = :customer
+          INSERT INTO bonuses VALUES (:event_id, :customer, :points)
+          commit offset
+`;
