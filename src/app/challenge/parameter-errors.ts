@@ -30,7 +30,7 @@ const messages = {
 /** Matches a parameter as the student writes it, or as it is sent. */
 export const placeholders = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
 
-const commandsWithoutParameters = /^(?:do|listen|lock|notify|release|rollback|savepoint|set|truncate)$/;
+const commandsWithoutParameters = /^(?:do|lock|release|rollback|savepoint|set|truncate)$/;
 
 export interface FailedStatement {
   readonly written: string;

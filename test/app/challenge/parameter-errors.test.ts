@@ -17,7 +17,7 @@ test.each([
     '3: parameters such as :amount do not work inside DO',
   ],
   ['schema', definition, '2: parameters such as :customer do not work in a schema or a function body'],
-  ['code', 'SET lock_timeout = :customer', '1: parameters such as :customer do not work in SET'],
+  ['code', 'SET LOCAL app.customer = :customer', '1: parameters such as :customer do not work in SET'],
   ['code', 'BEGIN\nLOCK TABLE :customer', '2: parameters such as :customer do not work in LOCK'],
   ['code', 'SELECT :amount IS NULL\nFROM :customer', '2: syntax error at :customer;'],
   ['code', 'SELECT INTERVAL :amount', '1: syntax error at :amount;'],

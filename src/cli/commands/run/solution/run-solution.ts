@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { tidySavedRun } from '../../../../app/challenge/saved-run.js';
 import { readSolutionFile } from '../../../../app/challenge/solution-file.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { cliMessages } from '../../../../app/cli-messages.js';
@@ -86,10 +87,10 @@ async function gradeFile(path: string, challenge: Challenge, context: GameContex
     : gradeFixSolution(file, challenge, context);
 }
 
-async function saveFailingRun(grade: Grade, output: Output, { flags, lang }: Command): Promise<void> {
+async function saveFailingRun(grade: Grade, output: Output, { file, flags, lang }: Command): Promise<void> {
   const scenario = await grade.toScenario?.();
   if (!scenario) return writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
-  output.write(withSavedMark(scenario.text));
+  output.write(withSavedMark(tidySavedRun(scenario.text, file)));
   await output.finish();
   const path = flags.save ?? '';
   const branch = scenario.branch === null ? '' : ` --branch ${scenario.branch}`;
