@@ -1,12 +1,13 @@
 // Reads the file of `run --solution`, and maps errors to its lines.
 
-import { isMap, stringify } from 'yaml';
 import { platform } from '#platform';
 import { present } from '../../common/base/assert.js';
 import type { Diagnostic } from '../../common/model/diagnostic.js';
 import type { Language } from '../../common/model/text.js';
 import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import { pairsOf } from '../../common/yaml/reader.js';
+import { withKeys } from '../../common/yaml/rewrite.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
 import { LineIndex } from '../../output/report/errors/line-index.js';
 import type { Challenge, Solution } from '../../simulator/scenario/challenge.js';
@@ -74,7 +75,7 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
     return isMeantAsYaml ? invalid(opened.diagnostics) : explainShape(source, challenge, lang);
   }
   const { root, reader } = opened;
-  if (!isMap(root) || !keys.some((key) => root.has(key))) return explainShape(source, challenge, lang);
+  if (!pairsOf(root).some(({ key }) => keys.includes(String(key)))) return explainShape(source, challenge, lang);
   const parsed = solutionGrammar.read(root, reader);
   const solution = parsed && reader.errorCount === 0 && linkSolution(parsed, challenge, scenario, reader);
   if (solution && reader.errorCount === 0) return locateSolution(solution, parsed, source);
@@ -88,7 +89,7 @@ function explainShape(source: LineIndex, { kind, parts, faults }: Challenge, lan
   for (const part of parts.filter(({ solution }) => solution !== null))
     starter[part.kind] = { ...starter[part.kind], [part.of]: `${part.start}\n` };
   const message = solutionMessages.wrongShape(Object.keys(starter).join(', '))[lang];
-  return { source, errors: [{ line: null, message }], example: stringify(starter, { lineWidth: 0 }) };
+  return { source, errors: [{ line: null, message }], example: withKeys('', starter) };
 }
 
 /** Pads each text with leading empty lines, so that every message about a line uses its number in the file. */
