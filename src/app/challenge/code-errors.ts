@@ -96,10 +96,15 @@ export function explainStuckRun({ trace, invariants }: Run, messages: Messages, 
   const isCaught =
     code && findErrorSection(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
   const mistake = failsAgain && !isCaught ? codeErrorAt(failed, messages, scenario) : null;
-  if (failed && mistake?.line) return challengeTexts.failsAgain(mistake.line, failed.actor, mistake.why);
+  if (failed && mistake?.line) return challengeTexts.failsAgain(mistake.line, failed.actor, asSentence(mistake.why));
   const last = statements.findLast(({ actor }) => findProcessCode(actor, scenario)?.role === 'handler');
   const hasCommitted = operations.some(({ name, id }) => name === 'commit-offset' && id > (last?.id ?? 0));
   return last && !hasCommitted ? challengeTexts.noOffsetCommit(last.actor) : null;
+}
+
+function asSentence({ en, ru }: LocalText): LocalText {
+  const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+  return { en: capitalize(en), ru: capitalize(ru) };
 }
 
 function findProcessCode(actor: string, { processes }: Scenario) {

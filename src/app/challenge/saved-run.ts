@@ -1,13 +1,18 @@
 import { withoutEntry } from '../../common/yaml/rewrite.js';
-import { parseFile } from '../load.js';
-import type { ScenarioFile } from '../scenario-files.js';
+import { type LoadedScenario, parseFile } from '../load.js';
 
 /**
- * Prepares a failing run's YAML for saving. Removes the empty lines that pad a solution file's texts, and the events
- * of other branches, which would cause warnings.
+ * Prepares a failing run's YAML for saving. Removes the empty lines that pad a solution file's texts, the other
+ * branches, and their events, which would cause warnings.
  */
-export function tidySavedRun(source: string, challenge: ScenarioFile): string {
-  const text = source.replace(/^( +(?:code|schema): \|\d?\n)(?: *\n)+/gm, '$1');
+export function tidySavedRun(
+  source: string,
+  branch: string | null,
+  { file: challenge, scenario }: LoadedScenario,
+): string {
+  const unpadded = source.replace(/^( +(?:code|schema): \|\d?\n)(?: *\n)+/gm, '$1');
+  const others = scenario.branches.flatMap(({ name }) => (name === null || name === branch ? [] : name));
+  const text = others.reduce((rest, name) => withoutEntry(rest, ['branches'], name), unpadded);
   const parsed = parseFile({ ...challenge, text });
   const unused = (parsed.kind === 'scenario' ? parsed.warnings : []).flatMap((warning) =>
     warning.code === 'never-produced' ? warning.args.event : [],

@@ -53,7 +53,8 @@ test(
       await cli(['run', 'bonus.yaml', '--format', 'json', '--out', 'run.json'], { cwd });
       writeFiles(cwd, { 'idle.yaml': 'code: { loyalty: commit offset }' });
       await cli(['run', 'bonus.yaml', '--solution', 'idle.yaml', '--save', 'no-faults.yaml'], { cwd });
-      expect(readdirSync(cwd)).toEqual(expect.arrayContaining(['run.html', 'run.json', 'no-faults.yaml']));
+      expect(readdirSync(cwd)).toEqual(expect.arrayContaining(['run.html', 'run.json']));
+      expect((await cli(['validate', '--strict', 'no-faults.yaml'], { cwd })).code).toBe(0);
       expect(findFilesWith(['PRIVATE-MARK', 'PUBLIC-MARK', 'Anna never got the points for purchase-1.'], cwd)).toEqual([
         ['bonus.yaml'],
         ['bonus.html', 'bonus.yaml'],

@@ -68,7 +68,8 @@ branches:
     steps:
       - shop: { produce: vera-7 }
       - shop: { produce: vera-1 }
-      - run: { process: loyalty, until: idle }
+      - run: loyalty
+      - run: loyalty
   late-duplicate:
     steps:
       - shop: { produce: anna }
@@ -76,7 +77,8 @@ branches:
       - advance: 25h
       - shop: { produce: vera-7 }
       - shop: { produce: anna }
-      - run: { process: loyalty, until: idle }
+      - run: loyalty
+      - run: loyalty
     end:
       violates: [one-bonus-per-purchase, one-row-per-event]
 `;

@@ -71,7 +71,7 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
       await screen.flush();
       await output.finish();
       if ('errors' in grade) return exitCodes.usage;
-      if (saveOutput) await saveFailingRun(grade, saveOutput, command);
+      if (saveOutput) await saveFailingRun(grade, saveOutput, command, loaded);
       return exitCodeByResult[grade.result];
     } finally {
       saveOutput?.abandon();
@@ -87,13 +87,16 @@ async function gradeFile(path: string, challenge: Challenge, context: GameContex
     : gradeFixSolution(file, challenge, context);
 }
 
-async function saveFailingRun(grade: Grade, output: Output, { file, flags, lang }: Command): Promise<void> {
+async function saveFailingRun(
+  grade: Grade,
+  output: Output,
+  { flags, lang }: Command,
+  loaded: LoadedScenario,
+): Promise<void> {
   const scenario = await grade.toScenario?.();
   if (!scenario) return writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
-  output.write(withSavedMark(tidySavedRun(scenario.text, file)));
+  output.write(withSavedMark(tidySavedRun(scenario.text, scenario.branch, loaded)));
   await output.finish();
-  const path = flags.save ?? '';
-  const branch = scenario.branch === null ? '' : ` --branch ${scenario.branch}`;
-  const watch = suggestCommand(`run ${pathArgument(path)}${branch}`, { lang: flags.lang });
+  const watch = suggestCommand(`run ${pathArgument(flags.save ?? '')}`, { lang: flags.lang });
   writeStderr(`${solutionMessages.saved[lang]}\n   ${escapeControlChars(watch)}\n`);
 }
