@@ -48,6 +48,8 @@ async function checkTestSolutions(
 
 function withReason(text: LocalText, end: AttackResult | MovesResult): LocalText {
   if (!('why' in end)) return text;
+  if ('what' in end)
+    return { en: `${text.en}\n${end.what.en} ${end.why.en}`, ru: `${text.ru}\n${end.what.ru} ${end.why.ru}` };
   const place = 'part' in end && end.part ? `${end.part}${end.line === null ? '' : `:${end.line}`}: ` : '';
   return { en: `${text.en}\n${place}${end.why.en}`, ru: `${text.ru}\n${place}${end.why.ru}` };
 }

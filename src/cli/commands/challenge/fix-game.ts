@@ -1,4 +1,3 @@
-import { attack } from '../../../app/challenge/attack.js';
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { availableFields } from '../../../app/challenge/fields.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
@@ -6,7 +5,7 @@ import { meaningLines } from '../../../output/report/challenge/keywords.js';
 import { goalLines, partLines, roleOf } from '../../../output/report/challenge/parts.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
-import { StatusLine } from '../../terminal/status-line.js';
+import { attackWithProgress } from './attack-progress.js';
 import { blamedLines, type Loss, showAttack, showViolations } from './attack-report.js';
 import { Draft } from './draft.js';
 import { configuredEditor, editInFile } from './external-editor.js';
@@ -106,15 +105,10 @@ export class FixGame implements Game {
   }
 
   async #attack(): Promise<undefined> {
-    const { screen, loaded, server } = this.context;
-    const { begun, progress } = screen.texts.attack;
-    const status = screen.isPlain ? null : new StatusLine({ silenceMilliseconds: 0 });
-    if (!status) screen.say(begun);
+    const { screen } = this.context;
+    if (screen.isPlain) screen.say(screen.texts.attack.begun);
     await screen.flush();
-    status?.update(() => begun);
-    const end = await attack(loaded, this.#draft.texts, await server(), {
-      onProgress: (executed) => status?.update(() => progress(executed)),
-    }).finally(() => status?.clear());
+    const end = await attackWithProgress(this.#draft.texts, this.context);
     this.#isAttacked = true;
     this.#loss = end.kind === 'lost' ? end : null;
     this.isWon = end.kind === 'won';

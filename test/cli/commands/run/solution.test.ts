@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 import { writeFiles } from '../../../support/write-files.js';
@@ -38,9 +38,54 @@ test('a solution with a savepoint wins, also in UTF-16 with CRLF', { tags: 'slow
   expect(await gradeAsJson('get-past-the-bad-order', saved)).toEqual({
     exitCode: 0,
     result: 'won',
-    message: expect.stringContaining('one instance'),
+    message: expect.stringContaining('Your code survived a fault at any step'),
     warning: null,
   });
+});
+
+test('a loss names the lines of the file', { tags: 'slow', timeout: 60_000 }, async () => {
+  expect(await gradeAsJson(fix, code(insert, 'commit offset'))).toMatchInlineSnapshot(`
+    {
+      "exitCode": 1,
+      "faults": 1,
+      "lines": [
+        4,
+        5,
+      ],
+      "message": "Boris paid twice for order-2.",
+      "reason": "The request from line 5 was lost, so order-2 was redelivered. Nothing stopped line 4 from writing to payments again.",
+      "result": "lost",
+      "violations": [
+        {
+          "details": [
+            "billing.payments has 2 rows for event_id=order-2, customer=Boris, amount=300 (events: order-2).",
+          ],
+          "invariant": "every-order-is-paid-once",
+        },
+        {
+          "details": [
+            "order-2 has 2 rows in billing.payments.",
+          ],
+          "invariant": "one-row-per-event",
+        },
+      ],
+    }
+  `);
+});
+
+test('without a terminal, progress goes to stderr', { tags: 'slow', timeout: 60_000 }, async () => {
+  // Every update sees a clock that has advanced by a minute.
+  const { StatusLine } = await import(new URL('../../../../out/cli/terminal/status-line.js', import.meta.url).href);
+  const { update } = StatusLine.prototype;
+  const spy = vi.spyOn(StatusLine.prototype, 'update').mockImplementation(function (this: unknown, text: unknown) {
+    const later = performance.now() + 60_000;
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(later);
+    update.call(this, text);
+    clock.mockRestore();
+  });
+  onTestFinished(() => spy.mockRestore());
+  const ends = [await grade(fix, code('end')), await cli(['run', fix], { input: '1\n' })];
+  expect(ends.map(({ err }) => err.split('\n')[0])).toEqual(Array(2).fill('Trying every fault at every line…'));
 });
 
 test('a solution that exceeds a limit is undecided', async () => {

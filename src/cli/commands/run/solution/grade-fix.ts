@@ -1,8 +1,8 @@
-import { type AttackResult, attack } from '../../../../app/challenge/attack.js';
+import type { AttackResult } from '../../../../app/challenge/attack.js';
 import { locateCodeError, type SolutionFile } from '../../../../app/challenge/solution-file.js';
 import type { Language } from '../../../../common/model/text.js';
 import type { FixChallenge } from '../../../../simulator/scenario/challenge.js';
-import { StatusLine } from '../../../terminal/status-line.js';
+import { attackWithProgress } from '../../challenge/attack-progress.js';
 import { showAttack } from '../../challenge/attack-report.js';
 import { Draft } from '../../challenge/draft.js';
 import type { GameContext } from '../../challenge/game.js';
@@ -13,22 +13,31 @@ export async function gradeFixSolution(
   challenge: FixChallenge,
   context: GameContext,
 ): Promise<GradeOrErrors> {
-  const { loaded, screen, server } = context;
-  const status = new StatusLine({ logMilliseconds: 2000 });
-  const end = await attack(loaded, file.texts, await server(), {
-    onProgress: (executed) => status.update(() => screen.texts.attack.progress(executed)),
-  }).finally(() => status.end());
+  const { loaded } = context;
+  const end = await attackWithProgress(file.texts, context);
   if (end.kind === 'mistake') return { source: file.source, errors: locateCodeError(end, file, loaded.lang) };
   const draft = new Draft(challenge.parts, null);
   draft.change(file.texts, false);
   return {
     result: end.kind,
-    details: describeResult(end, loaded.lang),
+    details: describeResult(end, file, loaded.lang),
     show: () => showAttack(end, challenge, draft, context),
     ...(end.kind === 'lost' && { toScenario: async () => ({ text: end.source, branch: end.branch }) }),
   };
 }
 
-function describeResult(end: AttackResult, lang: Language): Grade['details'] {
-  return { message: ('why' in end && end.why?.[lang]) || '' };
+function describeResult(end: AttackResult, { locations }: SolutionFile, lang: Language): Grade['details'] {
+  if (end.kind === 'won') return { message: end.tried[lang], warning: end.remark?.[lang] ?? null };
+  if (end.kind !== 'lost') return { message: end.why[lang] };
+  const lines = end.lines.flatMap(({ part, line }) => (locations.get(part)?.lines === 'same' ? line : []));
+  return {
+    message: end.what[lang],
+    reason: end.why[lang],
+    lines: [...new Set(lines)].sort((one, other) => one - other),
+    faults: end.faults,
+    violations: end.violations.map(({ invariant, details }) => ({
+      invariant,
+      details: details.map((text) => text[lang]),
+    })),
+  };
 }

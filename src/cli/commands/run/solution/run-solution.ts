@@ -52,7 +52,7 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
         new Formatter(lang, { ...display, tables: 'changed' }),
         output,
         createPrompter(true),
-        true,
+        flags.plain === true,
         null,
       );
       const grade = await gradeFile(path, challenge, {
