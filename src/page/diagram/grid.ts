@@ -26,7 +26,7 @@ function measureCard(member: PictureNode, room: ReservedSpace): Widths {
   const enough = clamp(
     196,
     Math.max(...tables.map(({ first, columns }) => first + informativeWidth(columns))) + padding,
-    380,
+    420,
   );
   const whole = Math.max(...tables.map(({ columns }) => columns.reduce((sum, { width }) => sum + width, 0)));
   return [Math.min(enough, 230), enough, clamp(tables.length > 2 ? 680 : 460, 1.6 * whole, 680)];

@@ -6,7 +6,7 @@ import type { EvidenceTexts, Invariant } from './invariant.js';
 export const customEvidence = {
   'query-found-rows': ({ en = '', ru = '', row }) => ({
     en: `${toOneLine(en)} (${row})`,
-    ru: `${toOneLine(ru)} (${row})`,
+    ru: `${toOneLine(ru).replace(/\.$/, '')} (проверочный запрос вернул ${row}).`,
   }),
 } satisfies EvidenceTexts;
 
