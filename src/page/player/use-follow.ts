@@ -21,8 +21,8 @@ const boxOf = (selector: string) => document.querySelector(selector)?.getBoundin
  * changed cards, which it does unless the moment is only text. Avoids `scrollIntoView`, which would also scroll an
  * iframe's parent page.
  */
-export function useFollow({ run, other, screen, isAtFork }: Playback): boolean {
-  const moment = screen.kind === 'moment' && !isAtFork ? run.picture.moments[(screen.at[0] ?? 0) - 1] : undefined;
+export function useFollow({ run, other, screen }: Playback): boolean {
+  const moment = screen.kind === 'moment' ? run.picture.moments[(screen.at[0] ?? 0) - 1] : undefined;
   const isPinned = Boolean(moment && !other && (moment.actor !== null || moment.breaches || moment.changes.length > 0));
   useLayoutEffect(() => {
     const text = document.querySelector('.side-text');
