@@ -40,9 +40,10 @@ export function obstaclesIn(checkout) {
   const sources = readdirSync(benchFolder).map((name) => readFileSync(join(benchFolder, name), 'utf8'));
   const modules = sources.flatMap((text) => text.match(/(?<=from '[./]+out\/)[^']+/g) ?? []);
   const missing = modules.find((path) => !existsSync(join(modulesIn(checkout), path)));
-  const help = execFileSync(process.execPath, [join(checkout, 'bin/inbox-sim.js'), 'verify', '--help']);
+  const help = (command) => execFileSync(process.execPath, [join(checkout, 'bin/inbox-sim.js'), command, '--help']);
   return {
     modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,
-    quick: help.includes('--quick') ? null : 'the other checkout has an older verify, without --quick',
+    solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
+    quick: help('verify').includes('--quick') ? null : 'the other checkout has an older verify, without --quick',
   };
 }
