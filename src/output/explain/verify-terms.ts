@@ -32,9 +32,10 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   parked: ['отложено'],
   dropped: ['выброшено'],
   interleaved: ['шаги перемешались'],
-  'no-occasion': ['не было повода'],
-  'not-fired': ['сбой не сработал'],
-  'out-of-time': ['not played'],
+  'no-occasion': ['not triggered', 'не было повода', 'точка сбоя не достигнута'],
+  'not-fired': ['not injected', 'сбой не сработал', 'сбой не внесён'],
+  impossible: ['could not run', 'невозможно'],
+  'out-of-time': ['not run', 'not played', 'не выполнено'],
   'two-copies': ['две копии'],
 };
 

@@ -5,6 +5,7 @@ import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event
 import type { Diagnosis, Difference, IgnoredItem, Place, Question } from '../compare/difference.js';
 import type { Reply } from '../harness/reply.js';
 import type { Clock } from './clock.js';
+import type { Bound, UntestedOutcome } from './evidence.js';
 import type { FaultPoint, Schedule, ServerRestart, SideEffect } from './schedule.js';
 import type { Call, State } from './state.js';
 
@@ -86,14 +87,9 @@ export interface Finding {
 export type PoisonHandling = { readonly name: 'blocks' | 'drops' } | { readonly name: 'parks'; readonly place: Place };
 
 export type Outcome =
-  | { readonly kind: 'same' }
+  | { readonly kind: 'same'; readonly bound?: Bound }
   /** `isMeant` is true if the service kept the record, or behaved as the service file declares. */
   | { readonly kind: 'poison'; readonly fate: PoisonHandling; readonly isMeant: boolean }
-  /**
-   * The final state is correct, but the fault never triggered. For example, it targets a second COMMIT, but the whole
-   * backlog was committed at once.
-   */
-  | { readonly kind: 'no-occasion' }
   /**
    * The difference was reproduced, in this schedule or a similar one. `parked` and `interleaved` are warnings, as is
    * `reordered` unless order is required. The others are failures.
@@ -103,10 +99,7 @@ export type Outcome =
   | { readonly kind: 'needs-restart'; readonly finding: Finding }
   /** The state differed once, but the confirmation run did not reproduce it. */
   | { readonly kind: 'not-confirmed'; readonly finding: Finding }
-  /** The targeted side effect never occurred, so the schedule tested nothing. */
-  | { readonly kind: 'not-fired' }
-  /** Two instances cannot share a hard-coded port. */
-  | { readonly kind: 'impossible'; readonly why: 'fixed-port' }
+  | UntestedOutcome
   /**
    * The verification ended first. `unconfirmed` is a difference that occurred once and could not be confirmed in time.
    */

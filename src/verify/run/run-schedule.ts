@@ -1,6 +1,7 @@
 import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
+import { type Evidence, NotTested, notTested, tested } from '../model/evidence.js';
 import type { Finding, PoisonHandling, TimelineEvent } from '../model/result.js';
 import { isOverlapFeed, isPoison, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
@@ -25,6 +26,8 @@ export interface ScheduleContext extends DriverContext {
 
 export interface ScheduleRun {
   readonly end: 'same' | UnconfirmedFinding;
+  /** What the run proves, provided that it found no difference. */
+  readonly evidence: Evidence;
   /** False if the run ended before it injected a fault or varied the input. */
   readonly hasFired: boolean;
   /** How many of the schedule's faults fired. */
@@ -49,7 +52,12 @@ export async function runSchedule(
       ? new OverlapDriver(harness, schedule, context, schedule.feed)
       : new SerialDriver(harness, schedule, context, feedsAhead);
     driver.onUnconfirmed = (candidate) => context.onUnconfirmed(toScheduleRun(driver, start, candidate));
-    return toScheduleRun(driver, start, await driver.run());
+    try {
+      return toScheduleRun(driver, start, await driver.run());
+    } catch (error) {
+      if (!(error instanceof NotTested)) throw error;
+      return { ...toScheduleRun(driver, start, 'same'), fixedByRestart: null, evidence: notTested(error.reason) };
+    }
   };
   const isPlainPass = ({ end, hasFired, faults, fixedByRestart, fate, questions }: ScheduleRun) =>
     end === 'same' &&
@@ -80,5 +88,15 @@ function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['e
     ({ entry }) => ![...initialQuestions, ...baseline.unstableEntries].includes(entry),
   );
   const faults = driver.faults?.firedCount ?? 0;
-  return { end, hasFired, faults, fixedByRestart, fate, questions, start, timeline: [...harness.journal.timeline] };
+  return {
+    end,
+    evidence: tested,
+    hasFired,
+    faults,
+    fixedByRestart,
+    fate,
+    questions,
+    start,
+    timeline: [...harness.journal.timeline],
+  };
 }

@@ -1,4 +1,5 @@
 import { baselineMismatchError } from '../baseline/baseline-checks.js';
+import { notTested } from '../model/evidence.js';
 import { CannotVerify, type Finding, type Outcome, type ScheduleResult } from '../model/result.js';
 import { firstFaultPoint, type Schedule, scheduleTrigger } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
@@ -162,9 +163,12 @@ export class ScheduleRunner {
   }
 
   /** Returns the outcome of a run whose final state is correct. */
-  #passingOutcome({ kind, faults }: Schedule, { hasFired, faults: fired, fate }: ScheduleRun): Outcome {
+  #passingOutcome({ kind, faults }: Schedule, { evidence, hasFired, faults: fired, fate }: ScheduleRun): Outcome {
+    if (evidence.kind !== 'tested') return evidence;
     if (!hasFired || fired < faults.length)
-      return { kind: mustFireKinds.includes(kind) || kind === 'twice' ? 'not-fired' : 'no-occasion' };
+      return mustFireKinds.includes(kind) || kind === 'twice'
+        ? notTested({ name: 'not-fired' })
+        : { kind: 'no-occasion', reason: 'batched' };
     if (!fate) return { kind: 'same' };
     return {
       kind: 'poison',

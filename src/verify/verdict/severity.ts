@@ -1,19 +1,21 @@
 // Decides whether a schedule passed, failed or only warrants a warning.
 
+import type { UntestedOutcome } from '../model/evidence.js';
 import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../model/result.js';
 
 export type OutcomeName =
   | Exclude<Outcome['kind'], 'finding' | 'poison'>
   | Finding['diagnosis']['name']
   | (typeof poisonOutcomeNames)[PoisonHandling['name']]
+  | 'not-fired'
   | 'question'
   | 'suspected';
 
 /**
- * `warning` and `known` count as neither passed nor failed. `known` can be assigned only after the schedules are
- * grouped into bugs.
+ * `warning`, `inapplicable` and `known` count as neither passed nor failed. `known` can be assigned only after the
+ * schedules are grouped into bugs.
  */
-export type Severity = 'passed' | 'failed' | 'warning' | 'inconclusive' | 'known';
+export type Severity = 'passed' | 'failed' | 'warning' | 'inconclusive' | 'inapplicable' | 'known';
 
 const poisonOutcomeNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept' } as const;
 
@@ -21,6 +23,7 @@ export function outcomeName({ outcome, questions }: ScheduleResult): OutcomeName
   if (outcome.kind === 'finding') return outcome.finding.diagnosis.name;
   if (outcome.kind === 'poison') return poisonOutcomeNames[outcome.fate.name];
   if (outcome.kind === 'out-of-time' && outcome.unconfirmed) return 'suspected';
+  if (outcome.kind === 'not-tested' && outcome.reason.name === 'not-fired') return 'not-fired';
   return outcome.kind === 'same' && questions.length > 0 ? 'question' : outcome.kind;
 }
 
@@ -38,22 +41,42 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   'needs-restart': 'warning',
   question: 'warning',
   'not-confirmed': 'warning',
-  'not-fired': 'warning',
   impossible: 'warning',
   suspected: 'inconclusive',
+  'not-fired': 'inconclusive',
+  'not-tested': 'inconclusive',
   'out-of-time': 'inconclusive',
   kept: 'passed',
-  'no-occasion': 'passed',
+  'no-occasion': 'inapplicable',
   same: 'passed',
 };
 
 export function scheduleSeverity(result: ScheduleResult): Severity {
   const { outcome } = result;
   if (outcome.kind === 'poison' && outcome.isMeant) return 'passed';
-  const diagnosis = outcome.kind === 'finding' ? outcome.finding.diagnosis : null;
-  return diagnosis?.name === 'reordered' && diagnosis.isForbidden ? 'failed' : severityByOutcome[outcomeName(result)];
+  return outcome.kind === 'finding' ? findingSeverity(outcome.finding) : severityByOutcome[outcomeName(result)];
 }
 
-export function hasFired({ outcome }: ScheduleResult): boolean {
-  return outcome.kind === 'same' || outcome.kind === 'poison' || 'finding' in outcome;
+/** Returns the severity that a finding has once it is confirmed. */
+export function findingSeverity({ diagnosis }: Finding): Severity {
+  return diagnosis.name === 'reordered' && diagnosis.isForbidden ? 'failed' : severityByOutcome[diagnosis.name];
+}
+
+const firedByOutcome: Readonly<Record<Outcome['kind'], boolean>> = {
+  same: true,
+  poison: true,
+  finding: true,
+  'needs-restart': true,
+  'not-confirmed': true,
+  'not-tested': false,
+  'no-occasion': false,
+  impossible: false,
+  'out-of-time': false,
+};
+
+/** Whether the outcome says how the service handles the schedule's fault. */
+export const hasFired = ({ outcome }: ScheduleResult): boolean => firedByOutcome[outcome.kind];
+
+export function isUntested(outcome: Outcome): outcome is UntestedOutcome {
+  return outcome.kind === 'not-tested' || outcome.kind === 'no-occasion' || outcome.kind === 'impossible';
 }

@@ -21,6 +21,7 @@ const checker = createChecker({ runs: [[start, baselineState]] });
 
 const same: ScheduleRun = {
   end: 'same',
+  evidence: { kind: 'tested' },
   hasFired: true,
   faults: 0,
   fixedByRestart: null,
@@ -173,9 +174,9 @@ test.each<[string, PreparedRuns, string[]]>([
   [
     'a schedule that ends before its fault has not passed',
     { usual: [early(doubled)], control: [baselineState, stock(4)] },
-    ['1: not-fired'],
+    ['1: not-tested'],
   ],
-  ['nor has one that is stuck before its fault', { usual: [early(noStart)] }, ['1: not-fired']],
+  ['nor has one that is stuck before its fault', { usual: [early(noStart)] }, ['1: not-tested']],
   [
     'work that varies before the fault is a warning if it does so once',
     { usual: [early(doubled)], alone: [same] },

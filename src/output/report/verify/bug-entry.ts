@@ -4,6 +4,7 @@ import type { Difference, Item } from '../../../verify/compare/difference.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { faultedInput, isOverlapFeed } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
+import { isUntested } from '../../../verify/verdict/severity.js';
 import type { FoundBug } from './bugs.js';
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
@@ -100,7 +101,9 @@ function outcomeRemark(result: ScheduleResult, view: ReportView): string | null 
   const { outcome } = result;
   if (outcome.kind === 'finding')
     return outcome.finding.diagnosis.name === 'half-done' ? null : explainDiagnosis(outcome.finding, view);
-  return outcome.kind === 'same' || outcome.kind === 'poison' ? null : view.words.warnings[outcome.kind];
+  return outcome.kind === 'same' || outcome.kind === 'poison' || isUntested(outcome)
+    ? null
+    : view.words.warnings[outcome.kind];
 }
 
 /** The `known` line that would accept the bug. A warning gets one only if warnings fail the run. */

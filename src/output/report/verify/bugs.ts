@@ -7,6 +7,7 @@ import { isOverlapFeed, type Schedule, scheduleTrigger } from '../../../verify/m
 import { referencedTables } from '../../../verify/model/statement.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
 import { type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { reportedSeverity } from '../../../verify/verdict/verdict.js';
 import type { SuggestedFix } from './fix-lessons.js';
 import { matchKnownBugs } from './known.js';
 import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
@@ -20,7 +21,7 @@ export interface FoundBug {
   /** The schedule that demonstrates the bug most simply. */
   readonly representative: ScheduleResult;
   readonly fix: SuggestedFix | null;
-  readonly severity: Exclude<Severity, 'passed'>;
+  readonly severity: Exclude<Severity, 'passed' | 'inapplicable'>;
   /** The `known` entry in the service file that accepts this bug. */
   readonly known: KnownBug | null;
 }
@@ -62,7 +63,7 @@ export function groupIntoBugs(
 /** Returns the schedule's severity, or `known` if the service file accepts its bug. */
 export function effectiveSeverity(bugs: readonly FoundBug[], result: ScheduleResult): Severity {
   const isKnown = bugs.some(({ known, shown }) => known && shown.includes(result));
-  return isKnown && scheduleSeverity(result) !== 'inconclusive' ? 'known' : scheduleSeverity(result);
+  return reportedSeverity(result, isKnown);
 }
 
 function worstSeverity(shown: readonly ScheduleResult[]): FoundBug['severity'] {

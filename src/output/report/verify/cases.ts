@@ -52,7 +52,7 @@ export function toSuiteSummary(verification: VerificationResult, view: ReportVie
     else
       results.push({
         ...toCase(schedule),
-        status: severity === 'warning' ? 'failed' : severity,
+        status: severity === 'warning' ? 'failed' : severity === 'inapplicable' ? 'passed' : severity,
         snapshot: null,
         findings,
         durationMs,

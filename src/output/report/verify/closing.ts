@@ -6,6 +6,7 @@ import type { ScheduleResult } from '../../../verify/model/result.js';
 import { scheduleKinds } from '../../../verify/model/schedule.js';
 import {
   hasFired,
+  isUntested,
   type OutcomeName,
   outcomeName,
   type Severity,
@@ -14,6 +15,7 @@ import {
 import { buildBugEntry } from './bug-entry.js';
 import { bugParagraphs } from './bug-lines.js';
 import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
+import { untestedText } from './evidence.js';
 import { severityStyle } from './outcome.js';
 import { countGeneralWarnings, explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
 import type { ReportView } from './view.js';
@@ -64,19 +66,19 @@ function totalLines(verification: VerificationResult, bugs: readonly FoundBug[],
   return view.item(`${sign} ${text}`, 0).map(color);
 }
 
-/** Returns the verdict of the whole run with labeled counts, failures first. */
+/** Returns the verdict of the whole run with labeled counts. */
 export function overallVerdict(
   verification: VerificationResult,
   bugs: readonly FoundBug[],
   view: ReportView,
-): { severity: Severity; text: string } {
+): { severity: Exclude<Severity, 'inapplicable'>; text: string } {
   const { schedules, results } = verification;
   const { words, subject } = view;
   const count = (severity: Severity) => results.filter((each) => effectiveSeverity(bugs, each) === severity).length;
   const [failed, warned, passed, known] = [count('failed'), count('warning'), count('passed'), count('known')];
   const others = countGeneralWarnings(verification, subject);
-  const suspected = results.filter((each) => outcomeName(each) === 'suspected').length;
-  const notRun = schedules.length - failed - warned - passed - known - suspected;
+  const inapplicable = count('inapplicable');
+  const notTested = schedules.length - failed - warned - passed - known - inapplicable;
   const status = verificationStatus(verification, subject);
   const hasWarnings = warned + others > 0;
   const passSeverity = hasWarnings || known > 0 ? 'warning' : 'passed';
@@ -89,7 +91,7 @@ export function overallVerdict(
   ];
   const sentences = [
     ...(counts.length > 0 ? [`${counts.join(', ')}.`] : []),
-    words.total({ all: schedules.length, failed, warned, passed, known, suspected, notRun }),
+    words.total({ all: schedules.length, failed, warned, passed, known, notTested, inapplicable }),
     ...(others > 0 ? [words.otherWarnings(others)] : []),
     ...(subject.isStrict && hasWarnings ? [words.strict] : []),
   ];
@@ -151,12 +153,14 @@ function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly Fou
   return (Object.keys(severityByOutcome) as OutcomeName[]).flatMap((name) =>
     [...groupBy(byName.get(name) ?? [], (each) => effectiveSeverity(bugs, each))].flatMap(([severity, subset]) => {
       if (name === 'same' || name === 'kept') return [];
-      const ids = subset.map(({ schedule }) => schedule.id);
       const { sign, color } = severityStyle(severity, view);
-      const listed = name === 'out-of-time' ? view.truncateList(ids, shownIds) : ids;
-      const hasReason = name === 'not-fired' || name === 'impossible' || name === 'no-occasion';
-      const why = !showsAll && hasReason ? view.prose(words.warnings[name], 4) : [];
-      return [...view.item(`${sign} ${words.names[name]}: ${listed.join(', ')}`).map(color), ...why];
+      const byReason = groupBy(subset, ({ outcome }) => (isUntested(outcome) ? untestedText(outcome, view) : ''));
+      return [...byReason].flatMap(([reason, group]) => {
+        const ids = group.map(({ schedule }) => schedule.id);
+        const listed = name === 'out-of-time' ? view.truncateList(ids, shownIds) : ids;
+        const heading = view.item(`${sign} ${words.names[name]}: ${listed.join(', ')}`).map(color);
+        return reason === '' ? heading : [...heading, ...view.prose(reason, 4)];
+      });
     }),
   );
 }

@@ -1,9 +1,11 @@
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import { isOverlapFeed } from '../../../verify/model/schedule.js';
+import { isUntested } from '../../../verify/verdict/severity.js';
 import { collectEvidence } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
 import { suggestIgnore, suggestionLines } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
+import { boundText, untestedText } from './evidence.js';
 import { lessonByFix, type SuggestedFix } from './fix-lessons.js';
 import { explainDiagnosis, poisonHandlingText } from './outcome.js';
 import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
@@ -14,9 +16,8 @@ import type { ReportView } from './view.js';
 export function outcomeDetails(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): string[] {
   const { outcome, schedule } = result;
   const { words, subject } = view;
-  if (outcome.kind === 'same') return [];
-  if (outcome.kind === 'not-fired' || outcome.kind === 'impossible' || outcome.kind === 'no-occasion')
-    return view.prose(words.warnings[outcome.kind]);
+  if (outcome.kind === 'same') return outcome.bound ? view.prose(boundText(outcome.bound, view)) : [];
+  if (isUntested(outcome)) return view.prose(untestedText(outcome, view));
   const command = (label: string, text: string) =>
     `  ${label.padEnd(Math.max(words.lesson.length, words.again.length))} ${view.code([text], 0).join('')}`;
   const commandsFor = (fix: SuggestedFix | null) => [

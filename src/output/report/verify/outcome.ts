@@ -6,6 +6,7 @@ import { scheduleText } from './phrases.js';
 import type { ReportView } from './view.js';
 
 export function severityStyle(severity: Severity, { paint }: ReportView) {
+  if (severity === 'inapplicable') return { sign: '–', color: paint.quiet };
   const color = severity === 'passed' ? paint.good : severity === 'failed' ? paint.bad : paint.warning;
   return { sign: { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' }[severity], color };
 }

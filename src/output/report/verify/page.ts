@@ -3,12 +3,13 @@
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import type { Table } from '../../../verify/model/state.js';
-import { scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { isUntested, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import type { TraceDocument } from '../../json-trace/document.js';
 import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { Moment, Picture, PictureChange, PictureEnd, PictureNode } from '../../picture/picture.js';
 import { renderHtml } from '../html/page.js';
 import { differencesByPlace } from './differences.js';
+import { untestedText } from './evidence.js';
 import { lessonByFix } from './fix-lessons.js';
 import { actors, buildMoments, type Localize } from './moments.js';
 import { explainDiagnosis, outcomeSentence, poisonHandlingText } from './outcome.js';
@@ -159,7 +160,11 @@ function buildPictureEnd(
       ? []
       : [
           local((view) =>
-            outcome.kind === 'poison' ? poisonHandlingText(outcome.fate, view) : view.words.warnings[outcome.kind],
+            outcome.kind === 'poison'
+              ? poisonHandlingText(outcome.fate, view)
+              : isUntested(outcome)
+                ? untestedText(outcome, view)
+                : view.words.warnings[outcome.kind],
           ),
         ];
   const finding = 'finding' in outcome ? outcome.finding : null;

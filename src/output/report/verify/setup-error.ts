@@ -4,6 +4,7 @@ import { durationText } from '../../../common/text/duration.js';
 import type { Difference } from '../../../verify/compare/difference.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
 import type { CannotVerify, SetupError } from '../../../verify/model/result.js';
+import { isServiceFailure } from '../../../verify/verdict/verdict.js';
 import { type ClientSetupError, explainClientError, isClientSetupError } from './client-setup-error.js';
 import {
   type ConfigSuggestion,
@@ -45,12 +46,9 @@ function variablesFor(log: readonly string[]) {
   };
 }
 
-/** Whether the error is a bug in the service, rather than a problem with the verification setup. */
-export const isFinding = ({ kind }: SetupError): boolean => ['unhandled', 'work-varies', 'work-repeats'].includes(kind);
-
 export function setupErrorSentence({ setupError, log }: CannotVerify, view: ReportView): string {
   const { what } = explain(setupError, log, view);
-  return isFinding(setupError) ? what : view.words.advice.cannotVerify(what);
+  return isServiceFailure(setupError) ? what : view.words.advice.cannotVerify(what);
 }
 
 export function setupErrorDetails({ setupError, log }: CannotVerify, view: ReportView): string[] {

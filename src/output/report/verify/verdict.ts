@@ -1,11 +1,10 @@
 import { durationText } from '../../../common/text/duration.js';
-import type { CaseStatus } from '../../../simulator/suite/case-status.js';
 import type { BaselineSummary, CannotVerify, ComparisonSummary, ScheduleResult } from '../../../verify/model/result.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
-import { hasFired } from '../../../verify/verdict/severity.js';
-import { effectiveSeverity, groupIntoBugs } from './bugs.js';
-import { isFinding } from './setup-error.js';
+import { hasFired, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { decideVerdict, type Verdict } from '../../../verify/verdict/verdict.js';
+import { groupIntoBugs } from './bugs.js';
 import type { ReportSubject, ReportView } from './view.js';
 
 /** The result of a verification, whether it completed or was stopped. */
@@ -35,26 +34,27 @@ export function findStaleKnownBugs(
   subject: ReportSubject,
 ): KnownBug[] {
   const isPart = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
-  if (isPart || !baselineSummary || stoppedBy !== null || results.some(({ outcome }) => outcome.kind === 'out-of-time'))
+  if (
+    isPart ||
+    !baselineSummary ||
+    stoppedBy !== null ||
+    results.some((each) => scheduleSeverity(each) === 'inconclusive')
+  )
     return [];
   const bugs = groupIntoBugs(results, baselineSummary, subject);
   return subject.service.known.filter((line) => !bugs.some(({ known }) => known === line));
 }
 
-/**
- * Returns the overall status. A finding fails the run even if the time budget ran out. A run in which no fault was
- * injected does not pass.
- */
-export function verificationStatus(verification: VerificationResult, subject: ReportSubject): CaseStatus {
+export function verificationStatus(verification: VerificationResult, subject: ReportSubject): Verdict {
   const { baselineSummary, results, stoppedBy } = verification;
-  if (stoppedBy !== null && stoppedBy !== 'interrupt') return isFinding(stoppedBy.setupError) ? 'failed' : 'invalid';
-  const bugs = groupIntoBugs(results, baselineSummary, subject);
-  const found = results.map((each) => effectiveSeverity(bugs, each));
-  if (found.includes('failed')) return 'failed';
-  if (subject.isStrict && (found.includes('warning') || countGeneralWarnings(verification, subject) > 0))
-    return 'failed';
-  if (baselineSummary === null || stoppedBy !== null || found.includes('inconclusive')) return 'inconclusive';
-  return results.some(hasFired) ? 'passed' : 'invalid';
+  return decideVerdict({
+    results,
+    accepted: groupIntoBugs(results, baselineSummary, subject).flatMap(({ known, shown }) => (known ? shown : [])),
+    hasBaseline: baselineSummary !== null,
+    stoppedBy,
+    generalWarnings: countGeneralWarnings(verification, subject),
+    isStrict: subject.isStrict,
+  });
 }
 
 /** Explains why a run without a setup error is incomplete. Returns null if it is complete. */
@@ -67,5 +67,6 @@ export function explainIncompleteRun(
   if (baselineSummary === null) return words.outOfTimeEarly(budget);
   if (results.some(({ outcome }) => outcome.kind === 'out-of-time')) return words.outOfTime(budget);
   if (schedules.length === 0) return words.emptyShard;
-  return results.some(hasFired) ? null : words.noFaultFired;
+  const hasOwnReason = ({ outcome }: ScheduleResult) => outcome.kind === 'not-tested' || outcome.kind === 'no-occasion';
+  return results.some(hasFired) || results.some(hasOwnReason) ? null : words.noFaultFired;
 }

@@ -30,7 +30,7 @@ export const verify = {
     interleaved:
       'Inputs that each take several transactions ran concurrently, and the final state matches no sequential order of those inputs. This can happen in a correct service, for example when an order is canceled before its stock is reserved. This is a warning.',
     'no-occasion':
-      'The final state is correct, but the service never reached the fault point. For example, the fault targets the second COMMIT, but the service commits the whole backlog at once. This is a pass, but the fault does not count as tested.',
+      'The run showed that this fault cannot happen to the service. For example, the fault targets the second COMMIT, but the service commits the whole backlog at once. Such schedules are counted apart from passes, and do not affect the exit code.',
     question:
       'A value differs from the baseline, and verify cannot determine whether that matters. Only its name suggests that it is harmless, as with an attempt counter. This is a warning. To resolve it, add the field to "ignore" or "compare" in the service file.',
     'needs-restart':
@@ -40,7 +40,9 @@ export const verify = {
     suspected:
       'The final state differed once, but verification stopped before a confirmation run could reproduce the difference. Rerun the schedule with --replay.',
     'not-fired':
-      'The operation that the fault targets did not occur in this run, so the schedule tested nothing. The service may batch its work differently in each run. This is a warning.',
+      'The operation that the fault targets did not occur even in a rerun with longer limits, so the schedule tested nothing. The exit code is 3.',
+    'not-tested':
+      'The run proves neither a bug nor a pass. For example, two inputs were supposed to race, but did not overlap. The report gives the reason, and says what to change. The exit code is 3.',
     impossible: `The schedule cannot run with this service: two instances cannot share a fixed port. Make the process listen on \${port}. This is a warning.`,
     'out-of-time':
       'The time budget ran out before the schedule finished, so it has no result. Increase --budget, split the schedules with --shard, or reduce --recovery-timeout if your leases and retry backoffs are short.',

@@ -2,18 +2,20 @@ import type { IgnoredItem, Place } from '../../../verify/compare/difference.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
 import { bug } from './verify-bug.js';
+import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
 import { story } from './verify-timeline.js';
 
 const schedules = (count: number) => pluralize(count, 'schedule');
 const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
 
-type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'suspected' | 'notRun', number>>;
+type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'notTested' | 'inapplicable', number>>;
 
 /** Messages for `verify`. Each line is escaped as a whole, so callers pass names unescaped. */
 export const verify = {
   advice,
   bug,
+  evidence,
   fixes,
   story,
 
@@ -51,14 +53,15 @@ export const verify = {
     dropped: 'Dropped',
     kept: 'Kept',
     interleaved: 'Interleaved',
-    'no-occasion': 'Not triggered',
+    'no-occasion': 'Cannot apply',
     'needs-restart': 'Needs a restart',
     question: 'Question',
     'not-confirmed': 'Not confirmed',
-    'not-fired': 'Not injected',
-    impossible: 'Could not run',
+    'not-fired': 'Not tested',
+    'not-tested': 'Not tested',
+    impossible: 'Fixed port',
     suspected: 'Suspected',
-    'out-of-time': 'Not run',
+    'out-of-time': 'Not tested',
   },
   at: (input: string) => `At ${input}.`,
   afterwards: 'After the fault:',
@@ -92,11 +95,8 @@ export const verify = {
       'The difference appeared once, but not in the confirmation run. The service may have a race condition.',
     'needs-restart':
       'The service recovered only because verify restarted it after the recovery timeout. The difference shown is from before that restart. In production, a stalled process might never be restarted.',
-    'not-fired': 'The targeted operation did not occur in this run, so the fault was not injected.',
-    'no-occasion': 'The final state is correct, but the fault never triggered.',
     'out-of-time':
       'The difference appeared once, but verification stopped before confirming it, so it does not count as a failure.',
-    impossible: 'Two instances cannot share a fixed port. Read the port from PORT, or on Linux add --isolate.',
   },
 
   question: {
@@ -173,7 +173,7 @@ export const verify = {
     recovery: 'fault during recovery',
   },
   notTried: (kinds: string) =>
-    `${kinds === '' ? '' : `Not tested in this run: ${kinds}. `}Never tested: two independent faults at once, and races of three inputs. Faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
+    `${kinds === '' ? '' : `Not covered in this run: ${kinds}. `}Never covered: two independent faults at once, and races of three inputs. Faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
   noRoute: (stub: string, request: string) =>
     `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
   helpers: (names: string) =>
@@ -184,15 +184,15 @@ export const verify = {
   simulatedBroker:
     'Kafka was simulated: groups had no initial rebalance delay, dead members were removed immediately, and fetches waited at most 100 ms.',
   realBroker: 'Kafka was real, but dead group members were removed immediately, and fetches waited at most 100 ms.',
-  total: ({ all, failed, warned, passed, known, suspected, notRun }: Counts) =>
-    `${[
-      `${failed} failed`,
-      `${warned} with a warning`,
+  total: ({ all, failed, warned, passed, known, notTested, inapplicable }: Counts) =>
+    `${schedules(all)}: ${[
       `${passed} passed`,
+      `${failed} failed`,
       ...(known > 0 ? [`${known} with a known bug`] : []),
-      ...(suspected > 0 ? [`${suspected} failed once but not rerun`] : []),
-      ...(notRun > 0 ? [`${notRun} not run`] : []),
-    ].join(', ')} (${schedules(all)}).`,
+      ...(warned > 0 ? [`${warned} with a warning`] : []),
+      ...(notTested > 0 ? [`${notTested} not tested`] : []),
+      ...(inapplicable > 0 ? [`${inapplicable} cannot apply`] : []),
+    ].join(', ')}.`,
   otherWarnings: (count: number) => `${pluralize(count, 'other warning')}.`,
   strict: 'With --strict, warnings count as failures.',
   noFaultFired: 'No fault was injected, so nothing was verified.',

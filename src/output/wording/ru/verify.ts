@@ -2,6 +2,7 @@ import type { VerifyWording } from '../en/verify.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
 import { bug } from './verify-bug.js';
+import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
 import { story } from './verify-timeline.js';
 
@@ -15,6 +16,7 @@ const items = {
 export const verify = {
   advice,
   bug,
+  evidence,
   fixes,
   story,
 
@@ -54,14 +56,15 @@ export const verify = {
     dropped: 'Отброшено',
     kept: 'Сохранено',
     interleaved: 'Чередование транзакций',
-    'no-occasion': 'Точка сбоя не достигнута',
+    'no-occasion': 'Неприменимо',
     'needs-restart': 'Нужен перезапуск',
     question: 'Вопрос',
     'not-confirmed': 'Не подтвердилось',
-    'not-fired': 'Сбой не внесён',
-    impossible: 'Невозможно',
+    'not-fired': 'Не проверено',
+    'not-tested': 'Не проверено',
+    impossible: 'Фиксированный порт',
     suspected: 'Под подозрением',
-    'out-of-time': 'Не выполнено',
+    'out-of-time': 'Не проверено',
   },
   at: (input) => `Где: ${input}.`,
   afterwards: 'После сбоя:',
@@ -95,11 +98,7 @@ export const verify = {
       'Расхождение возникло один раз, а в повторном прогоне не воспроизвелось. Возможно, в сервисе есть гонка.',
     'needs-restart':
       'Сервис восстановился только потому, что verify перезапустил его по таймауту восстановления. Ниже показаны отличия до перезапуска. В проде зависший процесс может так и остаться без перезапуска.',
-    'not-fired': 'В этом прогоне нужной операции не было, поэтому сбой не внесён.',
-    'no-occasion': 'Итоговое состояние верное, но до точки сбоя сервис не дошёл.',
     'out-of-time': 'Итог разошёлся один раз, но подтвердить это не успели. Поэтому расхождение пока не засчитано.',
-    impossible:
-      'Два инстанса не могут слушать один порт. Пусть сервис берёт порт из PORT, а в Linux можно добавить --isolate.',
   },
 
   question: {
@@ -177,7 +176,7 @@ export const verify = {
     recovery: 'сбой при восстановлении',
   },
   notTried: (kinds) =>
-    `Не проверено: ${kinds === '' ? '' : `${kinds}; `}два независимых сбоя сразу; гонка трёх входов; сбои более чем в двух однотипных входах или более чем в трёх одинаковых побочных эффектах одного входа.`,
+    `Не охвачено: ${kinds === '' ? '' : `${kinds}; `}два независимых сбоя сразу; гонка трёх входов; сбои более чем в двух однотипных входах или более чем в трёх одинаковых побочных эффектах одного входа.`,
   noRoute: (stub, request) =>
     `У заглушки ${stub} нет маршрута для ${request}, и она ответила 404. Добавьте его в её "routes".`,
   helpers: (names) => `Вспомогательные процессы (${names}) работали без сбоев, и их данные не сравниваются.`,
@@ -187,15 +186,15 @@ export const verify = {
   simulatedBroker:
     'Вместо Kafka работал симулятор: группа стартует без начальной задержки, упавший участник исключается сразу, fetch ждёт не дольше 100 мс.',
   realBroker: 'Kafka была настоящей, но упавший участник исключался из группы сразу, а fetch ждал не дольше 100 мс.',
-  total: ({ all, failed, warned, passed, known, suspected, notRun }) =>
-    `${[
-      `С ошибкой: ${failed}`,
-      `с предупреждением: ${warned}`,
-      `успешно: ${passed}`,
+  total: ({ all, failed, warned, passed, known, notTested, inapplicable }) =>
+    `Расписаний: ${all}. ${[
+      `Успешно: ${passed}`,
+      `с ошибкой: ${failed}`,
       ...(known > 0 ? [`с известным багом: ${known}`] : []),
-      ...(suspected > 0 ? [`под подозрением: ${suspected}`] : []),
-      ...(notRun > 0 ? [`не выполнено: ${notRun}`] : []),
-    ].join(', ')}. Всего расписаний: ${all}.`,
+      ...(warned > 0 ? [`с предупреждением: ${warned}`] : []),
+      ...(notTested > 0 ? [`не проверено: ${notTested}`] : []),
+      ...(inapplicable > 0 ? [`неприменимо: ${inapplicable}`] : []),
+    ].join(', ')}.`,
   otherWarnings: (count) => `Общих предупреждений: ${count}.`,
   strict: 'С --strict предупреждение считается ошибкой.',
   noFaultFired: 'Ни один сбой не внесён, поэтому ничего не проверено.',

@@ -65,14 +65,14 @@ test(
       ]);
       expect(endOf(await verify('no-inbox', '', '--replay', '1a,1b', 'twice'))).toEqual([
         1,
-        '✗ 1 bug. 2 failed, 0 with a warning, 1 passed (3 schedules).',
+        '✗ 1 bug. 3 schedules: 1 passed, 2 failed.',
       ]);
       const again = await verify('no-inbox', '', '--failed');
-      expect(endOf(again)).toEqual([1, '✗ 1 bug. 2 failed, 0 with a warning, 0 passed (2 schedules).']);
+      expect(endOf(again)).toEqual([1, '✗ 1 bug. 2 schedules: 0 passed, 2 failed.']);
       const known = `known:\n  ${/Mark as known +(.*)/.exec(again.out)?.[1]}`;
       expect(endOf(await verify('no-inbox', known, '--replay', 'twice', '1b'))).toEqual([
         0,
-        expect.stringMatching(/^! 1 known bug\. 0 failed, 0 with a warning, 1 passed, 1 with a known bug/),
+        expect.stringMatching(/^! 1 known bug\. 2 schedules: 1 passed, 0 failed, 1 with a known bug/),
       ]);
       expect(endOf(await verify('right', '', '--failed'))).toEqual([0, expect.stringMatching(/^✓ 0 failed/)]);
     }),

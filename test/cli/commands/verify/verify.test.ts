@@ -169,7 +169,7 @@ test(
         '✗ Bug: Duplicated in stock',
         '  Difference     table stock: product=tea: reserved is 4 instead of 2',
         '  Lesson         inbox-sim run processed-events',
-        '✗ 1 bug. 1 failed, 0 with a warning, 0 passed (1 schedule).',
+        '✗ 1 bug. 1 schedule: 0 passed, 1 failed.',
       ]);
       expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
         totals: { failed: 1, passed: 0, skipped: 0 },

@@ -44,7 +44,9 @@ const withOutcome = (id: string, outcome: Outcome): ScheduleResult => ({
   outcome,
 });
 const same = withOutcome('2a', { kind: 'same' });
-const notFired = withOutcome('4a', { kind: 'not-fired' });
+const notFired = withOutcome('4a', { kind: 'not-tested', reason: { name: 'not-fired' } });
+const fixedPort = withOutcome('6a', { kind: 'impossible', why: 'fixed-port' });
+const batched = withOutcome('backlog-4', { kind: 'no-occasion', reason: 'batched' });
 const late = withOutcome('7a', { kind: 'out-of-time' });
 const parked = made(sketches.parked).result;
 
@@ -103,9 +105,9 @@ const everyOutcome = endingOf(
     asking('3c'),
     notFired,
     withOutcome('5a', { kind: 'not-confirmed', finding }),
-    withOutcome('6a', { kind: 'impossible', why: 'fixed-port' }),
+    fixedPort,
     parked,
-    withOutcome('backlog-4', { kind: 'no-occasion' }),
+    batched,
     withOutcome('race-1', { kind: 'finding', finding: { ...finding, diagnosis: { name: 'interleaved' } } }),
     {
       ...made(sketches['poison-blocks']).result,
@@ -178,7 +180,7 @@ const stoppedBy = (setupError: SetupError, log?: string[]) =>
 
 const endings = {
   'every outcome': [everyOutcome, 'failed'],
-  'a pass with warnings': [endingOf([same, notFired, parked]), 'passed'],
+  'a pass with warnings': [endingOf([same, fixedPort, parked]), 'passed'],
   'a pass with a warning of the clean run': [
     endingOf([same], { baselineSummary: { ...baselineSummary, warnings: warnings.slice(0, 1) } }),
     'passed',
@@ -186,7 +188,9 @@ const endings = {
   'the clean run is stuck': [stoppedBy({ kind: 'unhandled', input: 1, group: 'stock', topic: 'orders' }), 'failed'],
   'the budget ends': [endingOf([same, late]), 'inconclusive'],
   'the budget ends in the clean run': [endingOf([], { baselineSummary: null }), 'inconclusive'],
-  'no fault fires': [endingOf([notFired]), 'invalid'],
+  'no fault fires': [endingOf([fixedPort]), 'invalid'],
+  'a schedule is not tested': [endingOf([same, notFired, batched]), 'inconclusive'],
+  'no schedule can apply': [endingOf([batched]), 'passed'],
   'an empty shard': [endingOf([]), 'invalid'],
   'Ctrl-C': [{ ...endingOf([same, late]), results: [same], stoppedBy: 'interrupt' }, 'inconclusive'],
   'a late obstacle': [

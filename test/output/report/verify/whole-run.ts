@@ -81,8 +81,8 @@ const schedules: Schedule[] = [
 
 const question = { entry: 'stock.attempts', isByName: true, differences: [differs.field('attempts', '2', '1')] };
 const outcomes: Readonly<Record<string, Outcome>> = {
-  'hold-4': { kind: 'not-fired' },
-  'backlog-6': { kind: 'no-occasion' },
+  'hold-4': { kind: 'not-tested', reason: { name: 'not-fired' } },
+  'backlog-6': { kind: 'no-occasion', reason: 'batched' },
 };
 
 function play(schedule: Schedule): ScheduleResult {

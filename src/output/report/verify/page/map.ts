@@ -2,9 +2,10 @@
 
 import type { BaselineSummary, ScheduleResult } from '../../../../verify/model/result.js';
 import { type Schedule, scheduleKinds } from '../../../../verify/model/schedule.js';
-import { outcomeName, type Severity } from '../../../../verify/verdict/severity.js';
+import { isUntested, outcomeName, type Severity } from '../../../../verify/verdict/severity.js';
 import { type Content, html, type Markup } from '../../html/template.js';
 import { effectiveSeverity, type FoundBug } from '../bugs.js';
+import { boundText, untestedText } from '../evidence.js';
 import { poisonHandlingText } from '../outcome.js';
 import { faultPointText, inputText, scheduleText } from '../phrases.js';
 import { howToAnswerText } from '../warnings.js';
@@ -114,7 +115,8 @@ function outcomeRemark({ outcome, questions }: ScheduleResult, view: PageView): 
   const { question, story, warnings } = view.words;
   if (outcome.kind === 'poison') return poisonHandlingText(outcome.fate, view);
   if (outcome.kind === 'finding' || outcome.kind === 'out-of-time') return null;
+  if (isUntested(outcome)) return untestedText(outcome, view);
   if (outcome.kind !== 'same') return warnings[outcome.kind];
-  if (questions.length === 0) return story.page.same;
+  if (questions.length === 0) return outcome.bound ? boundText(outcome.bound, view) : story.page.same;
   return [question.heading, ...questions.map((each) => howToAnswerText(each, view))].join(' ');
 }

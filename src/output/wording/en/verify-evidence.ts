@@ -1,0 +1,41 @@
+import type { NotTestedReason } from '../../../verify/model/evidence.js';
+import { pluralize } from './pluralize.js';
+
+export const evidence = {
+  /** Each text gives the reason, and then says what to change. */
+  notTested(reason: NotTestedReason): string {
+    switch (reason.name) {
+      case 'not-fired':
+        return 'The operation that the fault targets did not occur. If the service is slow, increase --recovery-timeout. Otherwise, use inputs that it handles the same way in every run.';
+      case 'not-delivered':
+        return 'The service did not fetch the added record. Check that its consumer keeps polling, or increase --recovery-timeout.';
+      case 'no-overlap':
+        return 'The second input neither finished nor waited for the first, so they did not race. Increase --recovery-timeout, or use a less busy machine.';
+      case 'no-backlog':
+        return 'A request took much longer than in the baseline, so no backlog built up. Use a less busy machine, or reduce --workers.';
+      case 'no-second-instance':
+        return 'The second instance exited or did not start working. If it starts slowly, increase --recovery-timeout. If you only ever run one instance, set "instances: 1".';
+      case 'restart-unnoticed':
+        return 'The service did not try to reach the restarting server. Set --recovery-timeout above its reconnect backoff.';
+      case 'outage-too-short':
+        return 'The outage ended between two retries. Set --recovery-timeout above the longest retry backoff.';
+      case 'no-control-run':
+        return 'Different requests failed in each run, so there was no fault-free run to compare with. Use fewer inputs, or a less busy machine.';
+      case 'not-refuted':
+        return 'The final state differed once, and the reruns could not inject the same fault. Run this schedule again with --replay.';
+    }
+  },
+  cannotApply: {
+    batched: 'The service batched its work, so the targeted operation did not occur separately.',
+    'not-needed': 'The service finished the input without the targeted operation.',
+    serialized:
+      'The service handles these inputs one at a time: the second continued as soon as the first was released.',
+    synchronous: 'A request waits for the relay or the consumer, so no backlog can build up.',
+    standby: 'The second instance is a standby: it asked for an advisory lock, and took no work.',
+    dependent: 'The service cannot process these inputs in a different order: one waits for the other.',
+  },
+  fixedPort: 'Two instances cannot share a fixed port. Read the port from PORT, or on Linux add --isolate.',
+  heldFor: (duration: string) => `The operation was held for ${duration}. A longer delay was not tested.`,
+  outageLasted: (duration: string, attempts: number) =>
+    `The outage lasted ${duration}, with ${pluralize(attempts, 'failed attempt')}. The service may give up in a longer one.`,
+};

@@ -1,0 +1,54 @@
+// A correct final state is a pass only if the run also shows that the fault took its intended shape.
+
+/** Why a schedule has no verdict. The report has a text for each reason, which says what to change. */
+export type NotTestedReason =
+  | { readonly name: 'not-fired' }
+  | { readonly name: 'not-delivered' }
+  | { readonly name: 'no-overlap' }
+  | { readonly name: 'no-backlog' }
+  | { readonly name: 'no-second-instance' }
+  | { readonly name: 'restart-unnoticed' }
+  | { readonly name: 'outage-too-short' }
+  | { readonly name: 'no-control-run' }
+  | { readonly name: 'not-refuted' };
+
+/** Whether to rerun the schedule alone, with longer limits, before reporting it as not tested. */
+export const rerunMayHelp: Readonly<Record<NotTestedReason['name'], boolean>> = {
+  'not-fired': true,
+  'not-delivered': true,
+  'no-overlap': true,
+  'no-backlog': true,
+  'no-second-instance': true,
+  'restart-unnoticed': true,
+  'outage-too-short': true,
+  'no-control-run': true,
+  'not-refuted': false,
+};
+
+/** The observed behavior that rules out the schedule's fault. */
+export type CannotApplyReason = 'batched' | 'not-needed' | 'serialized' | 'synchronous' | 'standby' | 'dependent';
+
+/** The limit at which we ended a fault that a correct service may sit out forever. */
+export type Bound =
+  | { readonly name: 'hold'; readonly milliseconds: number }
+  | { readonly name: 'outage'; readonly milliseconds: number; readonly attempts: number };
+
+/** The outcomes of a run that found no difference, but is not a pass. */
+export type UntestedOutcome =
+  | { readonly kind: 'not-tested'; readonly reason: NotTestedReason }
+  /** The schedule cannot apply to this service. */
+  | { readonly kind: 'no-occasion'; readonly reason: CannotApplyReason }
+  /** Two instances cannot share a hard-coded port. */
+  | { readonly kind: 'impossible'; readonly why: 'fixed-port' };
+
+export type Evidence = { readonly kind: 'tested'; readonly bound?: Bound } | UntestedOutcome;
+
+export const tested: Evidence = { kind: 'tested' };
+export const notTested = (reason: NotTestedReason): UntestedOutcome => ({ kind: 'not-tested', reason });
+
+/** Any code that a schedule's driver calls may throw this to end the run as not tested. */
+export class NotTested extends Error {
+  constructor(readonly reason: NotTestedReason) {
+    super(reason.name);
+  }
+}

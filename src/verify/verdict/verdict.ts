@@ -1,0 +1,38 @@
+import type { CannotVerify, ScheduleResult, SetupError } from '../model/result.js';
+import { hasFired, type Severity, scheduleSeverity } from './severity.js';
+
+export type Verdict = 'passed' | 'failed' | 'inconclusive' | 'invalid';
+
+export interface VerdictInput {
+  readonly results: readonly ScheduleResult[];
+  /** The results whose bug a `known` entry accepts. */
+  readonly accepted: readonly ScheduleResult[];
+  readonly hasBaseline: boolean;
+  readonly stoppedBy: CannotVerify | 'interrupt' | null;
+  /** The number of warnings that are not tied to a schedule. */
+  readonly generalWarnings: number;
+  readonly isStrict: boolean;
+}
+
+/** A finding fails the verification even if other schedules were not tested. */
+export function decideVerdict(input: VerdictInput): Verdict {
+  const { results, accepted, hasBaseline, stoppedBy, generalWarnings, isStrict } = input;
+  if (stoppedBy !== null && stoppedBy !== 'interrupt')
+    return isServiceFailure(stoppedBy.setupError) ? 'failed' : 'invalid';
+  const severities = new Set(results.map((each) => reportedSeverity(each, accepted.includes(each))));
+  if (severities.has('failed')) return 'failed';
+  if (isStrict && (severities.has('warning') || generalWarnings > 0)) return 'failed';
+  if (!hasBaseline || stoppedBy !== null || severities.has('inconclusive')) return 'inconclusive';
+  return results.some(hasFired) || severities.has('inapplicable') ? 'passed' : 'invalid';
+}
+
+/** A `known` entry accepts only a confirmed result. */
+export function reportedSeverity(result: ScheduleResult, isAccepted: boolean): Severity {
+  const severity = scheduleSeverity(result);
+  return isAccepted && severity !== 'inconclusive' ? 'known' : severity;
+}
+
+/** Whether the error is a bug that the service shows even without faults. */
+export function isServiceFailure({ kind }: SetupError): boolean {
+  return kind === 'unhandled' || kind === 'work-varies' || kind === 'work-repeats';
+}
