@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { StateChecker } from '../../src/verify/compare/state-checker.js';
 import { Harness } from '../../src/verify/harness/harness.js';
 import type { KafkaView } from '../../src/verify/harness/kafka-view.js';
+import { ServiceClock } from '../../src/verify/harness/service-clock.js';
 import { mayLackRelay } from '../../src/verify/harness/start-service.js';
 import { openLauncher } from '../../src/verify/launch/launcher.js';
 import { realClock } from '../../src/verify/model/clock.js';
@@ -40,4 +41,19 @@ test('assumes that a relay may not have started while a consumer has received no
   const records = [{ topic: 'audit' }] as KafkaView['records'];
   const withEvents = (counts: number[]) => ({ records, fetchedTopics: () => ['events'], recordsIn: () => counts });
   expect([mayLackRelay(withEvents([0, 0])), mayLackRelay(withEvents([0, 1]))]).toEqual([true, false]);
+});
+
+test('the service clock excludes a suspension of up to a minute', () => {
+  let now = 0;
+  const clock = new ServiceClock({ ...realClock, now: () => now });
+  const readAfter = (milliseconds: number, isSuspended: boolean) => {
+    clock.setSuspended(isSuspended);
+    now += milliseconds;
+    return clock.now();
+  };
+  expect({ suspended: readAfter(7000, true), resumed: readAfter(100, false), stuck: readAfter(61_000, true) }).toEqual({
+    suspended: 0,
+    resumed: 100,
+    stuck: 1100,
+  });
 });

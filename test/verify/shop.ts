@@ -64,6 +64,7 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
     kafka: { port: null },
     recoveryTimeout: 1000,
     startTimeout: 30_000,
+    watchTime: 0,
     parallel: true,
     ...changed,
   };
@@ -122,7 +123,9 @@ export function verdictsOf({ results }: Verification): Record<string, string> {
         ? `question ${questions.map(({ entry }) => entry)}`
         : outcome.kind === 'poison'
           ? outcome.fate.name
-          : outcome.kind;
+          : 'reason' in outcome
+            ? `${outcome.kind} ${outcome.kind === 'not-tested' ? outcome.reason.name : outcome.reason}`
+            : outcome.kind;
     verdicts[name] = `${verdicts[name] ?? ''} ${schedule.id}`.trim();
   }
   return verdicts;

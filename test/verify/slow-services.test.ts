@@ -25,5 +25,12 @@ describe.concurrent('a slow service', { tags: 'slow', timeout }, () => {
     expect(await verdicts(service, 'process-1')).toEqual({ [verdict]: 'process-1' });
   });
 
+  test.each([
+    { name: 'late-retry', verdict: 'doubled' },
+    { name: 'late-retry fixed', verdict: 'same' },
+  ])('that retries from a timer after its response: $name', async ({ name, verdict }) => {
+    expect(await verdicts(busy(name, requests(), { watchTime: 5000 }), '2c')).toEqual({ [verdict]: '2c' });
+  });
+
   testServicePairs(verdicts, [['slow-overdraft', requests(), 'race-1', 'doubled']]);
 });

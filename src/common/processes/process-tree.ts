@@ -24,6 +24,7 @@ interface ProcessEntry {
   readonly used: number;
   /** Whether the process has exited and closed its files and ports, even if its parent has not reaped it yet. */
   readonly hasEnded: boolean;
+  readonly isStopped: boolean;
 }
 
 const tickMilliseconds = 10;
@@ -92,6 +93,16 @@ export class ProcessTree {
       timeout: toolMilliseconds,
     });
     return sumCpuTime(stdout ?? '', this.root.pid);
+  }
+
+  /** Whether a signal has stopped one of the processes. Cheap enough to poll, and always false without `/proc`. */
+  hasStoppedProcess(): boolean {
+    const pids = new Set([this.root.pid, ...this.#members.map(({ pid }) => pid)]);
+    for (const pid of pids) {
+      if (readProcessEntry(pid)?.isStopped) return true;
+      for (const child of readProc(pid, `task/${pid}/children`).match(/\d+/g) ?? []) pids.add(Number(child));
+    }
+    return false;
   }
 
   /** Sends SIGKILL immediately, and resolves when the processes have released their ports. */
@@ -183,6 +194,7 @@ function readProcessEntry(pid: number): ProcessEntry | null {
   const field = (number: number) => Number(fields[number - 3]);
   // The main thread is a zombie before the other threads have ended.
   const hasEnded = /^[ZX]$/.test(fields[0] ?? '') && field(20) <= 1;
+  const isStopped = fields[0] === 'T';
   const used = field(14) + field(15) + field(16) + field(17);
-  return { pid, parent: field(4), group: field(5), session: field(6), started: field(22), used, hasEnded };
+  return { pid, parent: field(4), group: field(5), session: field(6), started: field(22), used, hasEnded, isStopped };
 }

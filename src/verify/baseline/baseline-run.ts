@@ -81,11 +81,13 @@ async function runInputs(
   journal.kafka.recentlyFetched.clear();
   for (const index of resources.service.input.keys()) {
     onInput(index);
+    const sentAt = harness.now;
     const response = await sendInputOrFail(harness, index);
+    const latency = harness.now - sentAt;
     const isCold = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
     const silence = isCold ? Math.max(quietTime, coldQuietTime) : quietTime;
     const checkpoint = await waitForCheckpoint(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
-    checkpoints.push({ ...checkpoint, ...response });
+    checkpoints.push({ ...checkpoint, ...response, milliseconds: latency + checkpoint.milliseconds });
   }
   onInput(resources.service.input.length);
   const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));

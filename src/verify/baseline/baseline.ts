@@ -5,7 +5,7 @@ import type { Subscriptions } from '../harness/subscriptions.js';
 import { type BaselineRun, extractCommits } from '../model/checkpoint.js';
 import { multiDatabaseNames } from '../model/database-names.js';
 import { CannotVerify, type Progress } from '../model/result.js';
-import { timing } from '../model/timing.js';
+import { timing, watchTimes } from '../model/timing.js';
 import { baselineMismatchError } from './baseline-checks.js';
 import { type BaselineRunOptions, quietTimeFor, runBaseline } from './baseline-run.js';
 import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
@@ -76,7 +76,7 @@ class BaselineRecorder {
     private readonly isParallel: boolean,
     private readonly onProgress: (progress: Progress) => void,
   ) {
-    this.#fullTail = Math.min(timing.tail, resources.service.recoveryTimeout);
+    this.#fullTail = watchTimes(resources.service).baseline;
     this.#tails = [this.#fullTail, 0];
   }
 

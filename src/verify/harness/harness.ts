@@ -1,27 +1,31 @@
 import { present } from '../../common/base/assert.js';
 import type { StateChecker } from '../compare/state-checker.js';
-import { requestTargets } from '../model/inputs.js';
 import { CannotVerify } from '../model/result.js';
 import type { State } from '../model/state.js';
-import { crashLoopExits, timing } from '../model/timing.js';
+import { timing } from '../model/timing.js';
 import type { Service } from '../service-file/service.js';
 import { Client } from './client.js';
 import { shareHelpers, startHelpers } from './helpers.js';
 import { acceptsConnections } from './http-input.js';
 import { Journal } from './journal.js';
+import { findMissingConnection, type ReadinessProblem } from './readiness.js';
 import type { Reply } from './reply.js';
 import { Servers, type SharedResources } from './servers.js';
-import { awaitedDatabase, setUp } from './set-up.js';
-import { missingSubscription, type Subscriptions } from './subscriptions.js';
-import { type Exit, Supervisor } from './supervisor.js';
+import { ServiceClock } from './service-clock.js';
+import { SessionExpiry } from './session-expiry.js';
+import { setUp } from './set-up.js';
+import type { Subscriptions } from './subscriptions.js';
+import { type Exit, findCrashLoop, Supervisor } from './supervisor.js';
 
 const logLines = 12;
+const suspensionCheckInterval = 100;
 
 /** Runs the service against a dedicated set of servers, for one schedule or for several in sequence. */
 export class Harness {
   readonly journal: Journal;
   readonly servers: Servers;
   readonly client: Client;
+  readonly sessionExpiry = new SessionExpiry(() => this.servers.cluster);
   /** Whether an earlier schedule already used this harness. */
   isReused = false;
   /** The running service instances. Requests go to the first by default. */
@@ -29,6 +33,8 @@ export class Harness {
   readonly #failed = new AbortController();
   readonly #listening = new Set<string>();
   #cachedState: { state: State; fingerprint: string; version: number; at: number } | null = null;
+  readonly #clock: ServiceClock;
+  #suspensionCheck: NodeJS.Timeout | undefined;
   #isWatching = false;
   #isFrozen = false;
   #isClosed = false;
@@ -38,7 +44,8 @@ export class Harness {
     readonly checker: StateChecker,
     readonly subscriptions: Subscriptions,
   ) {
-    this.journal = new Journal(resources.clock);
+    this.#clock = new ServiceClock(resources.clock);
+    this.journal = new Journal(this.#clock);
     this.servers = new Servers(resources, this.journal, (error) => this.fail(error));
     this.client = new Client(this.servers);
   }
@@ -58,6 +65,11 @@ export class Harness {
     this.resources.signal.throwIfAborted();
     await this.servers.open();
     const first = await this.#addInstance();
+    this.#suspensionCheck = setInterval(() => {
+      const isSuspended = this.#instances.some(({ instance }) => instance.isSuspended());
+      this.#clock.setSuspended(isSuspended);
+      if (isSuspended) this.sessionExpiry.renew();
+    }, suspensionCheckInterval);
     await startHelpers(first.instance, this.servers, () => this.pause());
     await setUp(first, this.servers);
   }
@@ -73,6 +85,7 @@ export class Harness {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    clearInterval(this.#suspensionCheck);
     await Promise.all(this.#instances.map((each) => each.close())).finally(() => this.servers.close());
   }
 
@@ -81,7 +94,7 @@ export class Harness {
   }
 
   get now(): number {
-    return this.resources.clock.now();
+    return this.#clock.now();
   }
 
   get second(): Supervisor | undefined {
@@ -120,14 +133,14 @@ export class Harness {
   }
 
   /**
-   * Waits while the condition holds. `timeout` is measured in `Journal.observedTime`, so that on a busy machine a fault
-   * does not end before the service encounters it.
+   * Waits while the condition holds, and returns what ended the wait. `timeout` is measured in `Journal.observedTime`.
    */
-  async waitWhile(condition: () => boolean | Promise<boolean>, timeout: number): Promise<void> {
+  async waitWhile(condition: () => boolean | Promise<boolean>, timeout: number): Promise<'event' | 'timeout'> {
     const { journal } = this;
     journal.recordPoll(timing.tick);
-    for (const end = journal.observedTime + timeout; (await condition()) && journal.observedTime < end; )
-      await this.pause();
+    for (const end = journal.observedTime + timeout; await condition(); await this.pause())
+      if (journal.observedTime >= end) return 'timeout';
+    return 'event';
   }
 
   /**
@@ -178,28 +191,14 @@ export class Harness {
   }
 
   /** Returns the first unmet readiness condition, or null if the service can accept input. */
-  async readinessProblem(): Promise<{
-    what: 'process' | 'login' | 'listener' | 'topic' | 'group' | 'slot';
-    name: string;
-  } | null> {
-    const { service, journal, subscriptions } = this;
-    if (!this.#instances.every(({ isRunning }) => isRunning)) return { what: 'process', name: '' };
-    const database = awaitedDatabase(service, journal);
-    if (database !== null) return { what: 'login', name: database };
-    const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
-    const missing = missingSubscription(subscriptions, sent, journal);
-    if (missing) return missing;
-    for (const name of requestTargets(service)) if (!(await this.isListening(name))) return { what: 'listener', name };
-    return null;
+  async readinessProblem(): Promise<ReadinessProblem | null> {
+    const isRunning = this.#instances.every((each) => each.isRunning);
+    return isRunning ? findMissingConnection(this) : { what: 'process', name: '' };
   }
 
   /** Returns the last exit of a process that keeps exiting without making progress, or null if there is none. */
   detectCrashLoop(): Exit | null {
-    const recent = this.journal.exits.filter(({ at }) => at > this.journal.activeAt);
-    return (
-      recent.findLast((exit) => recent.filter(({ process }) => process === exit.process).length >= crashLoopExits) ??
-      null
-    );
+    return findCrashLoop(this.journal.exits.filter(({ at }) => at > this.journal.activeAt));
   }
 
   /**
@@ -220,12 +219,9 @@ export class Harness {
 
   /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
   async restart(how: 'killed' | 'stopped' | 'terminated'): Promise<void> {
-    const ended = Promise.all(this.#instances.map((each) => (how === 'killed' ? each.kill() : each.stop())));
+    const ended = Promise.all(this.#instances.map((each) => (how === 'killed' ? each.kill() : this.#stop(each))));
     this.journal.add({ kind: 'service', what: how });
-    // If the run is aborted, skip the rest of the grace period.
-    const kill = () => void Promise.allSettled(this.#instances.map((each) => each.kill()));
-    this.resources.signal.addEventListener('abort', kill);
-    await ended.finally(() => this.resources.signal.removeEventListener('abort', kill));
+    await ended;
     this.servers.endHolds('drop');
     for (const second of this.#instances.splice(1)) await second.close();
     // The ports may still be reading what the processes had sent.
@@ -275,10 +271,19 @@ export class Harness {
   async stopSecondInstance(): Promise<void> {
     const [second, members] = [this.second, this.servers.members];
     this.journal.add({ kind: 'service', what: 'second-leaves' });
-    await second?.stop();
+    if (second) await this.#stop(second);
     for (const each of this.#instances.splice(1)) await each.close();
     await this.pause();
     if (this.servers.members >= members) await this.servers.expireMembers();
+  }
+
+  async #stop(instance: Supervisor): Promise<void> {
+    let hasExited = false;
+    const exited = instance.stop().then(() => (hasExited = true));
+    await Promise.all([
+      exited,
+      this.waitWhile(() => !hasExited, timing.grace).finally(() => hasExited || instance.kill()),
+    ]);
   }
 
   async #beforeStart(): Promise<void> {

@@ -3,6 +3,7 @@ import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.js
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
 import type { Clock } from '../model/clock.js';
 import { localName, splitStatement } from '../model/database-names.js';
+import type { Observations } from '../model/observations.js';
 import type { TimelineEvent } from '../model/result.js';
 import type { SideEffect } from '../model/schedule.js';
 import type { Call, State } from '../model/state.js';
@@ -49,6 +50,7 @@ export class Journal {
   readonly calls: Call[] = [];
   /** The timeline, starting at the first input. */
   readonly timeline: TimelineEvent[] = [];
+  observations: Observations = {};
   readonly deleted: State['deleted'][number][] = [];
   /** The time span of the run in wall-clock time, which the service and PostgreSQL also use. */
   readonly period = { from: Date.now(), to: Date.now() };
@@ -207,6 +209,7 @@ export class Journal {
   /** Resets the journal so that the next schedule can reuse the instance. */
   clear(): void {
     for (const list of [this.calls, this.timeline, this.deleted, this.exits, this.#changes]) list.length = 0;
+    this.observations = {};
     this.takeStatements();
     this.statements.clear();
     [this.#firstInputAt, this.#hasFetched, this.sqlErrors] = [null, false, 0];

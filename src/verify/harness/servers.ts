@@ -183,10 +183,10 @@ export class Servers {
   #watcher(): StatementWatcher {
     const { journal, watchers } = this;
     return {
-      async statement(statement) {
+      async statement(statement, session) {
         journal.recordExecution(statement);
         for (const watcher of watchers) {
-          const fault = await watcher.statement?.(statement);
+          const fault = await watcher.statement?.(statement, session);
           if (fault) return fault;
         }
         return null;

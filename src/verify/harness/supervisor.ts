@@ -1,7 +1,7 @@
 import type { Addresses } from '../launch/addresses.js';
 import type { Launcher } from '../launch/launcher.js';
 import type { ServiceInstance } from '../launch/service-instance.js';
-import { timing } from '../model/timing.js';
+import { crashLoopExits, timing } from '../model/timing.js';
 import type { Service } from '../service-file/service.js';
 
 const initialBackoff = 100;
@@ -10,6 +10,11 @@ export interface Exit {
   readonly process: string;
   readonly status: string;
   readonly at: number;
+}
+
+export function findCrashLoop(exits: readonly Exit[]): Exit | null {
+  const countExits = (name: string) => exits.filter(({ process }) => process === name).length;
+  return exits.findLast(({ process }) => countExits(process) >= crashLoopExits) ?? null;
 }
 
 /** Supervises one service instance. Like an orchestrator, it restarts any process that exits. */
@@ -59,9 +64,10 @@ export class Supervisor {
     return this.instance.kill();
   }
 
+  /** Sends SIGTERM. The caller must call {@link kill} when the grace period is over. */
   stop(): Promise<void> {
     this.#cancelRestarts();
-    return this.instance.stop(timing.grace);
+    return this.instance.stop(Number.POSITIVE_INFINITY);
   }
 
   close(): Promise<void> {

@@ -27,6 +27,7 @@ export class RunningCommand {
   readonly #tree: ProcessTree | null = null;
   readonly #reaper: ProcessReaper;
   #state: 'running' | 'stopping' | 'ending' = 'running';
+  #isFrozen = false;
   #status: string | null = null;
   #onEnded: (status: string | null) => void = () => {};
 
@@ -62,7 +63,13 @@ export class RunningCommand {
   }
 
   signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
+    this.#isFrozen = signal === 'SIGSTOP';
     if (this.#state !== 'ending') this.#tree?.signal(signal);
+  }
+
+  /** Whether something other than {@link signal} has stopped one of the processes. */
+  isSuspended(): boolean {
+    return !this.#isFrozen && (this.#tree?.hasStoppedProcess() ?? false);
   }
 
   processorTime(): number {

@@ -173,6 +173,10 @@ export class ServiceInstance {
     return [...this.#running.values()].reduce((sum, running) => sum + running.processorTime(), 0);
   }
 
+  isSuspended(): boolean {
+    return [...this.#running.values()].some((running) => running.isSuspended());
+  }
+
   freeze(only?: string): void {
     for (const [name, running] of this.#running) if ((only ?? name) === name) running.signal('SIGSTOP');
   }

@@ -114,13 +114,13 @@ export const scheduleKinds = [
   ...(['backlog', 'race', 'statement', 'deploy', 'rebalance', 'restart', 'process', 'poison', 'recovery'] as const),
 ];
 
-export interface Schedule {
+export interface Schedule<Injected extends Fault = Fault> {
   /** The id that `--replay` accepts: a fault point number and a letter, such as `3c`, or the kind and a number. */
   readonly id: string;
   readonly kind: (typeof scheduleKinds)[number];
   readonly feed: Feed;
   /** Each fault is armed when the previous one fires. */
-  readonly faults: readonly Fault[];
+  readonly faults: readonly Injected[];
 }
 
 export const serialFeed: Feed = { way: 'serial' };

@@ -55,3 +55,9 @@ function binaryEncodings(value: string): Buffer[] {
   const hex = BigInt(value).toString(16);
   return [4, 8, 16].flatMap((digits) => (hex.length <= digits ? Buffer.from(hex.padStart(digits, '0'), 'hex') : []));
 }
+
+/** Returns PostgreSQL's name for a normalized SELECT that locks rows, such as `SELECT FOR UPDATE`, or else null. */
+export function lockingReadName(shape: string): string | null {
+  const clause = /\bfor (?:update|no key update|share|key share)\b/i.exec(shape)?.[0];
+  return clause ? `SELECT ${clause.toUpperCase()}` : null;
+}

@@ -1,3 +1,5 @@
+import type { Service } from '../service-file/service.js';
+
 /** All verification timings except the recovery timeout, in milliseconds. The user docs mention the longer ones. */
 export const timing = {
   /** The interval at which the service's state is polled. */
@@ -29,6 +31,8 @@ export const timing = {
   secondRunDelay: 1500,
   /** How long a baseline run keeps observing after its last input. Relays are assumed to poll more often than this. */
   tail: 8000,
+  /** How long a schedule keeps observing the idle service for late work, unless the service file sets `watch-time`. */
+  watch: 3000,
   /** The minimum time without progress before a service whose state differs is restarted. */
   stall: 3000,
   /** How long a side effect is held while waiting for an offset commit. Most clients auto-commit every 5 seconds. */
@@ -41,11 +45,13 @@ export const timing = {
   signal: 300,
   /** How long a restarting server is unavailable. */
   serverDowntime: 1500,
-  /** The maximum time that a backlog waits at each of its two gates: fetches and outbox reads. */
+  /** How much longer than the baseline's processing time a backlog waits at each of its two gates: fetches and outbox reads. */
   gate: 2000,
   /** If startup takes at least this long, instances are reused across schedules. */
   slowStart: 1500,
   request: 30_000,
+  /** A hold that may block a request must end before the request times out. */
+  requestHold: 25_000,
   /** The maximum fetch wait time. It is short, because a consumer's other requests queue behind its fetch. */
   fetchWait: 100,
   /** The maximum backoff before an exited process is restarted. */
@@ -60,3 +66,9 @@ export const retryLoopErrors = 3;
 
 /** A process that exits this often without progress is in a crash loop. */
 export const crashLoopExits = 4;
+
+/** Returns how long the idle service is observed for late work, at the end of the baseline and of each schedule. */
+export function watchTimes({ watchTime, recoveryTimeout }: Pick<Service, 'watchTime' | 'recoveryTimeout'>) {
+  const schedule = watchTime ?? Math.min(timing.watch, recoveryTimeout);
+  return { baseline: Math.max(schedule, Math.min(timing.tail, recoveryTimeout)), schedule };
+}

@@ -29,7 +29,7 @@ export function backlogFeed({ baseline }: PlanningContext, inputs: readonly numb
 /** Plans the schedules that use a backlog, grouped by schedule kind. */
 export function planBacklogs(
   planning: PlanningContext,
-): Record<'backlog' | 'race' | 'deploy' | 'rebalance', ScheduleDraft[]> {
+): Record<'backlog' | 'race' | 'deploy' | 'rebalance', ScheduleDraft<SideEffectFault>[]> {
   const { service, baseline, canAddInstance } = planning;
   const { checker, subscriptions } = baseline;
   const hasQueue =
@@ -40,7 +40,11 @@ export function planBacklogs(
     .slice(0, backlogLimits.backlogs)) {
     const feed = backlogFeed(planning, inputs);
     const [head = 0, middle = 0] = [inputs[0], inputs[Math.floor(inputs.length / 2)]];
-    const at = (kind: SideEffectFault['kind'], site: FaultPoint, copies: 1 | 2 = 1): ScheduleDraft => ({
+    const at = (
+      kind: SideEffectFault['kind'],
+      site: FaultPoint,
+      copies: 1 | 2 = 1,
+    ): ScheduleDraft<SideEffectFault> => ({
       feed: { ...feed, copies },
       faults: [{ kind, site, earlier: countEarlier(planning, inputs, site) }],
     });

@@ -1,9 +1,12 @@
 // Computes what each input reads and writes in the baseline, excluding the inbox, the outbox and the relay's position.
 
 import { present } from '../../common/base/assert.js';
+import type { RowChange } from '../../common/model/sql.js';
 import type { Baseline } from '../baseline/baseline.js';
+import type { JournalStatement, RecordedSideEffect } from '../harness/journal.js';
 import { inputValues } from '../model/inputs.js';
 import type { SideEffect } from '../model/schedule.js';
+import type { Table } from '../model/state.js';
 import { qualifiedText, referencedTables } from '../model/statement.js';
 
 /** The reads and writes of one transaction that changes business tables. */
@@ -16,38 +19,54 @@ export interface TransactionFootprint {
   readonly reads: readonly string[];
 }
 
-export function transactionFootprints(
-  { runs: [{ checkpoints }], checker, idleWrites, resources }: Baseline,
-  input: number,
-): TransactionFootprint[] {
-  const { changes, statements, state } = present(checkpoints[input + 1], 'checkpoint');
-  const excludedTables = [...checker.roles.tablesWithRole('inbox', 'outbox', 'unsent-outbox'), ...idleWrites];
+export function transactionFootprints(baseline: Baseline, input: number): TransactionFootprint[] {
+  const { changes, statements, state } = present(baseline.runs[0].checkpoints[input + 1], 'checkpoint');
+  const excluded = [
+    ...baseline.checker.roles.tablesWithRole('inbox', 'outbox', 'unsent-outbox'),
+    ...baseline.idleWrites,
+  ];
   const tables = new Map(
-    state.tables.flatMap((table) => (excludedTables.includes(table.name) ? [] : [[table.name, table]])),
+    state.tables.filter(({ name }) => !excluded.includes(name)).map((table) => [table.name, table]),
   );
-  const [outboxes, values] = [checker.roles.tablesWithRole('outbox'), inputValues(resources.service.input[input])];
-  const outboxWriteIndex = changes.findIndex(({ rows }) => rows.some(({ table }) => outboxes.includes(table)));
+  const relayPositions = findRelayPositions(baseline, input, changes);
+  const footprints: TransactionFootprint[] = [];
   let previous = -1;
-  return changes.flatMap(({ change, rows: all }, at) => {
-    const written = all.filter(({ table }) => tables.has(table));
-    const isRelayPosition =
-      outboxWriteIndex >= 0 &&
-      at > outboxWriteIndex &&
-      all.every(({ after }) => !after?.some((text) => values.includes(text ?? '')));
-    if (written.length === 0 || (isRelayPosition && all.length === 1)) return [];
-    const transactionStatements = statements.filter(
-      ({ changesBefore }) => changesBefore > previous && changesBefore <= at,
-    );
-    previous = at;
-    const rows = written.flatMap(({ table, before, after }) => {
-      const key = (before ?? after ?? []).filter((_, index) => tables.get(table)?.columns[index]?.isKey);
-      return before || key.length > 0 ? JSON.stringify([table, key]) : [];
+  for (const [at, sideEffect] of changes.entries()) {
+    const written = sideEffect.rows.filter(({ table }) => tables.has(table));
+    if (written.length === 0 || relayPositions.includes(sideEffect)) continue;
+    const executed = statements.filter(({ changesBefore }) => changesBefore > previous && changesBefore <= at);
+    footprints.push({
+      change: sideEffect.change,
+      writes: written.map(({ table }) => table),
+      rows: written.flatMap((row) => identifyRow(row, tables.get(row.table)) ?? []),
+      reads: referencedTables(executed.filter(mayRead).map(qualifiedText), [...tables.keys()]),
     });
-    const reading = transactionStatements.filter(({ verb, text }) => verb !== 'INSERT' || /\bselect\b/i.test(text));
-    const reads = referencedTables(reading.map(qualifiedText), [...tables.keys()]);
-    return { change, writes: written.map(({ table }) => table), rows, reads };
-  });
+    previous = at;
+  }
+  return footprints;
 }
+
+/** Finds the commits in which a relay saves its position: one row, after the outbox write, with no input value. */
+function findRelayPositions(
+  { checker, resources }: Baseline,
+  input: number,
+  changes: readonly RecordedSideEffect[],
+): RecordedSideEffect[] {
+  const outboxes = checker.roles.tablesWithRole('outbox');
+  const outboxWrite = changes.findIndex(({ rows }) => rows.some(({ table }) => outboxes.includes(table)));
+  if (outboxWrite < 0) return [];
+  const values = inputValues(resources.service.input[input]);
+  const hasInputValue = ({ after }: RowChange) => after?.some((text) => values.includes(text ?? ''));
+  return changes.slice(outboxWrite + 1).filter(({ rows }) => rows.length === 1 && !rows.some(hasInputValue));
+}
+
+/** Returns null for a new row without a key, which cannot conflict with another. */
+function identifyRow({ table: name, before, after }: RowChange, table: Table | undefined): string | null {
+  const key = (before ?? after ?? []).filter((_, index) => table?.columns[index]?.isKey);
+  return before || key.length > 0 ? JSON.stringify([name, key]) : null;
+}
+
+const mayRead = ({ verb, text }: JournalStatement): boolean => verb !== 'INSERT' || /\bselect\b/i.test(text);
 
 /** Whether an earlier transaction of one input reads a table that a later transaction of another input writes. */
 export function interleaves(baseline: Baseline, inputs: readonly number[]): boolean {

@@ -1,16 +1,65 @@
 import type { Baseline } from '../baseline/baseline.js';
-import type { Schedule } from '../model/schedule.js';
+import { databaseCount } from '../model/database-names.js';
+import { type Fault, type FaultPoint, type Schedule, type SideEffectFault, serialFeed } from '../model/schedule.js';
 import type { Service } from '../service-file/service.js';
-import type { FaultPoints } from './fault-points.js';
+import { distinctFaultPoints, type FaultPoints, isBusinessEffect, type ObservedFaultPoint } from './fault-points.js';
 
 /** The data shared by all planning functions. */
 export interface PlanningContext {
   readonly service: Service;
   readonly baseline: Baseline;
   readonly faultPoints: FaultPoints;
-  /** Whether a second instance may run alongside the first. */
+  /** Whether the service is meant to run as several instances. */
+  readonly allowsSecondInstance: boolean;
+  /** Whether its ports also allow that. */
   readonly canAddInstance: boolean;
 }
 
 /** A schedule that has no id yet. */
-export type ScheduleDraft = Pick<Schedule, 'feed' | 'faults'>;
+export type ScheduleDraft<Injected extends Fault> = Pick<Schedule<Injected>, 'feed' | 'faults'>;
+
+/** The maximum number of fault points per database at which a deployment or a single-process kill is tested. */
+const maxWorkFaultPoints = 4;
+
+export function serialDraft<Injected extends Fault>(fault: Injected): ScheduleDraft<Injected> {
+  return { feed: serialFeed, faults: [fault] };
+}
+
+/** Numbers the drafts. Add any new schedule after the others of its kind, so that existing ids do not change. */
+export function assignIds<Injected extends Fault>(
+  kind: Schedule['kind'],
+  drafts: readonly ScheduleDraft<Injected>[],
+): Schedule<Injected>[] {
+  return drafts.map((draft, at) => ({ id: `${kind}-${at + 1}`, kind, ...draft }));
+}
+
+/** Plans one schedule per numbered fault point, with ids such as `3a`. */
+export function planAtEveryFaultPoint(
+  { faultPoints }: PlanningContext,
+  kind: Schedule['kind'] & SideEffectFault['kind'],
+  letter: string,
+): Schedule<SideEffectFault>[] {
+  return faultPoints.selected.map(({ site }, at) => ({
+    id: `${at + 1}${letter}`,
+    kind,
+    ...serialDraft({ kind, site }),
+  }));
+}
+
+/** Plans the fault at the first matching fault point of each distinct side effect. */
+export function planAtSideEffects(
+  { faultPoints }: PlanningContext,
+  kind: SideEffectFault['kind'],
+  matches: (found: ObservedFaultPoint) => boolean,
+): ScheduleDraft<SideEffectFault>[] {
+  return distinctFaultPoints(faultPoints.selected.filter(matches)).map((site) => serialDraft({ kind, site }));
+}
+
+export const mayHandleRecord = ({ site, followsFetch }: ObservedFaultPoint): boolean =>
+  site.change.kind === 'commit' && followsFetch;
+
+/** Returns the first few distinct commits, produces and calls. */
+export function selectWorkFaultPoints({ faultPoints, service }: PlanningContext): FaultPoint[] {
+  const work = faultPoints.selected.filter(({ site }) => isBusinessEffect(site.change));
+  return distinctFaultPoints(work).slice(0, maxWorkFaultPoints * databaseCount(service));
+}

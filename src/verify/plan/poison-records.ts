@@ -11,7 +11,7 @@ const minDistinctiveNumber = 20;
  * Plans two backlogs for each input topic: one with a malformed record, and one with a record whose write PostgreSQL
  * rejects.
  */
-export function planPoisonRecords(planning: PlanningContext): ScheduleDraft[] {
+export function planPoisonRecords(planning: PlanningContext): ScheduleDraft<PoisonFault>[] {
   const { service } = planning;
   const topics = service.input.map((input) => (input.kind === 'send' ? input.topic : null));
   return splitIntoBacklogs(service).flatMap((inputs) =>

@@ -1,7 +1,7 @@
 // Selects pairs of inputs to race, based on what they read and write in the baseline.
 
 import { inputKindKey, isRequest, mustKeepOrder } from '../model/inputs.js';
-import type { FaultPoint } from '../model/schedule.js';
+import type { FaultPoint, SideEffectFault } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { interleaves, type TransactionFootprint, transactionFootprints } from './footprint.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
@@ -21,9 +21,9 @@ interface RacePair {
   readonly conflict: (typeof conflicts)[number];
 }
 
-export function planRaces(planning: PlanningContext): ScheduleDraft[] {
+export function planRaces(planning: PlanningContext): ScheduleDraft<SideEffectFault>[] {
   const { service, baseline, canAddInstance } = planning;
-  const planRace = ({ held, other }: Omit<RacePair, 'conflict'>, copies: 1 | 2): ScheduleDraft => {
+  const planRace = ({ held, other }: Omit<RacePair, 'conflict'>, copies: 1 | 2): ScheduleDraft<SideEffectFault> => {
     const inputs = [held.input, other];
     return {
       feed: { way: 'race', inputs, copies, interleaves: held.input !== other && interleaves(baseline, inputs) },

@@ -1,27 +1,15 @@
 // Selects which of the planned schedules to run, and in what order.
 
+import { kindDefinitions } from '../kinds/kinds.js';
 import { isRequest } from '../model/inputs.js';
 import { type BaselineSummary, UnknownSchedule, type VerifyOptions } from '../model/result.js';
-import { type FaultPoint, firstFaultPoint, isOverlapFeed, type Schedule } from '../model/schedule.js';
+import { firstFaultPoint, type Schedule } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
 import { isBusinessEffect } from './fault-points.js';
 import { mayRecover, parentScheduleId } from './recoveries.js';
 
 export type ScheduleSelection = Pick<VerifyOptions, 'replay' | 'shard' | 'isQuick' | 'picks'>;
-
-/** For each kind of fault, the fault points where it is most likely to reveal a bug. */
-const preferredFaultPoints: Partial<
-  Record<Schedule['kind'], (site: FaultPoint, isRequest: boolean, schedule: Schedule) => boolean>
-> = {
-  kill: ({ change, next }) => change.kind === 'commit' && next !== null,
-  'lost-request': ({ change }) => change.kind === 'produce' || change.kind === 'call',
-  'lost-reply': ({ change }, isRequest) => change.kind === 'commit' && isRequest,
-  error: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
-  outage: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
-  backlog: ({ change, input }, _, { feed }) =>
-    isBusinessEffect(change) && isOverlapFeed(feed) && input === feed.inputs[0],
-};
 
 /**
  * Orders the schedules round-robin by kind. Within a kind, the side effect with the fewest faults so far goes first.
@@ -38,7 +26,7 @@ export function prioritizeSchedules(
   };
   const computeCosts = (each: Schedule) => {
     const [site, [kind, change]] = [firstFaultPoint(each), keysOf(each)];
-    const isPreferred = site && preferredFaultPoints[kind]?.(site, isRequest(input[site.input]), each);
+    const isPreferred = site && kindDefinitions[kind].isPromising(site, isRequest(input[site.input]), each);
     const isFirst = !counts.has(kind);
     return [
       counts.get(kind) ?? 0,

@@ -2,7 +2,7 @@ import { compareStrings } from '../../common/base/compare.js';
 import type { JournalStatement } from '../harness/journal.js';
 import { databaseCount } from '../model/database-names.js';
 import { type StatementFault, serialFeed } from '../model/schedule.js';
-import { qualifiedText, referencedTables } from '../model/statement.js';
+import { lockingReadName, qualifiedText, referencedTables } from '../model/statement.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
 
 /** The maximum number of statement faults per database. */
@@ -12,14 +12,18 @@ const maxFaults = 24;
  * Plans failures for each statement, at the first input that executes it in both baseline runs. A write outside a
  * transaction block is treated as a commit instead.
  */
-export function planStatementFaults({ service, baseline: { runs, idleWrites } }: PlanningContext): ScheduleDraft[] {
+export function planStatementFaults({
+  service,
+  baseline: { runs, idleWrites },
+}: PlanningContext): ScheduleDraft<StatementFault>[] {
   const tables = runs[0].end.tables.flatMap(({ name }) => (idleWrites.includes(name) ? [] : name));
   const faults = new Map<string, StatementFault>();
+  const numberedLast = new Map<string, StatementFault>();
   for (const input of service.input.keys()) {
     const [one, other] = runs.map(({ checkpoints }) => checkpoints[input + 1]);
-    const add = (shape: string | null, trouble: StatementFault['trouble']) => {
+    const add = (shape: string | null, trouble: StatementFault['trouble'], list = faults) => {
       const key = JSON.stringify([shape, trouble]);
-      if (!faults.has(key)) faults.set(key, { kind: 'statement', input, shape, trouble });
+      if (!list.has(key)) list.set(key, { kind: 'statement', input, shape, trouble });
     };
     const statements = (one?.statements ?? [])
       .filter(({ shape }) => other?.statements.some((each) => each.shape === shape))
@@ -30,17 +34,19 @@ export function planStatementFaults({ service, baseline: { runs, idleWrites } }:
       Math.max(1, ...writes.map((each) => (each.database === database ? (each.writesBefore ?? 0) : 0)));
     for (const statement of statements)
       for (const trouble of applicableErrors(statement, maxWritesBefore(statement))) add(statement.shape, trouble);
+    for (const { kind, shape, writesBefore } of statements) {
+      if (kind === 'write' && writesBefore === 0) add(shape, 'deadlock', numberedLast);
+      if (kind === 'read' && !writesBefore && lockingReadName(shape)) add(shape, 'read-only', numberedLast);
+    }
     if (one?.hasLoggedIn && other?.hasLoggedIn && input > 0) add(null, 'starting-up');
   }
-  return [...faults.values()]
+  for (const key of faults.keys()) numberedLast.delete(key);
+  return [...faults.values(), ...numberedLast.values()]
     .slice(0, maxFaults * databaseCount(service))
     .map((fault) => ({ feed: serialFeed, faults: [fault] }));
 }
 
-/**
- * Returns the errors that are realistic for a statement. A read-only replica rejects the first write of a transaction,
- * and only a later write can deadlock.
- */
+/** Returns the errors that are numbered in statement order. Adding one here would change the ids of the others. */
 function applicableErrors({ kind, writesBefore }: JournalStatement, deepest: number): StatementFault['trouble'][] {
   if (kind === 'begin') return ['dead-connection'];
   if (kind === 'read') return ['timeout'];

@@ -3,6 +3,8 @@ import { Gate } from '../harness/gate.js';
 import type { Harness } from '../harness/harness.js';
 import { qualifiedText, referencedTables } from '../model/statement.js';
 import { timing } from '../model/timing.js';
+import { followSideEffects } from './faults/while-held.js';
+import type { WaitLimits } from './wait-limits.js';
 
 /** Blocks the service's fetches and its reads of the outbox, so that records and outbox rows pile up. */
 export class Backlog {
@@ -13,6 +15,7 @@ export class Backlog {
   constructor(
     readonly harness: Harness,
     readonly baseline: Baseline,
+    readonly limits: WaitLimits,
   ) {
     const outboxes = baseline.checker.roles.tablesWithRole('outbox');
     const hasSlot = baseline.subscriptions.slots.length > 0;
@@ -39,26 +42,42 @@ export class Backlog {
     journal.add({ kind: 'backlog', what: 'grows' });
     // Wait until the fetches that are already past the gate have returned empty.
     await harness.pause(2 * timing.fetchWait);
-    for (const input of inputs) {
-      let isFed = false;
-      const fed = feed(input).finally(() => (isFed = true));
-      // Release the backlog if a request hangs: it may need the outbox, the consumer, or the connection of the blocked
-      // relay.
-      const watchdog = harness.waitWhile(() => !isFed, timing.gate).then(() => isFed || this.release());
-      await Promise.all([fed, watchdog]);
-    }
+    journal.observations.backlog = 'built';
     const areRecords = service.input[inputs[0] ?? 0]?.kind === 'send';
+    for (const input of inputs) await (areRecords ? feed(input) : this.#awaitResponse(feed(input)));
     if (!this.#isReleased) journal.add({ kind: 'backlog', what: 'is-free' });
     this.#isReleased = true;
     (areRecords ? servers.fetches : this.#outbox).open();
     journal.markActive();
-    if (areRecords ? this.#hasOutbox : this.baseline.subscriptions.topics.length > 0)
-      await harness.waitWhile(
-        async () => (await harness.state()) && journal.idleFor < this.baseline.quietTime,
-        timing.gate,
-      );
+    if (areRecords ? this.#hasOutbox : this.baseline.subscriptions.topics.length > 0) await this.#awaitFirstStage();
     this.release();
     journal.markActive();
+  }
+
+  /** Releases the backlog if a request hangs: it may need the outbox, the consumer, or the blocked relay's connection. */
+  async #awaitResponse(response: Promise<unknown>): Promise<void> {
+    const { harness, limits } = this;
+    let isPending = true;
+    const releaseIfBlocked = async () => {
+      const timeout = Math.min(timing.gate + limits.processing, timing.requestHold);
+      if ((await harness.waitWhile(() => isPending && !this.#isReleased, timeout)) === 'event') return;
+      this.release();
+      const end = await harness.waitWhile(() => isPending, limits.processing);
+      harness.journal.observations.backlog = end === 'event' ? 'synchronous' : 'timeout';
+    };
+    await Promise.all([response.finally(() => (isPending = false)), releaseIfBlocked()]);
+  }
+
+  /** Lets the output of the released stage pile up at the other gate. That gate may block the stage itself. */
+  async #awaitFirstStage(): Promise<void> {
+    const { harness, baseline, limits } = this;
+    const sideEffects = followSideEffects(this);
+    const mayStart = () => sideEffects().length === 0 && harness.journal.timeline.every(({ kind }) => kind !== 'fault');
+    await harness.waitWhile(mayStart, limits.processing);
+    await harness.waitWhile(
+      async () => (await harness.state()) && harness.journal.idleFor < baseline.quietTime,
+      timing.gate,
+    );
   }
 
   /** Opens all gates. Call it before a restart, so that no gate blocks the start. */

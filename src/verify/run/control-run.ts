@@ -1,7 +1,9 @@
 import type { State } from '../model/state.js';
 import { Backlog } from './backlog.js';
+import { Goal } from './goal.js';
 import type { InstancePool } from './instance-pool.js';
 import type { RunPermit } from './run-queue.js';
+import { computeWaitLimits } from './wait-limits.js';
 import { feedInOrder, waitUntilIdle } from './without-fault.js';
 
 /** Bounds memory use if the state never stops changing. */
@@ -37,7 +39,14 @@ export function runOrderControl(pool: InstancePool, permit: RunPermit, { inputs,
   const { baseline } = pool;
   return pool.useOnce(permit, async (harness): Promise<State> => {
     await feedInOrder(harness, baseline, inputs);
-    if (backlog) await new Backlog(harness, baseline).build(backlog, (input) => harness.feed(input));
+    if (backlog) {
+      const limits = computeWaitLimits(
+        backlog.map((input) => new Goal(harness, baseline, input)),
+        harness.service,
+        false,
+      );
+      await new Backlog(harness, baseline, limits).build(backlog, (input) => harness.feed(input));
+    }
     await waitUntilIdle(harness, baseline, (backlog ?? inputs).at(-1) ?? -1, 'for-good');
     return harness.state();
   });

@@ -23,6 +23,8 @@ export class NeedsFreshStart extends Error {}
 export class Goal {
   readonly after: Checkpoint;
   readonly before: Checkpoint;
+  /** The baseline's processing time for the input, with a margin. */
+  readonly processingTime: number;
   /** How long the service may be idle without reaching this goal before it counts as stalled. */
   readonly stallTimeout: number;
   /** Set if the input is a request that failed. The state before the input is then correct too. */
@@ -42,7 +44,8 @@ export class Goal {
     this.after = present(checkpoints[input + 1], 'checkpoint');
     this.before = checkpoints[input] ?? this.after;
     const minTimeout = Math.min(timing.stall, harness.service.recoveryTimeout);
-    this.stallTimeout = Math.max(minTimeout, 1.5 * this.after.milliseconds + baseline.quietTime);
+    this.processingTime = 1.5 * this.after.milliseconds + baseline.quietTime;
+    this.stallTimeout = Math.max(minTimeout, this.processingTime);
   }
 
   alsoAccept(isCorrect: (state: State) => boolean): void {

@@ -61,7 +61,7 @@ export class InstancePool {
 
   constructor(
     readonly baseline: Baseline,
-    private isReuseEnabled: boolean,
+    public isReuseEnabled: boolean,
   ) {}
 
   /**

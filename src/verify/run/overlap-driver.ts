@@ -6,7 +6,6 @@ import { extractCommits } from '../model/checkpoint.js';
 import { inputValues, isRequest, sharePartition, validOrders } from '../model/inputs.js';
 import { isPoison, type OverlapFeed, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
-import { timing } from '../model/timing.js';
 import { Backlog } from './backlog.js';
 import type { InputOrder } from './control-run.js';
 import { Goal, succeeded } from './goal.js';
@@ -52,12 +51,11 @@ export class OverlapDriver extends ScheduleDriver {
     const { harness, feed, context } = this;
     const { baseline } = context;
     const goal = this.#goal;
-    // `isReady` is false if an earlier input remains unhandled, for example because it depends on one of the racing
-    // inputs.
-    const isReady = await feedInOrder(harness, baseline, precedingInputs(feed));
-    if (isReady && feed.copies === 2) await addSecondInstance(harness, baseline, goal.stallTimeout, 'is-in');
+    if (!(await feedInOrder(harness, baseline, precedingInputs(feed)))) return this.#abandon();
+    if (feed.copies === 2) await addSecondInstance({ harness, baseline, limits: this.limits }, 'is-in');
     harness.journal.faultLog.begin(harness.first.instance);
-    if (!isReady || !(await (feed.way === 'race' ? this.#feedRace() : this.#feedBacklog()))) return 'same';
+    if (feed.way === 'backlog') await this.#feedBacklog();
+    else if (!(await this.#feedRace())) return 'same';
     this.hasVariedInput = true;
     const [fault] = this.schedule.faults;
     if (isPoison(fault)) {
@@ -68,13 +66,32 @@ export class OverlapDriver extends ScheduleDriver {
         { ...poisoned, lastHitAt: () => this.faults?.lastHitAt ?? 0, expected: present(expected, 'control run') },
         context.waitingAt(goal.input),
       );
-      if ('finding' in end) return this.faults?.firedCount ? end : 'same';
+      if (!this.faults?.firedCount) return goal.lags().length > 0 ? this.#abandon() : 'same';
+      if ('finding' in end) return end;
       this.fate = end;
       return 'same';
     }
     for (const input of this.#failed)
       if (await this.retryIfIdempotent(this.#goalAfter(input))) this.#failed.delete(input);
     return this.#checkFinalState();
+  }
+
+  /** Ends a run in which an input remains unhandled. Failed attempts show that it depends on an input not yet sent. */
+  #abandon(): 'same' {
+    const { journal } = this.harness;
+    const isRetrying = journal.sqlErrors > 0 || journal.exits.length > 0 || this.#hasRepeatedQuery();
+    const isFetched =
+      journal.timeline.findLast(({ kind }) => kind === 'input' || kind === 'fetched')?.kind === 'fetched';
+    journal.observations.abandoned = this.feed.way === 'race' && isFetched && isRetrying ? 'dependent' : 'timeout';
+    return 'same';
+  }
+
+  /** Whether the stalled service still queries a table that it does not poll when idle. */
+  #hasRepeatedQuery(): boolean {
+    const { journal } = this.harness;
+    const { end, polled } = this.context.baseline.runs[0];
+    const times = journal.statementTimesFor(end.tables.filter(({ name }) => !polled.includes(name)));
+    return times.some(({ last }) => last > journal.activeAt + this.limits.processing);
   }
 
   async #checkFinalState(): Promise<'same' | UnconfirmedFinding> {
@@ -85,6 +102,7 @@ export class OverlapDriver extends ScheduleDriver {
     // Unfinished work may look like a batch, so accept batching only after the service has become idle.
     goal.alsoAccept((state) => this.#batchingQuestions(state) !== null);
     if (goalResult === 'stalled' && (await goal.match()) === 'handled') goalResult = await this.reach(goal, true);
+    goalResult = (await this.watchForLateWork(goal)) ?? goalResult;
     if (goalResult === 'stalled' && goal.alternativeStates.length < orders.length) {
       const state = await harness.state();
       const finding = buildFinding(goal, before, state, (await harness.readinessProblem()) !== null);
@@ -97,11 +115,10 @@ export class OverlapDriver extends ScheduleDriver {
     return this.reordered ?? 'same';
   }
 
-  /** Sends the inputs as a backlog. Returns whether they actually overlapped. */
-  async #feedBacklog(): Promise<boolean> {
+  async #feedBacklog(): Promise<void> {
     const { harness, feed } = this;
     const [fault] = this.schedule.faults;
-    const backlog = new Backlog(harness, this.context.baseline);
+    const backlog = new Backlog(harness, this.context.baseline, this.limits);
     const armsAt = fault?.kind === 'garbage' ? fault.input : feed.inputs[0];
     const staysUp = fault?.kind === 'garbage' || fault?.kind === 'error' || fault?.kind === 'refusal';
     await backlog.build(feed.inputs, async (input) => {
@@ -109,26 +126,26 @@ export class OverlapDriver extends ScheduleDriver {
       if (this.faults?.isBusy) await this.awaitService();
       await this.#feed(input);
     });
-    return true;
   }
 
+  /** Returns false if the first input never reached the side effect to hold. */
   async #feedRace(): Promise<boolean> {
     const { harness } = this;
     const [first = 0, second = 0] = this.feed.inputs;
     await this.arm(this.#goal);
     this.isFeeding = true;
-    const held = this.#feed(first);
+    let isOpen = true;
+    const held = this.#feed(first).finally(() => (isOpen = false));
     // The rejection can be ignored here, because a failed run also interrupts the waits below.
     held.catch(() => {});
-    const mayStillFire = async () =>
-      (await harness.state()) && harness.journal.idleFor < this.#goalAfter(first).stallTimeout;
-    await harness.waitWhile(
-      async () => !this.faults?.firedCount && (await mayStillFire()),
-      harness.service.recoveryTimeout + timing.tail,
-    );
+    const { limits } = this;
+    const isPending = () => isOpen || this.#goal.lags().length > 0;
+    const mayStillFire = async () => (await harness.state()) && (isPending() || harness.journal.idleFor < limits.stall);
+    await harness.waitWhile(async () => !this.faults?.firedCount && (await mayStillFire()), limits.evidence);
     const isHeld = Boolean(this.faults?.firedCount);
     const hasSucceeded = isHeld && (await this.#feed(second, first === second, harness.second));
     this.isFeeding = false;
+    if (!isHeld && isPending()) this.#abandon();
     if (!isHeld) return false;
     if (((await held) || hasSucceeded) && first === second) this.#failed.clear();
     return true;

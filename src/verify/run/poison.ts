@@ -7,8 +7,8 @@ import type { PoisonHandling } from '../model/result.js';
 import type { OverlapFeed, PoisonFault } from '../model/schedule.js';
 import type { State, Table } from '../model/state.js';
 import { referencedTables } from '../model/statement.js';
-import { timing } from '../model/timing.js';
-import { malformedRecord } from './faults/faults.js';
+import { timing, watchTimes } from '../model/timing.js';
+import { malformedRecord } from './faults/malformed-record.js';
 import type { Goal } from './goal.js';
 import { buildFinding, maxRecoveryTimeouts, type RecoveryWait, type UnconfirmedFinding } from './recovery.js';
 
@@ -38,10 +38,11 @@ export async function awaitPoisonHandling(
   const latest = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
   const end = () =>
     Math.min(journal.activeAt, latest) + goal.stallTimeout + Math.max(timing.stall, service.recoveryTimeout);
+  const quietTime = Math.max(goal.stallTimeout, watchTimes(service).schedule);
   let isWaitingLong = false;
   for (; ; await harness.pause(isWaitingLong ? 250 : undefined)) {
     const state = await harness.state();
-    if (isBusy() || (journal.idleFor < goal.stallTimeout && harness.now < latest)) continue;
+    if (isBusy() || (journal.idleFor < quietTime && harness.now < latest)) continue;
     const handling = classifyHandling(context, state);
     const hasMovedOn = 'name' in handling && handling.name !== 'blocks';
     if (hasMovedOn || harness.now >= end()) return handling;

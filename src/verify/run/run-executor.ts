@@ -1,6 +1,7 @@
 // Runs a schedule once, and checks any difference against the control runs.
 
 import type { Baseline } from '../baseline/baseline.js';
+import { notTested } from '../model/evidence.js';
 import { isOverlapFeed, type Schedule } from '../model/schedule.js';
 import { ControlRuns } from './controls.js';
 import type { InstancePool } from './instance-pool.js';
@@ -15,6 +16,7 @@ export type TimedRun = ScheduleRun & { readonly milliseconds: number };
 export interface ExecutionOptions extends QueueOptions {
   readonly priority: Priority;
   readonly waitsBeforeRestart?: boolean;
+  readonly isExtended?: boolean;
   /** Called as soon as the run shows a difference, before the recovery timeout and the control runs. */
   onUnconfirmed?(run: TimedRun): void;
 }
@@ -63,7 +65,7 @@ export class RunExecutor {
       const ends = await Promise.all(neededControlRuns.map((order) => this.#controls.run(order)));
       const isSettled = finding.diagnosis.name !== 'stuck';
       if (isSettled && ends.some((end) => checker.compare(end, state).length === 0)) return { ...run, end: 'same' };
-      if (round === maxControlRounds) return { ...run, end: 'same', hasFired: false };
+      if (round === maxControlRounds) return { ...run, end: 'same', evidence: notTested({ name: 'no-control-run' }) };
       run = await this.#runOnce(schedule, next);
     }
     const { end, hasFired } = run;
@@ -78,7 +80,7 @@ export class RunExecutor {
   #runOnce(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
     const { baseline, pool, queue } = this;
     const { resources } = baseline;
-    const { priority, signal, waitsBeforeRestart = false } = options;
+    const { priority, signal, waitsBeforeRestart = false, isExtended = false } = options;
     const runResources = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
     const use = async (permit: RunPermit) => {
       const startedAt = resources.clock.now();
@@ -99,6 +101,9 @@ export class RunExecutor {
         copies: pool,
         permit,
         waitsBeforeRestart,
+        isExtended,
+        // With reuse, another schedule would have to start an instance instead of taking over this one.
+        onWatching: () => pool.isReuseEnabled || permit.markWaiting(),
         waitingAt,
         knownQuestions: this.#knownQuestions,
         fresh: priority === 'usual' ? null : runResources,

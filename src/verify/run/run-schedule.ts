@@ -1,7 +1,8 @@
 import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
-import { type Evidence, NotTested, notTested, tested } from '../model/evidence.js';
+import { kindDefinitions } from '../kinds/kinds.js';
+import { type Evidence, NotTested, notTested } from '../model/evidence.js';
 import type { Finding, PoisonHandling, TimelineEvent } from '../model/result.js';
 import { isOverlapFeed, isPoison, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
@@ -59,8 +60,9 @@ export async function runSchedule(
       return { ...toScheduleRun(driver, start, 'same'), fixedByRestart: null, evidence: notTested(error.reason) };
     }
   };
-  const isPlainPass = ({ end, hasFired, faults, fixedByRestart, fate, questions }: ScheduleRun) =>
+  const isPlainPass = ({ end, evidence, hasFired, faults, fixedByRestart, fate, questions }: ScheduleRun) =>
     end === 'same' &&
+    evidence.kind !== 'not-tested' &&
     hasFired &&
     faults === schedule.faults.length &&
     !fixedByRestart &&
@@ -88,15 +90,12 @@ function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['e
     ({ entry }) => ![...initialQuestions, ...baseline.unstableEntries].includes(entry),
   );
   const faults = driver.faults?.firedCount ?? 0;
-  return {
-    end,
-    evidence: tested,
-    hasFired,
-    faults,
-    fixedByRestart,
-    fate,
-    questions,
-    start,
-    timeline: [...harness.journal.timeline],
-  };
+  const { schedule } = driver;
+  const timeline = [...harness.journal.timeline];
+  const { observations } = harness.journal;
+  const record = { schedule, firedFaults: faults, timeline, observations, isExtended: context.isExtended };
+  // A run that differed before its fault did not finish its inputs, even if a control run explains the difference.
+  const isCutShort = end !== 'same' && !hasFired;
+  const evidence = isCutShort ? notTested({ name: 'not-fired' }) : kindDefinitions[schedule.kind].checkEvidence(record);
+  return { end, evidence, hasFired, faults, fixedByRestart, fate, questions, start, timeline };
 }

@@ -1,14 +1,15 @@
 import type { Baseline } from '../baseline/baseline.js';
 import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
+import { kindDefinitions } from '../kinds/kinds.js';
 import { mayRepeat } from '../model/inputs.js';
 import { CannotVerify, type Finding, type PoisonHandling } from '../model/result.js';
-import type { Schedule } from '../model/schedule.js';
+import { faultedInput, isOverlapFeed, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
-import { outageAttempts, timing } from '../model/timing.js';
+import { outageAttempts, timing, watchTimes } from '../model/timing.js';
 import type { InputOrder } from './control-run.js';
 import { FaultSequence } from './faults/faults.js';
-import { type Goal, type GoalResult, succeeded } from './goal.js';
+import { Goal, type GoalResult, succeeded } from './goal.js';
 import { partialCommandQuestions } from './partial-command.js';
 import {
   buildFinding,
@@ -18,12 +19,17 @@ import {
   type UnconfirmedFinding,
   waitForRecovery,
 } from './recovery.js';
+import { computeWaitLimits, type WaitLimits } from './wait-limits.js';
 import { reachWithRecoveryTimeout } from './without-fault.js';
 
 export interface DriverContext {
   readonly baseline: Baseline;
   /** Whether to also wait for the recovery timeout before restarting a service that missed its goal. */
   readonly waitsBeforeRestart: boolean;
+  /** Whether this is a rerun with longer limits. */
+  readonly isExtended: boolean;
+  /** Called when the run starts to watch for late work, which needs no CPU. */
+  onWatching(): void;
   /** Returns the recovery wait hooks for the input whose goal the service missed. */
   waitingAt(input: number): RecoveryWait;
   /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
@@ -56,15 +62,42 @@ export abstract class ScheduleDriver {
     return this.hasVariedInput || (this.faults?.firedCount ?? 0) > 0;
   }
 
-  protected arm({ harness, baseline, stallTimeout }: Goal, onFired = () => {}): Promise<void> {
-    this.faults = new FaultSequence(this.schedule.faults, {
-      harness,
-      baseline,
-      stall: stallTimeout,
+  /** The limits for the inputs that the schedule targets. */
+  protected get limits(): WaitLimits {
+    const { harness, context } = this;
+    const { feed, faults } = this.schedule;
+    const inputs = isOverlapFeed(feed) ? feed.inputs : faults.map(faultedInput);
+    const goals = inputs.map((input) => new Goal(harness, context.baseline, input));
+    return computeWaitLimits(goals, harness.service, context.isExtended);
+  }
+
+  protected arm(goal: Goal, onFired = () => {}): Promise<void> {
+    this.faults = new FaultSequence(this.schedule.faults, kindDefinitions[this.schedule.kind].inject, {
+      harness: goal.harness,
+      baseline: goal.baseline,
+      limits: this.limits,
       onFired,
+      hasLag: () => goal.lags().length > 0,
       isFeeding: () => this.isFeeding,
     });
     return this.faults.arm();
+  }
+
+  /**
+   * Watches the idle service, because an in-memory timer is invisible and an armed fault may fire late. Returns the new
+   * result if either happens, and otherwise null.
+   */
+  protected async watchForLateWork(goal: Goal): Promise<GoalResult | null> {
+    const { harness } = this;
+    const countFired = () => this.faults?.firedCount ?? 0;
+    const fired = countFired();
+    const match = await goal.match();
+    const faultTimeout = fired < this.schedule.faults.length ? this.limits.stall : 0;
+    const duration = Math.max(watchTimes(harness.service).schedule, faultTimeout);
+    const hasChanged = async () => (await goal.match()) !== match || countFired() !== fired;
+    if (faultTimeout === 0) this.context.onWatching();
+    await harness.waitWhile(async () => !(await hasChanged()) && harness.journal.idleFor < duration, 2 * duration);
+    return (await hasChanged()) ? this.reach(goal, true) : null;
   }
 
   protected reach(goal: Goal, waitsForQuiet: boolean): Promise<GoalResult> {
@@ -72,12 +105,8 @@ export abstract class ScheduleDriver {
     return reachWithRecoveryTimeout(goal, reach, () => this.hasFired);
   }
 
-  /**
-   * After a server restart, a client reconnects with its own backoff, so the service gets the recovery timeout before
-   * we restart it.
-   */
   protected get waitsBeforeRestart(): boolean {
-    return this.context.waitsBeforeRestart || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
+    return this.context.waitsBeforeRestart || kindDefinitions[this.schedule.kind].waitsBeforeRestart;
   }
 
   /**

@@ -6,7 +6,8 @@ import { sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
 import { instancesSharePort } from '../service-file/fixed-ports.js';
 import { Confirmations } from '../verdict/confirmations.js';
-import type { RunExecutor, TimedRun } from './run-executor.js';
+import { planRerun, type RunConditions } from './reruns.js';
+import type { ExecutionOptions, RunExecutor, TimedRun } from './run-executor.js';
 import type { ScheduleRun } from './run-schedule.js';
 
 function toScheduleResult(schedule: Schedule, run: TimedRun, outcome: Outcome): ScheduleResult {
@@ -16,19 +17,7 @@ function toScheduleResult(schedule: Schedule, run: TimedRun, outcome: Outcome): 
   return { schedule: { ...schedule, faults }, outcome, questions, start, timeline, milliseconds };
 }
 
-/**
- * The schedule kinds whose fault must fire: they send the input as the baseline does, and target a side effect seen in
- * both baseline runs.
- */
-const mustFireKinds: readonly Schedule['kind'][] = [
-  'kill',
-  'lost-request',
-  'lost-reply',
-  'error',
-  'hold',
-  'outage',
-  'two-copies',
-];
+const refutesFinding = ({ end, evidence }: ScheduleRun): boolean => end === 'same' && evidence.kind === 'tested';
 
 /** At or below this concurrency, the slow poison-record schedules run last, so that the first finding is not delayed. */
 const lowConcurrencyLimit = 4;
@@ -67,6 +56,8 @@ export class ScheduleRunner {
   /** Provisional results by schedule id, reported if the verification ends before a difference is confirmed. */
   readonly unconfirmed = new Map<string, ScheduleResult>();
   readonly #confirmations: Confirmations<TimedRun>;
+  /** The conditions of each schedule's latest rerun, which its confirmation run must share. */
+  readonly #conditions = new Map<Schedule, RunConditions>();
   /** The fault targets that already have a confirmed finding. */
   readonly #confirmedTargets = new Set<string>();
 
@@ -76,7 +67,10 @@ export class ScheduleRunner {
   ) {
     this.#confirmations = new Confirmations(
       executor.baseline.resources.service.known.length > 0,
-      (schedule, priority, signal) => executor.run(schedule, { priority, signal }),
+      async (schedule, priority, signal) => {
+        const run = await executor.run(schedule, { ...this.#conditions.get(schedule), priority, signal });
+        return this.#rerunUntilConclusive(schedule, run, { priority, signal });
+      },
     );
   }
 
@@ -118,9 +112,8 @@ export class ScheduleRunner {
   async #runToOutcome(schedule: Schedule): Promise<void> {
     try {
       const first = await this.#runFirst(schedule);
-      if (first && first.end !== 'same') await this.#confirm(schedule, first, first.end.finding);
+      if (first) await this.#conclude(schedule, first);
       this.#confirmations.cancel(schedule);
-      if (first?.end === 'same') await this.#rerunWithDelayedRestart(schedule, first);
     } catch (error) {
       this.listener.fail(error);
     }
@@ -135,7 +128,7 @@ export class ScheduleRunner {
     if (this.executor.queue.limits.live > 1) this.#confirmations.startEarly(schedule, run.end.finding);
   }
 
-  /** Performs the first run. Returns it if another run is needed, or null if the outcome was already reported. */
+  /** Performs the first run. Returns null if the outcome was already reported. */
   async #runFirst(schedule: Schedule): Promise<TimedRun | null> {
     if (schedule.kind === 'two-copies' && instancesSharePort(this.executor.baseline.resources.service)) {
       this.listener.onResult(notRunResult(schedule, { kind: 'impossible', why: 'fixed-port' }));
@@ -154,27 +147,40 @@ export class ScheduleRunner {
     const run = first && !firstMismatch ? first : await this.executor.run(schedule, { ...options, priority: 'alone' });
     const secondMismatch = this.#mismatchBeforeFault(run);
     if (secondMismatch) throw secondMismatch;
-    if (run.end !== 'same') return run;
-    if (first && first.end !== 'same' && firstMismatch?.setupError.kind === 'work-varies')
-      this.#report(schedule, first, { kind: 'not-confirmed', finding: first.end.finding });
-    else if (run.fixedByRestart) return run;
-    else this.#report(schedule, run, this.#passingOutcome(schedule, run));
+    const hasVaried = firstMismatch?.setupError.kind === 'work-varies';
+    if (!hasVaried || !first || first.end === 'same' || !refutesFinding(run) || run.fixedByRestart) return run;
+    this.#report(schedule, first, { kind: 'not-confirmed', finding: first.end.finding });
     return null;
   }
 
-  /** Returns the outcome of a run whose final state is correct. */
-  #passingOutcome({ kind, faults }: Schedule, { evidence, hasFired, faults: fired, fate }: ScheduleRun): Outcome {
+  async #conclude(schedule: Schedule, first: TimedRun): Promise<void> {
+    if (first.end === 'same') this.#confirmations.cancel(schedule);
+    const run = await this.#rerunUntilConclusive(schedule, first, { priority: 'first' });
+    if (run.end === 'same') return this.#report(schedule, run, this.#outcomeWithoutDifference(run));
+    if (!run.hasFired) return this.#report(schedule, run, notTested({ name: 'not-fired' }));
+    this.#reportSuspected(schedule, run);
+    await this.#confirm(schedule, run, run.end.finding);
+  }
+
+  /** A run with a `signal` is a confirmation run, which may overlap the schedule's own runs and must not affect them. */
+  async #rerunUntilConclusive(schedule: Schedule, first: TimedRun, options: ExecutionOptions): Promise<TimedRun> {
+    let run = first;
+    let conditions = planRerun(run, this.#conditions.get(schedule) ?? {});
+    while (conditions) {
+      if (!options.signal) this.#conditions.set(schedule, conditions);
+      const priority = conditions.isExtended ? 'alone' : options.priority;
+      run = await this.executor.run(schedule, { ...options, ...conditions, priority });
+      conditions = planRerun(run, conditions);
+    }
+    return run;
+  }
+
+  #outcomeWithoutDifference({ evidence, fixedByRestart, fate }: ScheduleRun): Outcome {
+    if (fixedByRestart) return { kind: 'needs-restart', finding: fixedByRestart };
     if (evidence.kind !== 'tested') return evidence;
-    if (!hasFired || fired < faults.length)
-      return mustFireKinds.includes(kind) || kind === 'twice'
-        ? notTested({ name: 'not-fired' })
-        : { kind: 'no-occasion', reason: 'batched' };
-    if (!fate) return { kind: 'same' };
-    return {
-      kind: 'poison',
-      fate,
-      isMeant: fate.name === 'parks' || fate.name === this.executor.baseline.resources.service.poison,
-    };
+    if (!fate) return { ...evidence, kind: 'same' };
+    const isMeant = fate.name === 'parks' || fate.name === this.executor.baseline.resources.service.poison;
+    return { kind: 'poison', fate, isMeant };
   }
 
   /**
@@ -196,23 +202,8 @@ export class ScheduleRunner {
     const found = secondRun.end !== 'same' && secondRun.hasFired ? secondRun.end.finding : null;
     if (found) this.#confirmedTargets.add(faultTargetKey(schedule));
     if (found) this.#report(schedule, secondRun, { kind: 'finding', finding: found });
-    else this.#report(schedule, first, { kind: 'not-confirmed', finding });
-  }
-
-  /**
-   * The service recovered after our restart, but perhaps only because a lease or a backoff expired. Runs the schedule
-   * again with the restart delayed to find out.
-   */
-  async #rerunWithDelayedRestart(schedule: Schedule, first: TimedRun): Promise<void> {
-    const secondRun = await this.executor.run(schedule, { priority: 'first', waitsBeforeRestart: true });
-    if (secondRun.end !== 'same')
-      this.#report(schedule, secondRun, { kind: 'not-confirmed', finding: secondRun.end.finding });
-    else if (secondRun.fixedByRestart)
-      this.#report(schedule, secondRun, { kind: 'needs-restart', finding: secondRun.fixedByRestart });
-    else
-      this.#report(schedule, secondRun.faults < first.faults || !secondRun.hasFired ? first : secondRun, {
-        kind: 'same',
-      });
+    else if (refutesFinding(secondRun)) this.#report(schedule, first, { kind: 'not-confirmed', finding });
+    else this.#report(schedule, first, notTested({ name: 'not-refuted' }));
   }
 
   #report(schedule: Schedule, run: TimedRun, outcome: Outcome): void {

@@ -1,23 +1,21 @@
-import type { Baseline } from '../baseline/baseline.js';
 import type { Harness } from '../harness/harness.js';
 import { acceptsConnections } from '../harness/http-input.js';
 import { requestTargets } from '../model/inputs.js';
+import type { InjectionContext } from './faults/injection.js';
 
 /**
  * Starts a second instance. With `is-in`, waits until it listens and has joined its groups. With `has-asked`, waits
- * only for its join request. A standby that waits for leadership does neither and is left running. An instance that
- * exits is removed.
+ * only for its join request. An instance that exits is removed.
  */
 export async function addSecondInstance(
-  harness: Harness,
-  { runs, subscriptions }: Baseline,
-  stallTimeout: number,
+  context: Pick<InjectionContext, 'harness' | 'baseline' | 'limits'>,
   until: 'is-in' | 'has-asked',
 ) {
+  const { harness } = context;
+  const { subscriptions } = context.baseline;
   const { servers, journal, service } = harness;
-  const [members, exits] = [servers.members, journal.exits.length];
+  const { members } = servers;
   await harness.startSecondInstance(false);
-  const hasExited = () => journal.exits.length > exits;
   const hasJoined = () =>
     until === 'has-asked'
       ? servers.members > members
@@ -27,12 +25,33 @@ export async function addSecondInstance(
       if (harness.second && !(await acceptsConnections(harness.second.instance, name))) return false;
     return true;
   };
-  const longestStart = 2 * Math.max(...runs.map(({ startMilliseconds }) => startMilliseconds));
-  const limit = journal.observedTime + longestStart + 3 * stallTimeout;
-  await harness.waitWhile(
-    async () => !hasExited() && journal.observedTime < limit && !(hasJoined() && (await listens())),
-    service.startTimeout,
-  );
+  await awaitSecondInstance(context, async () => hasJoined() && (await listens()));
+}
+
+/** Waits for the instance that was just started, and records how the wait ended. Returns whether it joined. */
+export async function awaitSecondInstance(
+  { harness, baseline, limits }: Pick<InjectionContext, 'harness' | 'baseline' | 'limits'>,
+  hasJoined: () => Promise<boolean>,
+): Promise<boolean> {
+  const { journal } = harness;
+  const startedAt = harness.now;
+  const exits = journal.exits.length;
+  const hasExited = () => journal.exits.length > exits;
+  const startTime = 2 * Math.max(...baseline.runs.map(({ startMilliseconds }) => startMilliseconds));
+  const end = await harness.waitWhile(async () => !hasExited() && !(await hasJoined()), startTime + limits.evidence);
+  const isIn = end === 'event' && !hasExited();
+  journal.observations.secondInstance = isIn ? 'joined' : await explainAbsence(harness, startedAt);
   if (hasExited()) await harness.stopSecondInstance();
   journal.markActive();
+  return isIn;
+}
+
+async function explainAbsence({ second, journal, servers }: Harness, startedAt: number) {
+  const log = second?.instance.log(Number.POSITIVE_INFINITY) ?? [];
+  if (log.some((line) => /EADDRINUSE|already in use/i.test(line))) return 'port-taken';
+  const shapes = [...journal.statements].flatMap(([shape, { last }]) => (last > startedAt ? shape.toLowerCase() : []));
+  const hasCalled = (name: string) => shapes.some((shape) => shape.includes(`${name}(`));
+  // A migration also takes an advisory lock, but releases it.
+  const isRefused = hasCalled('pg_try_advisory_lock') && !hasCalled('pg_advisory_unlock');
+  return isRefused || (await servers.database?.hasBlockedSession()) ? 'standby' : 'absent';
 }

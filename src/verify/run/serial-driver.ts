@@ -23,55 +23,80 @@ export class SerialDriver extends ScheduleDriver {
   }
 
   async run(): Promise<'same' | UnconfirmedFinding> {
-    const { harness, schedule } = this;
+    const { harness } = this;
     const { baseline } = this.context;
-    const [fault] = schedule.faults;
-    for (let index = 0; index < harness.service.input.length; index++) {
+    for (let index = 0; this.#canSend(index); index++) {
       let goal = new Goal(harness, baseline, index);
-      const input = harness.service.input[index];
-      // This input needs a value from a lost reply, even though that request may have taken effect.
-      if (input && !harness.client.canSend(input)) break;
-      const repeats = schedule.feed.way === 'twice' && input !== undefined && mayRepeat(input);
-      const isFaulted = fault !== undefined && faultedInput(fault) === index;
-      if (isFaulted) await this.arm(goal);
-      if (this.hasFired && schedule.kind === 'restart') await this.#awaitListener();
-      goal.mayBeUndone = !succeeded(await harness.feed(index), goal) && !(await this.retryIfIdempotent(goal));
-      const isLast = index === harness.service.input.length - 1;
-      // If the restart cuts off the reply to the last COMMIT, it triggers a retry, which may hide a dead connection.
-      const mustBecomeIdle = schedule.kind === 'restart' && fault !== undefined && faultedInput(fault) === index + 1;
-      let goalResult = await this.reach(goal, isFaulted || isLast || mustBecomeIdle);
-      if (repeats && goalResult === 'handled') {
-        this.hasVariedInput = true;
-        harness.journal.faultLog.begin(harness.first.instance);
-        await harness.feed(index, true);
-        goalResult = await this.reach(goal, true);
-      }
-      if (goalResult === 'undone' && (schedule.kind === 'statement' || schedule.kind === 'restart'))
-        goalResult = await this.#repeatUntilHandled(goal);
-      const { before } = goal;
+      const before = goal.before.state;
+      const isVaried = this.#isFaulted(index) || this.#isRepeated(index);
+      let goalResult = await this.#sendInput(goal);
       if (goalResult === 'stalled' && this.hasFired && this.#mayFeedAhead(goal)) {
         goal = new Goal(harness, baseline, ++index);
         if (!succeeded(await harness.feed(index), goal)) throw new FedTooEarly();
         goalResult = await this.reach(goal, true);
       }
-      const end =
-        goalResult === 'stalled'
-          ? await this.attemptRecovery(goal, before.state, goal.mayBeUndone ? [index] : [])
-          : goalResult;
+      const recover = (result: GoalResult) =>
+        result === 'stalled' ? this.attemptRecovery(goal, before, goal.mayBeUndone ? [index] : []) : result;
+      let end = await recover(goalResult);
       if (typeof end === 'object') return end;
-      if (this.hasFired && (isFaulted || repeats || index === harness.service.input.length - 1))
-        await this.checkQuestionsAndOrder(goal, (end === 'handled' ? goal.after : goal.before).state);
       if (this.faults && !this.hasFired) break;
-      // Stop here, because the later inputs may depend on the request that had no effect.
-      if (end === 'undone') break;
+      // The later inputs may depend on a request that had no effect.
+      const isLast = end === 'undone' || !this.#canSend(index + 1);
+      if (isLast) end = await recover((await this.watchForLateWork(goal)) ?? end);
+      if (typeof end === 'object') return end;
+      if (this.hasFired && (isVaried || isLast))
+        await this.checkQuestionsAndOrder(goal, (end === 'handled' ? goal.after : goal.before).state);
+      if (isLast) break;
     }
     return this.reordered ?? 'same';
   }
 
-  /** Waits until the service listens again, because a process may exit when it loses its connections. */
-  #awaitListener(): Promise<void> {
+  /** False after the last input, and for an input that needs a value from a lost reply. */
+  #canSend(index: number): boolean {
+    const input = this.harness.service.input[index];
+    return input !== undefined && this.harness.client.canSend(input);
+  }
+
+  #isFaulted(index: number): boolean {
+    const [fault] = this.schedule.faults;
+    return fault !== undefined && faultedInput(fault) === index;
+  }
+
+  #isRepeated(index: number): boolean {
+    const input = this.harness.service.input[index];
+    return this.schedule.feed.way === 'twice' && input !== undefined && mayRepeat(input);
+  }
+
+  /** Sends the goal's input, with its fault or its duplicate, and waits for the goal. */
+  async #sendInput(goal: Goal): Promise<GoalResult> {
     const { harness } = this;
-    return harness.waitWhile(
+    const { kind } = this.schedule;
+    const index = goal.input;
+    const isFaulted = this.#isFaulted(index);
+    if (isFaulted) await this.arm(goal);
+    if (this.hasFired && kind === 'restart') await this.#awaitListener();
+    this.isFeeding = true;
+    goal.mayBeUndone = !succeeded(await harness.feed(index), goal) && !(await this.retryIfIdempotent(goal));
+    this.isFeeding = false;
+    // If the restart cuts off the reply to the last COMMIT, it triggers a retry, which may hide a dead connection.
+    const mustBecomeIdle = kind === 'restart' && this.#isFaulted(index + 1);
+    let result = await this.reach(goal, isFaulted || mustBecomeIdle || !this.#canSend(index + 1));
+    if (isFaulted && !this.hasFired && result !== 'stalled') result = (await this.watchForLateWork(goal)) ?? result;
+    if (this.#isRepeated(index) && result === 'handled') {
+      this.hasVariedInput = true;
+      harness.journal.faultLog.begin(harness.first.instance);
+      await harness.feed(index, true);
+      result = await this.reach(goal, true);
+    }
+    if (result !== 'undone' || (kind !== 'statement' && kind !== 'restart')) return result;
+    // The service may still retry the request by itself, and our retry would then duplicate it.
+    return (await this.watchForLateWork(goal)) ?? this.#repeatUntilHandled(goal);
+  }
+
+  /** Waits until the service listens again, because a process may exit when it loses its connections. */
+  async #awaitListener(): Promise<void> {
+    const { harness } = this;
+    await harness.waitWhile(
       async () => !this.faults?.isBusy && (await harness.readinessProblem()) !== null,
       harness.service.startTimeout,
     );
@@ -84,13 +109,17 @@ export class SerialDriver extends ScheduleDriver {
   async #repeatUntilHandled(goal: Goal): Promise<GoalResult> {
     const { harness } = this;
     const end = harness.now + (this.waitsBeforeRestart ? harness.service.recoveryTimeout : goal.stallTimeout);
+    let sentAt = harness.now;
+    const wasHitAgain = () => (this.faults?.lastHitAt ?? 0) > sentAt;
     const retry = async () => {
       await this.awaitService();
+      sentAt = harness.now;
       goal.mayBeUndone = !succeeded(await harness.feed(goal.input, true), goal);
-      return this.reach(goal, true);
+      const result = await this.reach(goal, true);
+      return result === 'undone' ? ((await this.watchForLateWork(goal)) ?? result) : result;
     };
     let goalResult = await retry();
-    while (goalResult === 'undone' && harness.now < end) goalResult = await retry();
+    while (goalResult === 'undone' && (sentAt < end || wasHitAgain())) goalResult = await retry();
     if (goalResult !== 'undone') return goalResult;
     const finding = buildFinding(goal, goal.before.state, await harness.state(), false);
     await harness.restart('stopped');

@@ -170,6 +170,10 @@ export const serviceFileGrammar = mapping({
     ),
   ),
   'start-timeout': key('How long the service may take to start. The default is 60s.', timeoutRule),
+  'watch-time': key(
+    'How long to watch the idle service for late work, such as an in-memory timer. The default is 3s after a fault, and 8s in the baseline.',
+    timeoutRule,
+  ),
   parallel: key(
     'Set to "false" to run schedules one at a time. Use it if service instances would share a resource, such as a file.',
     trueOrFalse,

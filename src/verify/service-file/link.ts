@@ -87,6 +87,7 @@ export class ServiceLinker {
       kafka: { port: this.#linkPort(parsed.kafka?.port) },
       recoveryTimeout: parsed['recovery-timeout'] ?? serviceDefaults.recoveryTimeout,
       startTimeout: parsed['start-timeout'] ?? serviceDefaults.startTimeout,
+      ...(parsed['watch-time'] !== undefined && { watchTime: parsed['watch-time'] }),
       // This must be evaluated after all files have been read.
       sources: this.#files.sources,
       parallel: parsed.parallel?.value ?? true,

@@ -59,6 +59,8 @@ export interface Service {
   readonly recoveryTimeout: number;
   /** How long startup may take, in milliseconds. */
   readonly startTimeout: number;
+  /** How long to watch the idle service for late work. `watchTimes` supplies the defaults. */
+  readonly watchTime?: number;
   readonly parallel: boolean;
 }
 

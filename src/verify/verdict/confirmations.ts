@@ -6,9 +6,18 @@ import { type Schedule, scheduleTrigger } from '../model/schedule.js';
 import { findingSignature } from '../run/recovery.js';
 import type { Priority } from '../run/run-queue.js';
 import type { ScheduleRun } from '../run/run-schedule.js';
+import { findingSeverity } from './severity.js';
 
 /** Runs the schedule again on a fresh instance. */
 type Rerun<Run> = (schedule: Schedule, priority: Priority, signal: AbortSignal) => Promise<Run>;
+
+/** The two groups that a finding belongs to. */
+interface ConfirmationKeys {
+  /** One finding with this key must be reproduced while no other schedule is active. */
+  readonly alone: string;
+  /** One finding with this key must be reproduced in any run. */
+  readonly anyRun: string;
+}
 
 /**
  * Manages confirmation runs. Only the first schedule with a given difference and trigger is rerun. A later schedule
@@ -35,13 +44,17 @@ export class Confirmations<Run extends ScheduleRun> {
    */
   startEarly(schedule: Schedule, finding: Finding): void {
     const keys = this.#confirmationKeys(schedule, finding);
-    const [isNew, isNewTrigger] = keys.map((key) => !this.#startedKeys.has(key) && !this.#confirmedByKey.has(key));
-    if (!isNewTrigger || this.#earlyRuns.has(schedule)) return;
-    for (const key of keys) this.#startedKeys.add(key);
+    if (!this.#isNew(keys.anyRun) || this.#earlyRuns.has(schedule)) return;
+    const isAlone = this.#isNew(keys.alone);
+    this.#startedKeys.add(keys.alone).add(keys.anyRun);
     const controller = new AbortController();
-    const run = this.rerun(schedule, isNew ? 'alone' : 'first', controller.signal);
+    const run = this.rerun(schedule, isAlone ? 'alone' : 'first', controller.signal);
     run.catch(() => {});
-    this.#earlyRuns.set(schedule, { run, isAlone: Boolean(isNew), controller });
+    this.#earlyRuns.set(schedule, { run, isAlone, controller });
+  }
+
+  #isNew(key: string): boolean {
+    return !this.#startedKeys.has(key) && !this.#confirmedByKey.has(key);
   }
 
   /** Cancels a confirmation run that is no longer needed. */
@@ -55,37 +68,36 @@ export class Confirmations<Run extends ScheduleRun> {
    */
   async confirm(schedule: Schedule, finding: Finding): Promise<Run | null> {
     const keys = this.#confirmationKeys(schedule, finding);
-    const earlier = Promise.all(keys.map((key) => this.#confirmedByKey.get(key) ?? false));
-    const confirmationRun = earlier.then(([isConfirmed, isTriggerConfirmed]) =>
-      isConfirmed && isTriggerConfirmed ? null : this.#run(schedule, !isConfirmed),
-    );
-    const confirms = (at: number) => (secondRun: Run | null) =>
-      secondRun === null ||
-      (secondRun.end !== 'same' &&
-        secondRun.hasFired &&
-        this.#confirmationKeys(schedule, secondRun.end.finding)[at] === keys[at]);
-    for (const [at, key] of keys.entries())
-      this.#confirmedByKey.set(
-        key,
-        earlier.then((known) => known[at] || confirmationRun.then(confirms(at), () => false)),
-      );
-    return confirmationRun;
+    const run = this.#runUnlessConfirmed(schedule, keys);
+    for (const group of ['alone', 'anyRun'] as const) {
+      const earlier = this.#confirmedByKey.get(keys[group]);
+      const isConfirmed = async () => {
+        if (await earlier) return true;
+        const result = await run.catch(() => null);
+        if (!result?.hasFired || result.end === 'same') return false;
+        return this.#confirmationKeys(schedule, result.end.finding)[group] === keys[group];
+      };
+      this.#confirmedByKey.set(keys[group], isConfirmed());
+    }
+    return run;
   }
 
-  #run(schedule: Schedule, mustBeAlone: boolean): Promise<Run> {
+  async #runUnlessConfirmed(schedule: Schedule, keys: ConfirmationKeys): Promise<Run | null> {
+    const [isConfirmedAlone, isConfirmed] = await Promise.all([
+      this.#confirmedByKey.get(keys.alone),
+      this.#confirmedByKey.get(keys.anyRun),
+    ]);
+    if (isConfirmedAlone && isConfirmed) return null;
+    const mustBeAlone = !isConfirmedAlone;
     const early = this.#earlyRuns.get(schedule);
     if (early && (early.isAlone || !mustBeAlone)) return early.run;
     this.cancel(schedule);
     return this.rerun(schedule, mustBeAlone ? 'alone' : 'first', new AbortController().signal);
   }
 
-  /**
-   * Returns two keys that group findings. Among findings with the same first key, one must be reproduced while no other
-   * schedule is active. Among those with the same second key, one must be reproduced in any run.
-   */
-  #confirmationKeys(schedule: Schedule, finding: Finding): [string, string] {
+  #confirmationKeys(schedule: Schedule, finding: Finding): ConfirmationKeys {
     const signature = findingSignature(finding);
-    const isFailure = !['parked', 'reordered', 'interleaved'].includes(finding.diagnosis.name);
-    return [isFailure && !this.hasKnownBugs ? 'failure' : signature, `${signature} ${scheduleTrigger(schedule)}`];
+    const decidesVerdict = findingSeverity(finding) === 'failed' && !this.hasKnownBugs;
+    return { alone: decidesVerdict ? 'failure' : signature, anyRun: `${signature} ${scheduleTrigger(schedule)}` };
   }
 }

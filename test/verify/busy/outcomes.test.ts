@@ -45,7 +45,7 @@ describe('a busy service', { tags: 'slow' }, () => {
       async () =>
         expect(await verdicts(busy('summary', records, patient), 'backlog-1 backlog-4')).toEqual({
           'question batches': 'backlog-1',
-          'no-occasion': 'backlog-4',
+          'no-occasion batched': 'backlog-4',
         }),
     );
 

@@ -53,7 +53,9 @@ const asking = (play: ScheduleRun): ScheduleRun => ({
   ...play,
   end: { ...(play.end as UnconfirmedFinding), neededControlRuns: [{ inputs: [1, 0] }] },
 });
-const early = (play: ScheduleRun): ScheduleRun => ({ ...play, hasFired: false });
+const unproven: ScheduleRun = { ...same, evidence: { kind: 'not-tested', reason: { name: 'not-fired' } } };
+const batched: ScheduleRun = { ...same, evidence: { kind: 'no-occasion', reason: 'batched' } };
+const early = (play: ScheduleRun): ScheduleRun => ({ ...play, hasFired: false, evidence: unproven.evidence });
 
 interface PreparedRuns {
   /** The first run of each schedule; their ids are 1, 2 and so on. */
@@ -173,16 +175,41 @@ test.each<[string, PreparedRuns, string[]]>([
   ],
   [
     'a schedule that ends before its fault has not passed',
-    { usual: [early(doubled)], control: [baselineState, stock(4)] },
+    { usual: [early(doubled)], alone: [unproven], control: [baselineState, stock(4)] },
     ['1: not-tested'],
   ],
-  ['nor has one that is stuck before its fault', { usual: [early(noStart)] }, ['1: not-tested']],
+  ['nor has one that is stuck before its fault', { usual: [early(noStart)], alone: [unproven] }, ['1: not-tested']],
   [
     'work that varies before the fault is a warning if it does so once',
     { usual: [early(doubled)], alone: [same] },
     ['1: not-confirmed doubled'],
   ],
   ['and is never put down to the fault', { usual: [early(doubled)], alone: [early(doubled)] }, ['work-varies']],
+  ['a run without evidence is repeated alone', { usual: [unproven], alone: [same] }, ['1: same']],
+  ['two runs without evidence are not a pass', { usual: [unproven], alone: [unproven] }, ['1: not-tested']],
+  ['a schedule that cannot apply is not repeated', { usual: [batched] }, ['1: no-occasion']],
+  [
+    'a difference that first appears with longer limits is confirmed',
+    { usual: [unproven], alone: [lost, lost] },
+    ['1: finding lost'],
+  ],
+  [
+    'a difference that our restart hid is confirmed',
+    { usual: [revived], again: [lost], alone: [lost] },
+    ['1: finding lost'],
+  ],
+  ['a confirmation run without evidence is repeated', { usual: [lost], alone: [unproven, lost] }, ['1: finding lost']],
+  [
+    'a confirmation run that needed our restart is repeated',
+    { usual: [lost], alone: [revived, lost] },
+    ['1: finding lost'],
+  ],
+  [
+    'reruns without evidence do not refute a finding',
+    { usual: [lost], alone: [unproven, unproven] },
+    ['1: not-tested'],
+  ],
+  ['a rerun that cannot apply does not refute a finding', { usual: [lost], alone: [batched] }, ['1: not-tested']],
 ])('%s', async (_, runs, outcomes) => {
   expect(await outcomesOf(runs)).toEqual(outcomes);
 });

@@ -15,7 +15,7 @@ import {
 import { buildBugEntry } from './bug-entry.js';
 import { bugParagraphs } from './bug-lines.js';
 import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
-import { untestedText } from './evidence.js';
+import { limitLines, untestedText } from './evidence.js';
 import { severityStyle } from './outcome.js';
 import { countGeneralWarnings, explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
 import type { ReportView } from './view.js';
@@ -46,6 +46,7 @@ export function closingLines(verification: VerificationResult, view: ReportView)
     !isReplay && results.some(hasFired) && (showsAll || shortfall)
       ? coverageLines(verification, view).map(paint.quiet)
       : [],
+    isReplay && showsAll ? limitLines(results, view).map(paint.quiet) : [],
     lateWarnings(verification, view).flatMap((each) => warningLines(each, view)),
     hasTotal ? outcomeListLines(results, bugs, view) : [],
     ...(subject.isVerbose || isReplay ? [] : questionLines(results, view)),
@@ -140,7 +141,9 @@ export function coverageLines({ results, reuses }: VerificationResult, view: Rep
     ...(service.helpers.length > 0 ? [words.helpers(service.helpers.map(({ name }) => name).join(', '))] : []),
     ...(reuses > 0 ? [words.reused(reuses)] : []),
     subject.hasRealKafka ? words.realBroker : words.simulatedBroker,
-  ].flatMap((text) => view.item(text, 0));
+  ]
+    .flatMap((text) => view.item(text, 0))
+    .concat(limitLines(results, view));
 }
 
 /** Lists the schedules by outcome. Unless the report is verbose, it skips those that a bug or a question below covers. */

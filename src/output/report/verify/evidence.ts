@@ -1,7 +1,10 @@
 // Explains why a schedule is not a pass, and what limits a pass has.
 
 import { durationText } from '../../../common/text/duration.js';
+import { groupBy } from '../../../verify/compare/groups.js';
 import type { Bound, UntestedOutcome } from '../../../verify/model/evidence.js';
+import type { ScheduleResult } from '../../../verify/model/result.js';
+import { watchTimes } from '../../../verify/model/timing.js';
 import type { ReportView } from './view.js';
 
 export function untestedText(outcome: UntestedOutcome, { words: { evidence } }: ReportView): string {
@@ -18,4 +21,19 @@ export function untestedText(outcome: UntestedOutcome, { words: { evidence } }: 
 export function boundText(bound: Bound, { words: { evidence }, lang }: ReportView): string {
   const duration = durationText(Math.max(1, Math.floor(bound.milliseconds / 1000)) * 1000, lang);
   return bound.name === 'hold' ? evidence.heldFor(duration) : evidence.outageLasted(duration, bound.attempts);
+}
+
+/** States what the passes do not cover: work after the watch time, and faults that last longer than ours. */
+export function limitLines(results: readonly ScheduleResult[], view: ReportView): string[] {
+  if (!results.some(({ outcome }) => outcome.kind === 'same')) return [];
+  const { baseline, schedule } = watchTimes(view.service);
+  const bounds = results.flatMap(({ schedule: { id }, outcome }) =>
+    outcome.kind === 'same' && outcome.bound ? { id, text: boundText(outcome.bound, view) } : [],
+  );
+  // A replay prints each bound with its schedule.
+  const groups = view.subject.replay === null ? [...groupBy(bounds, ({ text }) => text)] : [];
+  return [
+    ...groups.map(([text, group]) => `${group.map(({ id }) => id).join(', ')}: ${text}`),
+    view.words.evidence.watched(durationText(schedule, view.lang), durationText(baseline, view.lang)),
+  ].flatMap((text) => view.item(text, 0));
 }

@@ -29,12 +29,14 @@ export const evidence = {
     batched: 'The service batched its work, so the targeted operation did not occur separately.',
     'not-needed': 'The service finished the input without the targeted operation.',
     serialized:
-      'The service handles these inputs one at a time: the second continued as soon as the first was released.',
+      'The service does not handle these inputs concurrently: it continued as soon as the first was released.',
     synchronous: 'A request waits for the relay or the consumer, so no backlog can build up.',
-    standby: 'The second instance is a standby: it asked for an advisory lock, and took no work.',
+    standby: 'The second instance waits for a database lock before it takes any work.',
     dependent: 'The service cannot process these inputs in a different order: one waits for the other.',
   },
   fixedPort: 'Two instances cannot share a fixed port. Read the port from PORT, or on Linux add --isolate.',
+  watched: (schedule: string, baseline: string) =>
+    `Watched for late work for ${schedule} after each schedule, and ${baseline} after the baseline. If the service has longer timers, increase "watch-time".`,
   heldFor: (duration: string) => `The operation was held for ${duration}. A longer delay was not tested.`,
   outageLasted: (duration: string, attempts: number) =>
     `The outage lasted ${duration}, with ${pluralize(attempts, 'failed attempt')}. The service may give up in a longer one.`,

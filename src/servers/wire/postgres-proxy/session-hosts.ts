@@ -26,7 +26,7 @@ export function createSessionHost(
   if (database === undefined) return host;
   const { watcher: inner } = shared;
   const watcher: StatementWatcher | undefined = inner && {
-    statement: (statement) => inner.statement({ ...statement, database }),
+    statement: (statement, session) => inner.statement({ ...statement, database }, session),
     login: () => inner.login(),
     change: async () => inner.change?.(),
   };

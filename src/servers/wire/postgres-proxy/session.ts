@@ -197,7 +197,7 @@ export class Session {
   async #applyWatcher(request: Buffer): Promise<Buffer | null> {
     const { watcher } = this.host;
     const statement = watcher && this.#statements.read(request, this.#lastText);
-    const fault = statement ? await watcher.statement(statement) : null;
+    const fault = statement ? await watcher.statement(statement, this) : null;
     if (fault === 'cut') return null;
     return fault ? this.#statements.replaceWithFailure(request, fault) : request;
   }

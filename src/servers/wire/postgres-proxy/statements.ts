@@ -22,8 +22,8 @@ export type StatementFault = InjectedError | 'cut' | null;
 
 /** Intercepts each statement and login before it reaches the server. */
 export interface StatementWatcher {
-  /** The statement is held until the result resolves. */
-  statement(statement: Statement): StatementFault | Promise<StatementFault>;
+  /** The statement is held until the result resolves. `session` identifies the connection. */
+  statement(statement: Statement, session: object): StatementFault | Promise<StatementFault>;
   login(): InjectedError | null;
   /** Awaited before forwarding each change that a slot streams. */
   change?(): void | Promise<void>;

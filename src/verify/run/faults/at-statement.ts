@@ -2,11 +2,14 @@ import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.j
 import type { StatementFault as Answer, Statement } from '../../../servers/wire/postgres-proxy/statements.js';
 import { isRequest } from '../../model/inputs.js';
 import type { PoisonFault, StatementFault } from '../../model/schedule.js';
-import { containsValue, normalizeStatement } from '../../model/statement.js';
+import { containsValue, lockingReadName, normalizeStatement } from '../../model/statement.js';
 import { outageAttempts } from '../../model/timing.js';
 import { Injection, type InjectionContext } from './injection.js';
 
-/** Fails one statement or login, once. */
+/** How many writes a read-only session rejects before the server closes it, as at the end of a failover. */
+const readOnlyRejections = 3;
+
+/** Fails one statement or login. After a read-only error, no write succeeds in that session. */
 export class StatementInjection extends Injection {
   constructor(context: InjectionContext, { input, shape, trouble }: StatementFault) {
     super(context);
@@ -17,17 +20,29 @@ export class StatementInjection extends Injection {
       kind !== 'begin' ||
       isRequest(service.input[input]) ||
       journal.timeline.slice(since).some((each) => each.kind === 'fetched');
-    const hit = <Result extends Answer>(answer: Result): Result => {
-      journal.add({ kind: 'statement-fault', shape, code: answer === 'cut' ? null : (answer?.code ?? null) });
+    const hit = <Result extends Answer>(answer: Result, failed = shape): Result => {
+      journal.add({ kind: 'statement-fault', shape: failed, code: answer === 'cut' ? null : (answer?.code ?? null) });
+      journal.markActive();
       this.recordHit();
       return answer;
     };
+    let readOnlySession: object | null = null;
+    let rejections = 0;
+    const rejectWrite = (statement: Statement): Answer => {
+      const text = normalizeStatement(statement);
+      const command = statement.kind === 'write' ? statement.verb : lockingReadName(text);
+      if (command === null) return null;
+      return hit(rejections++ < readOnlyRejections ? serverErrors.readOnly(command) : 'cut', text);
+    };
     servers.watchers.push({
       login: () => (shape === null && !this.hasFired ? hit(serverErrors.startingUp) : null),
-      statement: (statement) => {
+      statement: (statement, session) => {
+        if (session === readOnlySession) return rejectWrite(statement);
         if (this.hasFired || normalizeStatement(statement) !== shape || !isDue(statement)) return null;
-        if (trouble === 'read-only') return hit(serverErrors.readOnly(statement.verb));
-        return hit(trouble === 'deadlock' || trouble === 'timeout' ? serverErrors[trouble] : 'cut');
+        if (trouble !== 'read-only')
+          return hit(trouble === 'deadlock' || trouble === 'timeout' ? serverErrors[trouble] : 'cut');
+        readOnlySession = session;
+        return rejectWrite(statement);
       },
     });
   }

@@ -1,13 +1,5 @@
-import { isRequest } from '../../model/inputs.js';
-import type { Fault, PoisonFault, ServerRestart } from '../../model/schedule.js';
-import { timing } from '../../model/timing.js';
-import type { SendInput } from '../../service-file/service.js';
-import { SideEffectInjection } from './at-side-effect.js';
-import { RejectedWriteInjection, StatementInjection } from './at-statement.js';
-import { Injection, type InjectionContext } from './injection.js';
-
-/** A malformed record. The value is not JSON, and its first byte rules out Protobuf and the Schema Registry format. */
-export const malformedRecord = { key: 'inbox-sim', value: '?not a message' };
+import type { Fault } from '../../model/schedule.js';
+import type { Injection, InjectionContext } from './injection.js';
 
 /** The faults of one run. Each is armed when the previous one fires. */
 export class FaultSequence {
@@ -15,6 +7,7 @@ export class FaultSequence {
 
   constructor(
     readonly faults: readonly Fault[],
+    readonly inject: (fault: Fault, context: InjectionContext) => Injection,
     readonly context: InjectionContext,
   ) {}
 
@@ -36,9 +29,7 @@ export class FaultSequence {
 
   /** Arms the first fault, and resolves when its input can be sent. */
   async arm(): Promise<void> {
-    const injection = this.#armNext();
-    if (injection instanceof RestartInjection || injection instanceof MalformedRecordInjection)
-      await injection.inject();
+    await this.#armNext()?.prepare();
   }
 
   #armNext(): Injection | null {
@@ -48,81 +39,8 @@ export class FaultSequence {
       this.context.onFired();
       this.#armNext();
     };
-    const injection = createInjection(fault, { ...this.context, onFired });
+    const injection = this.inject(fault, { ...this.context, onFired });
     this.#armed.push(injection);
     return injection;
-  }
-}
-
-function createInjection(fault: Fault, context: InjectionContext): Injection {
-  switch (fault.kind) {
-    case 'statement':
-      return new StatementInjection(context, fault);
-    case 'refusal':
-      return new RejectedWriteInjection(context, fault);
-    case 'server-restart':
-      return new RestartInjection(context, fault);
-    case 'garbage':
-      return new MalformedRecordInjection(context, fault);
-    default:
-      return new SideEffectInjection(context, fault);
-  }
-}
-
-class RestartInjection extends Injection {
-  constructor(
-    context: InjectionContext,
-    readonly fault: ServerRestart,
-  ) {
-    super(context);
-  }
-
-  /**
-   * Takes the server down. A record is sent while PostgreSQL is down. In other cases the input would simply fail, so
-   * this waits until the server is back.
-   */
-  async inject(): Promise<void> {
-    const { harness } = this.context;
-    const { server, input, isSilent } = this.fault;
-    if (isSilent) {
-      for (const stream of harness.servers.proxy?.streams() ?? []) stream.goSilent();
-      harness.journal.add({ kind: 'server', server, what: 'silent' });
-      return void this.recordHit();
-    }
-    const resume = (server === 'kafka' ? harness.servers.port : harness.servers.proxy)?.startOutage();
-    harness.journal.add({ kind: 'server', server, what: 'away' });
-    this.recordHit();
-    const downtime = harness.pause(timing.serverDowntime).then(() => {
-      resume?.();
-      harness.journal.add({ kind: 'server', server, what: 'back' });
-    });
-    this.runInBackground(downtime);
-    if (server === 'kafka' || isRequest(harness.service.input[input])) await downtime;
-  }
-}
-
-class MalformedRecordInjection extends Injection {
-  constructor(
-    context: InjectionContext,
-    readonly fault: PoisonFault,
-  ) {
-    super(context);
-  }
-
-  /**
-   * Produces the malformed record with a distinct key and no headers. Otherwise an inbox could treat the real input as
-   * its duplicate.
-   */
-  async inject(): Promise<void> {
-    const { harness } = this.context;
-    const next = harness.service.input[this.fault.input] as SendInput;
-    harness.journal.add({ kind: 'garbage', topic: next.topic });
-    await harness.client.produce({
-      ...next,
-      ...malformedRecord,
-      partition: harness.client.partitionOf(next),
-      headers: [],
-    });
-    this.recordHit();
   }
 }

@@ -1,12 +1,14 @@
 import type { Baseline } from '../../baseline/baseline.js';
 import type { Harness } from '../../harness/harness.js';
+import type { WaitLimits } from '../wait-limits.js';
 
 /** The parts of a run that a fault injection needs. */
 export interface InjectionContext {
   readonly harness: Harness;
   readonly baseline: Baseline;
-  /** How long the service may be idle before it counts as stalled. */
-  readonly stall: number;
+  readonly limits: WaitLimits;
+  /** Whether the service has yet to acknowledge a record that it acknowledges in the baseline. */
+  hasLag(): boolean;
   /** Whether an input is still being sent, or a request is waiting for its response. */
   isFeeding(): boolean;
   onFired(): void;
@@ -20,6 +22,9 @@ export abstract class Injection {
   isBusy = false;
 
   constructor(readonly context: InjectionContext) {}
+
+  /** Resolves when the fault's input can be sent. */
+  async prepare(): Promise<void> {}
 
   /** Call this each time the fault hits. Returns true the first time. */
   protected recordHit(): boolean {

@@ -90,7 +90,7 @@ test('a schedule appears in the row for its side effect, its input, or all input
 });
 
 test('every schedule that did not pass has a timeline', () => {
-  const ids = '1a 1a+1a 1c 2b 4b 4d 5c hold-4 outage-3 twice'.split(' ');
+  const ids = '1a 1a+1a 1c 2b 4b 4d 5c backlog-6 hold-4 outage-3 twice'.split(' ');
   expect(storiesIn(renderVerificationHtml(wholeRun, ofFile, 'en')).sort()).toEqual(ids);
 });
 

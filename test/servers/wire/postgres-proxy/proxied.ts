@@ -129,7 +129,7 @@ export function useProxy(schema: string, reset: string, server = sharedServer, o
       upstream: bench.database.upstream,
       onEvent: (event) => bench.events.push(event),
       watcher: {
-        statement: (each) => bench.watcher.statement?.(each) ?? null,
+        statement: (each, session) => bench.watcher.statement?.(each, session) ?? null,
         login: () => bench.watcher.login?.() ?? null,
       },
       limits: { connections: 5, messageBytes: 4_000_000 },

@@ -106,6 +106,18 @@ export const servers = {
       return servers.overdraft(isFixed).request(body);
     },
   }),
+  // A failed write is retried from an in-memory timer, although it may have been applied.
+  'late-retry': (isFixed) => ({
+    async request(body) {
+      const write = () =>
+        transaction(async (db) => {
+          const { rowCount } = await db.query('SELECT FROM payments WHERE id = $1', [body.id]);
+          if (!isFixed || rowCount === 0) await store(db, body, 'new');
+        });
+      await write().catch(() => setTimeout(write, 1500));
+      return 202;
+    },
+  }),
   // A repeat is looked for with SELECT, and no key backs that up.
   repeat: (isFixed) => ({
     request: (body) =>

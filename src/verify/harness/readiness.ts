@@ -1,0 +1,29 @@
+import { requestTargets } from '../model/inputs.js';
+import type { Service } from '../service-file/service.js';
+import type { Journal } from './journal.js';
+import { awaitedDatabase } from './set-up.js';
+import { missingSubscription, type Subscriptions } from './subscriptions.js';
+
+export interface ReadinessProblem {
+  readonly what: 'process' | 'login' | 'listener' | 'topic' | 'group' | 'slot';
+  readonly name: string;
+}
+
+interface RunningService {
+  readonly service: Service;
+  readonly journal: Journal;
+  readonly subscriptions: Subscriptions;
+  isListening(process: string): Promise<boolean>;
+}
+
+/** Returns the first login, subscription or listener that a running service still lacks. */
+export async function findMissingConnection(running: RunningService): Promise<ReadinessProblem | null> {
+  const { service, journal, subscriptions } = running;
+  const database = awaitedDatabase(service, journal);
+  if (database !== null) return { what: 'login', name: database };
+  const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
+  const missing = missingSubscription(subscriptions, sent, journal);
+  if (missing) return missing;
+  for (const name of requestTargets(service)) if (!(await running.isListening(name))) return { what: 'listener', name };
+  return null;
+}

@@ -1,0 +1,25 @@
+import type { Cluster } from '../../servers/wire/kafka/cluster.js';
+
+/**
+ * Keeps a delayed consumer in its group. Kafka would otherwise reject its offset commit and redeliver the record, which
+ * would hide that the consumer dropped it. This has no effect on a real cluster.
+ */
+export class SessionExpiry {
+  #holders = 0;
+
+  constructor(readonly getCluster: () => Cluster) {}
+
+  /** Restarts the session timeout of every member. */
+  renew(): void {
+    this.getCluster().setSessionExpiry?.(this.#holders === 0);
+  }
+
+  /** If `work` rejects, the run is over, and expiry stays off. */
+  async disableDuring(work: () => Promise<unknown>): Promise<void> {
+    this.#holders++;
+    this.renew();
+    await work();
+    this.#holders--;
+    this.renew();
+  }
+}

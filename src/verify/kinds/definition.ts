@@ -1,0 +1,18 @@
+import type { Evidence } from '../model/evidence.js';
+import type { RunRecord } from '../model/observations.js';
+import type { Fault, FaultPoint, Schedule } from '../model/schedule.js';
+import type { PlanningContext } from '../plan/planning.js';
+import type { Injection, InjectionContext } from '../run/faults/injection.js';
+
+/** Everything that distinguishes one kind of schedule from the others. */
+export interface KindDefinition<Injected extends Fault = Fault> {
+  plan(planning: PlanningContext): Schedule<Injected>[];
+  /** Arms a planned fault. Its waits record what ended them in `Journal.observations`. */
+  inject(fault: Injected, context: InjectionContext): Injection;
+  /** Decides what a run without a difference proves. */
+  checkEvidence(run: RunRecord): Evidence;
+  /** Whether the fault is especially likely to reveal a bug here. Such a schedule runs first, and with `--quick`. */
+  isPromising(site: FaultPoint, isRequest: boolean, schedule: Schedule): boolean;
+  /** Whether clients reconnect with their own backoff, so that they get the recovery timeout before we restart them. */
+  readonly waitsBeforeRestart: boolean;
+}

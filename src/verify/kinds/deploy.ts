@@ -1,0 +1,19 @@
+import { tested } from '../model/evidence.js';
+import type { SideEffectFault } from '../model/schedule.js';
+import { planBacklogs } from '../plan/backlogs.js';
+import { assignIds, selectWorkFaultPoints, serialDraft } from '../plan/planning.js';
+import { holdDuringShutdown } from '../run/faults/while-held.js';
+import type { KindDefinition } from './definition.js';
+import { requireFaults, requireFeed } from './requirements.js';
+
+/** Sends SIGTERM while a side effect is in flight, and then starts the service again. */
+export const deployKind: KindDefinition<SideEffectFault> = {
+  plan(planning) {
+    const serial = selectWorkFaultPoints(planning).map((site) => serialDraft({ kind: 'sigterm', site }));
+    return assignIds('deploy', [...planBacklogs(planning).deploy, ...serial]);
+  },
+  inject: (fault, context) => holdDuringShutdown(fault, context, () => context.harness.restart('terminated')),
+  checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? tested,
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};

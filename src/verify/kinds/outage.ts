@@ -1,0 +1,120 @@
+import { notTested, tested } from '../model/evidence.js';
+import type { RunRecord } from '../model/observations.js';
+import { firstFaultPoint, type SideEffect, type SideEffectFault } from '../model/schedule.js';
+import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
+import { outageAttempts, timing, watchTimes } from '../model/timing.js';
+import { isBackground } from '../plan/fault-points.js';
+import { assignIds, planAtSideEffects } from '../plan/planning.js';
+import { SideEffectInjection } from '../run/faults/at-side-effect.js';
+import type { InjectionContext } from '../run/faults/injection.js';
+import { followSideEffects } from '../run/faults/while-held.js';
+import type { KindDefinition } from './definition.js';
+import { requireFaults } from './requirements.js';
+
+const acknowledgements: readonly SideEffect['kind'][] = ['offset-commit', 'send-offsets', 'confirm'];
+
+/** The range of the factor by which a backoff is assumed to grow. */
+const backoffGrowth = { min: 2, max: 5 };
+
+/** Rejects a side effect until the service gives up or has used all the attempts. */
+export const outageKind: KindDefinition<SideEffectFault> = {
+  plan: (planning) =>
+    assignIds(
+      'outage',
+      planAtSideEffects(planning, 'outage', ({ site }) => !acknowledgements.includes(site.change.kind)),
+    ),
+  inject: (fault, context) => new OutageInjection(fault, context),
+  checkEvidence(run) {
+    const { outage } = run.observations;
+    if (!outage) return requireFaults(run) ?? notTested({ name: 'not-fired' });
+    const { end, attempts, milliseconds, eventCount } = outage;
+    if (end === 'attempts-used') return tested;
+    const hasRetried = retriesAfter(run, eventCount);
+    if (end === 'gave-up' && !hasRetried) return tested;
+    if (end !== 'timeout' && hasRetried && !run.isExtended) return notTested({ name: 'outage-too-short' });
+    // A correct service may retry forever.
+    return { kind: 'tested', bound: { name: 'outage', milliseconds, attempts } };
+  },
+  isPromising: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
+  waitsBeforeRestart: false,
+};
+
+/** Whether the service repeated the rejected side effect by itself, before we sent an input, aged a row or restarted it. */
+function retriesAfter({ schedule, timeline }: RunRecord, eventCount: number): boolean {
+  const target = firstFaultPoint(schedule)?.change;
+  for (const each of timeline.slice(eventCount)) {
+    if (['input', 'aged', 'service'].includes(each.kind)) break;
+    const change = toSideEffect(each);
+    if (change && target && sideEffectKey(change) === sideEffectKey(target)) return true;
+  }
+  return false;
+}
+
+/** Returns an upper estimate of the pause after the last of these attempts. */
+export function estimateNextBackoff(attemptTimes: readonly number[]): number {
+  const pauses = attemptTimes.slice(1).map((time, at) => time - (attemptTimes[at] ?? time));
+  const [longest = 0, second = longest] = pauses.sort((one, other) => other - one);
+  const growth = Math.min(backoffGrowth.max, Math.max(backoffGrowth.min, longest / Math.max(1, second)));
+  return 1.5 * growth * longest;
+}
+
+class OutageInjection extends SideEffectInjection {
+  /** When each attempt failed, in the journal's observed time. */
+  readonly #attemptTimes: number[] = [];
+  #hasEnded = false;
+
+  constructor(fault: SideEffectFault, context: InjectionContext) {
+    super(fault, context, { wire: 'error', isLasting: true });
+  }
+
+  /** Once a database outage has begun, every commit fails, except background commits. */
+  protected override hits(change: SideEffect): boolean {
+    if (this.#hasEnded) return false;
+    if (!this.hasFired) return super.hits(change);
+    return this.isTarget(change) || (change.kind === 'commit' && !isBackground(change, this.context.baseline));
+  }
+
+  protected override onHit(change: SideEffect): void {
+    const { journal, sessionExpiry } = this.context.harness;
+    if (this.isTarget(change)) this.#attemptTimes.push(journal.observedTime);
+    if (this.#attemptTimes.length >= outageAttempts) this.#hasEnded = true;
+    if (this.recordHit()) this.runInBackground(sessionExpiry.disableDuring(() => this.#sustain()));
+  }
+
+  get #sinceLastAttempt(): number {
+    return this.context.harness.journal.observedTime - (this.#attemptTimes.at(-1) ?? 0);
+  }
+
+  async #sustain(): Promise<void> {
+    const { harness, limits } = this.context;
+    const { journal, service } = harness;
+    const startedAt = harness.now;
+    const sideEffects = followSideEffects(this.context);
+    const isPending = () => this.context.hasLag() || this.context.isFeeding();
+    const wasPending = isPending();
+    // Even after it acknowledges the input, a service may retry from memory or from a table.
+    const maxSilence = () =>
+      Math.max(
+        limits.isExtended ? limits.evidence : Math.max(limits.stall, timing.tail),
+        isPending() ? service.recoveryTimeout : watchTimes(service).schedule,
+        estimateNextBackoff(this.#attemptTimes),
+      );
+    const mayRetry = () => !this.#hasEnded && this.#sinceLastAttempt < maxSilence();
+    const waitEnd = await harness.waitWhile(mayRetry, Math.max(service.recoveryTimeout, timing.outage));
+    const describeEnd = () => {
+      if (this.#hasEnded) return 'attempts-used';
+      if (waitEnd === 'timeout' || this.#sinceLastAttempt >= timing.outage) return 'timeout';
+      return wasPending && !isPending() ? 'gave-up' : 'silence';
+    };
+    journal.observations.outage = {
+      end: describeEnd(),
+      attempts: this.#attemptTimes.length,
+      milliseconds: harness.now - startedAt,
+      eventCount: journal.timeline.length,
+    };
+    this.#hasEnded = true;
+    // The outage may have stretched an exponential backoff past the recovery timeout, so that timeout starts later.
+    const isBackingOff = () => !sideEffects().some((each) => this.isTarget(each));
+    await harness.waitWhile(isBackingOff, estimateNextBackoff(this.#attemptTimes) - this.#sinceLastAttempt);
+  }
+}

@@ -1,0 +1,23 @@
+import { tested } from '../model/evidence.js';
+import type { PoisonFault } from '../model/schedule.js';
+import { assignIds } from '../plan/planning.js';
+import { planPoisonRecords } from '../plan/poison-records.js';
+import { RejectedWriteInjection } from '../run/faults/at-statement.js';
+import { MalformedRecordInjection } from '../run/faults/malformed-record.js';
+import type { KindDefinition } from './definition.js';
+import { requireAvoidableFaults, requireDelivery, requireFeed } from './requirements.js';
+
+/** Puts a record that the service can never process into a backlog. */
+export const poisonKind: KindDefinition<PoisonFault> = {
+  plan: (planning) => assignIds('poison', planPoisonRecords(planning)),
+  inject: (fault, context) =>
+    fault.kind === 'garbage'
+      ? new MalformedRecordInjection(context, fault)
+      : new RejectedWriteInjection(context, fault),
+  checkEvidence(run) {
+    const releasedAt = run.timeline.findLastIndex(({ kind }) => kind === 'backlog');
+    return requireFeed(run) ?? requireDelivery(run, releasedAt) ?? requireAvoidableFaults(run) ?? tested;
+  },
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};

@@ -1,0 +1,51 @@
+import { present } from '../../common/base/assert.js';
+import { tested } from '../model/evidence.js';
+import type { FaultPoint, SideEffect, SideEffectFault } from '../model/schedule.js';
+import { assignIds, selectWorkFaultPoints, serialDraft } from '../plan/planning.js';
+import { SideEffectInjection } from '../run/faults/at-side-effect.js';
+import type { InjectionContext } from '../run/faults/injection.js';
+import type { KindDefinition } from './definition.js';
+import { requireFaults } from './requirements.js';
+
+/** Kills one process right after a side effect, while the others keep running. */
+export const processKind: KindDefinition<SideEffectFault> = {
+  plan(planning) {
+    const { processes } = planning.service;
+    // We cannot tell which process causes a side effect, so each process gets a schedule.
+    const planKills = (site: FaultPoint) =>
+      processes.map(({ name }) => serialDraft({ kind: 'kill-process', site, process: name }));
+    return assignIds('process', processes.length > 1 ? selectWorkFaultPoints(planning).flatMap(planKills) : []);
+  },
+  inject: (fault, context) => new ProcessKillInjection(fault, context),
+  checkEvidence: (run) => requireFaults(run) ?? tested,
+  isPromising: () => false,
+  waitsBeforeRestart: true,
+};
+
+/** Also waits for the baseline's startup time, because the other processes make the service look ready. */
+async function killProcess({ process }: SideEffectFault, { harness, baseline }: InjectionContext): Promise<void> {
+  await harness.restartProcess(present(process, 'process'));
+  await harness.waitWhile(() => true, baseline.runs[0].startMilliseconds);
+}
+
+class ProcessKillInjection extends SideEffectInjection {
+  constructor(fault: SideEffectFault, context: InjectionContext) {
+    super(fault, context, { wire: 'late-reply', afterHit: () => killProcess(fault, context) });
+  }
+
+  protected override hits(change: SideEffect): boolean {
+    const isHit = super.hits(change);
+    if (isHit) this.#freezeVictim().catch((error: unknown) => this.context.harness.fail(error));
+    return isHit;
+  }
+
+  /**
+   * Freezes the process before the write goes through. The kill follows the server's reply, and a NOTIFY or a fetch
+   * could wake the process before that. If no reply arrives, the write is blocked by that process, so it is resumed.
+   */
+  async #freezeVictim(): Promise<void> {
+    const { harness, limits } = this.context;
+    harness.first.instance.freeze(this.fault.process);
+    if ((await harness.waitWhile(() => !this.hasFired, limits.evidence)) === 'timeout') harness.first.instance.thaw();
+  }
+}

@@ -1,0 +1,55 @@
+import { notTested, tested } from '../model/evidence.js';
+import type { SideEffectFault } from '../model/schedule.js';
+import { timing } from '../model/timing.js';
+import { planBacklogs } from '../plan/backlogs.js';
+import { isBusinessEffect } from '../plan/fault-points.js';
+import { assignIds } from '../plan/planning.js';
+import { planRaces } from '../plan/races.js';
+import type { InjectionContext } from '../run/faults/injection.js';
+import { allowTwoPolls, followSideEffects, holdSideEffect, isBlocked } from '../run/faults/while-held.js';
+import type { KindDefinition } from './definition.js';
+import { cannotApply, requireAvoidableFaults, requireFeed } from './requirements.js';
+
+/** Holds one input's side effect while the service works on another input. */
+export const raceKind: KindDefinition<SideEffectFault> = {
+  plan: (planning) => assignIds('race', [...planBacklogs(planning).race, ...planRaces(planning)]),
+  inject: (fault, context) => holdSideEffect(fault, context, (release) => overlapInputs(context, release)),
+  checkEvidence(run) {
+    // An input that is sent out of order may be rejected, or cause different writes.
+    const missing = requireFeed(run) ?? requireAvoidableFaults(run);
+    if (missing) return missing;
+    if (run.observations.race === 'overlapped') return tested;
+    return run.observations.race === 'serialized' ? cannotApply('serialized') : notTested({ name: 'no-overlap' });
+  },
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};
+
+async function overlapInputs(context: InjectionContext, release: () => void): Promise<void> {
+  const { harness, limits, isFeeding, hasLag } = context;
+  const { journal } = harness;
+  const since = journal.timeline.length;
+  const sideEffects = followSideEffects(context);
+  const hasCommitted = () => !isFeeding() && sideEffects().some(({ kind }) => kind === 'commit');
+  const mayWork = () => isFeeding() || journal.idleFor < limits.stall;
+  await harness.waitWhile(
+    async () => !hasCommitted() && mayWork() && !(await isBlocked(context)),
+    Math.min(limits.evidence, timing.requestHold),
+  );
+  const wasBlocked = await isBlocked(context);
+  await allowTwoPolls(context);
+  const hasAnswered = !isFeeding() && journal.timeline.slice(since).some(({ kind }) => kind === 'response');
+  const hasOverlapped = wasBlocked || hasCommitted() || (hasAnswered && !hasLag());
+  release();
+  if (hasOverlapped) journal.observations.race = 'overlapped';
+  else journal.observations.race = (await continuesAfterRelease(context)) ? 'serialized' : 'timeout';
+}
+
+/** Whether the other input finishes within its usual time after the release, which shows that it was waiting. */
+async function continuesAfterRelease(context: InjectionContext): Promise<boolean> {
+  const { harness, limits, isFeeding, hasLag } = context;
+  const sideEffects = followSideEffects(context);
+  // The first side effect is the one that was held.
+  const isWaiting = () => isFeeding() || (hasLag() && sideEffects().filter(isBusinessEffect).length < 2);
+  return (await harness.waitWhile(isWaiting, 2 * limits.processing)) === 'event';
+}

@@ -1,0 +1,20 @@
+import { tested } from '../model/evidence.js';
+import type { SideEffectFault } from '../model/schedule.js';
+import { planBacklogs } from '../plan/backlogs.js';
+import { assignIds } from '../plan/planning.js';
+import { holdDuringShutdown, holdSideEffect } from '../run/faults/while-held.js';
+import { addSecondInstance } from '../run/second-instance.js';
+import type { KindDefinition } from './definition.js';
+import { requireFaults, requireFeed, requireSecondInstance } from './requirements.js';
+
+/** Makes a second instance join or leave the consumer group while a side effect is in flight. */
+export const rebalanceKind: KindDefinition<SideEffectFault> = {
+  plan: (planning) => assignIds('rebalance', planBacklogs(planning).rebalance),
+  inject: (fault, context) =>
+    fault.kind === 'join'
+      ? holdSideEffect(fault, context, (release) => addSecondInstance(context, 'has-asked').then(release))
+      : holdDuringShutdown(fault, context, () => context.harness.stopSecondInstance()),
+  checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? requireSecondInstance(run) ?? tested,
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};

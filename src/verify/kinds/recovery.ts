@@ -1,0 +1,35 @@
+import { present } from '../../common/base/assert.js';
+import { notTested, tested } from '../model/evidence.js';
+import { type Fault, isPoison, type Schedule } from '../model/schedule.js';
+import type { KindDefinition } from './definition.js';
+import { errorKind } from './error.js';
+import { killKind } from './kill.js';
+import { outageKind } from './outage.js';
+import { poisonKind } from './poison.js';
+import { cannotApply, requireFeed } from './requirements.js';
+import { statementKind } from './statement.js';
+
+/** The kinds whose error handling gets a second fault. */
+export const recoveryParents = new Map<Schedule['kind'] | Fault['kind'], KindDefinition>([
+  ['error', errorKind],
+  ['outage', outageKind],
+  ['statement', statementKind],
+  ['poison', poisonKind],
+]);
+
+/** Adds a second fault to a schedule. `planRecoveries` derives these from the results of their parents. */
+export const recoveryKind: KindDefinition = {
+  plan: () => [],
+  inject(fault, context) {
+    const definition = fault.kind === 'kill' ? killKind : recoveryParents.get(isPoison(fault) ? 'poison' : fault.kind);
+    return present<KindDefinition>(definition, 'parent kind').inject(fault, context);
+  },
+  checkEvidence(run) {
+    const { schedule, firedFaults } = run;
+    if (firedFaults === schedule.faults.length) return requireFeed(run) ?? tested;
+    // The parent's run had the targeted side effect, so one run without it is not enough.
+    return firedFaults > 0 && run.isExtended ? cannotApply('not-needed') : notTested({ name: 'not-fired' });
+  },
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};

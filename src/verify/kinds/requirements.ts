@@ -1,0 +1,65 @@
+// The evidence that several kinds need. Each function returns null if the run has it, and otherwise the run's outcome.
+
+import { type CannotApplyReason, notTested, type UntestedOutcome } from '../model/evidence.js';
+import type { RunRecord } from '../model/observations.js';
+import { isOverlapFeed, type SideEffect, type Write } from '../model/schedule.js';
+import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
+
+export const cannotApply = (reason: CannotApplyReason): UntestedOutcome => ({ kind: 'no-occasion', reason });
+
+/** Requires every fault to fire, unless the journal shows the targeted work in fewer, larger operations. */
+export function requireFaults({ schedule, firedFaults, timeline }: RunRecord): UntestedOutcome | null {
+  const missed = schedule.faults[firedFaults];
+  if (!missed) return null;
+  if (!('site' in missed)) return notTested({ name: 'not-fired' });
+  const sentAt = timeline.findIndex((each) => each.kind === 'input' && each.index === missed.site.input);
+  const sideEffects = sentAt < 0 ? [] : timeline.slice(sentAt).flatMap((each) => toSideEffect(each) ?? []);
+  const isBatched = sideEffects.some((each) => includesWork(each, missed.site.change));
+  return isBatched ? cannotApply('batched') : notTested({ name: 'not-fired' });
+}
+
+/** In a batch, an upsert may insert the row that it updates in the baseline, so one matching kind of write is enough. */
+function includesWork(found: SideEffect, target: SideEffect): boolean {
+  if (found.kind !== 'commit' || target.kind !== 'commit') return sideEffectKey(found) === sideEffectKey(target);
+  const hasTable = ({ table }: Write) => found.writes.some((each) => each.table === table);
+  const hasWrite = ({ table, kind }: Write) => found.writes.some((each) => each.table === table && each.kind === kind);
+  return target.writes.every(hasTable) && target.writes.some(hasWrite);
+}
+
+/** Like {@link requireFaults}, for an operation that the service can finish its input without, such as a login. */
+export function requireAvoidableFaults({ schedule, firedFaults }: RunRecord): UntestedOutcome | null {
+  return firedFaults < schedule.faults.length ? cannotApply('not-needed') : null;
+}
+
+/** Requires the inputs to be sent as planned: all of them, to enough instances, and as a backlog if there is one. */
+export function requireFeed(run: RunRecord): UntestedOutcome | null {
+  const { feed } = run.schedule;
+  const { abandoned, backlog } = run.observations;
+  if (!isOverlapFeed(feed)) return null;
+  if (abandoned) return abandoned === 'dependent' ? cannotApply('dependent') : notTested({ name: 'not-fired' });
+  if (backlog === 'synchronous') return cannotApply('synchronous');
+  if (feed.way === 'backlog' && backlog !== 'built') return notTested({ name: 'no-backlog' });
+  return feed.copies === 2 ? requireSecondInstance(run) : null;
+}
+
+export function requireSecondInstance({
+  observations: { secondInstance = 'absent' },
+}: RunRecord): UntestedOutcome | null {
+  switch (secondInstance) {
+    case 'joined':
+      return null;
+    case 'standby':
+      return cannotApply('standby');
+    case 'port-taken':
+      return { kind: 'impossible', why: 'fixed-port' };
+    case 'absent':
+      return notTested({ name: 'no-second-instance' });
+  }
+}
+
+/** Requires a fetch or a response after the timeline event at this index, which is -1 if nothing was sent. */
+export function requireDelivery({ timeline }: RunRecord, sentAt: number): UntestedOutcome | null {
+  if (sentAt < 0) return notTested({ name: 'not-fired' });
+  const isDelivered = timeline.slice(sentAt).some(({ kind }) => kind === 'fetched' || kind === 'response');
+  return isDelivered ? null : notTested({ name: 'not-delivered' });
+}

@@ -1,0 +1,119 @@
+import { serverErrors } from '../../servers/wire/postgres-proxy/real-errors.js';
+import { notTested, tested } from '../model/evidence.js';
+import { isRequest } from '../model/inputs.js';
+import type { RunRecord } from '../model/observations.js';
+import type { TimelineEvent } from '../model/result.js';
+import type { Schedule, ServerRestart } from '../model/schedule.js';
+import { toSideEffect } from '../model/side-effect.js';
+import { timing } from '../model/timing.js';
+import { type PlanningContext, serialDraft } from '../plan/planning.js';
+import { Injection, type InjectionContext } from '../run/faults/injection.js';
+import type { KindDefinition } from './definition.js';
+import { cannotApply, requireFaults } from './requirements.js';
+
+/** Restarts PostgreSQL or Kafka. */
+export const restartKind: KindDefinition<ServerRestart> = {
+  plan: planServerRestarts,
+  inject: (fault, context) => new RestartInjection(fault, context),
+  checkEvidence(run) {
+    const missing = requireFaults(run);
+    if (missing) return missing;
+    const { restart } = run.observations;
+    if (restart) return restart === 'noticed' ? tested : notTested({ name: 'restart-unnoticed' });
+    return hasReconnected(run) ? tested : cannotApply('not-needed');
+  },
+  isPromising: () => false,
+  waitsBeforeRestart: true,
+};
+
+/** The restarts happen after the first input, once the service has opened its long-lived connections. */
+function planServerRestarts({ service, baseline, faultPoints }: PlanningContext): Schedule<ServerRestart>[] {
+  const changes = faultPoints.byInput.flat().map(({ site }) => site.change.kind);
+  const input = Math.min(1, service.input.length - 1);
+  const faults = new Map<string, ServerRestart>();
+  if (changes.includes('commit')) faults.set('postgres', { kind: 'server-restart', server: 'postgres', input });
+  if (changes.includes('produce') || baseline.subscriptions.topics.length > 0)
+    faults.set('kafka', { kind: 'server-restart', server: 'kafka', input });
+  if (baseline.runs[0].streamsSlot)
+    faults.set('silent', { kind: 'server-restart', server: 'postgres', input, isSilent: true });
+  return [...faults].map(([name, fault]) => ({ id: `restart-${name}`, kind: 'restart', ...serialDraft(fault) }));
+}
+
+/** The restart closed every connection, so any later work on that server took a new one. */
+function hasReconnected({ timeline }: RunRecord): boolean {
+  const restart = timeline.findLast((each) => each.kind === 'server');
+  if (!restart) return false;
+  const usesServer = (each: TimelineEvent) =>
+    restart.server === 'postgres'
+      ? each.kind === 'commit'
+      : each.kind === 'fetched' || toSideEffect(each)?.kind === 'produce';
+  return timeline.slice(timeline.indexOf(restart)).some(usesServer);
+}
+
+class RestartInjection extends Injection {
+  #rejectedLogins = 0;
+
+  constructor(
+    readonly fault: ServerRestart,
+    context: InjectionContext,
+  ) {
+    super(context);
+  }
+
+  /**
+   * Takes the server down. A record is sent while PostgreSQL is down. In other cases the input would simply fail, so
+   * this waits until the server is back.
+   */
+  override async prepare(): Promise<void> {
+    const { harness } = this.context;
+    const { journal, servers, service } = harness;
+    const { server, input, isSilent } = this.fault;
+    if (isSilent) {
+      const streams = servers.proxy?.streams() ?? [];
+      for (const stream of streams) stream.goSilent();
+      journal.add({ kind: 'server', server, what: 'silent' });
+      if (streams.length > 0) this.recordHit();
+      return;
+    }
+    const resume = server === 'kafka' ? servers.port.startOutage() : this.#stopPostgres();
+    journal.add({ kind: 'server', server, what: 'away' });
+    this.recordHit();
+    const sendsMeanwhile = server === 'postgres' && !isRequest(service.input[input]);
+    const minDowntime = harness.waitWhile(() => true, timing.serverDowntime);
+    const downtime = Promise.all([minDowntime, sendsMeanwhile && this.#awaitReaction()]).then(() => {
+      resume();
+      journal.add({ kind: 'server', server, what: 'back' });
+    });
+    this.runInBackground(downtime);
+    if (!sendsMeanwhile) await downtime;
+  }
+
+  /** Closes the sessions, and counts the logins that it rejects until the returned function is called. */
+  #stopPostgres(): () => void {
+    const { proxy, watchers } = this.context.harness.servers;
+    let isDown = true;
+    watchers.push({
+      login: () => {
+        if (!isDown) return null;
+        this.#rejectedLogins++;
+        return serverErrors.startingUp;
+      },
+    });
+    const acceptLogins = proxy?.startOutage();
+    acceptLogins?.();
+    return () => (isDown = false);
+  }
+
+  /** Waits until the service has the record, and either tries to reconnect or acknowledges it. It may also exit. */
+  async #awaitReaction(): Promise<void> {
+    const { harness, limits } = this.context;
+    const { journal } = harness;
+    const since = journal.timeline.length;
+    const hasEvent = (kind: TimelineEvent['kind']) => journal.timeline.slice(since).some((each) => each.kind === kind);
+    const hasTried = () => this.#rejectedLogins > 0 || journal.lags().length === 0;
+    const hasReacted = () => hasEvent('exited') || (hasEvent('fetched') && hasTried());
+    const end = await harness.waitWhile(() => !hasReacted(), limits.evidence);
+    // A consumer may stop fetching while it cannot reach its database.
+    journal.observations.restart = end === 'event' || this.#rejectedLogins > 0 ? 'noticed' : 'timeout';
+  }
+}

@@ -1,0 +1,17 @@
+import { tested } from '../model/evidence.js';
+import { mayRepeat } from '../model/inputs.js';
+import type { KindDefinition } from './definition.js';
+import { requireDelivery } from './requirements.js';
+
+/** Sends each repeatable input a second time, and injects no fault. */
+export const twiceKind: KindDefinition<never> = {
+  plan: ({ service }) =>
+    service.input.some(mayRepeat) ? [{ id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] }] : [],
+  inject: (fault) => fault,
+  checkEvidence(run) {
+    const repeatedAt = run.timeline.findLastIndex((each) => each.kind === 'input' && each.isRepeat);
+    return requireDelivery(run, repeatedAt) ?? tested;
+  },
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};

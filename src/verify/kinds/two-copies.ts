@@ -1,0 +1,58 @@
+import { notTested, tested } from '../model/evidence.js';
+import type { SideEffectFault } from '../model/schedule.js';
+import { assignIds, mayHandleRecord, planAtSideEffects } from '../plan/planning.js';
+import type { InjectionContext } from '../run/faults/injection.js';
+import { allowTwoPolls, followSideEffects, holdSideEffect, isBlocked } from '../run/faults/while-held.js';
+import { awaitSecondInstance } from '../run/second-instance.js';
+import type { KindDefinition } from './definition.js';
+import { requireFaults, requireSecondInstance } from './requirements.js';
+
+/** Freezes the service at a commit until a second instance takes over the record. The first then commits late. */
+export const twoCopiesKind: KindDefinition<SideEffectFault> = {
+  plan: (planning) =>
+    assignIds(
+      'two-copies',
+      planning.allowsSecondInstance ? planAtSideEffects(planning, 'takeover', mayHandleRecord) : [],
+    ),
+  inject: (fault, context) =>
+    holdSideEffect(fault, context, async (release) => {
+      context.harness.freeze();
+      await takeOver(context);
+      context.harness.thaw();
+      release();
+    }),
+  checkEvidence(run) {
+    const { takeover } = run.observations;
+    if (takeover?.end === 'taken-over') return tested;
+    // The second instance may correctly wait forever for the first one's claim.
+    if (takeover) return { kind: 'tested', bound: { name: 'hold', milliseconds: takeover.milliseconds } };
+    return requireFaults(run) ?? requireSecondInstance(run) ?? notTested({ name: 'no-second-instance' });
+  },
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};
+
+async function takeOver(context: InjectionContext): Promise<void> {
+  const { harness, limits } = context;
+  const { journal } = harness;
+  await harness.startSecondInstance(true);
+  const since = journal.timeline.length;
+  const sideEffects = followSideEffects(context);
+  // Startup, such as a migration, may block on a lock that the frozen instance holds.
+  const hasStarted = async () => (await harness.readinessProblem()) === null || (await isBlocked(context));
+  if (!(await awaitSecondInstance(context, hasStarted))) return;
+  const startedAt = harness.now;
+  const hasCommitted = () => sideEffects().some(({ kind }) => kind === 'commit');
+  // If the offset is already committed, the second instance can only find the work in a table, and may skip it.
+  const mayWork = () => journal.lags().length > 0 || journal.idleFor < limits.processing;
+  const end = await harness.waitWhile(
+    async () => !hasCommitted() && mayWork() && !(await isBlocked(context)),
+    limits.evidence,
+  );
+  await allowTwoPolls(context);
+  const milliseconds = harness.now - startedAt;
+  const hasFetched = journal.timeline.slice(since).some(({ kind }) => kind === 'fetched');
+  // Lag that the baseline also has may belong to records that are not redelivered.
+  if (end === 'event' || hasFetched || !context.hasLag())
+    journal.observations.takeover = { end: end === 'event' ? 'taken-over' : 'timeout', milliseconds };
+}

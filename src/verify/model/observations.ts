@@ -1,0 +1,32 @@
+import type { TimelineEvent } from './result.js';
+import type { Schedule } from './schedule.js';
+
+/** What ended each of a run's waits. A property is missing if the run never got to that wait. */
+export interface Observations {
+  hold?: { readonly end: 'acknowledged' | 'timeout'; readonly milliseconds: number };
+  outage?: {
+    readonly end: 'attempts-used' | 'gave-up' | 'silence' | 'timeout';
+    readonly attempts: number;
+    readonly milliseconds: number;
+    /** The length of the timeline when the outage ended. */
+    readonly eventCount: number;
+  };
+  secondInstance?: 'joined' | 'standby' | 'port-taken' | 'absent';
+  /** With `timeout`, the second instance has the record, but neither finished it nor waited for a lock. */
+  takeover?: { readonly end: 'taken-over' | 'timeout'; readonly milliseconds: number };
+  race?: 'overlapped' | 'serialized' | 'timeout';
+  backlog?: 'built' | 'synchronous' | 'timeout';
+  restart?: 'noticed' | 'timeout';
+  /** Set if the run stopped because an input that was sent out of order remained unhandled. */
+  abandoned?: 'dependent' | 'timeout';
+}
+
+/** The journal of a run that found no difference. Unless it was abandoned, the service finished the inputs it got. */
+export interface RunRecord {
+  readonly schedule: Schedule;
+  readonly firedFaults: number;
+  readonly timeline: readonly TimelineEvent[];
+  readonly observations: Readonly<Observations>;
+  /** Whether this was the rerun with longer limits. */
+  readonly isExtended: boolean;
+}

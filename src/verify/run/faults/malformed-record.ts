@@ -1,0 +1,32 @@
+import type { PoisonFault } from '../../model/schedule.js';
+import type { SendInput } from '../../service-file/service.js';
+import { Injection, type InjectionContext } from './injection.js';
+
+/** A malformed record. The value is not JSON, and its first byte rules out Protobuf and the Schema Registry format. */
+export const malformedRecord = { key: 'inbox-sim', value: '?not a message' };
+
+export class MalformedRecordInjection extends Injection {
+  constructor(
+    context: InjectionContext,
+    readonly fault: PoisonFault,
+  ) {
+    super(context);
+  }
+
+  /**
+   * Produces the malformed record with a distinct key and no headers. Otherwise an inbox could treat the real input as
+   * its duplicate.
+   */
+  override async prepare(): Promise<void> {
+    const { harness } = this.context;
+    const next = harness.service.input[this.fault.input] as SendInput;
+    harness.journal.add({ kind: 'garbage', topic: next.topic });
+    await harness.client.produce({
+      ...next,
+      ...malformedRecord,
+      partition: harness.client.partitionOf(next),
+      headers: [],
+    });
+    this.recordHit();
+  }
+}
