@@ -14,7 +14,7 @@ const verifications = [
   'test/project/docs/verify-commands.test.ts',
   'test/releases/service.test.ts',
   'test/verify/{busy,cases,launch}/*.test.ts',
-  'test/verify/{cdc,company,ending,postgres,instance-pool,slow-services,two-databases,verify}.test.ts',
+  'test/verify/{cdc,company,ending,postgres,instance-pool,leases,slow-services,two-databases,verify}.test.ts',
 ];
 
 /** The slowest files start first, so that no core is idle at the end. */

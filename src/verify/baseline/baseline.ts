@@ -8,6 +8,7 @@ import { CannotVerify, type Progress } from '../model/result.js';
 import { timing, watchTimes } from '../model/timing.js';
 import { baselineMismatchError } from './baseline-checks.js';
 import { type BaselineRunOptions, quietTimeFor, runBaseline } from './baseline-run.js';
+import { findHeartbeatTables } from './heartbeats.js';
 import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { BackgroundWritesError } from './wait-until-idle.js';
 
@@ -183,7 +184,7 @@ class BaselineRecorder {
 
   #recordObservations([first, second]: readonly [BaselineRun, BaselineRun]): void {
     const seen = this.#observations;
-    const background = union(seen.background, second.startWrites);
+    const background = union(seen.background, second.startWrites, findHeartbeatTables(first, second));
     const run = second.checkpoints.map(({ state }) => state);
     this.#observations = {
       background,

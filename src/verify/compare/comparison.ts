@@ -1,4 +1,5 @@
 import type { State, Table } from '../model/state.js';
+import { deletedRowFilter, findDeletedRows } from './deleted-rows.js';
 import type { IgnoredItem, Place } from './difference.js';
 import { type MergedFacts, mergeDuplicates } from './duplicates.js';
 import { type Entry, fieldKey, type Leaf } from './entries.js';
@@ -63,7 +64,9 @@ export class StateComparator {
       this.roles.placeRole(entry.place, entry.table).kind === 'inbox' &&
       this.isIgnoredEntry(entry);
     const noted = new Set(entries[1]?.filter(isNote).map(rowKey));
-    const extra = matching.extra.filter((fact) => !mergedFound?.harmless.has(fact));
+    // A deleted row may stand in for an expected one, but is never reported: the database does not hold it.
+    const isDeleted = deletedRowFilter(foundState);
+    const extra = matching.extra.filter((fact) => !mergedFound?.harmless.has(fact) && !isDeleted(fact.entry));
     const failed = extra.length > 0 ? this.groupFailedRows(found) : new Map<string, Role[]>();
     const isFailedAttempt = (fact: Fact) => {
       const role = failed.get(normalizeFact(fact))?.pop();
@@ -98,7 +101,7 @@ export class StateComparator {
   withCleanedRows(state: State): State {
     if (state.deleted.length === 0) return state;
     const tables = state.tables.map((table) => {
-      const rows = state.deleted.flatMap((each) => (each.table === table.name ? [each.row] : []));
+      const rows = findDeletedRows(state, table);
       if (rows.length === 0 || !this.roles.isCleanedUp(table.name)) return table;
       this.onIgnored({ place: { kind: 'table', name: table.name }, field: null, why: 'cleanup' });
       return { ...table, rows: [...table.rows, ...rows] };

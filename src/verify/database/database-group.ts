@@ -1,10 +1,12 @@
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import { multiDatabaseNames, qualifyTable, splitStatement } from '../model/database-names.js';
+import type { TimeMove } from '../model/aging.js';
+import { multiDatabaseNames, qualifyTable, splitStatement, splitTable } from '../model/database-names.js';
 import { CannotVerify } from '../model/result.js';
 import type { Shift, Table } from '../model/state.js';
 import type { Service, SetupStep } from '../service-file/service.js';
 import type { Database } from './database.js';
 import type { Databases } from './databases.js';
+import type { MoveResult } from './move-times.js';
 import type { RowSnapshot } from './row-snapshot.js';
 import { shiftSequences } from './shift-sequences.js';
 
@@ -85,6 +87,11 @@ export class DatabaseGroup {
     return (await this.#forEachDatabase(({ database }, at) => database.restoreRows(snapshots[at] ?? []))).every(
       Boolean,
     );
+  }
+
+  async moveTimes(name: string, moves: readonly TimeMove[]): Promise<MoveResult> {
+    const { database, table } = this.members.length > 1 ? splitTable(name) : { database: null, table: name };
+    return (await this.#findByName(database)?.moveTimes(table, moves)) ?? 'refused';
   }
 
   /** Advances each sequence by an amount that is unique across all databases. */

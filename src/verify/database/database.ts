@@ -7,8 +7,10 @@ import { literal } from '../../servers/postgres/sql/quote.js';
 import { slotPrefix } from '../../servers/wire/postgres-proxy/replication/slot-names.js';
 import { slotSql } from '../../servers/wire/postgres-proxy/replication/slot-sql.js';
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
+import type { TimeMove } from '../model/aging.js';
 import type { Table } from '../model/state.js';
 import { InternalSession } from './internal-session.js';
+import { type MoveResult, moveTimes } from './move-times.js';
 import { rollBackPrepared } from './roll-back-prepared.js';
 import { type RowSnapshot, restoreRows, snapshotRows } from './row-snapshot.js';
 import { runFile, type SqlFile } from './run-file.js';
@@ -119,6 +121,10 @@ export class Database {
   /** Returns whether the rows were restored. */
   restoreRows(snapshot: RowSnapshot): Promise<boolean> {
     return this.#withConnection((connection) => restoreRows(connection, snapshot));
+  }
+
+  moveTimes(table: string, moves: readonly TimeMove[]): Promise<MoveResult> {
+    return this.#withConnection((connection) => moveTimes(connection, table, moves));
   }
 
   /** Whether a statement of the service can see our triggers in the catalog. */

@@ -11,8 +11,10 @@ export const isUserTable = `c.relkind IN ('r', 'p') AND c.relpersistence <> 't' 
 /** The SQLSTATEs for a lock timeout, a deadlock, and a concurrently dropped schema, table, column or trigger. */
 const transientCodes = ['55P03', '40P01', '3F000', '42P01', '42703', '42704'];
 
+export const isTransient = ({ code }: SqlFailure): boolean => transientCodes.includes(code);
+
 /** Throws unless the failure was caused by the service's concurrent activity, in which case a retry may succeed. */
-export function throwUnlessTransient({ code, message }: SqlFailure, address: ServerAddress): void {
-  if (!transientCodes.includes(code))
-    throw new ServerUnavailable('other', address.place, withoutSecrets(message, address));
+export function throwUnlessTransient(failure: SqlFailure, address: ServerAddress): void {
+  if (!isTransient(failure))
+    throw new ServerUnavailable('other', address.place, withoutSecrets(failure.message, address));
 }

@@ -17,10 +17,12 @@ import type { Exit } from './supervisor.js';
 type WithoutTimestamp<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
 
 /** These limits bound memory use if a service never becomes idle. */
-const journalLimits = { timeline: 10_000, statements: 1000, parameterBytes: 10_000 };
+const journalLimits = { timeline: 10_000, statements: 1000, statementLength: 20_000, parameterBytes: 10_000 };
 
 /** When a statement last ran, and the longest interval between its executions. */
 interface StatementTimes {
+  /** The original text of the last execution. */
+  readonly text: string;
   readonly last: number;
   readonly longestPause: number;
 }
@@ -178,6 +180,7 @@ export class Journal {
     if (!known) this.newStatementAt = now;
     if (known || this.statements.size < journalLimits.statements)
       this.statements.set(shape, {
+        text: text.slice(0, journalLimits.statementLength),
         last: now,
         longestPause: known ? Math.max(known.longestPause, now - known.last) : 0,
       });

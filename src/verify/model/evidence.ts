@@ -1,7 +1,10 @@
 // A correct final state is a pass only if the run also shows that the fault took its intended shape.
 
+import type { AgingProblem } from './aging.js';
+
 /** Why a schedule has no verdict. The report has a text for each reason, which says what to change. */
 export type NotTestedReason =
+  | AgingProblem
   | { readonly name: 'not-fired' }
   | { readonly name: 'not-delivered' }
   | { readonly name: 'no-overlap' }
@@ -14,6 +17,9 @@ export type NotTestedReason =
 
 /** Whether to rerun the schedule alone, with longer limits, before reporting it as not tested. */
 export const rerunMayHelp: Readonly<Record<NotTestedReason['name'], boolean>> = {
+  'slow-sweeper': false,
+  'cannot-age': false,
+  'aging-interferes': false,
   'not-fired': true,
   'not-delivered': true,
   'no-overlap': true,

@@ -48,6 +48,8 @@ export type TimelineEvent = { readonly at: number } & (
       /** Set if the event affects only this process. */
       readonly process?: string;
     }
+  /** We moved these `table.column` timestamps back in the rows of abandoned work. */
+  | { readonly kind: 'aged'; readonly columns: readonly string[] }
   /** The process exited on its own and will be restarted. */
   | { readonly kind: 'exited'; readonly process: string; readonly status: string }
 );
@@ -71,6 +73,8 @@ export interface Finding {
   /** The index of the input after which the state differs from the baseline. */
   readonly input: number;
   readonly differences: readonly Difference[];
+  /** The inbox, outbox or queue tables that still hold the missing work. */
+  readonly pending?: readonly string[];
   /** Whether the consumer had no committed offset, and started at the end of the log after its restart. */
   readonly startsAtLatest: boolean;
   /** Whether a consumer received a record from an aborted Kafka transaction. */

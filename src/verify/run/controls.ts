@@ -1,6 +1,8 @@
 import type { Baseline } from '../baseline/baseline.js';
+import { type AgedColumns, columnNames } from '../model/aging.js';
 import type { State } from '../model/state.js';
 import { timing } from '../model/timing.js';
+import { runAgedControl } from './aging/aged-control.js';
 import { type InputOrder, runIdleControl, runOrderControl } from './control-run.js';
 import type { InstancePool } from './instance-pool.js';
 import type { Priority, RunQueue } from './run-queue.js';
@@ -29,6 +31,13 @@ export class ControlRuns {
     const milliseconds = (isLong ? recoveryTimeout : 0) + Math.min(recoveryTimeout, timing.tail);
     return this.#runCached(`${input} ${isLong}`, () =>
       this.queue.withPermit('first', (permit) => runIdleControl(pool, permit, input, milliseconds)),
+    );
+  }
+
+  /** Whether aging these columns after the input changes the result even without a fault. */
+  isChangedByAging(input: number, aged: AgedColumns): Promise<boolean> {
+    return this.#runCached(`${input} aged ${columnNames(aged.columns)}`, () =>
+      this.queue.withPermit('first', (permit) => runAgedControl(this.pool, permit, input, aged)),
     );
   }
 

@@ -1,5 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import type { Baseline } from '../baseline/baseline.js';
+import type { Difference } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import type { Lag } from '../harness/kafka-view.js';
 import { hasSuccessStatus, isSuccess, type Reply } from '../harness/reply.js';
@@ -50,6 +51,13 @@ export class Goal {
 
   alsoAccept(isCorrect: (state: State) => boolean): void {
     [this.#accepts, this.#lastComparison] = [isCorrect, null];
+  }
+
+  /** Returns the closest correct state, and the differences from it. */
+  compare(found: State): { expected: State; differences: Difference[] } {
+    return [this.after.state, ...this.alternativeStates]
+      .map((expected) => ({ expected, differences: this.baseline.checker.compare(expected, found) }))
+      .reduce((closest, each) => (each.differences.length < closest.differences.length ? each : closest));
   }
 
   /** Compares only the state. Unlike {@link reach}, it checks neither offsets nor readiness. */

@@ -1,8 +1,10 @@
 import type { Difference } from '../compare/difference.js';
+import type { AgedColumns } from '../model/aging.js';
 import type { Finding, StuckDiagnosis } from '../model/result.js';
 import type { State } from '../model/state.js';
 import { retryLoopErrors } from '../model/timing.js';
 import { hasNoExternalState } from '../service-file/external-state.js';
+import { workQueues } from './aging/waiting-times.js';
 import type { InputOrder } from './control-run.js';
 import type { Goal, GoalResult } from './goal.js';
 
@@ -16,6 +18,8 @@ export interface UnconfirmedFinding {
   readonly mayBeUndone: boolean;
   /** Set if the run ended early because it first needs control runs with these input orders. */
   readonly neededControlRuns?: readonly InputOrder[];
+  /** Set if the difference appeared after aging, and so needs a control run that is aged alike. */
+  readonly aged?: AgedColumns;
 }
 
 export interface RecoveryWait {
@@ -30,6 +34,9 @@ export interface RecoveryWait {
 
 /** Activity extends the wait for recovery, but by at most this many recovery timeouts. */
 export const maxRecoveryTimeouts = 3;
+
+/** The polling interval during a long wait, in milliseconds. */
+export const recoveryPoll = 250;
 
 /** Returns a key that is equal for findings with the same diagnosis, places and fields. */
 export function findingSignature({ diagnosis, differences }: Finding): string {
@@ -46,67 +53,107 @@ export async function waitForRecovery(goal: Goal, waiting: RecoveryWait): Promis
   const latest = harness.now + maxRecoveryTimeouts * recoveryTimeout;
   const end = () => Math.min(harness.journal.activeAt, latest) + recoveryTimeout;
   waiting.onWaitStart(end);
-  for (; harness.now < end(); await harness.pause(250))
+  for (; harness.now < end(); await harness.pause(recoveryPoll))
     if ((await goal.match()) !== 'stalled') return goal.reach(baseline.quietTime);
   return 'stalled';
 }
 
-/**
- * Reports duplicated work immediately, because waiting cannot undo it. An extra inbox or outbox row does not count,
- * because it may still be deleted.
- */
-export async function detectDuplicatedWork(goal: Goal, before: State): Promise<UnconfirmedFinding | null> {
-  const { harness, baseline, mayBeUndone } = goal;
-  const state = await harness.state();
-  const finding = buildFinding(goal, before, state, false);
-  const { diagnosis, differences } = finding;
+/** An extra inbox or outbox row does not count, because it may still be deleted. */
+export function isDuplicatedWork({ baseline }: Goal, { diagnosis, differences }: Finding): boolean {
   const messageTables = baseline.checker.roles.tablesWithRole('inbox', 'outbox', 'unsent-outbox');
-  const isFinal =
+  return (
     diagnosis.name === 'doubled' &&
     differences.every(({ kind }) => kind !== 'missing') &&
-    differences.some(({ place }) => place.kind !== 'table' || !messageTables.includes(place.name));
-  return isFinal && (await goal.match()) === 'stalled' ? { finding, state, hasWaited: false, mayBeUndone } : null;
+    differences.some(({ place }) => place.kind !== 'table' || !messageTables.includes(place.name))
+  );
 }
 
-/** Restarts a stalled service, and waits up to the recovery timeout so that its leases and backoffs can expire. */
+/** Reports duplicated work immediately, because waiting cannot undo it. */
+export async function detectDuplicatedWork(goal: Goal, before: State): Promise<UnconfirmedFinding | null> {
+  const state = await goal.harness.state();
+  const finding = buildFinding(goal, before, state, false);
+  const isFinal = isDuplicatedWork(goal, finding) && (await goal.match()) === 'stalled';
+  return isFinal ? { finding, state, hasWaited: false, mayBeUndone: goal.mayBeUndone } : null;
+}
+
+export type RecoveryResult = Exclude<GoalResult, 'stalled'> | UnconfirmedFinding;
+
+interface RestartHooks {
+  /** Called if the state still differs when the long wait starts. */
+  onRecoveryWait(candidate: UnconfirmedFinding): void;
+  /** Called before each look at the stalled service. */
+  onPoll(): Promise<void>;
+}
+
+/**
+ * Restarts a stalled service. First it gets its usual time to reach the goal. If it stalls again and work may still be
+ * pending, it gets the recovery timeout, so that its timers can fire.
+ */
 export async function restartAndWaitForRecovery(
   goal: Goal,
   before: State,
   waiting: RecoveryWait,
-  onRecoveryWait: (candidate: UnconfirmedFinding) => void,
-): Promise<Exclude<GoalResult, 'stalled'> | UnconfirmedFinding> {
-  const { harness, baseline, mayBeUndone } = goal;
+  hooks: RestartHooks,
+): Promise<RecoveryResult> {
+  const { harness, baseline } = goal;
   const { journal, service } = harness;
   await harness.restart('stopped');
-  const restartedAt = harness.now;
-  const end = () =>
-    Math.min(journal.activeAt, restartedAt + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout) +
-    service.recoveryTimeout;
-  let waitingSince: number | null = null;
-  for (; ; await harness.pause(waitingSince === null ? 0 : 250)) {
-    const goalResult =
-      waitingSince !== null && (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(baseline.quietTime);
-    if (goalResult !== 'stalled') return goalResult;
-    const [state, match, notReady] = [await harness.state(), await goal.match(), await harness.readinessProblem()];
-    const isIdle = !notReady && !harness.detectCrashLoop() && journal.idleFor >= goal.stallTimeout;
-    const hasTimedOut =
-      harness.now >= end() &&
-      (!notReady || harness.detectCrashLoop() !== null || journal.idleFor > service.startTimeout);
-    // A consumer may skip a duplicate without a commit. The next record's commit covers it.
-    if (match !== 'stalled' && isIdle && journal.sqlErrors < (hasTimedOut ? retryLoopErrors : 1)) return match;
-    const finding = buildFinding(goal, before, state, notReady !== null);
-    const canSkipWait = () =>
-      waiting.silentSignatures.has(findingSignature(finding)) || hasNoPendingWork(goal, before, state);
-    if (isIdle && goal.lags().length === 0 && canSkipWait()) return { finding, state, hasWaited: false, mayBeUndone };
-    if (hasTimedOut) {
-      const isSilent = journal.statementTimesFor(state.tables).every(({ last }) => last < (waitingSince ?? 0));
-      if (isSilent) waiting.silentSignatures.add(findingSignature(finding));
-      return { finding, state, hasWaited: true, mayBeUndone };
-    }
-    if (waitingSince === null && match === 'stalled') onRecoveryWait({ finding, state, hasWaited: false, mayBeUndone });
-    if (waitingSince === null) waiting.onWaitStart(end);
-    waitingSince ??= harness.now;
+  const latest = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
+  const end = () => Math.min(journal.activeAt, latest) + service.recoveryTimeout;
+  const inspect = () => hooks.onPoll().then(() => inspectStall(goal, before, waiting, end));
+
+  const afterRestart = await goal.reach(baseline.quietTime);
+  if (afterRestart !== 'stalled') return afterRestart;
+  let stall = await inspect();
+  if (stall.kind === 'pending') {
+    if (stall.differs) hooks.onRecoveryWait(stall.result);
+    waiting.onWaitStart(end);
   }
+
+  const waitingSince = stall.kind === 'pending' ? harness.now : 0;
+  while (stall.kind === 'pending') {
+    await harness.pause(recoveryPoll);
+    const reached = (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(baseline.quietTime);
+    if (reached !== 'stalled') return reached;
+    stall = await inspect();
+  }
+
+  if (stall.kind === 'timed-out') {
+    const isSilent = journal.statementTimesFor(stall.result.state.tables).every(({ last }) => last < waitingSince);
+    if (isSilent) waiting.silentSignatures.add(findingSignature(stall.result.finding));
+  }
+  return stall.result;
+}
+
+/** `settled` means that waiting would change nothing. `differs` is false if only offsets or readiness are missing. */
+type Stall =
+  | { readonly kind: 'settled'; readonly result: RecoveryResult }
+  | { readonly kind: 'timed-out'; readonly result: UnconfirmedFinding }
+  | { readonly kind: 'pending'; readonly result: UnconfirmedFinding; readonly differs: boolean };
+
+async function inspectStall(goal: Goal, before: State, waiting: RecoveryWait, end: () => number): Promise<Stall> {
+  const { harness, mayBeUndone } = goal;
+  const { journal, service } = harness;
+  const state = await harness.state();
+  const match = await goal.match();
+  const isReady = (await harness.readinessProblem()) === null;
+  const isCrashing = harness.detectCrashLoop() !== null;
+  const isStarting = !isReady && !isCrashing && journal.idleFor <= service.startTimeout;
+  const isIdle = isReady && !isCrashing && journal.idleFor >= goal.stallTimeout;
+  const hasTimedOut = harness.now >= end() && !isStarting;
+
+  // A consumer may skip a duplicate without a commit. The next record's commit covers it.
+  const mayBeRetrying = journal.sqlErrors >= (hasTimedOut ? retryLoopErrors : 1);
+  if (match !== 'stalled' && isIdle && !mayBeRetrying) return { kind: 'settled', result: match };
+
+  const finding = buildFinding(goal, before, state, !isReady);
+  const result = { finding, state, hasWaited: false, mayBeUndone };
+  if (isIdle && goal.lags().length === 0) {
+    const wasSilentBefore = waiting.silentSignatures.has(findingSignature(finding));
+    if (wasSilentBefore || hasNoPendingWork(goal, before, state)) return { kind: 'settled', result };
+  }
+  if (hasTimedOut) return { kind: 'timed-out', result: { ...result, hasWaited: true } };
+  return { kind: 'pending', result, differs: match === 'stalled' };
 }
 
 /**
@@ -122,9 +169,7 @@ function hasNoPendingWork({ harness, baseline, after }: Goal, before: State, sta
 
 export function buildFinding(goal: Goal, before: State, found: State, isDown: boolean): Finding {
   const { harness, baseline, input } = goal;
-  const [expected, differences] = [goal.after.state, ...goal.alternativeStates]
-    .map((end) => [end, baseline.checker.compare(end, found)] as const)
-    .reduce((closest, each) => (each[1].length < closest[1].length ? each : closest));
+  const { expected, differences } = goal.compare(found);
   const stateDiagnosis = differences.length > 0 ? baseline.checker.diagnose({ before, expected, found }) : null;
   const [exit, [lag]] = [harness.detectCrashLoop(), goal.lags()];
   let stuck: StuckDiagnosis | null = null;
@@ -142,5 +187,19 @@ export function buildFinding(goal: Goal, before: State, found: State, isDown: bo
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : baseDiagnosis;
   const mayIgnore = stuck ? [] : baseline.checker.suggestIgnoreEntries(expected, found);
   const news = harness.journal.faultLog.linesNotIn(baseline.runs.flatMap(({ fullLog }) => fullLog));
-  return { diagnosis, input, differences, startsAtLatest, hasReadAborted, mayIgnore, log: harness.log(), news };
+  const pending = workQueues(baseline.checker.roles).filter((table) =>
+    differences.some(({ place, kind }) => place.kind === 'table' && place.name === table && kind !== 'missing'),
+  );
+  const isUnfinished = pending.length > 0 && (diagnosis.name === 'lost' || diagnosis.name === 'half-done');
+  const finding = {
+    diagnosis,
+    input,
+    differences,
+    startsAtLatest,
+    hasReadAborted,
+    mayIgnore,
+    log: harness.log(),
+    news,
+  };
+  return isUnfinished ? { ...finding, pending } : finding;
 }

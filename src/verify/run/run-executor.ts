@@ -1,6 +1,7 @@
 // Runs a schedule once, and checks any difference against the control runs.
 
 import type { Baseline } from '../baseline/baseline.js';
+import { columnNames } from '../model/aging.js';
 import { notTested } from '../model/evidence.js';
 import { isOverlapFeed, type Schedule } from '../model/schedule.js';
 import { ControlRuns } from './controls.js';
@@ -71,6 +72,10 @@ export class RunExecutor {
     const { end, hasFired } = run;
     for (const { entry } of run.questions) this.#knownQuestions.add(entry);
     if (end === 'same') return run;
+    if (end.aged && (await this.#controls.isChangedByAging(end.finding.input, end.aged))) {
+      const evidence = notTested({ name: 'aging-interferes', columns: columnNames(end.aged.columns) });
+      return { ...run, end: 'same', fixedByRestart: null, evidence };
+    }
     options.onUnconfirmed?.(run);
     if (end.finding.diagnosis.name === 'reordered') return run;
     const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#occursWithoutFault(end);

@@ -11,14 +11,8 @@ import type { InputOrder } from './control-run.js';
 import { FaultSequence } from './faults/faults.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
 import { partialCommandQuestions } from './partial-command.js';
-import {
-  buildFinding,
-  detectDuplicatedWork,
-  type RecoveryWait,
-  restartAndWaitForRecovery,
-  type UnconfirmedFinding,
-  waitForRecovery,
-} from './recovery.js';
+import { buildFinding, type RecoveryResult, type RecoveryWait, type UnconfirmedFinding } from './recovery.js';
+import { runRecoveryStages } from './recovery-stages.js';
 import { computeWaitLimits, type WaitLimits } from './wait-limits.js';
 import { reachWithRecoveryTimeout } from './without-fault.js';
 
@@ -35,8 +29,6 @@ export interface DriverContext {
   /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
   finalStateFor(order: InputOrder): State | undefined;
 }
-
-type RecoveryResult = Exclude<GoalResult, 'stalled'> | UnconfirmedFinding;
 
 /** The base class for drivers, which send a schedule's inputs, arm its faults and check the resulting state. */
 export abstract class ScheduleDriver {
@@ -128,27 +120,23 @@ export abstract class ScheduleDriver {
     isExcused: (each: UnconfirmedFinding) => boolean,
   ): Promise<RecoveryResult> {
     const { harness, context } = this;
-    const waiting = context.waitingAt(goal.input);
-    const duplicated = this.hasFired ? await detectDuplicatedWork(goal, before) : null;
-    if (duplicated) return this.refineDiagnosis(duplicated);
-    const withoutRestart = this.waitsBeforeRestart ? await waitForRecovery(goal, waiting) : 'stalled';
-    if (withoutRestart !== 'stalled') return withoutRestart;
-    const differs = this.hasFired && (await goal.match()) === 'stalled';
-    const finding = differs ? buildFinding(goal, before, await harness.state(), false) : null;
-    const end = await restartAndWaitForRecovery(
-      goal,
-      before,
-      waiting,
-      (each) => this.hasFired && !isExcused(each) && this.onUnconfirmed(this.refineDiagnosis(each)),
-    );
-    if (typeof end !== 'object') this.fixedByRestart ??= finding;
-    else if (
+    const end = await runRecoveryStages(goal, before, {
+      waiting: context.waitingAt(goal.input),
+      waitsBeforeRestart: this.waitsBeforeRestart,
+      hasFired: () => this.hasFired,
+      onRecoveryWait: (each) => this.hasFired && !isExcused(each) && this.onUnconfirmed(this.refineDiagnosis(each)),
+      onFixedByRestart: (finding) => {
+        this.fixedByRestart ??= finding;
+      },
+    });
+    if (typeof end !== 'object') return end;
+    if (
       end.finding.diagnosis.name === 'stuck' &&
       (await harness.readinessProblem()) &&
       (await harness.hasExposedTriggers())
     )
       throw new CannotVerify({ kind: 'sees-triggers' });
-    return typeof end === 'object' ? this.refineDiagnosis(end) : end;
+    return this.refineDiagnosis(end);
   }
 
   /** A hook that lets a subclass provide a more specific diagnosis. */

@@ -101,6 +101,10 @@ const knownBug = mapping({
     oneOrMore(oneOfWithAliases('knob-value', knownOutcomes, outcomeAliases)),
   ),
   in: key('The tables, topics and stubs that differ.', oneOrMore(text)),
+  pending: key(
+    'The tables that still hold the unfinished work. If it is gone or marked as done, the item does not apply.',
+    oneOrMore(text),
+  ),
   after: requiredKey(
     'What triggers the bug: kill, error, repeat, overlap or poison.',
     oneOrMore(oneOf('knob-value', triggers)),

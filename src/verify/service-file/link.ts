@@ -77,6 +77,7 @@ export class ServiceLinker {
       known: (parsed.known ?? []).map((bug) => ({
         is: bug.is.map(({ value }) => value),
         in: (bug.in ?? []).map(({ value }) => value),
+        ...(bug.pending && { pending: bug.pending.map(({ value }) => value) }),
         after: bug.after.map(({ value }) => value),
       })),
       isolate: parsed.isolate?.value ?? false,

@@ -78,6 +78,8 @@ export interface KnownBug {
   readonly is: readonly (typeof knownOutcomes)[number][];
   /** The tables, topics and stubs that may differ. */
   readonly in: readonly string[];
+  /** The tables that must still hold the unfinished work. */
+  readonly pending?: readonly string[];
   readonly after: readonly (typeof triggers)[number][];
 }
 

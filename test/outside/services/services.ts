@@ -1,6 +1,7 @@
 import { serviceFiles } from '../../../src/cli/commands/new/examples.js';
 import { readText } from '../../project/docs/pages.js';
 import { applyEdit, type Edit } from '../clients/edits.js';
+import { jobQueues } from './job-queues.js';
 
 /** A service that uses real client libraries, and its expected verdict. */
 export interface TestedService {
@@ -82,6 +83,7 @@ export const services: Readonly<Record<string, TestedService>> = {
     findings: [],
     warnings: [],
   },
+  ...jobQueues,
   modulith: { ...modulith, findings: [], warnings: [] },
   // The service recovers from a kill, but retries a failed send only on the next start.
   'modulith-on-restart': {

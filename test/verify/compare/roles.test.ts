@@ -105,6 +105,13 @@ describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called
     expect(setAside()).toContain(`${name} cleanup`);
   });
 
+  it('never has a deleted row reported', () => {
+    const { lines, end } = judged('x int4', 0, 1);
+    const [, ...unsent] = outbox('x int4', 3, null, 0).rows[0]!;
+    const retriedFrom = (id: string) => lines({ ...end(3), deleted: [{ table: name, row: [id, ...unsent] }] });
+    expect({ sameKey: retriedFrom('1'), newKey: retriedFrom('7') }).toEqual({ sameKey: [], newKey: [] });
+  });
+
   it('has a column compared if the user lists it', () => {
     const { lines, end } = judged('x int4', 0, 1, { compare: [`${name}.x`] });
     expect(lines(end(3, 2))).toEqual([`${name} x 2, not 1`]);

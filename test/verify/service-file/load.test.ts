@@ -42,7 +42,7 @@ relay: elsewhere
 offsets: elsewhere
 copies: 1
 on-poison: drops
-known: [{ is: lost, in: stock, after: [kill, error] }]
+known: [{ is: lost, in: stock, pending: stock, after: [kill, error] }]
 isolate: true
 patience: 5s
 start-timeout: 2min
@@ -138,7 +138,7 @@ test('a file with every key, as Windows saves it', async () => {
       elsewhere: { relay: true, offsets: true },
       allowsMultipleInstances: false,
       poison: 'drops',
-      known: [{ is: ['lost'], in: ['stock'], after: ['kill', 'error'] }],
+      known: [{ is: ['lost'], in: ['stock'], pending: ['stock'], after: ['kill', 'error'] }],
       isolate: true,
       postgres: { port: 5432, connects: 'later' },
       kafka: { port: 9092 },

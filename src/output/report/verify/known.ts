@@ -4,20 +4,25 @@ import type { ScheduleResult } from '../../../verify/model/result.js';
 import { scheduleTrigger } from '../../../verify/model/schedule.js';
 import { type KnownBug, knownOutcomes, outcomeAliases, triggers } from '../../../verify/service-file/service.js';
 import { yamlText } from './config-suggestion.js';
-import { differingPlaces, impactName } from './symptoms.js';
+import { differingPlaces, findingIn, impactName } from './symptoms.js';
 
 /** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */
 export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null {
   const is = knownOutcomes.filter((name) => results.some((each) => impactName(each) === name));
   const after = triggers.filter((name) => results.some(({ schedule }) => scheduleTrigger(schedule) === name));
-  return is.length > 0 ? { is, in: [...new Set(results.flatMap(differingPlaces))].sort(), after } : null;
+  if (is.length === 0) return null;
+  const places = [...new Set(results.flatMap(differingPlaces))].sort();
+  // `in` also accepts a subset of its places. So an entry for work that is stuck in a queue would accept its loss too.
+  const pending = places.filter((table) => results.every((each) => findingIn(each)?.pending?.includes(table)));
+  return { is, in: places, ...(pending.length > 0 && { pending }), after };
 }
 
 export function knownText(known: KnownBug): string {
   const listed = (items: readonly string[]) => (items.length === 1 ? items.join('') : `[${items.join(', ')}]`);
   const outcomes = known.is.map((code) => outcomeAliases.get(code) ?? code);
   const places = known.in.length > 0 ? [`in: ${listed(known.in.map(yamlText))}`] : [];
-  return `{ ${[`is: ${listed(outcomes)}`, ...places, `after: ${listed(known.after)}`].join(', ')} }`;
+  const pending = known.pending ? [`pending: ${listed(known.pending.map(yamlText))}`] : [];
+  return `{ ${[`is: ${listed(outcomes)}`, ...places, ...pending, `after: ${listed(known.after)}`].join(', ')} }`;
 }
 
 /**
@@ -26,6 +31,7 @@ export function knownText(known: KnownBug): string {
  */
 export function matchScore(line: KnownBug, results: readonly ScheduleResult[]): number {
   const needed = toKnownBug(results);
+  if (line.pending?.some((table) => !needed?.pending?.includes(table))) return 0;
   const keys = ['is', 'in', 'after'] as const;
   const covers = (key: (typeof keys)[number]) =>
     needed?.[key].every((item) => (line[key] as readonly string[]).includes(item));

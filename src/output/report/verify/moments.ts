@@ -126,6 +126,8 @@ class MomentBuilder {
       }
       case 'response':
         return { actor: this.#instanceByRequest.get(timelineEvent.index) ?? actors.first, label: labelOf('response') };
+      case 'aged':
+        return { actor: actors.first, label: labelOf('aged') };
       case 'garbage':
         return null;
       case 'backlog':

@@ -126,6 +126,8 @@ function describeEvent(timelineEvent: TimelineEvent, read: Set<string>, view: Re
       );
     case 'server':
       return brief[timelineEvent.what](serverNames[timelineEvent.server]);
+    case 'aged':
+      return brief.aged(timelineEvent.columns.join(', '));
     case 'garbage':
       return brief.garbage;
     case 'service':

@@ -43,6 +43,8 @@ export class TimelineNarrator {
         );
         return [['>', text, 'heading']];
       }
+      case 'aged':
+        return [['…', story.aged(timelineEvent.columns.join(', ')), 'warning']];
       case 'garbage':
         return [['>', story.garbageComes(timelineEvent.topic), 'heading']];
       case 'backlog':

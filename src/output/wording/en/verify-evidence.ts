@@ -5,6 +5,12 @@ export const evidence = {
   /** Each text gives the reason, and then says what to change. */
   notTested(reason: NotTestedReason): string {
     switch (reason.name) {
+      case 'slow-sweeper':
+        return `Unfinished work waits on ${reason.columns.join(', ')}, and the query that looks for expired rows did not run again in time. Run that sweeper more often in tests, or set --recovery-timeout above its interval.`;
+      case 'cannot-age':
+        return `Unfinished work waits on ${reason.columns.join(', ')}, which could not be moved back because of CDC, a trigger or a constraint. Shorten the lease or backoff in tests, or set --recovery-timeout above it.`;
+      case 'aging-interferes':
+        return `Moving ${reason.columns.join(', ')} back may itself have changed the result, as it would for a business deadline. Make sure that unfinished work is retried within --recovery-timeout.`;
       case 'not-fired':
         return 'The operation that the fault targets did not occur. If the service is slow, increase --recovery-timeout. Otherwise, use inputs that it handles the same way in every run.';
       case 'not-delivered':

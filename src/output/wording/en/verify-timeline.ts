@@ -66,6 +66,7 @@ export const story = {
     away: (server: string) => `${server} is down`,
     silent: () => 'the replication stream stalls',
     back: (server: string) => `${server} is up again`,
+    aged: (columns: string) => `${columns} moved back`,
     garbage: 'malformed record',
     killed: 'kill',
     terminated: 'SIGTERM',
@@ -78,6 +79,7 @@ export const story = {
 
   comes: (input: string, isRepeat: boolean, toSecond: boolean) =>
     `${input} arrives${isRepeat ? ' again' : ''}${toSecond ? ' at the second instance' : ''}`,
+  aged: (columns: string) => `inbox-sim moves ${columns} back in time, so that the lease or backoff expires now`,
   garbageComes: (topic: string) => `a malformed record arrives in ${topic}`,
   gates: {
     grows: 'fetches and outbox reads are paused to build up a backlog',
@@ -139,6 +141,7 @@ export const story = {
       back: 'up',
       frozen: 'pause',
       'second-copy': 'start',
+      aged: 'time skip',
       thawed: 'resume',
       exited: 'exit',
     },

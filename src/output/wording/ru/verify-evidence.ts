@@ -3,6 +3,12 @@ import type { VerifyWording } from '../en/verify.js';
 export const evidence = {
   notTested(reason) {
     switch (reason.name) {
+      case 'slow-sweeper':
+        return `Незавершённая работа ждёт срока в ${reason.columns.join(', ')}, а запрос, который ищет просроченные строки, не успел выполниться снова. В тестах запускайте его чаще или задайте --recovery-timeout больше его интервала.`;
+      case 'cannot-age':
+        return `Незавершённая работа ждёт срока в ${reason.columns.join(', ')}, а сдвинуть его назад мешает CDC, триггер или ограничение. В тестах сократите lease или паузу между ретраями либо увеличьте --recovery-timeout.`;
+      case 'aging-interferes':
+        return `Сдвиг ${reason.columns.join(', ')} назад мог сам изменить итог: возможно, это бизнес-дедлайн. Сделайте так, чтобы ретрай незавершённой работы укладывался в --recovery-timeout.`;
       case 'not-fired':
         return 'Операции, на которую назначен сбой, не было. Если сервис медленный, увеличьте --recovery-timeout. Иначе подберите входы, которые он каждый раз обрабатывает одинаково.';
       case 'not-delivered':

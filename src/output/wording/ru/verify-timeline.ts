@@ -66,6 +66,7 @@ export const story = {
     silent: () => 'поток репликации зависает',
     away: (server) => `${server}: связи нет`,
     back: (server) => `${server}: связь есть`,
+    aged: (columns) => `сдвиг ${columns} в прошлое`,
     garbage: 'битая запись',
     killed: 'kill',
     terminated: 'SIGTERM',
@@ -78,6 +79,7 @@ export const story = {
 
   comes: (input, isRepeat, toSecond) =>
     `${toSecond ? 'во второй инстанс ' : ''}${isRepeat ? 'снова ' : ''}приходит ${input}`,
+  aged: (columns) => `inbox-sim сдвигает ${columns} в прошлое, чтобы не ждать конца lease или паузы перед ретраем`,
   garbageComes: (topic) => `в ${topic} приходит битая запись`,
   gates: {
     grows: 'чтение топиков и outbox приостановлено, чтобы накопилась очередь',
@@ -135,6 +137,7 @@ export const story = {
       back: 'связь',
       frozen: 'заморозка',
       'second-copy': 'запуск',
+      aged: 'сдвиг времени',
       thawed: 'разморозка',
       exited: 'выход',
     },

@@ -159,6 +159,29 @@ describe('a known bug', () => {
     expect(verificationStatus(endingOf([lost, other]), knowing(line))).toBe('failed');
   });
 
+  test('for work that is stuck in a queue does not hide its loss', () => {
+    const { finding } = lost.outcome as { finding: Finding };
+    const job = { ...differs.missing('table', 'jobs'), kind: 'extra', isCopy: false } as const;
+    const differences = [...finding.differences, job];
+    const stuck: ScheduleResult = {
+      ...lost,
+      outcome: { kind: 'finding', finding: { ...finding, differences, pending: ['jobs'] } },
+    };
+    const offered = toKnownBug([stuck])!;
+    const { pending: _, ...withoutPending } = offered;
+    expect({
+      text: knownText(offered),
+      stuck: groupsOf([stuck], knowing(offered)),
+      lost: groupsOf([lost], knowing(offered)),
+      withoutPending: [stuck, lost].flatMap((each) => groupsOf([each], knowing(withoutPending))),
+    }).toEqual({
+      text: '{ is: lost, in: [jobs, stock], pending: jobs, after: error }',
+      stuck: ['known: 1d'],
+      lost: ['failed: 1d'],
+      withoutPending: ['known: 1d', 'known: 1d'],
+    });
+  });
+
   test('covers only one bug, even if its entry matches two', () => {
     const wide: KnownBug = { is: ['lost'], in: line.in, after: ['kill', 'error'] };
     expect(groupsOf([lost, shown('2a', 'offset-first')], knowing(wide))).toEqual(['failed: 2a', 'known: 1d']);

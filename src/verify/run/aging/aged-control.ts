@@ -1,0 +1,35 @@
+import { groupBy } from '../../compare/groups.js';
+import type { AgedColumns } from '../../model/aging.js';
+import { Goal } from '../goal.js';
+import type { InstancePool } from '../instance-pool.js';
+import type { RunPermit } from '../run-queue.js';
+import { feedInOrder } from '../without-fault.js';
+import { collectBaselineValues, findClockTimes, planMoves, withoutAging } from './stored-times.js';
+import { sweeperTimeouts } from './wait.js';
+
+/** Ages the same columns after a fault-free run. Returns whether that changes its result. */
+export function runAgedControl(pool: InstancePool, permit: RunPermit, input: number, { columns, checks }: AgedColumns) {
+  const { baseline } = pool;
+  return pool.useOnce(permit, async (harness): Promise<boolean> => {
+    const { journal, servers, service } = harness;
+    await feedInOrder(harness, baseline, [...Array(input + 1).keys()]);
+    permit.markWaiting();
+    const before = await harness.state();
+    const baselineValues = collectBaselineValues(baseline.runs[0]);
+    const times = before.tables
+      .flatMap((table) => table.rows.flatMap((row) => findClockTimes(table, row, before.period.from, baselineValues)))
+      .filter((time) => columns.some(({ table, column }) => table === time.table && column === time.column));
+    if (times.length === 0) return false;
+    const moves = planMoves(times, Date.now());
+    for (const [table, own] of groupBy(moves, (move) => move.table)) {
+      const isLocked = async () => (await servers.database?.moveTimes(table, own)) === 'locked';
+      await harness.waitWhile(isLocked, service.recoveryTimeout);
+    }
+    const agedAt = harness.now;
+    const hasRun = (shape: string) => (journal.statements.get(shape)?.last ?? agedAt) > agedAt;
+    const mayStillReact = () => checks.length === 0 || !checks.every(hasRun);
+    await harness.waitWhile(mayStillReact, sweeperTimeouts * service.recoveryTimeout);
+    await harness.waitWhile(() => true, new Goal(harness, baseline, input).stallTimeout);
+    return baseline.checker.compare(before, withoutAging(await harness.state(), moves)).length > 0;
+  });
+}

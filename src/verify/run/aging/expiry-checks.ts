@@ -1,0 +1,45 @@
+// An expiry check is a statement that looks for old values of a column, such as `WHERE locked_until < now()`.
+
+import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
+import type { Journal } from '../../harness/journal.js';
+import type { TimeColumn } from '../../model/aging.js';
+import { qualifyStatement, splitStatement } from '../../model/database-names.js';
+import { referencedTables } from '../../model/statement.js';
+
+const conditionBoundaries = new Set(
+  'select from where and or on having when then else set order group limit for returning'.split(' '),
+);
+
+function splitConditions(sql: string): Token[][] {
+  const conditions: Token[][] = [[]];
+  for (const token of tokenize(sql)) {
+    if (token.kind === 'word' && conditionBoundaries.has(token.value)) conditions.push([]);
+    else conditions.at(-1)?.push(token);
+  }
+  return conditions;
+}
+
+/** Whether the statement has a comparison that becomes true when the column's value moves back. */
+export function checksExpiry(sql: string, column: string): boolean {
+  const isColumn = ({ kind, value }: Token) => (kind === 'word' || kind === 'identifier') && value === column;
+  // In `now() - locked_at` and `age(locked_at)`, an older value makes the operand larger.
+  const isInverted = (operand: readonly Token[]) =>
+    operand.slice(0, operand.findIndex(isColumn)).some(({ text }) => /^(?:-|age)$/i.test(text));
+  return splitConditions(sql).some((tokens) => {
+    const at = tokens.findIndex(({ text }) => /^[<>]=?$/.test(text));
+    if (at < 0) return false;
+    const operands = [tokens.slice(0, at), tokens.slice(at + 1)];
+    const [smaller = [], larger = []] = tokens[at]?.text.startsWith('<') ? operands : operands.reverse();
+    return (smaller.some(isColumn) && !isInverted(smaller)) || (larger.some(isColumn) && isInverted(larger));
+  });
+}
+
+/** Returns the expiry checks on this column that the service has sent, with their timings. */
+export function findExpiryChecks(statements: Journal['statements'], { table, column }: TimeColumn) {
+  return [...statements].flatMap(([shape, times]) => {
+    if (!times.text.toLowerCase().includes(column.toLowerCase())) return [];
+    const qualified = qualifyStatement(splitStatement(shape).database, times.text);
+    const isCheck = referencedTables(qualified, [table]).length > 0 && checksExpiry(times.text, column);
+    return isCheck ? [{ shape, ...times }] : [];
+  });
+}

@@ -1,0 +1,35 @@
+import { columnNames } from '../../model/aging.js';
+import { NotTested } from '../../model/evidence.js';
+import type { Finding } from '../../model/result.js';
+import type { State } from '../../model/state.js';
+import type { Goal } from '../goal.js';
+import { buildFinding, isDuplicatedWork, type UnconfirmedFinding } from '../recovery.js';
+import type { Aging } from './aging.js';
+import { findExpiryChecks } from './expiry-checks.js';
+
+/**
+ * Decides whether a difference can be blamed on the service, given what was aged. `stalled` is the difference before
+ * any aging. If the service reacted to the aging, the result asks for an aged control run.
+ * @throws NotTested
+ */
+export async function reviewAgedFinding(
+  aging: Aging,
+  goal: Goal,
+  { before, stalled, candidate }: { before: State; stalled: Finding; candidate: UnconfirmedFinding },
+): Promise<UnconfirmedFinding> {
+  const { harness } = goal;
+  const problem = isDuplicatedWork(goal, candidate.finding) ? null : aging.findProblem();
+  if (problem) throw new NotTested(problem);
+  if (aging.aged.length === 0) return candidate;
+  await aging.restore();
+  const state = await harness.state();
+  const finding = buildFinding(goal, before, state, (await harness.readinessProblem()) !== null);
+  if (JSON.stringify(finding.differences) === JSON.stringify(stalled.differences))
+    return { ...candidate, finding, state };
+  // A deadline may apply only to unfinished work, which a control run does not have. It never justifies a duplicate.
+  const deadlines = isDuplicatedWork(goal, finding) ? [] : aging.aged.filter(({ isLease }) => !isLease);
+  const suspects = aging.hasLeakedInto(finding.differences) ? aging.aged : deadlines;
+  if (suspects.length > 0) throw new NotTested({ name: 'aging-interferes', columns: columnNames(suspects) });
+  const checks = aging.aged.flatMap((time) => findExpiryChecks(harness.journal.statements, time));
+  return { ...candidate, finding, state, aged: { columns: aging.aged, checks: checks.map(({ shape }) => shape) } };
+}

@@ -1,0 +1,65 @@
+import { NotTested } from '../model/evidence.js';
+import type { Finding } from '../model/result.js';
+import type { State } from '../model/state.js';
+import { Aging } from './aging/aging.js';
+import { reviewAgedFinding } from './aging/review.js';
+import { ageAndWaitForRecovery } from './aging/wait.js';
+import type { Goal } from './goal.js';
+import {
+  buildFinding,
+  detectDuplicatedWork,
+  type RecoveryResult,
+  type RecoveryWait,
+  restartAndWaitForRecovery,
+  type UnconfirmedFinding,
+  waitForRecovery,
+} from './recovery.js';
+
+interface RecoveryOptions {
+  readonly waiting: RecoveryWait;
+  readonly waitsBeforeRestart: boolean;
+  hasFired(): boolean;
+  /** Called if the state still differs after the restart. */
+  onRecoveryWait(candidate: UnconfirmedFinding): void;
+  /** Called with a difference that went away only after the restart. */
+  onFixedByRestart(finding: Finding): void;
+}
+
+/**
+ * Takes a stalled service through the stages of recovery: a wait in which its abandoned work is aged, a restart, and
+ * another wait.
+ * @throws NotTested if the result depends on a timer that we could not skip, or on the aging itself.
+ */
+export async function runRecoveryStages(goal: Goal, before: State, options: RecoveryOptions): Promise<RecoveryResult> {
+  const { waiting, hasFired, onRecoveryWait } = options;
+  const duplicated = hasFired() ? await detectDuplicatedWork(goal, before) : null;
+  if (duplicated) return duplicated;
+
+  const currentFinding = async () => buildFinding(goal, before, await goal.harness.state(), false);
+  const stalled = await currentFinding();
+  const aging = new Aging(goal);
+  const advanceAging = async () => (hasFired() ? aging.advance() : undefined);
+  const conclude = async (result: RecoveryResult) => {
+    if (typeof result === 'object') return reviewAgedFinding(aging, goal, { before, stalled, candidate: result });
+    await aging.restore();
+    return result;
+  };
+
+  await advanceAging();
+  if (aging.hasWaitingWork || options.waitsBeforeRestart) {
+    const result = aging.hasWaitingWork
+      ? await ageAndWaitForRecovery(aging, goal, before, waiting)
+      : await waitForRecovery(goal, waiting);
+    if (result !== 'stalled') return conclude(result);
+  }
+
+  const beforeRestart = hasFired() && (await goal.match()) === 'stalled' ? await currentFinding() : null;
+  const problem = aging.findProblem();
+  const result = await restartAndWaitForRecovery(goal, before, waiting, { onRecoveryWait, onPoll: advanceAging });
+  if (typeof result !== 'object' && beforeRestart) {
+    // The restart may only have made the sweeper run sooner.
+    if (problem?.name === 'slow-sweeper') throw new NotTested(problem);
+    options.onFixedByRestart(beforeRestart);
+  }
+  return conclude(result);
+}
