@@ -169,7 +169,7 @@ export const serviceFileGrammar = mapping({
   'recovery-timeout': withAlias(
     'patience',
     key(
-      'How long to wait for the service to recover before a difference is reported. The default is 70s. It must exceed your leases and retry backoffs.',
+      'How long to wait for the service to recover before a difference is reported. The default is 70s. It must exceed your timers and retry backoffs.',
       timeoutRule,
     ),
   ),
