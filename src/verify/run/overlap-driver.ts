@@ -8,7 +8,7 @@ import { isPoison, type OverlapFeed, type Schedule } from '../model/schedule.js'
 import type { State } from '../model/state.js';
 import { Backlog } from './backlog.js';
 import type { InputOrder } from './control-run.js';
-import { Goal, succeeded } from './goal.js';
+import { Goal, type GoalResult, succeeded } from './goal.js';
 import { awaitPoisonHandling } from './poison.js';
 import { buildFinding, type UnconfirmedFinding } from './recovery.js';
 import { type DriverContext, ScheduleDriver } from './schedule-driver.js';
@@ -108,7 +108,11 @@ export class OverlapDriver extends ScheduleDriver {
       const finding = buildFinding(goal, before, state, (await harness.readinessProblem()) !== null);
       return { finding, state, hasWaited: false, mayBeUndone: false, neededControlRuns: orders };
     }
-    const end = goalResult === 'stalled' ? await this.attemptRecovery(goal, before, [...this.#failed]) : goalResult;
+    const recover = (result: GoalResult) =>
+      result === 'stalled' ? this.attemptRecovery(goal, before, [...this.#failed]) : result;
+    let end = await recover(goalResult);
+    if (goalResult === 'stalled' && typeof end !== 'object')
+      end = await recover((await this.watchForLateWork(goal)) ?? end);
     if (typeof end === 'object') return end;
     await this.checkQuestionsAndOrder(goal, goal.after.state, feed.way === 'backlog' && this.#keepsOrder());
     this.addQuestions(this.#batchingQuestions(await harness.state()) ?? []);

@@ -87,7 +87,7 @@ export abstract class ScheduleDriver {
     const faultTimeout = fired < this.schedule.faults.length ? this.limits.stall : 0;
     const duration = Math.max(watchTimes(harness.service).schedule, faultTimeout);
     const hasChanged = async () => (await goal.match()) !== match || countFired() !== fired;
-    if (faultTimeout === 0) this.context.onWatching();
+    if (faultTimeout === 0 && match !== 'stalled') this.context.onWatching();
     await harness.waitWhile(async () => !(await hasChanged()) && harness.journal.idleFor < duration, 2 * duration);
     return (await hasChanged()) ? this.reach(goal, true) : null;
   }

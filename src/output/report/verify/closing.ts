@@ -157,7 +157,10 @@ function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly Fou
     [...groupBy(byName.get(name) ?? [], (each) => effectiveSeverity(bugs, each))].flatMap(([severity, subset]) => {
       if (name === 'same' || name === 'kept') return [];
       const { sign, color } = severityStyle(severity, view);
-      const byReason = groupBy(subset, ({ outcome }) => (isUntested(outcome) ? untestedText(outcome, view) : ''));
+      const generalReason = name === 'out-of-time' ? words.evidence.outOfTime : '';
+      const byReason = groupBy(subset, ({ outcome }) =>
+        isUntested(outcome) ? untestedText(outcome, view) : generalReason,
+      );
       return [...byReason].flatMap(([reason, group]) => {
         const ids = group.map(({ schedule }) => schedule.id);
         const listed = name === 'out-of-time' ? view.truncateList(ids, shownIds) : ids;

@@ -40,6 +40,7 @@ export const evidence = {
     standby: 'The second instance waits for a database lock before it takes any work.',
     dependent: 'The service cannot process these inputs in a different order: one waits for the other.',
   },
+  outOfTime: 'The time budget ran out first.',
   fixedPort: 'Two instances cannot share a fixed port. Read the port from PORT, or on Linux add --isolate.',
   watched: (schedule: string, baseline: string) =>
     `Watched for late work for ${schedule} after each schedule, and ${baseline} after the baseline. If the service has longer timers, increase "watch-time".`,
