@@ -28,8 +28,8 @@ test('only clock-derived times are aged, and keep their format', () => {
   );
   const moves = planMoves(findClockTimes(jobs, jobs.rows[0]!, NOW, new Set([stamp(hour)])), NOW);
   expect(Object.fromEntries(moves.map(({ column, to }) => [column, to]))).toEqual({
-    at: stamp(-1 - 12 * hour),
-    until: String(NOW - 12 * hour * 1000),
+    at: stamp(-1 - 6 * hour),
+    until: String(NOW - 6 * hour * 1000),
   });
 });
 

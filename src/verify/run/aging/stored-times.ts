@@ -9,8 +9,8 @@ import type { Column, State, Table } from '../../model/state.js';
 
 const hour = 3_600_000;
 
-/** How old an aged value is. This exceeds the usual lease, but not the usual retention period of a day or more. */
-const age = 12 * hour;
+/** How old an aged value is. Job queues lease a job for up to 4 hours, and archive a failed one after 12 or more. */
+const age = 6 * hour;
 
 /** A `timestamp` column may hold local time, which is at most this far behind UTC. */
 const maxZoneOffset = 12 * hour;
