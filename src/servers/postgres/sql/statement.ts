@@ -74,7 +74,7 @@ export function describeDefinition(text: string): Pick<StatementDescription, 'co
 function describe(text: string, place: SqlContext): StatementDescription {
   const statements = splitStatements(text);
   const [first, second] = statements;
-  const { kind, chain } = first ? classifyStatement(first.tokens) : { kind: 'empty' as const, chain: false };
+  const { kind, chain } = first ? classifyTransactionControl(first.tokens) : { kind: 'empty' as const, chain: false };
   const parts = statements.map((statement) => [...statement.tokens, ...blockTokens(statement)]);
   return {
     count: statements.length,
@@ -95,7 +95,7 @@ function earliestRefusal(refusals: readonly Refusal[]): Refusal | null {
   return refusals.toSorted((one, other) => one.start - other.start)[0] ?? null;
 }
 
-function classifyStatement(tokens: readonly Token[]): { kind: StatementKind; chain: boolean } {
+export function classifyTransactionControl(tokens: readonly Token[]): { kind: StatementKind; chain: boolean } {
   const [first, second] = tokens;
   const chain = isWord(tokens.at(-1), 'chain') && !isWord(tokens.at(-2), 'no');
   if (isWord(first, 'begin') || (isWord(first, 'start') && isWord(second, 'transaction'))) {

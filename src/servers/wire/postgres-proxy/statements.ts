@@ -1,4 +1,6 @@
 import { headerBytes, messageType } from '../../postgres/framing.js';
+import { isWord, splitStatements } from '../../postgres/sql/split.js';
+import { classifyTransactionControl } from '../../postgres/sql/statement.js';
 import { failingRequest } from './prepared-transactions.js';
 import type { InjectedError } from './real-errors.js';
 
@@ -30,7 +32,8 @@ export interface StatementWatcher {
 }
 
 const leadingComments = /^(?:\s+|--.*|\/\*[\s\S]*?\*\/)+/;
-const endsBlock = /^(?:commit|end|abort|prepare\s+transaction|rollback(?!\s+to\b))\b|;\s*commit\s*;?\s*$/i;
+/** Avoids tokenizing most statements. */
+const mayControlTransaction = /\b(?:begin|start|commit|end|abort|prepare|rollback)\b/i;
 
 /** Tracks one session's statements, and can inject an error into one of them. */
 export class StatementTracker {
@@ -49,10 +52,18 @@ export class StatementTracker {
     const text = sql.replace(leadingComments, '');
     const parameters = type === 'E' && this.#bind ? parseParameters(this.#bind) : [];
     const statement = { text, ...classifyStatement(text), writesBefore: this.#writes, parameters };
-    if (statement.kind === 'begin') this.#writes = 0;
     if (statement.kind === 'write' && this.#writes !== null) this.#writes++;
-    if (endsBlock.test(text)) this.#writes = null;
+    if (mayControlTransaction.test(sql)) this.#trackTransactionBlock(sql);
     return statement;
+  }
+
+  #trackTransactionBlock(sql: string): void {
+    for (const { tokens } of splitStatements(sql)) {
+      const { kind, chain } = classifyTransactionControl(tokens);
+      const isPrepare = isWord(tokens[0], 'prepare') && isWord(tokens[1], 'transaction');
+      if (kind === 'begin' || chain) this.#writes = 0;
+      else if (kind === 'commit' || kind === 'rollback' || isPrepare) this.#writes = null;
+    }
   }
 
   /**

@@ -29,6 +29,10 @@ export function parseLsn(text: string): bigint {
   return (BigInt(`0x${high}`) << 32n) + BigInt(`0x${low}`);
 }
 
+/** The transaction boundaries of test_decoding, and of wal2json with `format-version` 2. */
+const textBegin = /^(?:BEGIN\b|\{"action":"B")/;
+const textCommit = /^(?:COMMIT\b|\{"action":"C")/;
+
 /** Tracks one slot's transactions. Each is identified by the lowest LSN that confirms it. */
 export class Slot {
   /** The number of active streams. A new stream may start before the proxy sees the previous one end. */
@@ -75,13 +79,13 @@ export class Slot {
    */
   trackMessage(position: bigint, head: Buffer): boolean {
     const text = head.toString('latin1', 0, 32);
-    // These pgoutput messages have a type letter and a fixed size. test_decoding uses keywords.
-    if (/^BEGIN\b/.test(text) || (text[0] === 'B' && head.length === 21)) {
+    // These pgoutput messages have a type letter and a fixed size.
+    if (textBegin.test(text) || (text[0] === 'B' && head.length === 21)) {
       this.#changes = 0;
       return false;
     }
     const isBinaryCommit = text.startsWith('C\0') && head.length === 26;
-    if (this.#changes !== null && !isBinaryCommit && !/^COMMIT\b/.test(text)) {
+    if (this.#changes !== null && !isBinaryCommit && !textCommit.test(text)) {
       this.#changes++;
       return false;
     }
