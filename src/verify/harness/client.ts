@@ -4,6 +4,7 @@ import type { ServiceInstance } from '../launch/service-instance.js';
 import { choosePartition } from '../model/inputs.js';
 import { contentToBytes } from '../service-file/bytes.js';
 import { extractSavedValue, fillSavedValues, type SavedValue } from '../service-file/saved.js';
+import { recordSavedValue } from '../service-file/saved-tokens.js';
 import type { Input, SavedPart, SendInput } from '../service-file/service.js';
 import { runCommand } from './command-input.js';
 import { sendRequest } from './http-input.js';
@@ -40,9 +41,10 @@ export class Client {
         : await sendRequest(input.uses ? fillSavedValues(input, this.#saved) : input, instance, resources.signal);
     const isRedirect = !reply.isCommand && Math.floor((reply.status ?? 0) / 100) === 3;
     for (const part of hasSuccessStatus(reply) || isRedirect ? (input.saves ?? []) : []) {
+      const value = extractSavedValue(part, text, headers);
+      if (value?.isString) recordSavedValue(part, value.text);
       // Like a real client, keep the value from the first response even if a repeated request returns another.
-      const value = this.#saved.get(part.name) ?? extractSavedValue(part, text, headers);
-      if (value) this.#saved.set(part.name, value);
+      if (value && !this.#saved.has(part.name)) this.#saved.set(part.name, value);
     }
     // A login response contains a token, which must not appear in reports.
     return input.saves ? { ...reply, body: reply.body.replace(/([\w.~+/=-]{8})[\w.~+/=-]{32,}/g, '$1…') } : reply;

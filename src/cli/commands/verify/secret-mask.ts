@@ -1,9 +1,11 @@
 // Secrets are masked in the report data rather than in the output, where wrapping, truncation and escaping would hide
 // them from a search.
 
+import { groupBy } from '../../../verify/compare/groups.js';
+import { listSavedTokens } from '../../../verify/service-file/saved-tokens.js';
 import type { Service } from '../../../verify/service-file/service.js';
 
-/** Replaces each secret in plain data with `${env.NAME}`. Objects without secrets keep their identity. */
+/** Replaces each secret in plain data with its template. Objects without secrets keep their identity. */
 export type SecretMask = <Data>(data: Data) => Data;
 
 /** A shorter value, such as `1` or `dev`, would match everywhere. */
@@ -18,7 +20,7 @@ const distinctChars = 8;
 const enumKeys = /^(?:kind|name|how|what|why|fault|event|reason|stoppedBy|server|way|trouble)$/;
 const enumValue = /^[a-z]+(?:-[a-z]+)*$/;
 
-/** Masks the values of all `${env.NAME}` in the service file. */
+/** Masks the values of all `${env.NAME}` in the service file, and the tokens saved up to the time of each call. */
 export function secretMask(service: Service, user = process.env): SecretMask {
   const { env, files, processes, helpers, stubs, input, setup } = service;
   const templates = JSON.stringify([
@@ -33,8 +35,8 @@ export function secretMask(service: Service, user = process.env): SecretMask {
   const labels = new Map<string, string>();
   for (const [, name = ''] of templates.matchAll(/\$\{\s*env\.([\w-]+)\s*\}/g))
     for (const form of secretVariants(user[name] ?? '')) labels.set(form, `\${env.${name}}`);
-  if (labels.size === 0) return (data) => data;
-  const maskText = textMask(labels);
+  let maskText = textMask(labels);
+  const knownTokens = new Set<string>();
   // The reports compare some objects by identity.
   const masked = new WeakMap<object, unknown>();
   const mask = (data: unknown, key = ''): unknown => {
@@ -63,7 +65,15 @@ export function secretMask(service: Service, user = process.env): SecretMask {
     if (after.every(([, value], at) => value === entries[at]?.[1])) return data;
     return Object.assign(Object.create(Object.getPrototypeOf(data)), Object.fromEntries(after));
   };
-  return mask as SecretMask;
+  return <Data>(data: Data) => {
+    const added = listSavedTokens(input).filter(({ token }) => !knownTokens.has(token));
+    for (const { name, token } of added) {
+      knownTokens.add(token);
+      for (const form of secretVariants(token)) if (!labels.has(form)) labels.set(form, `\${saved.${name}}`);
+    }
+    if (added.length > 0) maskText = textMask(labels);
+    return labels.size === 0 ? data : (mask(data) as Data);
+  };
 }
 
 /**
@@ -82,23 +92,32 @@ function secretVariants(value: string): string[] {
     ]);
 }
 
+/** Searches by prefix, because every schedule may add a long token, and one pattern for all of them would be too large. */
 function textMask(labels: ReadonlyMap<string, string>): (text: string) => string {
   const forms = [...labels.keys()].sort((one, other) => other.length - one.length);
-  const patterns = forms.map((form) => {
-    const escaped = form.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-    return form.length < distinctChars ? `(?<![A-Za-z0-9])${escaped}(?![A-Za-z0-9])` : escaped;
-  });
-  const anyForm = new RegExp(patterns.join('|'), 'g');
-  const long = forms.filter((form) => form.length > distinctChars);
-  // A log line or response may already have been truncated in the middle of a secret.
-  const maskTruncatedEnd = (text: string) => {
-    const kept = text.replace(/(?:…|\.{3})$/, '');
-    for (const form of long) {
-      const start = form.slice(0, distinctChars);
-      for (let at = kept.indexOf(start, kept.length - form.length + 1); at >= 0; at = kept.indexOf(start, at + 1))
-        if (form.startsWith(kept.slice(at))) return kept.slice(0, at) + labels.get(form) + text.slice(kept.length);
-    }
-    return text;
+  const byPrefix = groupBy(forms, (form) => form.slice(0, distinctChars));
+  const short = forms.filter((form) => form.length < distinctChars);
+  const prefixes = [...byPrefix.keys()].map((prefix) => prefix.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  const anyPrefix = new RegExp(`(?=${prefixes.join('|')})`, 'g');
+  const findSecret = (text: string, at: number) => {
+    const long = byPrefix.get(text.slice(at, at + distinctChars))?.filter((form) => form.length >= distinctChars) ?? [];
+    const isWord = (form: string) => !/[A-Za-z0-9]/.test(text.charAt(at - 1) + text.charAt(at + form.length));
+    const whole = [...long, ...short.filter(isWord)].find((form) => text.startsWith(form, at));
+    if (whole) return { form: whole, length: whole.length };
+    // A log line or response may already have been truncated in the middle of a secret.
+    const rest = text.slice(at, text.endsWith('…') ? -1 : text.endsWith('...') ? -3 : undefined);
+    const truncated = long.find((form) => form.startsWith(rest));
+    return truncated ? { form: truncated, length: rest.length } : null;
   };
-  return (text) => maskTruncatedEnd(text.replace(anyForm, (form) => labels.get(form) ?? ''));
+  return (text) => {
+    let result = '';
+    let copiedUpTo = 0;
+    for (const { index } of text.matchAll(anyPrefix)) {
+      const secret = index < copiedUpTo ? null : findSecret(text, index);
+      if (!secret) continue;
+      result += text.slice(copiedUpTo, index) + labels.get(secret.form);
+      copiedUpTo = index + secret.length;
+    }
+    return result + text.slice(copiedUpTo);
+  };
 }

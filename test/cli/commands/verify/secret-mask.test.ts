@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { secretMask } from '../../../../src/cli/commands/verify/secret-mask.js';
 import { openVerifyOutputs } from '../../../../src/cli/commands/verify/verify-outputs.js';
 import { CannotVerify } from '../../../../src/verify/model/result.js';
+import { recordSavedValue } from '../../../../src/verify/service-file/saved-tokens.js';
 import { made, ofFile, service } from '../../../output/report/verify/result-fixtures.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
 import { cli, inFolder } from '../../../support/cli.js';
@@ -111,3 +112,40 @@ test.each([
 ])('masks a secret that is used only in %s', (_, part: object) => {
   expect(secretMask({ ...service, ...part }, { TOKEN: 's3cr3t-t0ken' })('key=s3cr3t-t0ken')).toBe(`key=${label}`);
 });
+
+const id = '5f0c2d1e-1111-4222-8333-444455556666';
+
+test.each([
+  { from: 'json.accessToken', header: 'Accept', saved: id, logged: id, isMasked: true },
+  { from: 'body', header: 'Authorization', saved: `Bearer ${id}`, logged: id, isMasked: true },
+  { from: 'header.Set-Cookie', header: 'Accept', saved: `sid=${id}; Path=/`, logged: id, isMasked: true },
+  { from: 'body', header: 'Accept', saved: 'aB3'.repeat(20), logged: 'aB3'.repeat(20), isMasked: true },
+  { from: 'json.author', header: 'Idempotency-Key', saved: id, logged: id, isMasked: false },
+  { from: 'header.Location', header: 'Accept', saved: `/orders/${id}`, logged: `/orders/${id}`, isMasked: false },
+])('a value saved from $from and sent in $header is masked: $isMasked', ({ from, header, saved, logged, isMasked }) => {
+  const part = { name: 'value', from };
+  const inputs: object = { input: [{ kind: 'http', saves: [part], headers: { [header]: '${saved.value}' } }] };
+  const mask = secretMask({ ...service, ...inputs }, {});
+  recordSavedValue(part, 'from-an-earlier-run');
+  mask('an earlier report');
+  recordSavedValue(part, saved);
+  expect(mask(`got ${logged}.`)).toBe(`got ${isMasked ? '${saved.value}' : logged}.`);
+});
+
+test("a saved token is masked in the service's log", { tags: ['slow', 'posix'], timeout: 120_000 }, () =>
+  inFolder(async (cwd) => {
+    writeFiles(cwd, {
+      'api.cjs': `require('http').createServer(({ url, headers }, response) => {
+        if (url !== '/orders') return response.end('s3cr3t-' + process.pid + '-t0ken');
+        console.log('rejected', headers.authorization);
+        process.exit(1);
+      }).listen(process.env.PORT, '127.0.0.1');`,
+      'service.yaml': `postgres: none\nprocesses: {api: '"${process.execPath}" api.cjs'}\ninput:
+  - http: {post: /login, save: {login: body}}
+  - http: {post: /orders, headers: {Authorization: "Bearer \${saved.login}"}}\n`,
+    });
+    const { out, err } = await cli(['verify', 'service.yaml', '--yes'], { cwd, env: { PATH: process.env.PATH } });
+    expect(out + err).toContain('rejected Bearer ${saved.login}');
+    expect(out + err).not.toContain('s3cr3t');
+  }),
+);
