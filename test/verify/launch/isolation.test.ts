@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sendRequest } from '../../../src/verify/harness/http-input.js';
 import { bridge } from '../../../src/verify/launch/isolation/bridge.js';
 import { Namespace } from '../../../src/verify/launch/isolation/namespace.js';
@@ -123,6 +123,18 @@ async function prepared(parts: Partial<Service>, servers = addresses) {
   return launcher.prepare(serviceWith({ isolate: true, ...parts }), servers, { onExit() {} });
 }
 
+/** Returns a function that runs Node in a new namespace, and resolves to its output. */
+async function openNamespace(folder: string) {
+  const namespace = await Namespace.open(folder, new Map());
+  closers.push(() => namespace.close());
+  const [command, ...prefix] = namespace.commandPrefix;
+  return async (...args: string[]) => {
+    const child = spawn(command, [...prefix, process.execPath, ...args]);
+    closers.push(() => child.kill('SIGKILL'));
+    return (await ended(child)).out.trim();
+  };
+}
+
 describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
   beforeEach(skipWithoutNamespaces);
 
@@ -146,6 +158,46 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
         [`${process.getuid?.()} open open open open`],
         [`${process.getuid?.()} open closed closed closed`],
       ]);
+    }));
+
+  test.each([
+    { place: 'its own folder', isShared: false },
+    { place: 'a shared folder', isShared: true },
+  ])('a PostgreSQL socket in $place is hidden after a restart', ({ isShared }) =>
+    inFolder(async (folder) => {
+      writeFiles(folder, { 'probe.mjs': probe });
+      for (const name of ['sockets', 'before', 'during']) mkdirSync(join(folder, name));
+      const path = join(folder, isShared ? '' : 'sockets', '.s.PGSQL.21432');
+      const startServer = () => listening((socket) => socket.on('error', () => {}).end(), path);
+      const server = await startServer();
+      const before = await openNamespace(join(folder, 'before'));
+      await once(server.close(), 'close');
+      const during = await openNamespace(join(folder, 'during'));
+      await startServer();
+      for (const runNode of [before, during]) {
+        const check = async () => expect(await runNode(join(folder, 'probe.mjs'), path)).toMatch(/ closed$/);
+        await (isShared ? vi.waitFor(check, 30_000) : check());
+      }
+    }),
+  );
+
+  test("the service's own PostgreSQL socket stays visible in a shared folder", () =>
+    inFolder(async (folder) => {
+      const [first, own, later] = [1, 2, 3].map((port) => join(folder, `.s.PGSQL.${port}`)) as [string, string, string];
+      // Once the later socket is hidden, the holder has also seen the service's socket.
+      const script = `const [own, later] = process.argv.slice(1);
+        net.createServer().listen(own);
+        setInterval(() => {
+          if (!fs.existsSync(later) || fs.statSync(later).isSocket()) return;
+          console.log(fs.statSync(own).isSocket());
+          process.exit();
+        }, 10);`;
+      writeFiles(folder, { 'other.txt': '' });
+      await listening(undefined, first);
+      const isVisible = (await openNamespace(folder))('-e', script, own, later);
+      await eventually(() => expect(readdirSync(folder)).toContain('.s.PGSQL.2'));
+      await listening(undefined, later);
+      expect(await isVisible).toBe('true');
     }));
 
   test('the loopback interface comes up without the ip command', () =>

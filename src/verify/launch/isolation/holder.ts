@@ -4,18 +4,17 @@
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, realpathSync, type Stats, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, realpathSync, type Stats, statSync, watch, writeFileSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { connectToLoopback } from '../loopback.js';
+import { type HostSockets, isPostgresFile, listOwnSockets, listPostgresSockets } from './host-sockets.js';
 import type { ProgramPaths } from './programs.js';
 
-export interface NamespaceConfig {
+export interface NamespaceConfig extends HostSockets {
   readonly programs: ProgramPaths;
   /** A scratch folder for the holder. */
   readonly folder: string;
-  readonly hiddenFolders: readonly string[];
-  readonly hiddenSockets: readonly string[];
 }
 
 export type HolderTask =
@@ -30,6 +29,8 @@ export interface HolderReply {
   readonly id: number;
   readonly failure?: string;
 }
+
+const rescanMilliseconds = 500;
 
 const listeners: Server[] = [];
 
@@ -84,6 +85,31 @@ function hideHostSockets({ programs: { mount }, folder, hiddenFolders, hiddenSoc
   if (left !== undefined) throw new Error(`cannot hide ${left}: ${stderr}`);
 }
 
+/** Hides the PostgreSQL sockets that appear later. The kernel drops a mount when the host deletes the file under it. */
+function hideNewPostgresSockets(config: NamespaceConfig): void {
+  const resolveSockets = (paths: string[]) => resolveRealPaths(paths, (stats) => stats.isSocket());
+  const rescan = () => {
+    const visible = resolveSockets(config.watchedFolders.flatMap(listPostgresSockets));
+    if (visible.length === 0) return;
+    // The service may run its own server, such as PgBouncer.
+    const own = resolveSockets(listOwnSockets());
+    try {
+      hideHostSockets({ ...config, hiddenFolders: [], hiddenSockets: visible.filter((path) => !own.includes(path)) });
+    } catch {
+      // The socket may have been replaced again. The next scan retries.
+    }
+  };
+  for (const folder of config.watchedFolders) {
+    try {
+      watch(folder, (_, name) => isPostgresFile(name ?? '') && rescan()).on('error', () => {});
+    } catch {
+      // The folder is missing, or the inotify limit is reached. The timer covers both, and also a recreated folder.
+    }
+  }
+  setInterval(rescan, rescanMilliseconds);
+  rescan();
+}
+
 function reply(message: HolderReply, handle?: Server | Socket): void {
   process.send?.(message, handle, {}, () => {});
 }
@@ -100,6 +126,7 @@ async function runTask(id: number, task: HolderTask): Promise<void> {
   else {
     bringUpLoopback(task.prepare);
     hideHostSockets(task.prepare);
+    hideNewPostgresSockets(task.prepare);
   }
   return reply({ id });
 }

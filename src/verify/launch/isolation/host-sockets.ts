@@ -1,29 +1,66 @@
 // A Unix socket is a file, so a network namespace does not hide it. These functions only list names, and connect to nothing.
 
 import { type Dirent, lstatSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 
-/**
- * PostgreSQL's default socket directories. They are hidden entirely, because a restarted server creates a new socket.
- */
-export const postgresFolders = ['/run/postgresql', '/var/run/postgresql'];
+const defaultPostgresFolders = ['/run/postgresql', '/var/run/postgresql'];
+/** The folders that have held a PostgreSQL socket. They are remembered, because an instance may start during a restart. */
+const seenPostgresFolders = new Set<string>();
+
+export interface HostSockets {
+  readonly hiddenSockets: readonly string[];
+  /** The folders that exist only for PostgreSQL's sockets. Hiding them also hides the socket of a restarted server. */
+  readonly hiddenFolders: readonly string[];
+  /** All folders in which PostgreSQL may create a socket, including shared ones such as /tmp, which must stay visible. */
+  readonly watchedFolders: readonly string[];
+}
 
 const runDepth = 5;
 
+/** Matches a PostgreSQL socket or its lock file. */
+export const isPostgresFile = (path: string): boolean => basename(path).startsWith('.s.PGSQL.');
+
 /**
- * Returns the paths of possible Unix sockets on the host. It also scans directories, because the kernel's list omits
- * other network namespaces, such as containers.
+ * Finds the possible Unix sockets on the host. It also scans directories, because the kernel's list omits other network
+ * namespaces, such as containers.
  */
-export function hostSockets(): string[] {
-  const bound = read('/proc/net/unix').match(/(?<=^(?:\S+ +){7})\/.*/gm) ?? [];
+export function findHostSockets(): HostSockets {
   const runFolders = ['/run', '/var/run', process.env.XDG_RUNTIME_DIR ?? []].flat();
-  // Other sockets in /tmp stay visible, because the service may have left one there and need to replace it.
-  const postgresSockets = ['/tmp', process.env.PGHOST ?? []]
-    .flat()
-    .filter((folder) => folder.startsWith('/'))
-    .flatMap((folder) => socketsIn(folder, 0))
-    .filter((path) => path.includes('/.s.PGSQL.'));
-  return [...new Set([...bound, ...runFolders.flatMap((folder) => socketsIn(folder, runDepth)), ...postgresSockets])];
+  const clientFolders = ['/tmp', process.env.PGHOST ?? ''].filter((folder) => folder.startsWith('/'));
+  const sockets = [
+    ...(read('/proc/net/unix').match(/(?<=^(?:\S+ +){7})\/.*/gm) ?? []),
+    ...runFolders.flatMap((folder) => socketsIn(folder, runDepth)),
+    // Other sockets in /tmp stay visible, because the service may have left one there and need to replace it.
+    ...clientFolders.flatMap(listPostgresSockets),
+  ];
+  for (const path of sockets.filter(isPostgresFile)) seenPostgresFolders.add(dirname(path));
+  return {
+    hiddenSockets: [...new Set(sockets)],
+    hiddenFolders: [...defaultPostgresFolders, ...[...seenPostgresFolders].filter(holdsOnlyPostgresFiles)],
+    watchedFolders: [...new Set([...defaultPostgresFolders, ...clientFolders, ...seenPostgresFolders])],
+  };
+}
+
+/**
+ * Lists the sockets bound in this network namespace. It skips connected stream sockets (type 0001, state 02 or 03),
+ * which show the path of their server, even if that runs in another namespace.
+ */
+export function listOwnSockets(): string[] {
+  return read('/proc/net/unix').match(/(?<=^(?:\S+ +){4}(?!0001 0[23])(?:\S+ +){3})\/.*/gm) ?? [];
+}
+
+export function listPostgresSockets(folder: string): string[] {
+  return listEntries(folder)
+    .map(({ name }) => join(folder, name))
+    .filter((path) => isPostgresFile(path) && tryStat(path)?.isSocket());
+}
+
+function holdsOnlyPostgresFiles(folder: string): boolean {
+  try {
+    return folder !== '/tmp' && readdirSync(folder).every(isPostgresFile);
+  } catch {
+    return false;
+  }
 }
 
 /**

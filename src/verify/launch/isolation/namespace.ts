@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { openRunFolder } from '../run-folder.js';
 import { bridge } from './bridge.js';
 import type { HolderReply, HolderTask } from './holder.js';
-import { hostSockets, postgresFolders } from './host-sockets.js';
+import { findHostSockets } from './host-sockets.js';
 import { CannotIsolate, findPrograms, type ProgramPaths } from './programs.js';
 import type { Routes } from './routes.js';
 
@@ -53,8 +53,7 @@ export class Namespace {
     if (process.platform !== 'linux') throw new CannotIsolate({ reason: 'not-linux' });
     const namespace = new Namespace(programs ?? findPrograms());
     try {
-      const hidden = { hiddenFolders: postgresFolders, hiddenSockets: hostSockets() };
-      await namespace.#request({ prepare: { programs: namespace.#programs, folder, ...hidden } });
+      await namespace.#request({ prepare: { programs: namespace.#programs, folder, ...findHostSockets() } });
       for (const [port, target] of routes)
         namespace.#bridges.push(bridge((await namespace.#request({ listen: port })) as Server, target));
       await namespace.#request({ release: true });
