@@ -74,6 +74,6 @@ test(
         0,
         expect.stringMatching(/^! 1 known bug\. 2 schedules: 1 passed, 0 failed, 1 with a known bug/),
       ]);
-      expect(endOf(await verify('right', '', '--failed'))).toEqual([0, expect.stringMatching(/^✓ 0 failed/)]);
+      expect(endOf(await verify('right', '', '--failed'))).toEqual([0, '✓ 1 schedule: 1 passed, 0 failed.']);
     }),
 );
