@@ -9,6 +9,7 @@ import type { Schedule } from './model/schedule.js';
 import { planSchedules } from './plan/plan.js';
 import { planRecoveries } from './plan/recoveries.js';
 import { isRequested, prioritizeSchedules, selectRecoveries, selectSchedules } from './plan/selection.js';
+import { collapseBackgroundCommits } from './run/background-commits.js';
 import { adaptToLoad, computeConcurrencyLimits, reportProgress } from './run/concurrency.js';
 import { InstancePool, mayReuse } from './run/instance-pool.js';
 import { RunExecutor } from './run/run-executor.js';
@@ -114,11 +115,16 @@ async function runPlan(
     isParallel ? computeConcurrencyLimits(baseline, options.workers, reuses) : { live: 1, working: 1, starting: 1 },
   );
   run.copies = new InstancePool(baseline, reuses);
-  const onResult = (each: ScheduleResult) => {
+  const backgroundTables = baseline.checker.roles
+    .tablesWithRole('background', 'tooling', 'ignored')
+    .filter((name) => baseline.idleWrites.includes(name));
+  const onResult = (result: ScheduleResult) => {
+    const each = collapseBackgroundCommits(result, backgroundTables);
     run.results.set(each.schedule.id, each);
     if (isRequested(each.schedule, options)) options.onResult(each);
   };
-  const onSuspected = (each: ScheduleResult) => isRequested(each.schedule, options) && options.onSuspected(each);
+  const onSuspected = (each: ScheduleResult) =>
+    isRequested(each.schedule, options) && options.onSuspected(collapseBackgroundCommits(each, backgroundTables));
   const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.copies), { onResult, onSuspected, fail: end });
   // Report immediately, because the caller may not wait for the cleanup to finish.
   signal.addEventListener('abort', () => runner.unconfirmed.forEach(onResult));

@@ -2,7 +2,7 @@ import { present } from '../../common/base/assert.js';
 import { StateChecker, type StateCheckerOptions } from '../compare/state-checker.js';
 import type { SharedResources } from '../harness/servers.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
-import { type BaselineRun, extractCommits } from '../model/checkpoint.js';
+import { type BaselineRun, countProducesBeforeCommits, extractCommits } from '../model/checkpoint.js';
 import { multiDatabaseNames } from '../model/database-names.js';
 import { CannotVerify, type Progress } from '../model/result.js';
 import { timing, watchTimes } from '../model/timing.js';
@@ -213,6 +213,7 @@ class BaselineRecorder {
       },
       runs: runs.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
       commits: extractCommits(changes),
+      producedBefore: countProducesBeforeCommits(changes),
       ...(multiDatabaseNames(this.resources.service).length > 0 && { fetchedBefore }),
       shifted: runs.length > 0 ? this.#observations.shifted : null,
     });

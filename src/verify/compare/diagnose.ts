@@ -17,8 +17,10 @@ export interface DiagnosisInput {
   /** The baseline states before and after the input that the fault hit. */
   readonly before: State;
   readonly after: State;
-  /** The tables, topics and stubs that this input changes in the baseline. */
+  /** The place of each row, event and call that this input changes or adds in the baseline. */
   readonly touched: readonly Place[];
+  /** The topics that the service consumes. */
+  readonly readTopics: readonly string[];
 }
 
 /** The limit on changed rows, because a diagnosis looks up each of them in two states. */
@@ -46,7 +48,8 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(phantomEventFilter(evidence)));
   const [lacking, surplus] = [groupBy(missing, placeOf), groupBy(extra, placeOf)];
-  const isTouched = ({ fact }: Mismatch) => touched.some((place) => placeKey(place) === placeKey(fact.entry.place));
+  const touchedKeys = new Set(touched.map(placeKey));
+  const isTouched = (each: Mismatch) => touchedKeys.has(placeOf(each));
   const isSurplus = (each: Mismatch) =>
     (surplus.get(placeOf(each))?.length ?? 0) > (lacking.get(placeOf(each))?.length ?? 0);
   const duplicates = extra.filter(
@@ -63,6 +66,7 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   );
   if (parking !== undefined) return { name: 'parked', place: parking };
   if (mismatches.some((each) => isRejectedStatus(each, evidence))) return { name: 'different' };
+  if (isPublishedWithoutWrites(evidence)) return { name: 'half-done', event: 'phantom' };
 
   const lacksWork =
     missing.some((each) => isRow(each) && !isOutbox(each.fact.entry.place, evidence)) || has('short', true);
@@ -91,6 +95,29 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
     return { name: 'half-done', event: 'phantom' };
   }
   return { name: 'different' };
+}
+
+/**
+ * Whether one of the input's events was published although none of its writes committed. An event that the service
+ * consumes itself does not count, because the writes may be meant to follow it.
+ */
+function isPublishedWithoutWrites({ mismatches, touched, before, after, readTopics }: DiagnosisInput): boolean {
+  const isUndone = (mismatch: Mismatch) => {
+    if (mismatch.kind === 'missing') return findRow(after, mismatch.fact.entry) !== undefined;
+    if (mismatch.kind === 'extra') return false;
+    const old = findRow(before, mismatch.expected.entry);
+    const oldText = (path: string) => old?.leaves.find((leaf) => leaf.path === path)?.text;
+    return mismatch.changes.every(({ path, found }) => (found?.leaf.text ?? null) === oldText(path));
+  };
+  const undone = groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), placeOf);
+  const differing = groupBy(mismatches, placeOf);
+  const writes = touched.filter(({ kind }) => kind === 'table');
+  const events = touched.filter(({ kind, name }) => kind === 'topic' && !readTopics.includes(name));
+  return (
+    writes.length > 0 &&
+    [...groupBy(writes, placeKey)].every(([table, { length }]) => (undone.get(table)?.length ?? 0) >= length) &&
+    [...groupBy(events, placeKey)].some(([topic, { length }]) => (differing.get(topic)?.length ?? 0) < length)
+  );
 }
 
 /**

@@ -44,6 +44,7 @@ const comparePlaces = (one: Place, other: Place): number =>
 export class StateChecker {
   readonly roles: Roles;
   private readonly runs: StateCheckerOptions['runs'];
+  private readonly readTopics: readonly string[];
   private readonly seed: Seed;
   private readonly ignoredByKey = new Map<string, IgnoredItem>();
   /** The topics whose event order differs even between the baseline runs. */
@@ -58,6 +59,7 @@ export class StateChecker {
   constructor(options: StateCheckerOptions) {
     const { runs, input, answers, clock = Date.now } = options;
     this.runs = runs;
+    this.readTopics = options.readTopics;
     this.seed = new Seed(runs.flatMap((run) => run.slice(0, 1)));
     this.origin = runs.length > 0 ? this.seed : null;
     const knownValues = new KnownValues(input, answers, this.seed, clock());
@@ -136,20 +138,35 @@ export class StateChecker {
 
   /**
    * Classifies the difference. `before` is the checkpoint before the faulted input, from the same baseline run as
-   * `expected`.
+   * `expected`. Set `hasExtraInput` if `found` got an input that `expected` did not: extra rows and events are then no
+   * sign of duplicated work.
    */
-  diagnose({ before, expected, found }: { before: State; expected: State; found: State }): Diagnosis {
+  diagnose(
+    { before, expected, found }: { before: State; expected: State; found: State },
+    { hasExtraInput = false } = {},
+  ): Diagnosis {
     const run = this.runs.find((each) => each.includes(before));
     const next = run?.[run.indexOf(before) + 1];
     const changesUpTo = (after: State) =>
       this.compareLeniently(before, after).mismatches.map(({ fact }) => fact.entry.place);
     const after = next !== undefined && changesUpTo(next).length > 0 ? next : expected;
-    const touched = [...new Map(changesUpTo(after).map((place) => [placeKey(place), place])).values()];
+    const touched = changesUpTo(after);
     const entries = this.seed.entries(found, [], this.comparator(() => true).isCompared);
     // A failed request should have no effect. If it had a partial effect, compare with its full result to identify what
     // is missing.
     const whole = before === expected ? after : expected;
-    return diagnose({ ...this.compareLeniently(whole, found), roles: this.roles, entries, before, after, touched });
+    const comparison = this.compareLeniently(whole, found);
+    const mismatches = comparison.mismatches.filter(({ kind }) => !hasExtraInput || kind !== 'extra');
+    return diagnose({
+      ...comparison,
+      mismatches,
+      readTopics: this.readTopics,
+      roles: this.roles,
+      entries,
+      before,
+      after,
+      touched,
+    });
   }
 
   /** Whether the input changes this table, topic or stub in the baseline. */

@@ -78,3 +78,12 @@ export function isBaselineLag(lag: Lag, baselineLags: readonly Lag[]): boolean {
 
 export const extractCommits = (changes: readonly RecordedSideEffect[]): (readonly RowChange[])[] =>
   changes.flatMap(({ rows }) => (rows.length > 0 ? [rows] : []));
+
+/** Returns, for each commit that {@link extractCommits} returns, the number of produce requests before it. */
+export function countProducesBeforeCommits(changes: readonly RecordedSideEffect[]): number[] {
+  let count = 0;
+  return changes.flatMap(({ change, rows }) => {
+    if (change.kind === 'produce') count++;
+    return rows.length > 0 ? count : [];
+  });
+}

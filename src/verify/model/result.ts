@@ -6,6 +6,7 @@ import type { Diagnosis, Difference, IgnoredItem, Place, Question } from '../com
 import type { Reply } from '../harness/reply.js';
 import type { Clock } from './clock.js';
 import type { Bound, UntestedOutcome } from './evidence.js';
+import type { Hint } from './hint.js';
 import type { FaultPoint, Schedule, ServerRestart, SideEffect } from './schedule.js';
 import type { Call, State } from './state.js';
 
@@ -18,7 +19,8 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
   /** The service received records up to `offset`. */
   | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
-  | { readonly kind: 'commit'; readonly rows: readonly RowChange[] }
+  /** With `backgroundCount`, the event stands for that many background commits, such as heartbeats. */
+  | { readonly kind: 'commit'; readonly rows: readonly RowChange[]; readonly backgroundCount?: number }
   | { readonly kind: 'call'; readonly call: Call }
   /**
    * The relay received a transaction from the replication slot with this source (`decoded`), or confirmed a position
@@ -132,6 +134,8 @@ export interface BaselineSummary {
   /** The tables detected as inboxes. */
   readonly inboxes: readonly string[];
   readonly outboxes: readonly string[];
+  /** The topics and stubs that are known to be written without an outbox. */
+  readonly directTargets?: readonly string[];
   /** The outbox that feeds each topic or stub. Set only with several databases. */
   readonly senders?: readonly { readonly outbox: string; readonly to: string }[];
   /** Set if the service may keep state in a helper process, where its writes are not observed. */
@@ -157,26 +161,6 @@ export type RejectedRequest =
       readonly server: 'stub';
       readonly refusal: { readonly reason: 'no-route'; readonly stub: string; readonly request: string };
     };
-
-/** A limitation of what the verdict covers. */
-export type Hint =
-  /** Neither the input nor the service writes to a topic that the service reads. */
-  | { readonly kind: 'topic-without-input'; readonly topic: string }
-  | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }
-  /** No partition has more than one record, so a skipped record cannot be detected. */
-  | { readonly kind: 'no-second-record'; readonly topic: string }
-  /** The service needs the topic and does not create it, so we do. */
-  | { readonly kind: 'topic-created'; readonly topic: string }
-  /** The service produces with acks=0, so it never learns of a lost record. */
-  | { readonly kind: 'no-acks'; readonly topic: string }
-  /** A replication slot allows only one reader, so no schedule starts a second instance. */
-  | { readonly kind: 'one-copy' }
-  /** This outbox's relay does not mark rows, and no two inputs can insert into it concurrently. */
-  | { readonly kind: 'no-free-pair'; readonly table: string }
-  /** The topic's records are binary, and the checker cannot decode their fields. */
-  | { readonly kind: 'opaque-records'; readonly topic: string; readonly varies: boolean }
-  /** The input changes this table in a commit that no schedule can target. */
-  | { readonly kind: 'commit-without-fault'; readonly table: string };
 
 /**
  * Why no baseline could be established. `unhandled`, `work-varies` and `work-repeats` count as failures of the service.

@@ -31,9 +31,9 @@ export function toCommitEffect(rows: readonly RowChange[]): SideEffect & { reado
   };
 }
 
-/** Returns the service's side effect that a timeline event represents, or null if there is none. */
+/** Returns the service's side effect that a timeline event represents, or null if it is none or a background write. */
 export function toSideEffect(timelineEvent: TimelineEvent): SideEffect | null {
-  if (timelineEvent.kind === 'commit') return toCommitEffect(timelineEvent.rows);
+  if (timelineEvent.kind === 'commit') return timelineEvent.backgroundCount ? null : toCommitEffect(timelineEvent.rows);
   if (timelineEvent.kind === 'call')
     return { kind: 'call', stub: timelineEvent.call.stub, method: timelineEvent.call.method };
   if (timelineEvent.kind === 'confirm') return { kind: 'confirm', source: timelineEvent.source };

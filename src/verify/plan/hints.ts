@@ -6,7 +6,8 @@ import { changedTables } from '../baseline/baseline-run.js';
 import { isBinary } from '../compare/binary.js';
 import type { IgnoredItem } from '../compare/difference.js';
 import { recordEntry } from '../compare/entries.js';
-import { CannotVerify, type Hint } from '../model/result.js';
+import type { Hint } from '../model/hint.js';
+import { CannotVerify } from '../model/result.js';
 import type { FaultPoint } from '../model/schedule.js';
 import type { Service } from '../service-file/service.js';
 

@@ -79,10 +79,8 @@ function classifyHandling(
   const affectsOtherRecords = (each: Difference) =>
     !isInInbox(each) && (poison.kind === 'garbage' || referencedTables(poison.shape, [each.place.name]).length > 0);
   const changed = differences.filter((each) => each.kind === 'changed' && affectsOtherRecords(each));
-  const diagnosisName =
-    changed.length > 0
-      ? checker.diagnose({ before, expected, found: withoutDeadLetters(checker, state, expected) }).name
-      : null;
+  const states = { before, expected, found: withoutDeadLetters(checker, state, expected) };
+  const diagnosisName = changed.length > 0 ? checker.diagnose(states, { hasExtraInput: true }).name : null;
   const missing = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
   const duplicates = differences.filter((each) => each.kind === 'extra' && each.isCopy && affectsOtherRecords(each));
   const candidate = (diagnosis: Diagnosis, shown: readonly Difference[]): UnconfirmedFinding => {

@@ -206,3 +206,37 @@ it('treats a published failure as a response, not as dead-lettered work', () => 
   const { checker } = trainChecker(end, { start: before, given: ['{"id":"e1","user":"anna","amount":30}'] });
   expect(checker.diagnose({ before, expected: end(1), found: end(3, 'failed', 100) })).toEqual({ name: 'different' });
 });
+
+describe('a request that writes a row and sends two events', () => {
+  const runs = (...ids: string[]) => table('runs: id key', ...ids.map((id) => [id]));
+  const [child, done] = [event('children', 'r1', { id: 'r1-child' }), event('done', 'r1', { id: 'r1-done' })];
+  const given = ['{"id":"r1"}'];
+
+  it.each([
+    ['one event without the row', runs('r1'), state(runs(), done), [], 'half-done phantom'],
+    ['no event and no row', runs('r1'), state(runs()), [], 'lost'],
+    ['one event with the row', runs('r1'), state(runs('r1'), done), [], 'half-done lost'],
+    ['one event with one of two rows', runs('r1', 'r2'), state(runs('r1'), done), [], 'lost'],
+    ['an event whose consumer writes the row', runs('r1'), state(runs(), done), ['done'], 'lost'],
+  ])('%s', (_title, rows, found, readTopics, diagnosis) => {
+    expect(trainChecker(() => state(rows, child, done), { given, readTopics }).name(found)).toBe(diagnosis);
+  });
+});
+
+it('does not take the inbox row of a poison record for duplicated work', () => {
+  const order = (status: string, ...ids: string[]) =>
+    state(table('orders: id key, status', ['o1', status]), table('seen: id key', ...ids.map((id) => [id])));
+  const run = [
+    emptied(order('')),
+    order('placed', 'e1'),
+    order('paid', 'e1', 'e2'),
+    order('shipped', 'e1', 'e2', 'e3'),
+  ];
+  const checker = createChecker({
+    runs: [run, run],
+    commits: run.slice(1).map(({ tables }, at) => commit(run[at]!.tables, tables)),
+    given: ['placed', 'paid', 'shipped'].map((status, at) => JSON.stringify({ id: `e${at + 1}`, order: 'o1', status })),
+  });
+  const states = { before: run[0]!, expected: order('shipped', 'e1', 'e3'), found: order('placed', 'e1', 'e2', 'e3') };
+  expect(checker.diagnose(states, { hasExtraInput: true })).toEqual({ name: 'lost' });
+});

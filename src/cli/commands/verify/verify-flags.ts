@@ -73,13 +73,8 @@ export function defineVerify(program: Command): Command {
     .option('--strict', verifyHelp.strict)
     .option('--isolate', verifyHelp.isolate)
     .option('--yes', verifyHelp.yes)
-    .addOption(
-      new Option('--format <format>', verifyHelp.format)
-        .choices(['text', 'html'])
-        .default('text')
-        .conflicts('reporter'),
-    )
-    .addOption(new Option('--out <file>', help.shared.out).conflicts('reporter'))
+    .addOption(new Option('--format <format>', verifyHelp.format).choices(['text', 'html']).default('text'))
+    .option('--out <file>', help.shared.out)
     .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
     .addOption(forceOption())
     .addOption(languageOption())

@@ -1,3 +1,6 @@
+import { resolve } from 'node:path';
+import { cliMessages } from '../../../app/cli-messages.js';
+import { UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeCiCommands } from '../../../common/text/visible.js';
 import { toSuiteSummary } from '../../../output/report/verify/cases.js';
@@ -33,11 +36,27 @@ function withSecretsMasked(report: TextReport, mask: SecretMask): TextReport {
   });
 }
 
+/** @throws UsageError if two reports would be written to the same file, or both to stdout. */
+function checkDestinations({ format, out, reporter: targets }: VerifyFlags): void {
+  if (!targets) return;
+  const { usage } = cliMessages();
+  if (out === undefined) {
+    // The default reporter moves to stderr.
+    const other = targets.find(({ reporter, file }) => file === null && reporter !== 'default')?.reporter;
+    if (format === 'html' && other) throw new UsageError(usage.pageSharesStdout(other));
+    return;
+  }
+  if (format !== 'html') throw new UsageError(usage.outWithReporter);
+  if (targets.some(({ file }) => file !== null && resolve(file) === resolve(out)))
+    throw new UsageError(usage.reportersShareFile);
+}
+
 /**
  * Opens the report outputs. All run data passes through them, and secrets are masked on the way.
  * @throws UsageError if a file cannot be written or must not be replaced.
  */
 export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, lang: Language): VerifyOutputs {
+  checkDestinations(flags);
   const { invocation, service } = subject;
   const inputs = [invocation.target, ...service.sources, ...findCommandPaths(service).files];
   const mask = secretMask(service);

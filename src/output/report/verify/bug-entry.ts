@@ -5,7 +5,7 @@ import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/m
 import { faultedInput, isOverlapFeed } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import { isUntested } from '../../../verify/verdict/severity.js';
-import type { FoundBug } from './bugs.js';
+import { type FoundBug, wouldFail } from './bugs.js';
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
 import { lessonByFix } from './fix-lessons.js';
@@ -41,11 +41,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const { schedule, timeline, outcome } = representative;
   const finding = findingIn(representative);
   const origin = finding && findDifferenceOrigin(finding, baselineSummary, view.service);
-  const differences = [
-    ...new Set(
-      [origin?.differences, finding?.differences].flatMap((subset) => sortByRelevance(subset ?? [], baselineSummary)),
-    ),
-  ];
+  const differences = finding ? rankDifferences(finding, baselineSummary, view) : [];
   const [place] = differences.map((each) => each.place.name);
   const impact = impactName(representative) as keyof typeof words.bug.harms;
   const when = scheduleText(schedule, view, timeline);
@@ -85,7 +81,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
 export function collectEvidence(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): BugFact[] {
   const finding = findingIn(result);
   if (!finding) return [];
-  const statement = findRelevantStatement(result, finding, baselineSummary);
+  const statement = findRelevantStatement(result, finding, baselineSummary, view);
   const isStuck = finding.diagnosis.name === 'stuck' && finding.news.length === 0;
   const log = isStuck ? finding.log.slice(-displayLimits.lastLines) : finding.news;
   const facts: BugFact[] = [
@@ -107,9 +103,16 @@ function outcomeRemark(result: ScheduleResult, view: ReportView): string | null 
 }
 
 /** The `known` line that would accept the bug. A warning gets one only if warnings fail the run. */
-function suggestKnownEntry({ severity, shown: schedules }: FoundBug, { subject }: ReportView): string | null {
+function suggestKnownEntry({ severity, shown }: FoundBug, { subject }: ReportView): string | null {
+  const schedules = severity === 'failed' ? shown.filter(wouldFail) : shown;
   const known = severity === 'failed' || (severity === 'warning' && subject.isStrict) ? toKnownBug(schedules) : null;
   return known && `- ${knownText(known)}`;
+}
+
+/** Sorts the differences by relevance, starting with those in the database where they originate. */
+function rankDifferences(finding: Finding, baselineSummary: BaselineSummary, { service }: ReportView): Difference[] {
+  const earliest = findDifferenceOrigin(finding, baselineSummary, service)?.differences ?? [];
+  return [...new Set([earliest, finding.differences].flatMap((subset) => sortByRelevance(subset, baselineSummary)))];
 }
 
 /**
@@ -147,28 +150,32 @@ function differenceTexts([first, ...rest]: readonly Difference[], view: ReportVi
 }
 
 /**
- * Picks the statement to show: the one that failed, or else a write in the faulted COMMIT or to the differing table.
+ * Picks the statement to show. For duplicated work, it is the write that ran twice. Otherwise it is the statement that
+ * failed, or else a write in the faulted COMMIT or to the differing table.
  */
 function findRelevantStatement(
   { schedule }: ScheduleResult,
   finding: Finding,
   baselineSummary: BaselineSummary,
+  view: ReportView,
 ): string | undefined {
+  const differences = rankDifferences(finding, baselineSummary, view);
   const [fault] = schedule.faults;
-  if (fault && 'shape' in fault && fault.shape !== null) return fault.shape;
   const change = fault && 'site' in fault ? fault.site.change : null;
-  const differing = sortByRelevance(finding.differences, baselineSummary).flatMap(({ place }) =>
-    place.kind === 'table' ? place.name : [],
-  );
+  const differing = differences.flatMap(({ place }) => (place.kind === 'table' ? place.name : []));
   const written = change?.kind === 'commit' ? change.writes.map(({ table }) => table) : differing;
   const writes = baselineSummary.inputs[fault ? faultedInput(fault) : finding.input]?.writes ?? [];
-  const tables = [...differing.filter((table) => written.includes(table)), ...written];
   const hasVerb = (shape: string, table: string) =>
     change?.kind !== 'commit' ||
+    !written.includes(table) ||
     change.writes.some((write) => write.table === table && shape.toLowerCase().split(/\W/).includes(write.kind));
-  return tables.flatMap((table) =>
-    writes.filter((shape) => referencedTables(shape, [table]).length > 0 && hasVerb(shape, table)),
-  )[0];
+  const findWrite = (tables: readonly string[]) =>
+    tables.flatMap((table) =>
+      writes.filter((shape) => referencedTables(shape, [table]).length > 0 && hasVerb(shape, table)),
+    )[0];
+  const repeated = finding.diagnosis.name === 'doubled' ? findWrite(differing) : undefined;
+  const failed = fault && 'shape' in fault ? fault.shape : null;
+  return repeated ?? failed ?? findWrite([...differing.filter((table) => written.includes(table)), ...written]);
 }
 
 function requestTexts(

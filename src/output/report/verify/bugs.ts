@@ -10,6 +10,7 @@ import { type Severity, scheduleSeverity } from '../../../verify/verdict/severit
 import { reportedSeverity } from '../../../verify/verdict/verdict.js';
 import type { SuggestedFix } from './fix-lessons.js';
 import { matchKnownBugs } from './known.js';
+import { isExplainedBySkipping } from './skipped-records.js';
 import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import { differingPlaces, findingIn, impactName } from './symptoms.js';
 import type { ReportSubject } from './view.js';
@@ -46,7 +47,7 @@ export function groupIntoBugs(
 ): FoundBug[] {
   if (!baselineSummary) return [];
   const symptoms = results.flatMap((each) => toSymptom(each, baselineSummary, subject) ?? []);
-  // A warning and a failure are never grouped together.
+  // Warnings and failures are grouped separately, because a `known` entry accepts only one or the other.
   const groups = [
     ...groupBy(symptoms, ({ result: each, impact }) => (wouldFail(each) ? 'failed' : impact)).values(),
   ].flatMap(groupSymptoms);
@@ -57,7 +58,19 @@ export function groupIntoBugs(
     const { result: representative, fix } = pickRepresentative(group);
     return { shown: own, representative, fix, severity: known ? 'known' : worstSeverity(own), known };
   });
-  return severityOrder.flatMap((severity) => bugs.filter((bug) => bug.severity === severity));
+  const merged = mergeExplainedWarnings(bugs, results);
+  return severityOrder.flatMap((severity) => merged.filter((bug) => bug.severity === severity));
+}
+
+/** Moves the schedules of each warning into the failure that explains all of them. */
+function mergeExplainedWarnings(bugs: readonly FoundBug[], results: readonly ScheduleResult[]): FoundBug[] {
+  const causes = bugs.filter(({ severity, fix }) => severity === 'failed' && fix === 'skipped');
+  const findCause = ({ severity, shown }: FoundBug) =>
+    causes.find((cause) => severity === 'warning' && shown.every((each) => isExplainedBySkipping(each, cause.shown)));
+  return [...groupBy(bugs, (bug) => findCause(bug) ?? bug)].map(([bug, parts]) => ({
+    ...bug,
+    shown: results.filter((each) => parts.some(({ shown }) => shown.includes(each))),
+  }));
 }
 
 /** Returns the schedule's severity, or `known` if the service file accepts its bug. */

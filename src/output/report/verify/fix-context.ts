@@ -88,8 +88,19 @@ export const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] 
   timeline.flatMap((each) => toSideEffect(each) ?? []);
 export const writesAny = (change: SideEffect, tables: readonly string[]) =>
   isCommit(change) && change.writes.some(({ table }) => tables.includes(table));
-export const usesOutbox = ({ baselineEffects, baselineSummary }: FixContext) =>
-  baselineEffects.some((change) => writesAny(change, baselineSummary.outboxes));
+
+/** Whether the messages that the finding is about go through an outbox. A service may send others directly. */
+export function usesOutbox({ baselineEffects, baselineSummary, finding }: FixContext): boolean {
+  const { outboxes, directTargets = [] } = baselineSummary;
+  const { diagnosis, differences } = finding;
+  const isDirect = (name: string) => directTargets.includes(name);
+  const differing = differences.flatMap(({ place }) => (place.kind === 'table' ? [] : place.name));
+  const bypassesOutbox =
+    diagnosis.name === 'half-done' && diagnosis.event === 'phantom'
+      ? baselineEffects.some((change) => change.kind === 'produce' && isDirect(change.topic))
+      : differing.length > 0 && differing.every(isDirect);
+  return !bypassesOutbox && baselineEffects.some((change) => writesAny(change, outboxes));
+}
 
 /** Returns the tables that differ, excluding inboxes. */
 export function differingBusinessTables({ finding, baselineSummary }: FixContext): string[] {

@@ -51,5 +51,6 @@ export const lessonByFix: Readonly<Record<SuggestedFix, string>> = {
   'dead-letter-write': 'dead-letter-topic',
   'poison-blocks': 'poison-record',
   'poison-drops': 'dead-letter-topic',
+  'poison-parks-key': 'dead-letter-topic',
   'poison-spreads': 'poison-record',
 };

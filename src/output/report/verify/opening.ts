@@ -1,9 +1,11 @@
 // The start of the report: the baseline results and the plan.
 
 import { groupBy } from '../../../verify/compare/groups.js';
-import type { BaselineSummary, Hint } from '../../../verify/model/result.js';
+import type { Hint } from '../../../verify/model/hint.js';
+import type { BaselineSummary } from '../../../verify/model/result.js';
 import { type Schedule, scheduleKinds } from '../../../verify/model/schedule.js';
 import { splitSend, suggestionLines, yamlText } from './config-suggestion.js';
+import { byBaselineOrder } from './fault-point-order.js';
 import { faultPointText, inputContent, inputText, scheduleText } from './phrases.js';
 import type { ReportView } from './view.js';
 import { formatBaselineWarning, warningLines } from './warnings.js';
@@ -67,11 +69,14 @@ function remarkLines({ warnings, hints }: BaselineSummary, view: ReportView): st
   ];
 }
 
-/** Lists the side effects, each with the number that its schedule ids start with. */
-function sideEffectLines({ sites, numbered }: BaselineSummary, view: ReportView): string[] {
+/** Lists the side effects in time order, each with the number that its schedule ids start with. */
+function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): string[] {
+  const { sites, numbered } = baselineSummary;
   const { words, service } = view;
   const width = String(numbered.length).length;
-  const byInput = groupBy(numbered.entries(), ([, { input }]) => input);
+  const compare = byBaselineOrder(baselineSummary);
+  const ordered = [...numbered.entries()].sort(([, one], [, other]) => compare(one, other));
+  const byInput = groupBy(ordered, ([, { input }]) => input);
   const heading = (inputs: readonly number[]) => {
     const numbers = view.truncateList(
       inputs.map((index) => String(index + 1)),

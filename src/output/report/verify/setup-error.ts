@@ -5,6 +5,7 @@ import type { Difference } from '../../../verify/compare/difference.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
 import type { CannotVerify, SetupError } from '../../../verify/model/result.js';
 import { isServiceFailure } from '../../../verify/verdict/verdict.js';
+import { type Advice, adviseOnSocketError, variablesFor } from './address-advice.js';
 import { type ClientSetupError, explainClientError, isClientSetupError } from './client-setup-error.js';
 import {
   type ConfigSuggestion,
@@ -17,8 +18,6 @@ import {
 import { differenceLines } from './differences.js';
 import { inputText, rejectedRequestText } from './phrases.js';
 import { ellipsize, type ReportView } from './view.js';
-
-type Advice = readonly [text: string, addition?: ConfigSuggestion];
 
 interface Explanation {
   readonly what: string;
@@ -33,18 +32,6 @@ interface Explanation {
 const missingTable = /(?:relation|table) \S+ does not exist|42P01|UndefinedTable|Schema-validation: missing/i;
 const missingCode = /MODULE_NOT_FOUND|No module named|Unable to access jarfile|find or load main class|can't open file/;
 const displayLimits = { text: 300, ignores: 6 };
-
-const postgresName = /\b(?!DATABASE_URL\b)[A-Z_]{0,40}(?:DB|DATABASE|POSTGRES|PG)_(?:URL|URI|DSN)\b/;
-const kafkaName = /\b(?!KAFKA_BROKERS\b)[A-Z_]{0,40}(?:BROKERS?|BROKER_LIST|BOOTSTRAP_SERVERS?)\b/;
-
-/** Guesses the variable names that the service expects. A service usually logs the name of a missing variable. */
-function variablesFor(log: readonly string[]) {
-  const findName = (pattern: RegExp, fallback: string) => pattern.exec(log.join('\n'))?.[0] ?? fallback;
-  return {
-    postgresVariable: suggestVariable(findName(postgresName, 'DB_DSN'), 'DATABASE_URL', `\${postgres.url}`),
-    kafkaVariable: suggestVariable(findName(kafkaName, 'BOOTSTRAP_SERVERS'), 'KAFKA_BROKERS', `\${kafka.brokers}`),
-  };
-}
 
 export function setupErrorSentence({ setupError, log }: CannotVerify, view: ReportView): string {
   const { what } = explain(setupError, log, view);
@@ -125,7 +112,8 @@ function explainStart(
       const what = words.exits(setupError.process, setupError.status);
       if (isNotFound(setupError.status)) return { what, advice: [[words.notFound]] };
       if (log.some((line) => missingCode.test(line))) return { what, advice: [[words.lacksCode]] };
-      if (tables.length > 0) return { what, advice: tables };
+      const advice = tables.length > 0 ? tables : adviseOnSocketError(setupError.process, log, view);
+      if (advice) return { what, advice };
       const variable = log.some((line) => /kafka|broker|:9092/i.test(line)) ? kafkaVariable : postgresVariable;
       return { what, advice: [setupError.status === 'exit 0' ? [words.endsAtOnce] : [words.ownVariables, variable]] };
     }

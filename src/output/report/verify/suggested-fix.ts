@@ -35,6 +35,7 @@ export function suggestFix(
   if (diagnosis.name === 'interleaved') return null;
   if (losesWithoutAcks(context)) return 'acks-0';
   if (diagnosis.name === 'doubled' && holdsWorker(context)) return 'unlocked-worker';
+  if (diagnosis.name === 'parked' && hasLaterRecordWithKey(schedule, subject)) return 'poison-parks-key';
   if (faultKind === 'garbage' || faultKind === 'refusal')
     return diagnosis.name === 'doubled' ? fixForDuplicated(context) : 'poison-spreads';
   if (schedule.kind === 'recovery' && diagnosis.name !== 'parked') return fixForRecovery(context);
@@ -85,6 +86,13 @@ export function suggestFix(
     case 'different':
       return ['error', 'outage', 'lost-request'].includes(faultKind) ? 'took-for-refusal' : 'not-repeatable';
   }
+}
+
+/** Whether a record whose write is rejected is followed by another record with its key. */
+function hasLaterRecordWithKey({ faults: [fault] }: Schedule, { service }: ReportSubject): boolean {
+  if (fault?.kind !== 'refusal') return false;
+  const [poison, ...later] = service.input.slice(fault.input).filter((input) => input.kind === 'send');
+  return later.some(({ topic, key }) => key !== null && key === poison?.key && topic === poison.topic);
 }
 
 /** Whether the fault hit a produce request or the broker, and only records produced with acks=0 are missing. */

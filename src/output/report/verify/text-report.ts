@@ -72,7 +72,8 @@ export class TextReport {
     const { replay, isVerbose } = view.subject;
     const { id } = result.schedule;
     const bug = this.#recordAndFindBug(result, baselineSummary);
-    const sameAsId = bug?.shown.find(({ schedule }) => this.#found.has(schedule.id))?.schedule.id;
+    const comparable = wouldFail(result) ? bug?.shown.filter(wouldFail) : bug?.shown;
+    const sameAsId = comparable?.find(({ schedule }) => this.#found.has(schedule.id))?.schedule.id;
     if (bug && result.outcome.kind !== 'out-of-time') this.#found.add(id);
     if (replay !== null) return this.#detailedText(result, baselineSummary, sameAsId);
     if (this.#suspects.delete(id) && scheduleSeverity(result) === 'passed')

@@ -84,13 +84,12 @@ export class TimelineNarrator {
         return [['·', story.fetched(recordText(timelineEvent, view.lang), isRepeat), 'plain']];
       }
       case 'commit': {
-        const { rows } = timelineEvent;
+        const { rows, backgroundCount } = timelineEvent;
+        const sentence = story.commits(sideEffectText(toCommitEffect(rows), view));
+        if (backgroundCount) return [['·', story.inBackground(sentence, backgroundCount), 'quiet']];
         const texts = rows.slice(0, displayLimits.rows).map((row) => this.#rowText(row));
         if (rows.length > displayLimits.rows) texts.push(view.words.more(rows.length - displayLimits.rows));
-        return [
-          ['✓', story.commits(sideEffectText(toCommitEffect(rows), view)), 'added'],
-          ...texts.map((text): LogEntry => [' ', text, 'quiet']),
-        ];
+        return [['✓', sentence, 'added'], ...texts.map((text): LogEntry => [' ', text, 'quiet'])];
       }
       case 'call': {
         const { stub, method, path, body } = timelineEvent.call;

@@ -26,5 +26,8 @@ export const usage = {
   topicTwice: 'This topic is given twice.',
   reportersShareStdout: (reporters: readonly string[], needsFile: string) =>
     `${reporters.join(' and ')} cannot share the standard output; give ${needsFile} a file: ${needsFile}:FILE.`,
+  pageSharesStdout: (reporter: string) =>
+    `the HTML report and ${reporter} cannot share the standard output; add --out FILE`,
+  outWithReporter: '--out cannot be used with --reporter, except for --format html; use --reporter NAME:FILE',
   reportersShareFile: 'Two reporters cannot write to the same file.',
 };

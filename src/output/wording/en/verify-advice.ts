@@ -30,6 +30,14 @@ export const advice = {
   allowTriggers:
     'verify tracks commits with triggers whose names start with "!inbox_sim". Exclude them from your schema validation.',
   notListening: (process: string, port: number) => `the process ${process} is not listening on port ${port}`,
+  addressInUse:
+    'The port that the process listens on is taken. Several instances run at once, and each gets a free port in PORT. If the process reads a different variable, set that variable too.',
+  fixedPort:
+    'If it is an additional port, such as for metrics, turn it off or set it to 0. On Linux, --isolate runs each instance in its own network, where all ports are free.',
+  refusedBy: (server: string) =>
+    `The connection to ${server} was refused, so the service probably uses an address other than that of the test server.`,
+  connectionRefused:
+    'The service connects to an address where nothing is listening. Only PostgreSQL and Kafka are started for it. In the service file, add other servers, such as Redis, to "processes" with "helper: true", and HTTP dependencies to "stubs".',
   ownPort: 'The port is passed in PORT. If the process reads a different variable, set that variable too.',
   topicNotRead: (topic: string) => `the service does not consume the input topic ${topic}`,
   readsOthers: (topics: string) => `It consumes ${topics}. Send the input there.`,

@@ -93,6 +93,8 @@ export const fixes = {
   'poison-blocks':
     'Likely cause: all errors are retried, even permanent ones. If a record cannot be parsed or causes a data error (SQLSTATE class 22), send it to a dead-letter topic or table.',
   'poison-drops': 'A log message is easy to miss. Send poison records to a dead-letter topic or table.',
+  'poison-parks-key':
+    'Other records were parked with the poison record. That is correct if it keeps the records of one key in order. If a whole batch is parked instead, retry its records one at a time.',
   'poison-spreads':
     'Likely cause: one poison record fails its batch, and the whole batch is abandoned. When a batch fails this way, retry its records one at a time.',
   'not-repeatable':

@@ -97,6 +97,7 @@ export const story = {
   fetched: (record: string, isRepeat: boolean) => `the service reads up to ${record}${isRepeat ? ' again' : ''}`,
   commandEnds: (code: number | null, input: number) =>
     `the command for input ${input} ${code === null ? 'is terminated' : `exits with code ${code}`}`,
+  inBackground: (sentence: string, count: number) => `${sentence} in the background (${count} in this run)`,
   commits: (change: string) => `the service executes ${change}`,
   decoded: (source: string) => `the relay receives a transaction from its slot (${source})`,
   confirms: (source: string) => `the relay confirms its position to the slot (${source})`,

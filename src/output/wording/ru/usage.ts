@@ -45,5 +45,7 @@ export const usage = {
   topicTwice: 'Этот топик указан дважды.',
   reportersShareStdout: (reporters, needsFile) =>
     `${reporters.join(' и ')} не могут вместе писать в stdout; направьте ${needsFile} в файл: ${needsFile}:FILE.`,
+  pageSharesStdout: (reporter) => `HTML-отчёт и ${reporter} нельзя вместе выводить в stdout; добавьте --out ФАЙЛ`,
+  outWithReporter: '--out сочетается с --reporter только при --format html; используйте --reporter ИМЯ:ФАЙЛ',
   reportersShareFile: 'Два отчёта нельзя записать в один файл.',
 } satisfies typeof en.usage;

@@ -96,6 +96,7 @@ export const story = {
     status === null ? `вход ${input} остаётся без ответа` : `сервис отвечает ${status} на вход ${input}`,
   fetched: (record, isRepeat) => `сервис ${isRepeat ? 'снова ' : ''}читает записи по ${record}`,
   commandEnds: (code, input) => `команда входа ${input} ${code === null ? 'прервана' : `завершается с кодом ${code}`}`,
+  inBackground: (sentence, count) => `${sentence} в фоне (всего за прогон: ${count})`,
   commits: (change) => `сервис выполняет ${change}`,
   decoded: (source) => `relay получает транзакцию из слота (${source})`,
   confirms: (source) => `relay подтверждает позицию в слоте (${source})`,

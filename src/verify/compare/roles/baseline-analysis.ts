@@ -24,6 +24,8 @@ export interface Observations {
    * For each of `commits`, the last offset fetched before it, by topic and partition. Set only with several databases.
    */
   readonly fetchedBefore?: readonly ReadonlyMap<string, number>[];
+  /** For each of `commits`, the number of produce requests before it. */
+  readonly producedBefore?: readonly number[];
   /** The tables that the service writes at startup or while idle. `idleCommits` has the commits made while idle. */
   readonly background: readonly string[];
   readonly idleCommits: readonly Commit[];
@@ -44,6 +46,8 @@ export interface NewRow {
   /** Whether a later commit updated or deleted the row. */
   isMarked: boolean;
   isDeleted: boolean;
+  /** Whether a produce followed the insert, and then a commit that wrote only this table marked the row. */
+  isMarkedAfterProduce?: boolean;
 }
 
 /** Indexes the baseline observations for role inference. */
@@ -128,7 +132,11 @@ export class BaselineAnalysis {
 
   private indexCommits(): void {
     const current = new Map<string, NewRow>();
-    for (const commit of this.observations.commits) {
+    const { commits, producedBefore = [] } = this.observations;
+    const produced = new Map<Commit | undefined, number | undefined>(
+      commits.map((commit, at) => [commit, producedBefore[at]]),
+    );
+    for (const commit of commits) {
       const names = [...new Set(commit.map(({ table }) => table))];
       for (const { table: name, before, after } of commit) {
         const table = this.tables.find((each) => each.name === name);
@@ -146,6 +154,7 @@ export class BaselineAnalysis {
         }
         if (!known) continue;
         Object.assign(known, { last, isMarked: known.commit !== commit, isDeleted: after === null });
+        known.isMarkedAfterProduce ||= names.length === 1 && produced.get(commit) !== produced.get(known.commit);
         current.set(JSON.stringify([name, after]), known);
       }
     }

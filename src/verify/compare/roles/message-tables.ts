@@ -53,10 +53,20 @@ export class MessageTables {
     for (const { message, size } of stored.flat(2)) largest.set(message, Math.max(size, largest.get(message) ?? 0));
     for (const [index, { table, rows }] of candidates.entries()) {
       const payloads = stored[index]?.map((each) => each.find(({ message, size }) => size === largest.get(message)));
-      const found = this.detectOutbox(table, rows, payloads ?? [], largest) ?? this.detectOtherKind(table, rows);
+      const found =
+        this.detectOutbox(table, rows, payloads ?? [], largest) ?? this.detectOtherKind(table, rows, largest);
       const targets = [...new Set(payloads?.flatMap((each) => each?.message.place.name ?? []))];
       if (found) this.tables.set(table.name, { ...found, rows, targets });
     }
+  }
+
+  /** Returns the topics and stubs whose messages no table stores. Empty if some outbox row has an unknown target. */
+  findDirectTargets(): string[] {
+    const relayed = [...this.tables.values()].filter(({ kind }) => kind !== 'inbox');
+    const payloads = relayed.flatMap(({ rows }) => rows.map(({ last }) => this.payloadsIn(last)));
+    if (payloads.some(({ length }) => length === 0)) return [];
+    const targets = new Set(payloads.flat().map(({ message }) => message.place.name));
+    return [...new Set(this.messages.sent.map(({ place }) => place.name))].filter((name) => !targets.has(name));
   }
 
   /**
@@ -155,10 +165,16 @@ export class MessageTables {
     );
   }
 
-  private detectOtherKind(table: Table, rows: readonly NewRow[]): Omit<MessageTable, 'rows' | 'targets'> | null {
+  private detectOtherKind(
+    table: Table,
+    rows: readonly NewRow[],
+    taken: ReadonlyMap<Entry, number>,
+  ): Omit<MessageTable, 'rows' | 'targets'> | null {
     const { observed, messages } = this;
+    const inbox = this.isNamedOutbox(table) ? null : this.detectInbox(table, rows);
+    if (inbox !== 'observation' && this.isRelayedInPart(table, rows, taken))
+      return { kind: 'outbox', source: 'likeness', holdsOnlyMessages: false };
     if (this.isNamedOutbox(table)) return { kind: 'unsent-outbox', source: 'name', holdsOnlyMessages: false };
-    const inbox = this.detectInbox(table, rows);
     if (inbox === 'observation') return { kind: 'inbox', source: inbox, holdsOnlyMessages: true };
     const isPolled = observed.observations.polled.includes(table.name);
     const isMarked = rows.some((row) => row.isMarked);
@@ -167,6 +183,19 @@ export class MessageTables {
       return { kind: 'unsent-outbox', source: 'likeness', holdsOnlyMessages: false };
     if (inbox) return { kind: 'inbox', source: inbox, holdsOnlyMessages: false };
     return isPolled && isMarked ? { kind: 'queue', source: 'likeness', holdsOnlyMessages: false } : null;
+  }
+
+  /**
+   * Recognizes a relay whose events carry too little of their rows to be matched by content. It polls the table, and
+   * for each row produces an event with one of the row's values and then marks the row.
+   */
+  private isRelayedInPart(table: Table, rows: readonly NewRow[], taken: ReadonlyMap<Entry, number>): boolean {
+    const { observed, messages } = this;
+    if (!observed.observations.polled.includes(table.name) || observed.isUpdated(table)) return false;
+    const events = messages.sent.filter((each) => each.place.kind === 'topic' && !taken.has(each));
+    const values = new Set(events.flatMap(({ leaves }) => leaves.map(({ text }) => text)));
+    const isSent = ({ first }: NewRow) => first.leaves.some(({ text }) => text !== null && values.has(text));
+    return events.length >= rows.length && rows.every((row) => row.isMarkedAfterProduce && isSent(row));
   }
 
   /** Whether a separate commit writes another table, as the worker of a queue does. */

@@ -43,6 +43,8 @@ test.each([
   ['./a --send orders=e.jsonl --patience soon', '--recovery-timeout needs a duration'],
   ['./a --send orders=e.jsonl --replay 1a --shard 1/2', 'cannot be used with'],
   ['./a --send orders=e.jsonl --out a.txt --reporter tap', 'cannot be used with'],
+  ['./a --send orders=e.jsonl --format html --reporter tap', 'cannot share the standard output'],
+  ['./a --send orders=e.jsonl --format html --out a --reporter tap:./a', 'the same file'],
   ['./a --send orders=e.jsonl --quick --failed', 'cannot be used with'],
   ['./a --send orders=e.jsonl --list --format html', 'cannot be used with'],
   ['./a --send orders=e.jsonl --out e.jsonl --force', 'e.jsonl'],
@@ -157,7 +159,14 @@ test(
         '--recovery-timeout',
         '1s',
       ];
-      const reporters = ['--reporter', 'default', '--reporter', 'json:out/report.json'];
+      const reporters = [
+        '--reporter',
+        'default',
+        '--reporter',
+        'json:out/report.json',
+        '--format=html',
+        '--out=run.html',
+      ];
       const { code, out, err } = await program(
         [...args, '--shard', '1/100', '--postgres', (await sharedServer()).url, ...reporters],
         { cwd },
@@ -171,6 +180,7 @@ test(
         '  Lesson         inbox-sim run processed-events',
         '✗ 1 bug. 1 schedule: 0 passed, 1 failed.',
       ]);
+      expect(readFileSync(join(cwd, 'run.html'), 'utf8')).toMatch(/^<!doctype html>/i);
       expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
         totals: { failed: 1, passed: 0, skipped: 0 },
         cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],

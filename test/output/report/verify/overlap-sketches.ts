@@ -143,6 +143,16 @@ export const overlapSketches = {
       does.offset(2),
     ],
   },
+  'poison-parks-key': {
+    ...{ ...lostRecord, id: 'poison-2', kind: 'poison' },
+    diagnosis: { name: 'parked', place: { kind: 'table', name: 'dead_letters' } },
+    faults: () => [{ kind: 'refusal', input: 0, shape: 'UPDATE stock SET reserved = $1', value: 'e1' }],
+    steps: [
+      does.record(),
+      { kind: 'statement-fault', shape: 'UPDATE stock SET reserved = $1', code: '22000' },
+      does.offset(2),
+    ],
+  },
   'poison-spreads': {
     ...{ ...lostRecord, id: 'poison-1', kind: 'poison' },
     faults: () => [{ kind: 'garbage', input: 1 }],

@@ -141,6 +141,12 @@ const obstacles: readonly (readonly [SetupError, string[]?])[] = [
   [{ kind: 'exits', process: 'api', status: 'exit 1' }, noStock],
   [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['no brokers available']],
   [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['Error: SHOP_DB_URL is required']],
+  [
+    { kind: 'exits', process: 'api', status: 'exit 1' },
+    ['kafka: connected', 'OSError: [Errno 98] Address already in use'],
+  ],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['Error: connect ECONNREFUSED 127.0.0.1:6379']],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['dial tcp 127.0.0.1:5432: connect: connection refused']],
   [{ kind: 'exits', process: 'api', status: 'exit 0' }],
   [{ kind: 'no-postgres' }, ['connecting to db:5432']],
   [{ kind: 'no-kafka' }],

@@ -3,6 +3,7 @@
 import { groupBy } from '../../../../verify/compare/groups.js';
 import type { BaselineSummary } from '../../../../verify/model/result.js';
 import { type FaultPoint, faultedInput, firstFaultPoint, type Schedule } from '../../../../verify/model/schedule.js';
+import { byBaselineOrder } from '../fault-point-order.js';
 import { isSameSideEffect } from '../phrases.js';
 
 export interface MapRow {
@@ -17,10 +18,12 @@ export interface MapRow {
 
 /** Returns the map rows grouped by input. A backlog or race may target an unnumbered fault point, which adds a row. */
 export function buildMapRows(
-  { numbered }: BaselineSummary,
+  baselineSummary: BaselineSummary,
   schedules: readonly Schedule[],
 ): Map<number | null, MapRow[]> {
-  const rows = numbered.map((site, at): MapRow => ({ input: site.input, site, number: at + 1, schedules: [] }));
+  const rows = baselineSummary.numbered.map(
+    (site, at): MapRow => ({ input: site.input, site, number: at + 1, schedules: [] }),
+  );
   for (const schedule of schedules) {
     const [fault] = schedule.faults;
     const [input, site] = [fault ? faultedInput(fault) : null, firstFaultPoint(schedule)];
@@ -29,7 +32,8 @@ export function buildMapRows(
     else rows.push({ input, site, number: null, schedules: [schedule] });
   }
   const sortKey = ({ input }: MapRow) => input ?? Number.MAX_SAFE_INTEGER;
-  rows.sort((one, other) => sortKey(one) - sortKey(other) || Number(!one.site) - Number(!other.site));
+  const compare = byBaselineOrder(baselineSummary);
+  rows.sort((one, other) => sortKey(one) - sortKey(other) || compare(one.site, other.site));
   return groupBy(rows, ({ input }) => input);
 }
 

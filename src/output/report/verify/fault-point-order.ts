@@ -1,0 +1,15 @@
+import type { BaselineSummary } from '../../../verify/model/result.js';
+import type { FaultPoint } from '../../../verify/model/schedule.js';
+import { sideEffectKey } from '../../../verify/model/side-effect.js';
+
+const pointKey = ({ input, change, occurrence }: FaultPoint) => `${input} ${sideEffectKey(change)} ${occurrence}`;
+
+/**
+ * Returns a comparator that sorts fault points in the order of the baseline, with null last. Their numbers follow
+ * another order, because schedule ids must not depend on timing.
+ */
+export function byBaselineOrder({ sites }: BaselineSummary) {
+  const positions = new Map(sites.map((site, at) => [pointKey(site), at]));
+  const position = (site: FaultPoint | null) => (site && positions.get(pointKey(site))) ?? sites.length;
+  return (one: FaultPoint | null, other: FaultPoint | null): number => position(one) - position(other);
+}

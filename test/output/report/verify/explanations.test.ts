@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import type { RowChange } from '../../../../src/common/model/sql.js';
+import { collectEvidence } from '../../../../src/output/report/verify/bug-entry.js';
+import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
+import { listLines } from '../../../../src/output/report/verify/opening.js';
+import { buildMapRows } from '../../../../src/output/report/verify/page/map-rows.js';
+import { suggestFix } from '../../../../src/output/report/verify/suggested-fix.js';
+import { timelineLines } from '../../../../src/output/report/verify/timeline.js';
+import { briefTimeline } from '../../../../src/output/report/verify/timeline-summary.js';
+import { ReportView } from '../../../../src/output/report/verify/view.js';
+import { collapseBackgroundCommits } from '../../../../src/verify/run/background-commits.js';
+import { changes, does, made, ofFile } from './result-fixtures.js';
+import { sketches } from './sketches.js';
+
+const view = new ReportView(ofFile, 'en');
+
+test('the relay is not blamed for an event that bypasses the outbox', () => {
+  const { result, finding, baselineSummary } = made(sketches['marks-first']);
+  const fix = (topic: string) => suggestFix(result, finding, { ...baselineSummary, directTargets: [topic] }, ofFile);
+  expect({ direct: fix('order-events'), relayed: fix('audit') }).toEqual({
+    direct: 'dual-write',
+    relayed: 'marks-first',
+  });
+});
+
+test('duplicated work shows the write that ran twice, not the one that the fault hit', () => {
+  const { result, baselineSummary } = made({ ...sketches['no-inbox'], usual: [changes.marker, changes.work] });
+  const writes = ['INSERT INTO inbox VALUES ($1)', 'UPDATE stock SET reserved = reserved + $1'];
+  expect(collectEvidence(result, { ...baselineSummary, inputs: [{ status: null, writes }] }, view)).toEqual([
+    { key: 'sql', form: 'data', lines: [writes[1]] },
+  ]);
+});
+
+test('side effects are listed in time order, and keep their numbers', () => {
+  const { baselineSummary } = made(sketches['new-id']);
+  const [insert, produce, mark] = structuredClone(baselineSummary.sites);
+  const summary = { ...baselineSummary, numbered: [insert!, mark!, produce!] };
+  expect({
+    list: listLines(summary, [], view).flatMap((line) => /^ {4}(\d +\w+)/.exec(line)?.[1] ?? []),
+    map: [...buildMapRows(summary, []).values()].flat().map(({ number }) => number),
+  }).toEqual({ list: ['1  COMMIT', '3  produce', '2  COMMIT'], map: [1, 3, 2] });
+});
+
+test('heartbeats take one entry in the timeline, and none in its summary', () => {
+  const renewal: RowChange = { table: 'leader', kind: 'update', before: ['1'], after: ['2'] };
+  const sketch = sketches['new-id'];
+  const steps = sketch.steps.flat().map((step) => [step, ...Array(50).fill(does.commit([renewal]))]);
+  const result = collapseBackgroundCommits(made({ ...sketch, steps }).result, ['leader']);
+  const text = timelineLines(result, view).join(' ').replace(/\s+/g, ' ');
+  expect({ summary: briefTimeline(result, 2, view), entries: text.match(/\(UPDATE leader\).*?\)/g) }).toEqual({
+    summary: briefTimeline(made(sketch).result, 2, view),
+    entries: ['(UPDATE leader) in the background (400 in this run)'],
+  });
+});
+
+test('a consumer that skips failed records is one entry, unless it also stops consuming', () => {
+  const { result: lost, baselineSummary } = made(sketches.skipped);
+  const last = sketches['stops-trying'];
+  const stopped = { ...last, steps: last.steps.toSpliced(2, 0, does.record(1)) };
+  const group = (sketch: typeof last) =>
+    groupIntoBugs([lost, made(sketch).result], baselineSummary, ofFile).map(
+      ({ fix, shown }) => `${fix} ×${shown.length}`,
+    );
+  expect({ last: group(last), stopped: group(stopped) }).toEqual({
+    last: ['skipped ×2'],
+    stopped: ['skipped ×1', 'stops-trying ×1'],
+  });
+});

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { commit, event, state, table, trainChecker } from './states.js';
+
+const given = ['{"item":"tea","amount":30}'];
+
+it.each([
+  ['is marked after the produce', 'outbox', [0, 1], 'tea', 'outbox'],
+  ['has an arbitrary name', 'pending', [0, 1], 'tea', 'outbox'],
+  ['is inserted after the produce', 'outbox', [1, 1], 'tea', 'unsent-outbox'],
+  ['shares no value with the event', 'outbox', [0, 1], 'ping', 'unsent-outbox'],
+])(
+  'the role of a table whose event has one renamed column, and that %s',
+  (_title, name, producedBefore, what, role) => {
+    const rows = (sent: string) => table(`${name}: item key, amount int4, sent bool`, ['tea', 30, sent]);
+    const { checker } = trainChecker(() => state(rows('t'), event('out', null, { what })), {
+      given,
+      producedBefore,
+      polled: [name],
+      commits: [commit([], [rows('f')]), commit([rows('f')], [rows('t')])],
+    });
+    expect(checker.roles.kindOf({ kind: 'table', name })).toBe(role);
+  },
+);
