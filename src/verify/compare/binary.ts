@@ -1,17 +1,28 @@
 // Decodes binary values as far as is possible without a schema.
 
+import { groupBy } from './groups.js';
 import { type ProtobufField, protobufFields } from './protobuf.js';
+
+interface DecodedField {
+  readonly name: string;
+  readonly value: ProtobufField['value'];
+  /** Set for an item of a repeated field that may be a map. */
+  readonly isPair: boolean;
+}
 
 export type DecodedBytes =
   /** `opaque` has one character for each byte. */
   | { readonly kind: 'text' | 'id' | 'time' | 'opaque'; readonly text: string }
   | {
       readonly kind: 'message';
-      readonly fields: readonly { readonly name: string; readonly value: ProtobufField['value'] }[];
+      readonly fields: readonly DecodedField[];
     };
 
 /** Deeper messages are compared as bytes. */
 const MAX_DEPTH = 40;
+/** The highest field numbers whose tags fit in one and in two bytes. */
+const MAX_SHORT_FIELD = 15;
+const MAX_USUAL_FIELD = 2047;
 /** Two days, in milliseconds. */
 const RECENT_WINDOW_MS = 172_800_000;
 
@@ -34,7 +45,7 @@ export function decodeBytes(bytes: Buffer, depth: number, isContent = false): De
   const text = bytes.toString('utf8');
   // The Protobuf tag for a string in field 1 is the newline byte, so a message of long strings looks like text.
   const looksLikeText = !isBinary(text);
-  if (looksLikeText && !/^\n[^\s{[<]/.test(text)) return { kind: 'text', text };
+  if (looksLikeText && (!text.startsWith('\n') || isIndentedOrMarkup(text))) return { kind: 'text', text };
   const framed = depth === 0 ? decodeRegistryFrame(bytes) : null;
   if (framed) return framed;
   const message = depth > MAX_DEPTH ? null : decodeMessage(bytes);
@@ -44,6 +55,12 @@ export function decodeBytes(bytes: Buffer, depth: number, isContent = false): De
   const isId = isContent ? isUuid(bytes) : hasIdLength(bytes) && !hasRegistryFrame(bytes);
   return isId ? { kind: 'id', text: bytes.toString('hex') } : { kind: 'opaque', text: bytes.toString('latin1') };
 }
+
+const isIndentedOrMarkup = (text: string): boolean =>
+  /^\s{3}/.test(text) || (/^\s+[{[<]/.test(text) && /[}\]>]$/.test(text.trimEnd()));
+
+const isInOrder = (fields: readonly ProtobufField[]): boolean =>
+  fields.every(({ number }, at) => number >= (fields[at - 1]?.number ?? 0));
 
 const hasIdLength = ({ length }: Buffer): boolean => [16, 20, 32].includes(length);
 
@@ -71,37 +88,47 @@ function looksLikeProtobuf(fields: readonly ProtobufField[], minFields: number):
 }
 
 /**
- * Decodes a Protobuf message. To rule out random bytes, the fields must be in ascending order, as most encoders write
- * them, or pass `looksLikeProtobuf`.
+ * Rules out bytes that parse only by chance. Most encoders write small field numbers in ascending order. High numbers
+ * and interleaved repeated fields are valid too, but typical of random bytes, so they need more evidence.
  */
-function decodeMessage(bytes: Buffer): DecodedBytes | null {
-  const fields = protobufFields(bytes);
-  if (!fields) return null;
-  const isInOrder = fields.every(({ number }, at) => number >= (fields[at - 1]?.number ?? 0));
-  if ((!isInOrder || hasIdLength(bytes)) && !looksLikeProtobuf(fields, 3)) return null;
-  const time = decodeTimestamp(fields);
-  if (time !== null) return { kind: 'time', text: time };
-  // Go writes the entries of a map in random order, and a oneof last.
-  const sorted = fields
-    .map((field) => ({ ...field, key: mapEntryKey(field) }))
-    .sort((one, other) => one.number - other.number);
-  const unordered = new Set(sorted.flatMap(({ number, key }) => (key === null ? number : [])));
-  sorted.sort((one, other) => {
-    if (one.number !== other.number || unordered.has(one.number) || !one.key || !other.key)
-      return one.number - other.number;
-    return Buffer.compare(one.key, other.key);
-  });
-  return { kind: 'message', fields: sorted.map(({ number, value }) => ({ name: String(number), value })) };
+function isPlausibleMessage(fields: readonly ProtobufField[], mayBeId: boolean): boolean {
+  const numbers = [...new Set(fields.map(({ number }) => number))].sort((one, other) => one - other);
+  const usual = numbers.filter((number) => number <= MAX_USUAL_FIELD);
+  const isInterleaved = fields.filter(({ number }, at) => number !== fields[at - 1]?.number).length > numbers.length;
+  const isOrdinary = isInOrder(fields) && !mayBeId;
+  if (!isInterleaved && usual.length === numbers.length) return isOrdinary || looksLikeProtobuf(fields, 3);
+  const isDense = usual.length >= 2 && usual.every((number, at) => number - (usual[at - 1] ?? 0) <= 2);
+  const startsLow = (fields[0]?.number ?? 0) <= MAX_SHORT_FIELD;
+  const startsWithText = hasText(fields.slice(0, 1), 0);
+  return isDense || (isOrdinary ? startsLow || startsWithText : startsLow && startsWithText);
 }
 
-/**
- * Returns the key if the field is a map entry, which is a message with a key and a value. A key with many digits is
- * rejected, because it may be generated and so would not sort stably.
- */
-function mapEntryKey({ value }: ProtobufField): Buffer | null {
-  const [key, second, ...more] = (typeof value === 'string' ? null : protobufFields(value)) ?? [];
-  const isEntry = key?.number === 1 && (second?.number ?? 2) === 2 && more.length === 0;
-  return isEntry && typeof key.value !== 'string' && /^\D+\d{0,3}$/.test(String(key.value)) ? key.value : null;
+function decodeMessage(bytes: Buffer, mayBeId = hasIdLength(bytes)): DecodedBytes | null {
+  const fields = protobufFields(bytes);
+  if (!fields || !isPlausibleMessage(fields, mayBeId)) return null;
+  const time = decodeTimestamp(fields);
+  if (time !== null) return { kind: 'time', text: time };
+  // The order of different fields has no meaning. For example, Go writes a oneof last.
+  const groups = [...groupBy(fields, ({ number }) => number)].sort(([one], [other]) => one - other);
+  return {
+    kind: 'message',
+    fields: groups.flatMap(([number, items]) => {
+      const isPair = mayBeMap(items);
+      return items.map(({ value }) => ({ name: String(number), value, isPair }));
+    }),
+  };
+}
+
+/** A map is encoded as repeated messages with a unique key in field 1 and a value in field 2. Either may be omitted. */
+function mayBeMap(items: readonly ProtobufField[]): boolean {
+  if (items.length < 2) return false;
+  const keys = items.map(({ value }) => {
+    if (typeof value === 'string') return null;
+    const fields = value.length === 0 ? [] : protobufFields(value);
+    if (!fields || !['', '1', '2', '1,2'].includes(fields.map(({ number }) => number).join())) return null;
+    return String(fields.find(({ number }) => number === 1)?.value ?? '');
+  });
+  return !keys.includes(null) && new Set(keys).size === keys.length;
 }
 
 /**
@@ -129,7 +156,12 @@ function decodeRegistryFrame(bytes: Buffer): DecodedBytes | null {
   if (/^[{[]/.test(text) && !isBinary(text)) return { kind: 'text', text };
   // The count and the indexes are zigzag varints. A lone 0 stands for the first message.
   const count = (rest[0] ?? 1) / 2;
-  const message = Number.isInteger(count) && count < 8 ? decodeMessage(rest.subarray(1 + count)) : null;
-  const isSure = message?.kind === 'message' && looksLikeProtobuf(protobufFields(rest.subarray(1 + count)) ?? [], 2);
-  return isSure ? message : null;
+  if (!Number.isInteger(count) || count >= 8) return null;
+  const body = rest.subarray(1 + count);
+  const fields = protobufFields(body) ?? [];
+  const isNumeric = isInOrder(fields) && fields.every(({ value }) => typeof value === 'string');
+  // Avro has no message indexes, so its first bytes may be read as any. Real indexes are small and not negative.
+  const hasIndexes = rest.subarray(1, 1 + count).every((byte) => byte % 2 === 0 && byte < 48);
+  const isSmall = hasRegistryFrame(bytes) && hasIndexes && isNumeric && (fields[0]?.number ?? 0) <= MAX_SHORT_FIELD;
+  return isSmall || looksLikeProtobuf(fields, 2) ? decodeMessage(body, !isSmall && hasIdLength(body)) : null;
 }

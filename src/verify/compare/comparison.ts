@@ -5,6 +5,7 @@ import { type MergedFacts, mergeDuplicates } from './duplicates.js';
 import { type Entry, fieldKey, type Leaf } from './entries.js';
 import { type Cell, type Fact, idPart, normalizeFact, wildcardPart } from './facts.js';
 import { addTo } from './groups.js';
+import { sortMaps } from './map-order.js';
 import { type Matching, matchFacts } from './matching.js';
 import { findMismatches, type Mismatch } from './mismatches.js';
 import { isHeuristic, isIgnoredRole, type Role, type RoleFilter } from './roles/role.js';
@@ -91,7 +92,12 @@ export class StateComparator {
   toFacts(entries: readonly Entry[]): Fact[] {
     return entries.flatMap((entry) => {
       if (this.isIgnoredPlace(entry.place, entry.table) || this.isIgnoredEntry(entry)) return [];
-      return [{ entry, cells: entry.leaves.flatMap((leaf) => this.toCell(entry, leaf) ?? []), copies: 1 }];
+      const isMap = (field: string) => {
+        const role = this.roles.mapRole(entry.place, field);
+        return role !== null && this.trusts(role);
+      };
+      const cells = entry.leaves.flatMap((leaf) => this.toCell(entry, leaf) ?? []);
+      return [{ entry, cells: sortMaps(cells, isMap), copies: 1 }];
     });
   }
 

@@ -21,6 +21,15 @@ export interface Leaf {
   readonly type: 'text' | 'number' | 'word' | 'time';
   /** The column that holds the leaf; null outside tables. */
   readonly column: Column | null;
+  /** The Protobuf key-value pairs that contain the leaf, outermost first. */
+  readonly pairs?: readonly Pair[];
+}
+
+/** An item of a repeated Protobuf field that may be a map. Its leaves share this object. */
+export interface Pair {
+  readonly field: string;
+  /** Identifies the message that has the field. */
+  readonly message: object;
 }
 
 /** A row, a record or a call. */
@@ -164,10 +173,18 @@ function addBytes(leaves: Leaf[], at: LeafPosition, bytes: Buffer, depth: number
   const read = decodeBytes(bytes, depth, isContent);
   if (read.kind === 'text') addText(leaves, at, read.text, depth);
   else if (read.kind !== 'message') leaves.push(leafAt(at, read.text, read.kind === 'time' ? 'time' : 'text'));
-  for (const { name, value } of read.kind === 'message' ? read.fields : []) {
+  for (const { name, value, isPair } of read.kind === 'message' ? read.fields : []) {
     if (typeof value === 'string') leaves.push(leafAt(child(at, name), value, 'number'));
+    else if (isPair) addPair(leaves, child(at, name), value, depth + 1, read);
     else addBytes(leaves, child(at, name), value, depth + 1);
   }
+}
+
+function addPair(leaves: Leaf[], at: LeafPosition, bytes: Buffer, depth: number, message: object): void {
+  const pair = { field: at.field, message };
+  const inner: Leaf[] = [];
+  addBytes(inner, at, bytes, depth);
+  for (const leaf of inner) leaves.push({ ...leaf, pairs: [pair, ...(leaf.pairs ?? [])] });
 }
 
 function addText(leaves: Leaf[], at: LeafPosition, text: string | null, depth: number): void {

@@ -6,8 +6,7 @@ export interface ProtobufField {
   readonly value: string | Buffer;
 }
 
-/** Real field numbers are small. Requiring that keeps most other bytes from being read as a message. */
-const MAX_FIELD = 2047;
+const MAX_FIELD = 2 ** 29 - 1;
 
 /** Parses a Protobuf message into fields. Returns null if the bytes are not a valid message. */
 export function protobufFields(bytes: Buffer): ProtobufField[] | null {
@@ -39,8 +38,8 @@ export function protobufFields(bytes: Buffer): ProtobufField[] | null {
       const tag = Number(varint());
       const [number, read] = [Math.floor(tag / 8), readers[tag % 8]];
       if (!read || number < 1 || number > MAX_FIELD) return null;
-      // Encoders write the items of a repeated field consecutively and with the same wire type.
-      if (number === fields.at(-1)?.number ? tag !== tags.get(number) : tags.has(number)) return null;
+      // Encoders write the items of a repeated field with the same wire type.
+      if ((tags.get(number) ?? tag) !== tag) return null;
       tags.set(number, tag);
       fields.push({ number, value: read() });
     }

@@ -15,8 +15,8 @@ function message(...fields: (readonly [number, number | string | Buffer])[]): Bu
   return Buffer.from(
     fields.flatMap(([number, value]) =>
       typeof value === 'number'
-        ? [number << 3, ...varint(value)]
-        : [(number << 3) | 2, ...varint(Buffer.from(value).length), ...Buffer.from(value)],
+        ? [...varint(number * 8), ...varint(value)]
+        : [...varint(number * 8 + 2), ...varint(Buffer.from(value).length), ...Buffer.from(value)],
     ),
   );
 }
@@ -43,7 +43,13 @@ describe.each<[string, (run: number, amount: number) => Buffer, string]>([
   ['of a registry, without a text', (_run, n) => framed(1, Buffer.from([0]), message([1, 7], [2, n])), 'value.2'],
   ['with an id of 16 bytes', (run, n) => message([1, Buffer.from(hex(run, 32), 'hex')], [2, n]), 'value.2'],
   ['with a oneof last', (run, n) => message([1, uuid(run)], [5, NOW + run * 1111], [2, n]), 'value.2'],
-  ['with a map', (run, n) => message([1, uuid(run)], [2, n], ...(run < 3 ? entries : entries.toReversed())), 'value.2'],
+  ['with a map', (run, n) => message([1, uuid(run)], [2, n], ...entries), 'value.2'],
+  ['with the highest field number', (run, n) => message([1, uuid(run)], [2 ** 29 - 1, n]), 'value.536870911'],
+  ['of numbers, with a high field number', (_run, n) => message([1, 7], [5000, n]), 'value.5000'],
+  ['with interleaved fields', (run, n) => message([1, uuid(run)], [7, 'tea'], [9, n], [7, 'milk']), 'value.9'],
+  ['of interleaved numbers', (_run, n) => message([1, 7], [2, n], [1, 8]), 'value.2'],
+  ['of a registry, with one number', (run, n) => framed(run, Buffer.from([0]), message([1, n])), 'value.1'],
+  ['of a registry, with sparse numbers', (run, n) => framed(run, Buffer.from([0]), message([1, 7], [6, n])), 'value.6'],
   [
     'of a registry',
     (run, n) => framed(run, Buffer.from([0]), message([1, uuid(run)], [2, n], [3, timestamp(run)])),
@@ -66,6 +72,51 @@ describe.each<[string, (run: number, amount: number) => Buffer, string]>([
     const name = field.replace('value', part === 'header' ? 'headers.data' : part);
     expect([lines(end(3)), lines(end(3, 600))]).toEqual([[], [`orders ${name} 600, not 300`]]);
   });
+});
+
+it.each([9, 10, 13, 32, 60, 91, 123])('a message with a string of %i characters is not read as text', (length) => {
+  expect(decodeBytes(message([1, 'a'.repeat(length)], [4, 70]), 0).kind).toBe('message');
+});
+
+it.each([`\n {"id":"${'a'.repeat(23)}"}`, `\n  ${'a'.repeat(31)}`])('%j is text, although it parses', (text) => {
+  expect(decodeBytes(Buffer.from(text), 0)).toEqual({ kind: 'text', text });
+});
+
+describe.each<[string, (run: number, item: number) => string | number]>([
+  ['words', (_run, item) => (item === 1 ? 'tea' : 'milk')],
+  ['integers', (_run, item) => item],
+  ['product codes', (_run, item) => `sku-100${item}`],
+  ['generated ids', (run, item) => uuid(10 * run + item)],
+])('key-value pairs whose keys are %s', (_name, key) => {
+  const entry = 'order of orders.value.4';
+  const end = (run: number, items = [1, 2], amounts = items.map((item) => 300 * item)) => {
+    const pairs = items.map((item, at) => [4, message([1, key(run, item)], [2, amounts[at]!])] as const);
+    return state(event('orders', 'anna', bytesToText(message([1, uuid(run)], ...pairs))));
+  };
+  const check = (found: ReturnType<typeof end>, lists = {}) => {
+    const { checker, expected, lines } = trainChecker((run) => end(run), lists);
+    return checker.compare(expected, found).length > 0 ? 'different' : lines(found);
+  };
+
+  it('raise a question if only their order changes, which the service file can answer', () => {
+    expect({
+      same: check(end(3)),
+      reordered: check(end(3, [2, 1])),
+      asMap: check(end(3, [2, 1]), { ignore: [entry] }),
+      asList: check(end(3, [2, 1]), { compare: [entry] }),
+      otherValue: check(end(3, [2, 1], [600, 900]), { ignore: [entry] }),
+    }).toEqual({ same: [], reordered: [`? ${entry}`], asMap: [], asList: 'different', otherValue: 'different' });
+  });
+});
+
+it('pairs with a repeated key are a list, so their order is compared', () => {
+  const end = (...amounts: number[]) =>
+    state(
+      event('orders', 'anna', bytesToText(message(...amounts.map((n) => [4, message([1, 'tea'], [2, n])] as const)))),
+    );
+  expect(trainChecker(() => end(300, 600)).lines(end(600, 300))).toEqual([
+    'orders value.4.2 600, not 300; value.4.2 300, not 600',
+  ]);
 });
 
 describe('Avro', () => {

@@ -2,7 +2,7 @@
 
 import type { Question } from '../../../verify/compare/difference.js';
 import { groupBy } from '../../../verify/compare/groups.js';
-import { duplicatesEntry } from '../../../verify/compare/roles/comparison-rules.js';
+import { duplicatesEntry, orderPrefix } from '../../../verify/compare/roles/comparison-rules.js';
 import { multiDatabaseNames, qualifyTable } from '../../../verify/model/database-names.js';
 import type { BaselineWarning, ScheduleResult } from '../../../verify/model/result.js';
 import { listLine, suggestionLines } from './config-suggestion.js';
@@ -88,7 +88,8 @@ export function questionLines(results: readonly ScheduleResult[], view: ReportVi
 export function questionDetails(asked: Question, view: ReportView): string[] {
   const { entry, isByName, isOfGrouping, command, differences } = asked;
   const { question } = view.words;
-  const why = isOfGrouping ? question.byGrouping : isByName ? question.byName : question.byLikeness;
+  const byStructure = entry.startsWith(orderPrefix) ? question.byOrder : question.byLikeness;
+  const why = isOfGrouping ? question.byGrouping : isByName ? question.byName : byStructure;
   const [text, harmless, ifBugLine] =
     command === undefined
       ? [

@@ -103,6 +103,8 @@ export const verify = {
     heading: 'Is this difference from the baseline a bug?',
     byName: 'Judging by its name, this is internal metadata, but verify could not confirm that.',
     byLikeness: 'It looks like a harmless duplicate or internal metadata, but it could be business data.',
+    byOrder:
+      'Only the order of key-value pairs differs. That is harmless in a Protobuf map, but may matter in a repeated field.',
     byGrouping: 'It may only mean that the service processed several inputs in one batch.',
     settle: (file: string | null) => `To answer, add one line to ${file ?? 'a service file'}.`,
     halfWay: (input: string) =>

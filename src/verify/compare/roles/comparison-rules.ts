@@ -7,6 +7,9 @@ const withoutIndexes = (path: string): string => path.replace(/\[(\d+|\*)?\]/g, 
 export const anyValue = '*';
 
 export const duplicatesEntry = (what: string): string => `copies of ${what}`;
+
+/** Starts an entry for the order of the key-value pairs in a Protobuf field. */
+export const orderPrefix = 'order of ';
 export const valueEntry = ({ name }: Place, { field, text }: Leaf): string => `${name}.${field}=${text}`;
 
 /** Returns the `ignore` entries needed to suppress the difference. */
@@ -58,6 +61,10 @@ export class ComparisonRules {
   /** Whether a `copies of` rule matches any of `names`. Each is a place, or a stub with a method and a path. */
   matchesDuplicates(...names: string[]): boolean {
     return this.match(names.map(duplicatesEntry), (entry, own) => entry === own);
+  }
+
+  hasEntry(name: string): boolean {
+    return this.match([name], (entry, own) => entry === own);
   }
 
   unusedEntries(): string[] {

@@ -5,7 +5,7 @@ import type { Fact, ValuePart } from '../facts.js';
 import { isTrivialValue } from '../known-values.js';
 import type { BaselineAnalysis } from './baseline-analysis.js';
 import { callSignature, inferCallRole } from './call-roles.js';
-import { anyValue, ComparisonRules, duplicatesEntry, valueEntry } from './comparison-rules.js';
+import { anyValue, ComparisonRules, duplicatesEntry, orderPrefix, valueEntry } from './comparison-rules.js';
 import { isSentence, valueWithoutFault } from './fault-marks.js';
 import { inferFieldRole } from './field-roles.js';
 import { isSpringRetry, isToolTable, mayBeIdempotencyKey } from './libraries.js';
@@ -123,6 +123,13 @@ export class Roles {
     const error = entry.leaves.find((leaf) => isSentence(leaf) && this.faultMarkRole(entry, leaf));
     if (!error || this.compare.hasPlace(entry.place)) return null;
     return { kind: 'note', source: 'likeness', entry: valueEntry(entry.place, { ...error, text: anyValue }) };
+  }
+
+  /** The role of a Protobuf field with key-value pairs. Null if the user declared that their order matters. */
+  mapRole(place: Place, field: string): Role<'map'> | null {
+    const entry = `${orderPrefix}${place.name}.${field}`;
+    if (this.compare.hasEntry(entry)) return null;
+    return { kind: 'map', source: this.ignore.hasEntry(entry) ? 'user' : 'likeness', entry };
   }
 
   /** Splits a value into generated ids, sequence values, times and literal text. */
