@@ -56,6 +56,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     })),
     inboxes: roles.tablesWithRole('inbox'),
     outboxes: roles.tablesWithRole('outbox', 'unsent-outbox'),
+    directTargets: roles.evidence.messageTables.findDirectTargets(),
     ...(databaseCount(service) > 1 && { senders: roles.senders() }),
     ...(service.helpers.length > 0 && { hasHelpers: true }),
     hints: [

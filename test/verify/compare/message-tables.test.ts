@@ -21,3 +21,16 @@ it.each([
     expect(checker.roles.kindOf({ kind: 'table', name })).toBe(role);
   },
 );
+
+it('finds the topics that bypass the outbox', () => {
+  const payload = { item: 'tea', amount: 30 };
+  const end = state(
+    table('outbox: id key, payload jsonb', ['a', payload]),
+    event('relayed', null, payload),
+    event('mirrored', null, payload),
+    event('direct', null, { sold: 'tea' }),
+  );
+  expect(trainChecker(() => end, { given }).checker.roles.evidence.messageTables.findDirectTargets()).toEqual([
+    'direct',
+  ]);
+});

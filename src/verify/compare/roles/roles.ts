@@ -42,7 +42,7 @@ const cached = <Value>(known: Map<string, Value>, key: string, decide: () => Val
  * inspects names.
  */
 export class Roles {
-  private readonly evidence: RoleEvidence;
+  readonly evidence: RoleEvidence;
   private readonly ignore: ComparisonRules;
   private readonly compare: ComparisonRules;
   private readonly places = new Map<string, PlaceRole>();
