@@ -6,13 +6,13 @@ import type { BaselineSummary, ScheduleResult } from '../../../verify/model/resu
 import { isOverlapFeed, type Schedule, scheduleTrigger } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
+import { matchKnownBugs } from '../../../verify/verdict/known.js';
 import { type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { differingPlaces, findingIn, impactName } from '../../../verify/verdict/symptoms.js';
 import { reportedSeverity } from '../../../verify/verdict/verdict.js';
 import type { SuggestedFix } from './fix-lessons.js';
-import { matchKnownBugs } from './known.js';
 import { isExplainedBySkipping } from './skipped-records.js';
 import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
-import { differingPlaces, findingIn, impactName } from './symptoms.js';
 import type { ReportSubject } from './view.js';
 
 /** One report entry: a failure, a warning about a difference, a suspected bug or a known bug. */

@@ -3,7 +3,7 @@
 
 import type { ScheduleResult } from '../../../verify/model/result.js';
 import { scheduleTrigger } from '../../../verify/model/schedule.js';
-import { differingPlaces } from './symptoms.js';
+import { differingPlaces } from '../../../verify/verdict/symptoms.js';
 
 /** Whether the warning is explained by `losses`, the schedules in which the consumer skipped a failed record. */
 export function isExplainedBySkipping(warning: ScheduleResult, losses: readonly ScheduleResult[]): boolean {

@@ -6,7 +6,7 @@ import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { buildBugEntry, collectEvidence } from '../../../../src/output/report/verify/bug-entry.js';
 import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
 import { toSuiteSummary } from '../../../../src/output/report/verify/cases.js';
-import { knownText, toKnownBug } from '../../../../src/output/report/verify/known.js';
+import { knownText } from '../../../../src/output/report/verify/known.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
 import {
   findStaleKnownBugs,
@@ -16,6 +16,7 @@ import {
 import { type ReportSubject, ReportView } from '../../../../src/output/report/verify/view.js';
 import { emptyComparisonSummary, type Finding, type ScheduleResult } from '../../../../src/verify/model/result.js';
 import type { KnownBug } from '../../../../src/verify/service-file/service.js';
+import { toKnownBug } from '../../../../src/verify/verdict/known.js';
 import { inFolder } from '../../../support/cli.js';
 import { changes, differs, does, made, ofFile, type Sketch } from './result-fixtures.js';
 import { sketches } from './sketches.js';

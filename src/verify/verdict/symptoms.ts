@@ -1,7 +1,7 @@
 // The properties that distinguish one finding from another.
 
-import type { Finding, ScheduleResult } from '../../../verify/model/result.js';
-import { type OutcomeName, outcomeName } from '../../../verify/verdict/severity.js';
+import type { Finding, ScheduleResult } from '../model/result.js';
+import { type OutcomeName, outcomeName } from './severity.js';
 
 /** The finding of the schedule, confirmed or not. */
 export function findingIn({ outcome }: ScheduleResult): Finding | null {

@@ -1,0 +1,46 @@
+// Matches the `known` entries of a service file against the bugs that were found.
+
+import type { ScheduleResult } from '../model/result.js';
+import { scheduleTrigger } from '../model/schedule.js';
+import { type KnownBug, knownOutcomes, triggers } from '../service-file/service.js';
+import { differingPlaces, findingIn, impactName } from './symptoms.js';
+
+/** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */
+export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null {
+  const is = knownOutcomes.filter((name) => results.some((each) => impactName(each) === name));
+  const after = triggers.filter((name) => results.some(({ schedule }) => scheduleTrigger(schedule) === name));
+  if (is.length === 0) return null;
+  const places = [...new Set(results.flatMap(differingPlaces))].sort();
+  // `in` also accepts a subset of its places. So an entry for work that is stuck in a queue would accept its loss too.
+  const pending = places.filter((table) => results.every((each) => findingIn(each)?.pending?.includes(table)));
+  return { is, in: places, ...(pending.length > 0 && { pending }), after };
+}
+
+/**
+ * Scores how closely a `known` entry matches the schedules: the fraction of the entry that they use, or 0 if it does
+ * not cover all their symptoms.
+ */
+export function matchScore(line: KnownBug, results: readonly ScheduleResult[]): number {
+  const needed = toKnownBug(results);
+  if (line.pending?.some((table) => !needed?.pending?.includes(table))) return 0;
+  const keys = ['is', 'in', 'after'] as const;
+  const covers = (key: (typeof keys)[number]) =>
+    needed?.[key].every((item) => (line[key] as readonly string[]).includes(item));
+  const size = (known: KnownBug) => keys.reduce((sum, key) => sum + new Set(known[key]).size, 0);
+  return needed && keys.every(covers) ? size(needed) / size(line) : 0;
+}
+
+/**
+ * Returns the `known` entry that accepts each bug, given as a list of its schedules. An entry accepts only its best
+ * match.
+ */
+export function matchKnownBugs(
+  lines: readonly KnownBug[],
+  bugs: readonly (readonly ScheduleResult[])[],
+): (KnownBug | null)[] {
+  const accepted: (KnownBug | null)[] = bugs.map(() => null);
+  const pairs = lines.flatMap((line) => bugs.map((results, at) => ({ line, at, fit: matchScore(line, results) })));
+  for (const { line, at, fit } of pairs.sort((one, other) => other.fit - one.fit))
+    if (fit > 0 && accepted[at] === null && !accepted.includes(line)) accepted[at] = line;
+  return accepted;
+}
