@@ -18,7 +18,7 @@ challenge:
     ru: >-
       Измените shop так, чтобы заказ оплачивался тогда и только тогда, когда он сохранён. Таблица outbox уже есть, а
       relay отправляет всё, что в неё попадёт. Id заказов могут идти не по порядку.
-  scripted: [more-orders]
+  scripted: [more-orders, slow-relay]
   losses:
     every-order-is-paid:
       missing:
@@ -149,3 +149,11 @@ branches:
           - { event_id: order-1, customer: Anna, amount: 500 }
           - { event_id: order-7, customer: Vera, amount: 200 }
           - { event_id: order-2, customer: Boris, amount: 300 }
+  slow-relay:
+    title: { en: Two orders before the relay polls, ru: "Два заказа, пока relay спит" }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
+      - run: relay
+      - run: billing
+      - run: billing

@@ -18,7 +18,7 @@ challenge:
     ru: >-
       shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
       каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки.
-  scripted: [late-duplicate]
+  scripted: [late-duplicate, busy-day]
   losses:
     every-order-is-paid-once:
       duplicated:
@@ -128,5 +128,14 @@ branches:
       - run: billing
       - shop: { produce: order-2 }
       - run: billing
+    end:
+      violates: [every-order-is-paid-once, one-row-per-event]
+  busy-day:
+    title: { en: A duplicate after many orders, ru: Дубль после множества заказов }
+    steps:
+      - shop: { produce: order-2 }
+      - shop: { produce: { event: vera-1, count: 20 } }
+      - shop: { produce: order-2 }
+      - run: { process: billing, until: idle }
     end:
       violates: [every-order-is-paid-once, one-row-per-event]

@@ -86,6 +86,13 @@ export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record
         usual.with(1, 'INSERT INTO inbox VALUES (:event_id, :offset) ON CONFLICT DO NOTHING'),
         `${payments} CREATE TABLE inbox (event_id text, at bigint, PRIMARY KEY (event_id, at));`,
       ),
+      'an inbox of the last ten records': billing(
+        [
+          ...usual.with(1, 'INSERT INTO inbox VALUES (:event_id, :offset) ON CONFLICT DO NOTHING'),
+          'DELETE FROM inbox WHERE at + 10 < :offset',
+        ],
+        `${payments} CREATE TABLE inbox (event_id text PRIMARY KEY, at bigint);`,
+      ),
       'an inbox without a key': billing(usual, `${payments} CREATE TABLE inbox (event_id text);`),
     },
   },
@@ -130,6 +137,7 @@ export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record
       'an early send besides': shop('BEGIN', place, queue, 'COMMIT', 'send'),
     },
     wrong: {
+      'an outbox that each order empties': shop('BEGIN', 'DELETE FROM outbox', place, queue, 'COMMIT'),
       'a send in the transaction': shop('BEGIN', place, 'send', 'COMMIT'),
       'the outbox after COMMIT': shop('BEGIN', place, 'COMMIT', queue),
       'the outbox before BEGIN': shop(queue, 'BEGIN', place, 'COMMIT'),
