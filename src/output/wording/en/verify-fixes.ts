@@ -51,7 +51,7 @@ export const fixes = {
   'unlocked-worker':
     'Likely cause: workers in both instances pick up the same pending row. Lock it with SELECT ... FOR UPDATE SKIP LOCKED in the transaction that processes it and marks it as done.',
   'claim-stays':
-    'Likely cause: the relay claimed the outbox row and never retried it. Make the claim a lease that expires. If your lease is longer than the recovery timeout, increase --recovery-timeout.',
+    'Likely cause: the relay claimed the outbox row and never retried it. Make the claim a lease that expires. If a periodic job already reclaims it, shorten its interval or increase --recovery-timeout.',
   'dual-write':
     'Likely cause: a dual write. The service writes to the database and sends a message, and no transaction covers both. Use a transactional outbox: insert the message into an outbox table in the same transaction, and publish it from a relay.',
   'fails-on-repeat':
