@@ -4,7 +4,7 @@ import { sharedServer } from '../../support/embedded-server.js';
 
 let databases: Databases;
 beforeAll(async () => {
-  databases = await openDatabases((await sharedServer()).url, { ownsServer: true });
+  databases = await openDatabases((await sharedServer()).url);
 });
 afterAll(() => databases.close());
 

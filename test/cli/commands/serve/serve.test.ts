@@ -111,7 +111,10 @@ test('exits quietly when the output is closed', async () => {
   const { address, child, end } = await served(['--topic', 't']);
   child.stdout.destroy();
   await once(child.stdout, 'close');
-  await clientOf(address).produce('t', 'a');
+  // The record makes the command print. If it was still printing its greeting, it has already exited.
+  await clientOf(address)
+    .produce('t', 'a')
+    .catch(({ code }) => expect(code).toMatch(/^ECONN/));
   expect(await end).toMatchObject({ code: 0, err: '' });
 });
 
