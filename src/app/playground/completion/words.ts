@@ -141,6 +141,7 @@ const keyRules: readonly WordRule[] = [
   [/\/(assignment\/\*\/\*|paused\/\*|groups\/\*\/committed)$/, groupTopics],
   [/\/(assignment\/\*|resumed|paused)$/, participants],
   [/\/(expect|check|end)\/transactions$/, transactionalIds],
+  [/^\/challenge\/losses$/, customInvariants, () => INVARIANTS],
   [/\/lsn$/, namesDeclaredIn('databases')],
   [/\/tables$/, tables],
   [/\/violates$/, namesDeclaredIn('variants'), variants],
