@@ -66,9 +66,11 @@ export class Instance {
     this.#savedRows = new SavedRows(backend, this.#databases);
     this.#identity = new BackendIdentity(backend);
     const log = new CommitLog();
-    this.#captureReader = new CaptureReader(backend, this.#identity, this.#ids, (database, rows) =>
-      log.add(database, rows, this.#clock),
-    );
+    this.#captureReader = new CaptureReader(backend, this.#identity, this.#ids, (database, rows) => {
+      // Mark it right away: the call may still be refused, when it resumes another statement.
+      if (rows.length > 0) this.#savedRows.markChanged(database);
+      log.add(database, rows, this.#clock);
+    });
     const stateOf = (database: string) => this.#database(database);
     const context = { backend, identity: this.#identity, captureReader: this.#captureReader, stateOf };
     this.#replicas = new PgliteReplicas(context, log);
@@ -176,9 +178,7 @@ export class Instance {
           releasesLocks: turn.releasesLocks,
         };
     if (releasesLocks) this.#waitQueue.wakeWaitersOf(session);
-    const resumed = this.#resume();
-    if (result.changes.length > 0) this.#savedRows.markChanged(session.database);
-    return { ...result, resumed };
+    return { ...result, resumed: this.#resume() };
   }
 
   /** Fails the blocked statement of session `id` with the given error. */
@@ -210,9 +210,6 @@ export class Instance {
   /** Resumes the statements that are no longer blocked, and publishes the replication positions. */
   #resume(): ResumedCall[] {
     const resumed = this.#waitQueue.resume();
-    for (const { session, changes } of resumed) {
-      if (changes.length > 0) this.#savedRows.markChanged(this.#session(session).database);
-    }
     this.#replicas.publishPositions(this.#scheduler.isOpen);
     return resumed;
   }

@@ -24,18 +24,13 @@ export function routeBetween(from: ServerState, to: ServerState): Route | null {
   const sessions = [...new Set(toUndo.map(({ session }) => session))];
   const earlierSessions = new Set(current.slice(0, common).map(({ session }) => session));
   const canUndo = sessions.every((session) => {
-    const sent = toUndo.filter((query) => query.session === session);
-    const isOneTransaction =
-      sent[0]?.beginAt != null && sent.every(({ beginAt }, index) => index === 0 || beginAt === null);
-    return isOneTransaction && !earlierSessions.has(session) && isOpen(from, session);
+    const first = toUndo.find((query) => query.session === session);
+    const transaction = from.open.find((each) => each.session === session);
+    // An aborted transaction has released its locks, which may have let another statement finish.
+    return transaction && transaction.firstQuery === first && !isAborted(transaction) && !earlierSessions.has(session);
   });
   // Close the newest session first, because closing an older one could unblock a newer one.
   return canUndo ? { sessionsToClose: sessions.reverse(), queries: target.slice(common) } : null;
-}
-
-/** Whether the session's transaction is open and has not released its locks by aborting. */
-function isOpen({ open }: ServerState, session: string): boolean {
-  return open.some((each) => each.session === session && !isAborted(each));
 }
 
 interface QueryInState {

@@ -102,6 +102,7 @@ export interface OpenTransaction {
   readonly session: string;
   readonly database: string;
   readonly statements: readonly ExecutedStatement[];
+  readonly firstQuery: Query;
   /** The query of the last statement, while it waits for a lock. */
   readonly blockedQuery?: Query;
 }

@@ -74,6 +74,8 @@ export function stateAfter(before: ServerState, query: Query, { reply, uncommitt
     open = replaceTransaction(open, {
       session,
       database,
+      // After COMMIT AND CHAIN, closing the session no longer undoes the earlier queries.
+      firstQuery: transaction && reply.changes.length === 0 ? transaction.firstQuery : query,
       statements: isOpen ? collapseIfAborted(statements, reply.transaction) : null,
       ...(isBlocked && { blockedQuery: query }),
     });
@@ -85,12 +87,21 @@ export function stateAfter(before: ServerState, query: Query, { reply, uncommitt
   if (reply.answer.kind === 'blocked') waiting = [...waiting, session];
   rows = applyChanges(rows, database, reply.changes);
   for (const [index, each] of reply.resumed.entries()) {
-    const { statements = [], blockedQuery = query } = open.find((one) => one.session === each.session) ?? {};
+    const {
+      statements = [],
+      firstQuery = query,
+      blockedQuery = query,
+    } = open.find((one) => one.session === each.session) ?? {};
     // A finished statement looks the same whether or not it waited, except for locks on rows that it then skipped.
     const earlier = mayLockRows.test(blockedQuery.text) ? statements : statements.slice(0, -1);
     const finished = recordStatement(blockedQuery, each.answer, [clock, uncommitted[index + 1]]);
     const updated = each.transaction === 'none' ? null : collapseIfAborted([...earlier, finished], each.transaction);
-    open = replaceTransaction(open, { session: each.session, database: each.database, statements: updated });
+    open = replaceTransaction(open, {
+      session: each.session,
+      database: each.database,
+      firstQuery,
+      statements: updated,
+    });
     rows = applyChanges(rows, each.database, each.changes);
   }
   const { saved, since } = before.baseline;
