@@ -116,12 +116,14 @@ function Violation({ playback: { lang, words }, breach }: { playback: Playback; 
 }
 
 function Start({ playback: { words, other, invitation }, run: { picture } }: Props) {
+  // An open panel leaves little room, so its instruction replaces the intro.
+  const intro = invitation === words.invitation && picture.intro;
   return (
     <>
       <div>
         <p class="narration-caption">{words.start}</p>
-        {!other && <h2>{picture.intro ? <Prose text={picture.intro} /> : invitation}</h2>}
-        {!other && picture.intro && <p>{invitation}</p>}
+        {!other && <h2>{intro ? <Prose text={intro} /> : invitation}</h2>}
+        {!other && intro && <p>{invitation}</p>}
         {!other && <p class="narration-note narration-keys">{words.keys}</p>}
         {!other && picture.terms && <p class="narration-note">{words.touchTerms}</p>}
       </div>
