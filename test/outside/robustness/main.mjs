@@ -25,6 +25,12 @@ const options = program
   .parse()
   .opts();
 
+const children = [];
+process.on('SIGINT', () => {
+  for (const child of children) child.kill('SIGINT');
+  process.exit(130);
+});
+
 const listRuns = (condition) =>
   sample.flatMap((entry) =>
     Object.keys(expectedCodes).map((version) => {
@@ -70,7 +76,8 @@ async function verifyService(run) {
     ...(entry.flags ?? []),
   ];
   const start = performance.now();
-  const child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+  children.push(child);
   const [out, errors, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   writeFileSync(join(folder, 'report.txt'), out + errors);
   // An interrupted run has no result, and is repeated.
@@ -80,10 +87,13 @@ async function verifyService(run) {
   );
 }
 
-/** Starts a process that spins until its standard input closes. */
+/**
+ * Starts a process that spins until its standard input closes. Linux may share the CPU between sessions, so each process
+ * needs its own to compete with the service.
+ */
 function startBusyProcess() {
   const script = "process.stdin.on('end', process.exit).resume(); (function spin() { setImmediate(spin); })();";
-  return spawn(process.execPath, ['-e', script], { stdio: ['pipe', 'ignore', 'ignore'] });
+  return spawn(process.execPath, ['-e', script], { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
 }
 
 async function runCondition(condition) {
