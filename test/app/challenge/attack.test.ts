@@ -153,3 +153,12 @@ test('an interrupted search does not count as a win', async () => {
   const end = await attack(load('save-boris'), billing(usual), server, { signal: AbortSignal.abort() });
   expect(end.kind).toBe('undecided');
 });
+
+test('a win names the races that the embedded PostgreSQL cannot run', { tags: 'slow', timeout: 60_000 }, async () => {
+  const schema = 'CREATE TABLE payments (event_id text UNIQUE INITIALLY DEFERRED, customer text, amount integer)';
+  const texts = billing([charge, 'commit offset', 'on duplicate', 'commit offset'], schema);
+  expect(await attacked('two-billings', texts)).toMatchObject({
+    kind: 'won',
+    tried: { en: expect.stringContaining('between an autocommit write and its commit') },
+  });
+});
