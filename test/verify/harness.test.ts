@@ -25,7 +25,7 @@ async function withStarted(run: string, use: (harness: Harness) => Promise<void>
 // The side effect that triggers an armed kill may not occur until the service shuts down.
 test('a kill in the middle of a restart leaves one running service', { tags: 'posix', timeout }, () =>
   withStarted('exec sleep 60', async (harness) => {
-    await Promise.all([harness.restart('stopped'), harness.restart('killed')]);
+    await Promise.all([harness.instances.restart('stopped'), harness.instances.restart('killed')]);
     expect(harness.first.isRunning).toBe(true);
   }),
 );

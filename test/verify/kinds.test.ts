@@ -4,7 +4,6 @@ import { estimateNextBackoff } from '../../src/verify/kinds/outage.js';
 import { cannotApply } from '../../src/verify/kinds/requirements.js';
 import { type Evidence, notTested, tested } from '../../src/verify/model/evidence.js';
 import type { Observations, RunRecord } from '../../src/verify/model/observations.js';
-import type { TimelineEvent } from '../../src/verify/model/result.js';
 import {
   type Feed,
   type Schedule,
@@ -12,6 +11,7 @@ import {
   scheduleKinds,
   serialFeed,
 } from '../../src/verify/model/schedule.js';
+import type { TimelineEvent } from '../../src/verify/model/timeline.js';
 
 const mark: SideEffect = { kind: 'commit', writes: [{ table: 'outbox', kind: 'update' }] };
 const input: TimelineEvent = { at: 0, kind: 'input', index: 0, isRepeat: false };

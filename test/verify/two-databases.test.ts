@@ -15,7 +15,8 @@ import { setupErrorSentence } from '../../src/output/report/verify/setup-error.j
 import { ReportView } from '../../src/output/report/verify/view.js';
 import { DatabaseGroup } from '../../src/verify/database/database-group.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
-import type { CannotVerify, VerifyOptions } from '../../src/verify/model/result.js';
+import type { VerifyOptions } from '../../src/verify/model/result.js';
+import type { CannotVerify } from '../../src/verify/model/setup-error.js';
 import type { Service } from '../../src/verify/service-file/service.js';
 import { ofFile } from '../output/report/verify/result-fixtures.js';
 import { inFolder, program } from '../support/cli.js';

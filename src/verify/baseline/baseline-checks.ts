@@ -7,7 +7,8 @@ import type { StateChecker } from '../compare/state-checker.js';
 import type { Lag } from '../harness/kafka-view.js';
 import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
 import { inputValues } from '../model/inputs.js';
-import { type BaselineWarning, CannotVerify } from '../model/result.js';
+import type { BaselineWarning } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import type { State } from '../model/state.js';
 import type { Service } from '../service-file/service.js';
 

@@ -6,7 +6,7 @@ import { awaitRelay, mayLackRelay, startService } from '../harness/start-service
 import type { Subscriptions } from '../harness/subscriptions.js';
 import { type BaselineRun, type Checkpoint, extractCommits, isSameSubscription } from '../model/checkpoint.js';
 import { stepsSince } from '../model/input-steps.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import type { Shift, State } from '../model/state.js';
 import { retryLoopErrors, timing } from '../model/timing.js';
 import { findUnhandledRecord } from './baseline-checks.js';
@@ -222,7 +222,7 @@ async function findStartupWrites(
   );
   if (candidates.length === 0 || journal.lags().length > 0) return [];
   const before = await harness.state();
-  await harness.restart('stopped');
+  await harness.instances.restart('stopped');
   await harness.waitWhile(
     async () => (await harness.readinessProblem()) !== null && !harness.detectCrashLoop(),
     service.startTimeout,

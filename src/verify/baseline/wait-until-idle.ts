@@ -4,7 +4,7 @@ import type { RowChange } from '../../common/model/sql.js';
 import type { Harness } from '../harness/harness.js';
 import type { Lag } from '../harness/kafka-view.js';
 import { type Checkpoint, extractCommits, isBaselineLag } from '../model/checkpoint.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import { timing } from '../model/timing.js';
 import { neverIdleError } from './baseline-checks.js';
 

@@ -1,7 +1,7 @@
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import type { TimeMove } from '../model/aging.js';
 import { multiDatabaseNames, qualifyTable, splitStatement, splitTable } from '../model/database-names.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import type { Shift, Table } from '../model/state.js';
 import type { Service, SetupStep } from '../service-file/service.js';
 import type { Database } from './database.js';

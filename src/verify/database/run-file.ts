@@ -7,7 +7,7 @@ import { parseErrorFields, send } from '../../servers/wire/postgres-proxy/messag
 import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.js';
 import { logIn, type ServerSide, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import { parsePsqlScript, type ScriptStatement } from './psql-script.js';
 
 export interface SqlFile {

@@ -3,7 +3,7 @@ import type { ServerAddress } from '../../servers/postgres/server/address.js';
 import type { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { identifier } from '../../servers/postgres/sql/quote.js';
 import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import type { Column, Table } from '../model/state.js';
 import { isUserTable, throwUnlessTransient } from './user-tables.js';
 

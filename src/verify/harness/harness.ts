@@ -1,12 +1,12 @@
 import { present } from '../../common/base/assert.js';
 import type { StateChecker } from '../compare/state-checker.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import type { State } from '../model/state.js';
 import { timing } from '../model/timing.js';
 import type { Service } from '../service-file/service.js';
 import { Client } from './client.js';
-import { shareHelpers, startHelpers } from './helpers.js';
-import { acceptsConnections } from './http-input.js';
+import { startHelpers } from './helpers.js';
+import { Instances } from './instances.js';
 import { Journal } from './journal.js';
 import { findMissingConnection, type ReadinessProblem } from './readiness.js';
 import type { Reply } from './reply.js';
@@ -15,7 +15,7 @@ import { ServiceClock } from './service-clock.js';
 import { SessionExpiry } from './session-expiry.js';
 import { setUp } from './set-up.js';
 import type { Subscriptions } from './subscriptions.js';
-import { type Exit, findCrashLoop, Supervisor } from './supervisor.js';
+import { type Exit, findCrashLoop, type Supervisor } from './supervisor.js';
 
 const logLines = 12;
 const suspensionCheckInterval = 100;
@@ -25,18 +25,15 @@ export class Harness {
   readonly journal: Journal;
   readonly servers: Servers;
   readonly client: Client;
+  readonly instances: Instances = new Instances(this);
   readonly sessionExpiry = new SessionExpiry(() => this.servers.cluster);
   /** Whether an earlier schedule already used this harness. */
   isReused = false;
-  /** The running service instances. Requests go to the first by default. */
-  readonly #instances: Supervisor[] = [];
   readonly #failed = new AbortController();
-  readonly #listening = new Set<string>();
   #cachedState: { state: State; fingerprint: string; version: number; at: number } | null = null;
   readonly #clock: ServiceClock;
   #suspensionCheck: NodeJS.Timeout | undefined;
   #isWatching = false;
-  #isFrozen = false;
   #isClosed = false;
 
   constructor(
@@ -64,9 +61,9 @@ export class Harness {
   async open(): Promise<void> {
     this.resources.signal.throwIfAborted();
     await this.servers.open();
-    const first = await this.#addInstance();
+    const first = await this.instances.add();
     this.#suspensionCheck = setInterval(() => {
-      const isSuspended = this.#instances.some(({ instance }) => instance.isSuspended());
+      const isSuspended = this.instances.all.some(({ instance }) => instance.isSuspended());
       this.#clock.setSuspended(isSuspended);
       if (isSuspended) this.sessionExpiry.renew();
     }, suspensionCheckInterval);
@@ -86,7 +83,7 @@ export class Harness {
   async close(): Promise<void> {
     this.#isClosed = true;
     clearInterval(this.#suspensionCheck);
-    await Promise.all(this.#instances.map((each) => each.close())).finally(() => this.servers.close());
+    await this.instances.close().finally(() => this.servers.close());
   }
 
   get service(): Service {
@@ -98,11 +95,11 @@ export class Harness {
   }
 
   get second(): Supervisor | undefined {
-    return this.#instances[1];
+    return this.instances.second;
   }
 
   get first(): Supervisor {
-    return present(this.#instances[0], 'service instance');
+    return this.instances.first;
   }
 
   /**
@@ -110,7 +107,7 @@ export class Harness {
    * out other lines.
    */
   log(): string[] {
-    const lines = this.#instances[0]?.instance.log(Number.POSITIVE_INFINITY) ?? [];
+    const lines = this.instances.all[0]?.instance.log(Number.POSITIVE_INFINITY) ?? [];
     return lines.filter((line, at) => line !== lines[at - 1]).slice(-logLines);
   }
 
@@ -156,7 +153,7 @@ export class Harness {
     // A migration that is blocked by the frozen instance also blocks every reader of its table.
     const mayBeLocked = () => {
       this.#throwIfEnded();
-      return this.#isFrozen;
+      return this.instances.isFrozen;
     };
     const tables = (await servers.database?.tables(mayBeLocked)) ?? [];
     const { calls, deleted, period } = journal;
@@ -183,16 +180,9 @@ export class Harness {
     return false;
   }
 
-  /** Whether the process accepts connections. */
-  async isListening(process: string): Promise<boolean> {
-    if (!this.#listening.has(process) && (await acceptsConnections(this.first.instance, process)))
-      this.#listening.add(process);
-    return this.#listening.has(process);
-  }
-
   /** Returns the first unmet readiness condition, or null if the service can accept input. */
   async readinessProblem(): Promise<ReadinessProblem | null> {
-    const isRunning = this.#instances.every((each) => each.isRunning);
+    const isRunning = this.instances.all.every((each) => each.isRunning);
     return isRunning ? findMissingConnection(this) : { what: 'process', name: '' };
   }
 
@@ -215,97 +205,5 @@ export class Harness {
     this.journal.markActive();
     await this.pause(0);
     return reply;
-  }
-
-  /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
-  async restart(how: 'killed' | 'stopped' | 'terminated'): Promise<void> {
-    const ended = Promise.all(this.#instances.map((each) => (how === 'killed' ? each.kill() : this.#stop(each))));
-    this.journal.add({ kind: 'service', what: how });
-    await ended;
-    this.servers.endHolds('drop');
-    for (const second of this.#instances.splice(1)) await second.close();
-    // The ports may still be reading what the processes had sent.
-    await this.pause();
-    await this.#beforeStart();
-    this.#listening.clear();
-    this.first.startAll();
-    this.journal.add({ kind: 'service', what: 'restarted' });
-  }
-
-  /** Kills and restarts one process while the others keep running. SIGKILL is sent synchronously. */
-  async restartProcess(process: string): Promise<void> {
-    const ended = this.first.instance.kill(process);
-    this.journal.add({ kind: 'service', what: 'killed', process });
-    await ended;
-    this.servers.endHolds('release');
-    await this.pause();
-    await this.servers.expireMembers();
-    this.#listening.delete(process);
-    if (!this.first.instance.isRunning(process)) this.first.start(process);
-    this.journal.add({ kind: 'service', what: 'restarted', process });
-  }
-
-  freeze(): void {
-    this.first.instance.freeze();
-    this.#isFrozen = true;
-    this.journal.add({ kind: 'service', what: 'frozen' });
-  }
-
-  thaw(): void {
-    this.journal.add({ kind: 'service', what: 'thawed' });
-    this.#isFrozen = false;
-    this.first.instance.thaw();
-  }
-
-  /**
-   * Starts a second instance. With `takesOver`, Kafka treats the first one as dead: its group members and transactions
-   * expire.
-   */
-  async startSecondInstance(takesOver: boolean): Promise<void> {
-    await this.pause();
-    if (takesOver) await this.#beforeStart();
-    (await this.#addInstance()).startAll();
-    this.journal.add({ kind: 'service', what: 'second-copy' });
-  }
-
-  async stopSecondInstance(): Promise<void> {
-    const [second, members] = [this.second, this.servers.members];
-    this.journal.add({ kind: 'service', what: 'second-leaves' });
-    if (second) await this.#stop(second);
-    for (const each of this.#instances.splice(1)) await each.close();
-    await this.pause();
-    if (this.servers.members >= members) await this.servers.expireMembers();
-  }
-
-  async #stop(instance: Supervisor): Promise<void> {
-    let hasExited = false;
-    const exited = instance.stop().then(() => (hasExited = true));
-    await Promise.all([
-      exited,
-      this.waitWhile(() => !hasExited, timing.grace).finally(() => hasExited || instance.kill()),
-    ]);
-  }
-
-  async #beforeStart(): Promise<void> {
-    await this.servers.expireMembers();
-    await this.servers.timeOutTransactions();
-    await this.pause(0);
-    this.journal.onServiceStart();
-  }
-
-  async #addInstance(): Promise<Supervisor> {
-    const { launcher, service } = this.resources;
-    const helpers = this.#instances[0] ? await shareHelpers(this.first.instance, this.servers) : {};
-    const added = await Supervisor.prepare(launcher, service, { ...this.servers.addresses, helpers }, (exit) => {
-      this.journal.exits.push({ ...exit, at: this.now });
-      this.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
-      this.#listening.delete(exit.process);
-      // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
-      this.servers.expireMembers().catch((error: unknown) => this.fail(error));
-    });
-    if (this.#isClosed) await added.close();
-    else this.#instances.push(added);
-    await this.pause(0);
-    return added;
   }
 }

@@ -7,7 +7,7 @@ import type { Addresses } from '../launch/addresses.js';
 import { bridge } from '../launch/isolation/bridge.js';
 import { readOutput } from '../launch/output-file.js';
 import type { ServiceInstance } from '../launch/service-instance.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import { acceptsConnections } from './http-input.js';
 import type { Servers } from './servers.js';
 

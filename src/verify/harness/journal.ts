@@ -4,10 +4,10 @@ import type { Statement } from '../../servers/wire/postgres-proxy/statements.js'
 import type { Clock } from '../model/clock.js';
 import { localName, splitStatement } from '../model/database-names.js';
 import type { Observations } from '../model/observations.js';
-import type { TimelineEvent } from '../model/result.js';
 import type { SideEffect } from '../model/schedule.js';
 import type { Call, State } from '../model/state.js';
 import { normalizeStatement, referencedTables } from '../model/statement.js';
+import type { TimelineEvent } from '../model/timeline.js';
 import { timing } from '../model/timing.js';
 import { FaultLog } from './fault-log.js';
 import { KafkaView, type Lag } from './kafka-view.js';

@@ -13,7 +13,7 @@ interface RunningService {
   readonly service: Service;
   readonly journal: Journal;
   readonly subscriptions: Subscriptions;
-  isListening(process: string): Promise<boolean>;
+  readonly instances: { isListening(process: string): Promise<boolean> };
 }
 
 /** Returns the first login, subscription or listener that a running service still lacks. */
@@ -24,6 +24,7 @@ export async function findMissingConnection(running: RunningService): Promise<Re
   const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
   const missing = missingSubscription(subscriptions, sent, journal);
   if (missing) return missing;
-  for (const name of requestTargets(service)) if (!(await running.isListening(name))) return { what: 'listener', name };
+  for (const name of requestTargets(service))
+    if (!(await running.instances.isListening(name))) return { what: 'listener', name };
   return null;
 }

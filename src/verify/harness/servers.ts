@@ -3,7 +3,7 @@ import { Broker } from '../../servers/kafka/broker/broker.js';
 import { ArmedFaults } from '../../servers/wire/armed-faults.js';
 import type { Address, Cluster } from '../../servers/wire/kafka/cluster.js';
 import { forwardedCluster } from '../../servers/wire/kafka/forward/forwarded-cluster.js';
-import { InternalClient, internalClientId } from '../../servers/wire/kafka/internal-client.js';
+import { InternalClient } from '../../servers/wire/kafka/internal-client.js';
 import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-cluster.js';
@@ -17,14 +17,13 @@ import { addressValues } from '../launch/addresses.js';
 import { planRoutes } from '../launch/isolation/routes.js';
 import type { Launcher } from '../launch/launcher.js';
 import type { Clock } from '../model/clock.js';
-import { CannotVerify, type RejectedRequest } from '../model/result.js';
-import { toCommitEffect } from '../model/side-effect.js';
+import { CannotVerify, type RejectedRequest } from '../model/setup-error.js';
 import type { Call } from '../model/state.js';
 import type { Service } from '../service-file/service.js';
 import { openClientPort } from './client-port.js';
-import { fatalKafkaRejections, fatalPostgresRejections } from './fatal-rejections.js';
 import { Gate } from './gate.js';
 import type { Journal } from './journal.js';
+import { isFromService, ServerEvents } from './server-events.js';
 import { type CallRule, openStub, type StubOwner } from './stub-server.js';
 import { watchedCluster } from './watched-cluster.js';
 
@@ -46,8 +45,6 @@ export interface SharedResources {
 }
 
 const maxShiftedPartitions = 32;
-
-const isFromService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== internalClientId;
 
 /** Groups form without the initial rebalance delay, and short session timeouts are allowed. */
 const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };
@@ -73,6 +70,7 @@ export class Servers {
   cluster!: Cluster;
   /** The simulated broker, or null with a real cluster. */
   #broker: Broker | null = null;
+  readonly #events: ServerEvents;
   readonly #topics = new Map<string, Promise<void>>();
   readonly #closers: (() => unknown)[] = [];
 
@@ -80,7 +78,17 @@ export class Servers {
     readonly resources: SharedResources,
     readonly journal: Journal,
     readonly fail: (error: unknown) => void,
-  ) {}
+  ) {
+    this.#events = new ServerEvents(journal, {
+      onFired: (rule, sqlState) => this.onFired.get(rule)?.(sqlState),
+      onLogin: () => this.#login.open(),
+      onTablesChanged: () => {
+        this.hasNewTables = true;
+      },
+      onRejected: (refused) => resources.onRejected(refused),
+      fail,
+    });
+  }
 
   async open(): Promise<void> {
     const { service, postgres } = this.resources;
@@ -88,7 +96,7 @@ export class Servers {
       const database = await postgres.template.copy();
       this.database = database;
       this.#closers.push(() => database.drop());
-      const onEvent = (event: ProxyEvent) => this.#onPostgresEvent(event);
+      const onEvent = (event: ProxyEvent) => this.#events.onPostgresEvent(event);
       this.proxy = await this.#listen(service.postgres.port, (port) =>
         openPostgresProxy({ port, upstream: database.upstreams, onEvent, watcher: this.#watcher() }),
       );
@@ -98,10 +106,10 @@ export class Servers {
     for (const stub of service.stubs) {
       const owner: StubOwner = {
         faults: this.callFaults,
-        executed: (call) => this.#onStubCall(call),
+        executed: (call) => this.#events.onStubCall(call),
         fired: (rule) => this.onFired.get(rule)?.(),
         unrouted: (request) =>
-          this.#onRejected({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }, false),
+          this.#events.onRejected({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }, false),
         lookup: (name) =>
           addressValues(service.isolate ? planRoutes(service, this.addresses).inside : this.addresses, new Map()).get(
             name,
@@ -111,7 +119,7 @@ export class Servers {
     }
     this.addresses = { postgres: this.proxy?.address ?? null, kafka: this.port.address, stubs };
     if (service.helpers.length === 0 && service.input.every(({ kind }) => kind !== 'run')) return;
-    const onEvent = (event: PortEvent) => this.#onKafkaEvent(event);
+    const onEvent = (event: PortEvent) => this.#events.onKafkaEvent(event);
     const clientPort = await this.#listen(null, () => openClientPort(this.cluster, this.port.address, onEvent));
     this.addresses = { ...this.addresses, clientKafka: clientPort.address };
   }
@@ -217,7 +225,7 @@ export class Servers {
           journal.add({ kind: 'fetched', topic, partition, offset: offset ?? 0 });
       },
     });
-    const onEvent = (event: PortEvent) => this.#onKafkaEvent(event);
+    const onEvent = (event: PortEvent) => this.#events.onKafkaEvent(event);
     this.port = await this.#listen(service.kafka.port, (port) => openKafkaPort({ port, cluster, onEvent }));
     this.client = new InternalClient(this.port.address, cluster.versions, signal);
     for (const { name, partitions } of service.topics) await this.#createTopic(name, partitions);
@@ -248,60 +256,5 @@ export class Servers {
     );
     this.#closers.push(() => server.close());
     return server;
-  }
-
-  #onKafkaEvent(event: PortEvent): void {
-    const { journal } = this;
-    if (event.kind === 'broker') {
-      journal.version++;
-      if (journal.kafka.apply(event.event)) journal.markActive();
-      const isRepeat = event.event.kind === 'offset-committed' && event.event.previous === event.event.offset;
-      const isFromHarness = event.event.kind === 'offset-committed' && !isFromService(event.event);
-      if (!isRepeat && !isFromHarness) journal.add({ kind: 'broker', event: event.event });
-    }
-    if (event.kind === 'fault') this.onFired.get(event.rule)?.();
-    if (event.kind === 'bug') this.fail(event.error);
-    if (event.kind === 'refused')
-      this.#onRejected(
-        { server: 'kafka', refusal: event.refusal },
-        fatalKafkaRejections.includes(event.refusal.reason),
-      );
-  }
-
-  #onPostgresEvent(event: ProxyEvent): void {
-    const { journal } = this;
-    if (event.kind === 'login') {
-      journal.recordLogin(event.database);
-      this.#login.open();
-    }
-    if (event.kind === 'committed') {
-      journal.recordSideEffect(toCommitEffect(event.rows), event.rows);
-      journal.add({ kind: 'commit', rows: event.rows });
-    }
-    if (event.kind === 'tables-changed') {
-      journal.version++;
-      this.hasNewTables = true;
-    }
-    if (event.kind === 'statement') journal.recordStatementTime(event.text, event.database);
-    if (event.kind === 'error') journal.sqlErrors++;
-    if (event.kind === 'slot') journal.recordSlotEvent(event);
-    if (event.kind === 'fault' || event.kind === 'confirm-fault') this.onFired.get(event.rule)?.(event.code);
-    if (event.kind === 'bug') this.fail(event.error);
-    if (event.kind === 'refused')
-      this.#onRejected(
-        { server: 'postgres', refusal: event.refusal },
-        fatalPostgresRejections.includes(event.refusal.reason),
-      );
-  }
-
-  #onRejected(refused: RejectedRequest, isFatal: boolean): void {
-    if (isFatal) this.fail(new CannotVerify({ kind: 'refused', ...refused }));
-    else this.resources.onRejected(refused);
-  }
-
-  #onStubCall(call: Call): void {
-    this.journal.calls.push(call);
-    this.journal.recordSideEffect({ kind: 'call', stub: call.stub, method: call.method });
-    this.journal.add({ kind: 'call', call });
   }
 }

@@ -1,4 +1,4 @@
-import { CannotVerify, type SetupError } from '../model/result.js';
+import { CannotVerify, type SetupError } from '../model/setup-error.js';
 import { crashLoopExits } from '../model/timing.js';
 import type { Harness } from './harness.js';
 import type { KafkaView } from './kafka-view.js';
@@ -96,7 +96,7 @@ async function waitForProcessActivity(harness: Harness, process: string): Promis
     const isSettled = loggedInAt !== null && now - Math.max(loggedInAt, journal.newStatementAt) > settledMilliseconds;
     if (isSettled || now - startedAt > (loggedInAt === null ? startupGraceMilliseconds : harness.service.startTimeout))
       return;
-    if (await harness.isListening(process)) return;
+    if (await harness.instances.isListening(process)) return;
     await harness.pause();
   }
 }

@@ -12,7 +12,7 @@ export const deployKind: KindDefinition<SideEffectFault> = {
     const serial = selectWorkFaultPoints(planning).map((site) => serialDraft({ kind: 'sigterm', site }));
     return assignIds('deploy', [...planBacklogs(planning).deploy, ...serial]);
   },
-  inject: (fault, context) => holdDuringShutdown(fault, context, () => context.harness.restart('terminated')),
+  inject: (fault, context) => holdDuringShutdown(fault, context, () => context.harness.instances.restart('terminated')),
   checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? tested,
   isPromising: () => false,
   waitsBeforeRestart: false,

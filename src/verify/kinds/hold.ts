@@ -21,7 +21,7 @@ export const holdKind: KindDefinition<SideEffectFault> = {
   inject: (fault, context) =>
     holdSideEffect(fault, context, async () => {
       await awaitAcknowledgement(fault.site.change, context);
-      await context.harness.restart('killed');
+      await context.harness.instances.restart('killed');
     }),
   checkEvidence(run) {
     const { hold } = run.observations;

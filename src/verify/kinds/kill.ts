@@ -9,7 +9,10 @@ import { requireFaults } from './requirements.js';
 export const killKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => planAtEveryFaultPoint(planning, 'kill', 'a'),
   inject: (fault, context) =>
-    new SideEffectInjection(fault, context, { wire: 'late-reply', afterHit: () => context.harness.restart('killed') }),
+    new SideEffectInjection(fault, context, {
+      wire: 'late-reply',
+      afterHit: () => context.harness.instances.restart('killed'),
+    }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
   isPromising: ({ change, next }) => change.kind === 'commit' && next !== null,
   waitsBeforeRestart: false,

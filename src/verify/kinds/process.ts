@@ -24,7 +24,7 @@ export const processKind: KindDefinition<SideEffectFault> = {
 
 /** Also waits for the baseline's startup time, because the other processes make the service look ready. */
 async function killProcess({ process }: SideEffectFault, { harness, baseline }: InjectionContext): Promise<void> {
-  await harness.restartProcess(present(process, 'process'));
+  await harness.instances.restartProcess(present(process, 'process'));
   await harness.waitWhile(() => true, baseline.runs[0].startMilliseconds);
 }
 

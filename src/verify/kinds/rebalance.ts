@@ -13,7 +13,7 @@ export const rebalanceKind: KindDefinition<SideEffectFault> = {
   inject: (fault, context) =>
     fault.kind === 'join'
       ? holdSideEffect(fault, context, (release) => addSecondInstance(context, 'has-asked').then(release))
-      : holdDuringShutdown(fault, context, () => context.harness.stopSecondInstance()),
+      : holdDuringShutdown(fault, context, () => context.harness.instances.stopSecond()),
   checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? requireSecondInstance(run) ?? tested,
   isPromising: () => false,
   waitsBeforeRestart: false,

@@ -16,9 +16,9 @@ export const twoCopiesKind: KindDefinition<SideEffectFault> = {
     ),
   inject: (fault, context) =>
     holdSideEffect(fault, context, async (release) => {
-      context.harness.freeze();
+      context.harness.instances.freeze();
       await takeOver(context);
-      context.harness.thaw();
+      context.harness.instances.thaw();
       release();
     }),
   checkEvidence(run) {
@@ -35,7 +35,7 @@ export const twoCopiesKind: KindDefinition<SideEffectFault> = {
 async function takeOver(context: InjectionContext): Promise<void> {
   const { harness, limits } = context;
   const { journal } = harness;
-  await harness.startSecondInstance(true);
+  await harness.instances.startSecond(true);
   const since = journal.timeline.length;
   const sideEffects = followSideEffects(context);
   // Startup, such as a migration, may block on a lock that the frozen instance holds.

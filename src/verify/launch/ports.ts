@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 
 export interface PortRange {
   readonly first: number;

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { ProcessReaper } from '../../common/processes/process-reaper.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 
 /**
  * Creates a temporary folder and the process reaper that deletes it.

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { Bug, present } from '../../common/base/assert.js';
 import { type ProcessReaper, removeFolder } from '../../common/processes/process-reaper.js';
-import { CannotVerify } from '../model/result.js';
+import { CannotVerify } from '../model/setup-error.js';
 import type { Command, Service } from '../service-file/service.js';
 import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
 import { type Addresses, addressValues, valueFor } from './addresses.js';

@@ -1,6 +1,6 @@
-import type { TimelineEvent } from './result.js';
 import type { SideEffect } from './schedule.js';
 import { isInput, toSideEffect } from './side-effect.js';
+import type { TimelineEvent } from './timeline.js';
 
 /** A side effect or an input record that followed an input. */
 export interface InputStep {

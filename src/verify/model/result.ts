@@ -1,60 +1,11 @@
-import type { RowChange } from '../../common/model/sql.js';
-import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
-import type { Refusal } from '../../servers/wire/kafka/port-event.js';
-import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Diagnosis, Difference, IgnoredItem, Place, Question } from '../compare/difference.js';
-import type { Reply } from '../harness/reply.js';
 import type { Clock } from './clock.js';
 import type { Bound, UntestedOutcome } from './evidence.js';
 import type { Hint } from './hint.js';
-import type { FaultPoint, Schedule, ServerRestart, SideEffect } from './schedule.js';
-import type { Call, State } from './state.js';
-
-/** An event during a schedule. `at` is the time since the first input, in milliseconds. */
-export type TimelineEvent = { readonly at: number } & (
-  | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
-  | { readonly kind: 'garbage'; readonly topic: string }
-  | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
-  | ({ readonly kind: 'response'; readonly index: number } & Reply)
-  | { readonly kind: 'broker'; readonly event: BrokerEvent }
-  /** The service received records up to `offset`. */
-  | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
-  /** With `backgroundCount`, the event stands for that many background commits, such as heartbeats. */
-  | { readonly kind: 'commit'; readonly rows: readonly RowChange[]; readonly backgroundCount?: number }
-  | { readonly kind: 'call'; readonly call: Call }
-  /**
-   * The relay received a transaction from the replication slot with this source (`decoded`), or confirmed a position
-   * (`confirm`).
-   */
-  | { readonly kind: 'decoded'; readonly source: string }
-  | { readonly kind: 'confirm'; readonly source: string }
-  /** A fault hit a side effect. If the side effect was applied, its event directly precedes this one. */
-  | {
-      readonly kind: 'fault';
-      readonly change: SideEffect;
-      readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
-    }
-  | { readonly kind: 'fault'; readonly change: SideEffect; readonly fault: 'error'; readonly code: string }
-  /** `shape` is the normalized statement, or null for a login. `code` is null for a dropped connection. */
-  | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }
-  | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' | 'silent' }
-  /**
-   * `stopped` is the SIGTERM of the restart that verify tries before reporting a difference. `terminated` is the
-   * SIGTERM of a simulated deployment.
-   */
-  | {
-      readonly kind: 'service';
-      readonly what:
-        | ('killed' | 'stopped' | 'terminated' | 'restarted')
-        | ('frozen' | 'thawed' | 'second-copy' | 'second-leaves');
-      /** Set if the event affects only this process. */
-      readonly process?: string;
-    }
-  /** We moved these `table.column` timestamps back in the rows of abandoned work. */
-  | { readonly kind: 'aged'; readonly columns: readonly string[] }
-  /** The process exited on its own and will be restarted. */
-  | { readonly kind: 'exited'; readonly process: string; readonly status: string }
-);
+import type { FaultPoint, Schedule } from './schedule.js';
+import type { RejectedRequest } from './setup-error.js';
+import type { State } from './state.js';
+import type { TimelineEvent } from './timeline.js';
 
 /** Why a service makes no progress. */
 export type StuckDiagnosis =
@@ -153,71 +104,6 @@ export type BaselineWarning =
   | { readonly kind: 'slot-lag'; readonly source: string }
   /** The group handled records from the topic, but did not commit their offsets. */
   | { readonly kind: 'uncommitted'; readonly group: string; readonly topic: string; readonly hasCommitted: boolean };
-
-export type RejectedRequest =
-  | { readonly server: 'kafka'; readonly refusal: Refusal }
-  | { readonly server: 'postgres'; readonly refusal: ProxyRefusal }
-  | {
-      readonly server: 'stub';
-      readonly refusal: { readonly reason: 'no-route'; readonly stub: string; readonly request: string };
-    };
-
-/**
- * Why no baseline could be established. `unhandled`, `work-varies` and `work-repeats` count as failures of the service.
- */
-export type SetupError =
-  | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
-  | { readonly kind: 'port-taken'; readonly port: number }
-  | { readonly kind: 'exits'; readonly process: string; readonly status: string }
-  /** The service did not log in to PostgreSQL. With several databases, `database` names the one without a login. */
-  | { readonly kind: 'no-postgres'; readonly database?: string }
-  | { readonly kind: 'no-kafka' }
-  /** The processes used the CPU for this long and still are not ready. */
-  | { readonly kind: 'still-starting'; readonly milliseconds: number }
-  /** After a restart, the service saw our triggers in the catalog and did not become ready. */
-  | { readonly kind: 'sees-triggers' }
-  | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
-  /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
-  | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
-  /** The service read this slot in an earlier run, but this time did not read it before the input. */
-  | { readonly kind: 'slot-not-read'; readonly source: string }
-  /** A helper exited or, if `status` is null, is not listening on its port. */
-  | { readonly kind: 'helper-failed'; readonly process: string; readonly status: string | null; readonly port: number }
-  | ({ readonly kind: 'request-failed'; readonly input: number } & Reply)
-  | ({ readonly kind: 'command-failed'; readonly input: number } & Reply)
-  /** The reply does not contain the value that `from` refers to. */
-  | ({ readonly kind: 'not-saved'; readonly input: number; readonly from: string } & Reply)
-  /** No input changed a table, topic or stub. `statuses` are the HTTP response statuses. */
-  | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
-  | {
-      /** The state never stops changing. `work-repeats` means that the service keeps redoing an input's work. */
-      readonly kind: 'never-quiet' | 'work-repeats';
-      /** The input index, or -1 before the first input. */
-      readonly input: number;
-      readonly differences: readonly Difference[];
-    }
-  /**
-   * The baseline runs disagree. `work-varies` means that one only lacked some of the other's work, even after the
-   * recovery timeout.
-   */
-  | { readonly kind: 'clean-runs-differ' | 'work-varies'; readonly differences: readonly Difference[] }
-  /** This input's record had no effect, and is still uncommitted after the recovery timeout. */
-  | { readonly kind: 'unhandled'; readonly input: number; readonly group: string; readonly topic: string }
-  /** The service logs an unknown topic error, but never sent the topic name to the broker. */
-  | { readonly kind: 'unknown-topic' }
-  /** The service requested a feature that our servers do not support. */
-  | ({ readonly kind: 'refused' } & RejectedRequest)
-  | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
-
-export class CannotVerify extends Error {
-  constructor(
-    readonly setupError: SetupError,
-    /** The last lines of the service's output. */
-    readonly log: readonly string[] = [],
-  ) {
-    super(setupError.kind);
-  }
-}
 
 export type Progress =
   | { readonly phase: 'setup' | 'starting' }

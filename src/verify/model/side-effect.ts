@@ -1,7 +1,7 @@
 import type { RowChange } from '../../common/model/sql.js';
 import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
-import type { TimelineEvent } from './result.js';
 import type { SideEffect } from './schedule.js';
+import type { TimelineEvent } from './timeline.js';
 
 /** Returns a key that is equal for equivalent side effects. Keys sort by kind, then by name. */
 export function sideEffectKey(change: SideEffect): string {

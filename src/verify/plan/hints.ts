@@ -7,8 +7,8 @@ import { isBinary } from '../compare/binary.js';
 import type { IgnoredItem } from '../compare/difference.js';
 import { recordEntry } from '../compare/entries.js';
 import type { Hint } from '../model/hint.js';
-import { CannotVerify } from '../model/result.js';
 import type { FaultPoint } from '../model/schedule.js';
+import { CannotVerify } from '../model/setup-error.js';
 import type { Service } from '../service-file/service.js';
 
 /**

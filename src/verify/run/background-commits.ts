@@ -1,6 +1,7 @@
 import { groupBy } from '../compare/groups.js';
-import type { ScheduleResult, TimelineEvent } from '../model/result.js';
+import type { ScheduleResult } from '../model/result.js';
 import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
+import type { TimelineEvent } from '../model/timeline.js';
 
 /**
  * Collapses the commits that write only `tables`, such as a library's heartbeats, into the first one of each

@@ -149,7 +149,7 @@ export class InstancePool {
     const { journal, servers } = harness;
     const start = new Goal(harness, this.baseline, -1);
     harness.isReused = true;
-    if (harness.second) await harness.stopSecondInstance();
+    if (harness.second) await harness.instances.stopSecond();
     await harness.waitWhile(async () => (await harness.readinessProblem()) !== null, start.stallTimeout);
     const isPending = journal.kafka.hasOpenTransaction || journal.kafka.lags().some(({ isFetched }) => !isFetched);
     if (isPending || (await servers.database?.restoreRows(rows)) === false) throw new NeedsFreshStart();

@@ -97,7 +97,7 @@ export async function restartAndWaitForRecovery(
 ): Promise<RecoveryResult> {
   const { harness, baseline } = goal;
   const { journal, service } = harness;
-  await harness.restart('stopped');
+  await harness.instances.restart('stopped');
   const latest = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
   const end = () => Math.min(journal.activeAt, latest) + service.recoveryTimeout;
   const inspect = () => hooks.onPoll().then(() => inspectStall(goal, before, waiting, end));

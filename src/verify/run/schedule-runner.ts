@@ -1,7 +1,8 @@
 import { baselineMismatchError } from '../baseline/baseline-checks.js';
 import { notTested } from '../model/evidence.js';
-import { CannotVerify, type Finding, type Outcome, type ScheduleResult } from '../model/result.js';
+import type { Finding, Outcome, ScheduleResult } from '../model/result.js';
 import { firstFaultPoint, type Schedule, scheduleTrigger } from '../model/schedule.js';
+import { CannotVerify } from '../model/setup-error.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
 import { instancesSharePort } from '../service-file/fixed-ports.js';

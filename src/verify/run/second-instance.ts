@@ -15,7 +15,7 @@ export async function addSecondInstance(
   const { subscriptions } = context.baseline;
   const { servers, journal, service } = harness;
   const { members } = servers;
-  await harness.startSecondInstance(false);
+  await harness.instances.startSecond(false);
   const hasJoined = () =>
     until === 'has-asked'
       ? servers.members > members
@@ -41,7 +41,7 @@ export async function awaitSecondInstance(
   const end = await harness.waitWhile(async () => !hasExited() && !(await hasJoined()), startTime + limits.evidence);
   const isIn = end === 'event' && !hasExited();
   journal.observations.secondInstance = isIn ? 'joined' : await explainAbsence(harness, startedAt);
-  if (hasExited()) await harness.stopSecondInstance();
+  if (hasExited()) await harness.instances.stopSecond();
   journal.markActive();
   return isIn;
 }

@@ -122,7 +122,7 @@ export class SerialDriver extends ScheduleDriver {
     while (goalResult === 'undone' && (sentAt < end || wasHitAgain())) goalResult = await retry();
     if (goalResult !== 'undone') return goalResult;
     const finding = buildFinding(goal, goal.before.state, await harness.state(), false);
-    await harness.restart('stopped');
+    await harness.instances.restart('stopped');
     goalResult = await retry();
     if (goalResult === 'handled') this.fixedByRestart ??= finding;
     return goalResult;

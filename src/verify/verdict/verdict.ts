@@ -1,4 +1,5 @@
-import type { CannotVerify, ScheduleResult, SetupError } from '../model/result.js';
+import type { ScheduleResult } from '../model/result.js';
+import type { CannotVerify, SetupError } from '../model/setup-error.js';
 import { hasFired, type Severity, scheduleSeverity } from './severity.js';
 
 export type Verdict = 'passed' | 'failed' | 'inconclusive' | 'invalid';

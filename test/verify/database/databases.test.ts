@@ -4,7 +4,7 @@ import { openPostgresProxy } from '../../../src/servers/wire/postgres-proxy/prox
 import type { Database } from '../../../src/verify/database/database.js';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
 import { maxRows } from '../../../src/verify/database/table-reader.js';
-import type { CannotVerify } from '../../../src/verify/model/result.js';
+import type { CannotVerify } from '../../../src/verify/model/setup-error.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 
 let server: EmbeddedServer;

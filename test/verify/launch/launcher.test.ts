@@ -10,7 +10,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { openLauncher } from '../../../src/verify/launch/launcher.js';
 import { nonEphemeralRange, PortPool } from '../../../src/verify/launch/ports.js';
 import type { ServiceInstance } from '../../../src/verify/launch/service-instance.js';
-import { CannotVerify } from '../../../src/verify/model/result.js';
+import { CannotVerify } from '../../../src/verify/model/setup-error.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { stateOf } from '../../support/processes.js';
 import { addresses, eventually, ports, processOf, serviceWith } from './support.js';

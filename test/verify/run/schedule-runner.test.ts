@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest';
 import type { Baseline } from '../../../src/verify/baseline/baseline.js';
-import { CannotVerify, type Finding } from '../../../src/verify/model/result.js';
+import type { Finding } from '../../../src/verify/model/result.js';
 import type { Schedule } from '../../../src/verify/model/schedule.js';
+import { CannotVerify } from '../../../src/verify/model/setup-error.js';
 import type { State } from '../../../src/verify/model/state.js';
 import { InstancePool } from '../../../src/verify/run/instance-pool.js';
 import type { UnconfirmedFinding } from '../../../src/verify/run/recovery.js';

@@ -1,7 +1,7 @@
 // Explains setup errors that originate outside the service: a failed helper, a failed input command or a missing saved
 // value.
 
-import type { SetupError } from '../../../verify/model/result.js';
+import type { SetupError } from '../../../verify/model/setup-error.js';
 import { inputText } from './phrases.js';
 import { ellipsize, type ReportView } from './view.js';
 

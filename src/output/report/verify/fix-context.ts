@@ -1,6 +1,6 @@
 // The evidence from which a fix is suggested: what the service did before and after the fault.
 
-import type { BaselineSummary, Finding, ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
+import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import {
   type Fault,
   firstFaultPoint,
@@ -9,6 +9,7 @@ import {
   type SideEffect,
 } from '../../../verify/model/schedule.js';
 import { toSideEffect } from '../../../verify/model/side-effect.js';
+import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import { findDifferenceOrigin } from './origin.js';
 import { isSameSideEffect, splitAtFault } from './phrases.js';
 import type { ReportSubject } from './view.js';

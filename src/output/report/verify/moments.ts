@@ -1,10 +1,11 @@
 // Converts a schedule's timeline into the moments of a picture.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
-import type { ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
+import type { ScheduleResult } from '../../../verify/model/result.js';
 import type { SideEffect } from '../../../verify/model/schedule.js';
 import { isInput, toSideEffect } from '../../../verify/model/side-effect.js';
 import { statementVerb } from '../../../verify/model/statement.js';
+import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { brokerId, databaseId } from '../../picture/nodes.js';
 import type { Message, Moment, PictureChange } from '../../picture/picture.js';

@@ -2,7 +2,6 @@
 
 import { present } from '../../../common/base/assert.js';
 import { uniqueInputValues } from '../../../verify/model/inputs.js';
-import type { RejectedRequest, TimelineEvent } from '../../../verify/model/result.js';
 import {
   type Fault,
   type FaultPoint,
@@ -12,7 +11,9 @@ import {
   type Schedule,
   type SideEffect,
 } from '../../../verify/model/schedule.js';
+import type { RejectedRequest } from '../../../verify/model/setup-error.js';
 import { sideEffectKey, toSideEffect } from '../../../verify/model/side-effect.js';
+import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { proxyRefusalText } from '../serve/commit-lines.js';
 import { refusalText, serveWordings } from '../serve/port-narrator.js';

@@ -3,8 +3,8 @@
 import { extractEventId, guessEventIdPath } from '../../../common/model/event-id.js';
 import type { Row } from '../../../common/model/sql.js';
 import { toLogRecord } from '../../../servers/kafka/protocol/record-text.js';
-import type { TimelineEvent } from '../../../verify/model/result.js';
 import type { SideEffect } from '../../../verify/model/schedule.js';
+import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { PictureChange } from '../../picture/picture.js';

@@ -3,7 +3,7 @@
 import { durationText } from '../../../common/text/duration.js';
 import type { Difference } from '../../../verify/compare/difference.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
-import type { CannotVerify, SetupError } from '../../../verify/model/result.js';
+import type { CannotVerify, SetupError } from '../../../verify/model/setup-error.js';
 import { isServiceFailure } from '../../../verify/verdict/verdict.js';
 import { type Advice, adviseOnSocketError, variablesFor } from './address-advice.js';
 import { type ClientSetupError, explainClientError, isClientSetupError } from './client-setup-error.js';

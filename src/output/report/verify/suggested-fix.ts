@@ -2,8 +2,9 @@
 // than none.
 
 import { isSuccess } from '../../../verify/harness/reply.js';
-import type { BaselineSummary, Finding, ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
+import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { firstFaultPoint, isOverlapFeed, type Schedule, type SideEffect } from '../../../verify/model/schedule.js';
+import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import {
   createFixContext,
   differingBusinessTables,

@@ -1,6 +1,7 @@
 import { durationText } from '../../../common/text/duration.js';
-import type { BaselineSummary, CannotVerify, ComparisonSummary, ScheduleResult } from '../../../verify/model/result.js';
+import type { BaselineSummary, ComparisonSummary, ScheduleResult } from '../../../verify/model/result.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
+import type { CannotVerify } from '../../../verify/model/setup-error.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
 import { hasFired, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { decideVerdict, type Verdict } from '../../../verify/verdict/verdict.js';

@@ -2,24 +2,16 @@ import type { Table } from '../../model/state.js';
 import type { Place } from '../difference.js';
 import { type Entry, fieldKey, type Leaf, placeKey } from '../entries.js';
 import type { Fact, ValuePart } from '../facts.js';
-import { isTrivialValue } from '../known-values.js';
 import type { BaselineAnalysis } from './baseline-analysis.js';
 import { callSignature, inferCallRole } from './call-roles.js';
 import { anyValue, ComparisonRules, duplicatesEntry, orderPrefix, valueEntry } from './comparison-rules.js';
+import { holdsDeadLetter } from './dead-letters.js';
+import { inferEntryRole } from './entry-roles.js';
 import { isSentence, valueWithoutFault } from './fault-marks.js';
 import { inferFieldRole } from './field-roles.js';
-import { isSpringRetry, isToolTable, mayBeIdempotencyKey } from './libraries.js';
-import { payloadLeaves } from './messages.js';
-import {
-  isDeadLetterName,
-  isDuplicateText,
-  isEventIdName,
-  isFailureText,
-  isIdName,
-  isLogName,
-  isToolTableName,
-} from './names.js';
-import { isRequestLog } from './request-log.js';
+import { mayBeIdempotencyKey } from './libraries.js';
+import { isEventIdName, isIdName } from './names.js';
+import { inferPlaceRole } from './place-roles.js';
 import {
   type DuplicatesRole,
   type FieldRole,
@@ -29,9 +21,6 @@ import {
   type Role,
 } from './role.js';
 import { RoleEvidence } from './role-evidence.js';
-
-/** The minimum attempt count that suggests that the service gave up. */
-const MANY_ATTEMPTS = 3;
 
 const cached = <Value>(known: Map<string, Value>, key: string, decide: () => Value): Value =>
   known.get(key) ?? (known.set(key, decide()).get(key) as Value);
@@ -59,8 +48,10 @@ export class Roles {
   }
 
   placeRole(place: Place, table: Table | null): PlaceRole {
-    return cached(this.places, placeKey(place), () => {
-      const [kind, source] = this.inferPlaceRole(place, table);
+    return cached(this.places, placeKey(place), (): PlaceRole => {
+      const isCompared = this.compare.hasPlace(place);
+      if (!isCompared && this.ignore.hasPlace(place)) return { kind: 'ignored', source: 'user', entry: place.name };
+      const [kind, source] = inferPlaceRole(place, table, isCompared, this.evidence);
       return { kind, source, entry: place.name };
     });
   }
@@ -148,34 +139,7 @@ export class Roles {
     if (this.ignore.matchesValue(entry)) return { kind: 'ignored', source: 'user', entry: place.name };
     if (observed.entries.length === 0 || entry.call || this.placeRole(place, table).kind === 'dead-letters')
       return null;
-    const role = (kind: IgnoredKind, source: Role['source'], name = place.name) => ({ kind, source, entry: name });
-    if (table && evidence.background.hasRow(entry)) return role('background', 'observation');
-    const isNew = (leaf: Leaf) =>
-      leaf.text && !observed.fieldValues(entry, leaf).some(({ text }) => text === leaf.text);
-    const words = entry.leaves.filter(
-      (leaf) => leaf.type !== 'number' && isNew(leaf) && !observed.knownValues.isFromInput(leaf),
-    );
-    const failure = words.find(({ text }) => isFailureText(text ?? ''));
-    const duplicate = words.find(({ text }) => isDuplicateText(text ?? ''));
-    if (observed.written.has(placeKey(place))) {
-      if (!table || !isLogName(observed.unqualifiedName(place)))
-        return table && duplicate ? role('note', 'name', valueEntry(place, duplicate)) : null;
-      // In an attempt log, a failed attempt has a different status, or fills a column that is empty in the baseline.
-      const filled = words.find((leaf) => observed.fieldValues(entry, leaf).every(({ text }) => !text));
-      const status = duplicate ?? failure ?? words.find(({ type }) => type === 'word');
-      if (filled) return role('note', 'name', valueEntry(place, { ...filled, text: anyValue }));
-      return status ? role('note', 'name', valueEntry(place, status)) : null;
-    }
-    if (isSpringRetry(entry)) return role('retries', 'library');
-    if (
-      !table &&
-      observed.observations.readTopics.includes(place.name) &&
-      evidence.messages.containsWholeMessage(entry.leaves)
-    )
-      return role('retries', 'observation');
-    return isLogName(observed.unqualifiedName(place)) || (table && (failure || duplicate))
-      ? role('note', 'name')
-      : null;
+    return inferEntryRole(entry, evidence);
   }
 
   /** How duplicates of this entry count. The role has no effect on an entry without duplicates. */
@@ -240,29 +204,11 @@ export class Roles {
    * done.
    */
   isDeadLettered(entry: Entry, isWaiting: boolean): boolean {
-    const { observed, evidence } = this;
-    const { kind } = this.placeRole(entry.place, entry.table);
-    if (kind === 'dead-letters') return true;
-    const content = entry.table
-      ? entry.leaves.filter(({ field, column }) => field !== column?.name)
-      : payloadLeaves(entry);
-    const isWhole = evidence.messages.containsWholeMessage(content, true);
-    if (!observed.written.has(placeKey(entry.place)))
-      return isWhole && !entry.call && this.entryRole(entry)?.kind !== 'retries';
-    if (!entry.table || !(isWhole || kind === 'outbox' || kind === 'queue' || (kind === 'inbox' && content.length > 0)))
-      return false;
-    const columns = entry.leaves.filter(({ field, column }) => field === column?.name);
-    const isNew = (leaf: Leaf) => !observed.fieldValues(entry, leaf).some(({ text }) => text === leaf.text);
-    const isStatus = (leaf: Leaf) => observed.fieldValues(entry, leaf).some(({ text }) => text !== null && text !== '');
-    const saysFailed = (leaf: Leaf) =>
-      isStatus(leaf) && isFailureText(leaf.text === 't' ? leaf.name : (leaf.text ?? ''));
-    // A relay that selects `WHERE attempts < 5` abandons the row without changing its status.
-    const isExhausted = (leaf: Leaf) =>
-      leaf.type === 'number' &&
-      this.fieldRole(entry, leaf).kind === 'bookkeeping' &&
-      Number(leaf.text) >= MANY_ATTEMPTS &&
-      observed.fieldValues(entry, leaf).every(({ text }) => isTrivialValue(text));
-    return columns.some((leaf) => isNew(leaf) && (saysFailed(leaf) || (isWaiting && isExhausted(leaf))));
+    return holdsDeadLetter(entry, isWaiting, this.evidence, {
+      place: this.placeRole(entry.place, entry.table).kind,
+      entry: () => this.entryRole(entry)?.kind,
+      field: (leaf) => this.fieldRole(entry, leaf).kind,
+    });
   }
 
   /** Whether the baseline has this value as an intermediate state. */
@@ -286,31 +232,5 @@ export class Roles {
       return list.unusedEntries().filter((entry) => !namesRows(entry));
     };
     return (['ignore', 'compare'] as const).flatMap((list) => unused(this[list]).map((entry) => ({ list, entry })));
-  }
-
-  private inferPlaceRole(place: Place, table: Table | null): readonly [PlaceRole['kind'], PlaceRole['source']] {
-    const { observed, evidence } = this;
-    const isCompared = this.compare.hasPlace(place);
-    if (!isCompared && this.ignore.hasPlace(place)) return ['ignored', 'user'];
-    if (table && !isCompared && isToolTable(table)) return ['tooling', 'library'];
-    if (table && !isCompared && evidence.background.hasTable(table)) return ['background', 'observation'];
-    const messageTable = table && evidence.messageTables.tables.get(table.name);
-    if (messageTable) return [messageTable.kind, messageTable.source];
-    if (
-      place.kind !== 'stub' &&
-      isDeadLetterName(observed.unqualifiedName(place)) &&
-      !observed.written.has(placeKey(place))
-    )
-      return ['dead-letters', 'name'];
-    if (table && !isCompared && isRequestLog(table, observed, evidence)) return ['note', 'likeness'];
-    if (!table || isCompared || !isToolTableName(observed.unqualifiedName(place)))
-      return ['work', isCompared ? 'user' : 'observation'];
-    const hasInput = (entry: Entry) =>
-      entry.table?.name === table.name && entry.leaves.some((leaf) => observed.knownValues.isFromInput(leaf));
-    return observed.entries.flat().some(hasInput) ||
-      observed.isUpdated(table) ||
-      observed.newRows.get(table.name)?.some(({ isDeleted }) => !isDeleted)
-      ? ['work', 'observation']
-      : ['tooling', 'name'];
   }
 }

@@ -5,9 +5,9 @@ import { type Row, rowEntry } from '../../compare/entries.js';
 import type { Roles } from '../../compare/roles/roles.js';
 import type { Journal } from '../../harness/journal.js';
 import type { StoredTime } from '../../model/aging.js';
-import type { TimelineEvent } from '../../model/result.js';
 import type { State, Table } from '../../model/state.js';
 import { statementVerb } from '../../model/statement.js';
+import type { TimelineEvent } from '../../model/timeline.js';
 import { findExpiryChecks } from './expiry-checks.js';
 import { findClockTimes, hasKey, parseTimes, rowKey } from './stored-times.js';
 

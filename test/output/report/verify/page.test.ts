@@ -12,10 +12,10 @@ import type { VerificationResult } from '../../../../src/output/report/verify/ve
 import { ReportView } from '../../../../src/output/report/verify/view.js';
 import {
   type BaselineSummary,
-  CannotVerify,
   emptyComparisonSummary,
   type ScheduleResult,
 } from '../../../../src/verify/model/result.js';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
 import { does, made, ofFile } from './result-fixtures.js';
 import { sketches } from './sketches.js';
 import { hostileRun, hostileText, wholeRun } from './whole-run.js';

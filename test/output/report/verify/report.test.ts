@@ -24,12 +24,11 @@ import { wordings } from '../../../../src/output/wording/wordings.js';
 import type { IgnoredItem, Item } from '../../../../src/verify/compare/difference.js';
 import {
   type BaselineSummary,
-  CannotVerify,
   emptyComparisonSummary,
   type Outcome,
   type ScheduleResult,
-  type SetupError,
 } from '../../../../src/verify/model/result.js';
+import { CannotVerify, type SetupError } from '../../../../src/verify/model/setup-error.js';
 import { root } from '../../../project/docs/pages.js';
 import { inFolder } from '../../../support/cli.js';
 import { isWider } from '../../../support/line-width.js';

@@ -5,16 +5,11 @@ import type { Invocation, ReportSubject } from '../../../../src/output/report/ve
 import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
 import { internalClientId } from '../../../../src/servers/wire/kafka/internal-client.js';
 import type { Difference, Item } from '../../../../src/verify/compare/difference.js';
-import type {
-  BaselineSummary,
-  Finding,
-  PoisonHandling,
-  ScheduleResult,
-  TimelineEvent,
-} from '../../../../src/verify/model/result.js';
+import type { BaselineSummary, Finding, PoisonHandling, ScheduleResult } from '../../../../src/verify/model/result.js';
 import type { Fault, FaultPoint, Feed, Schedule, SideEffect } from '../../../../src/verify/model/schedule.js';
 import { toCommitEffect } from '../../../../src/verify/model/side-effect.js';
 import type { State } from '../../../../src/verify/model/state.js';
+import type { TimelineEvent } from '../../../../src/verify/model/timeline.js';
 import type { Input, Service } from '../../../../src/verify/service-file/service.js';
 
 const record = (value: string): Input => ({

@@ -1,0 +1,140 @@
+import { present } from '../../common/base/assert.js';
+import { timing } from '../model/timing.js';
+import { shareHelpers } from './helpers.js';
+import { acceptsConnections } from './http-input.js';
+import type { Journal } from './journal.js';
+import type { Servers, SharedResources } from './servers.js';
+import { Supervisor } from './supervisor.js';
+
+interface InstanceHost {
+  readonly resources: SharedResources;
+  readonly servers: Servers;
+  readonly journal: Journal;
+  readonly now: number;
+  pause(milliseconds?: number): Promise<void>;
+  waitWhile(condition: () => boolean, timeout: number): Promise<unknown>;
+  fail(error: unknown): void;
+}
+
+/** Starts, stops, kills and freezes the service instances of one harness. */
+export class Instances {
+  /** The running service instances. Requests go to the first by default. */
+  readonly all: Supervisor[] = [];
+  isFrozen = false;
+  readonly #listening = new Set<string>();
+  #isClosed = false;
+
+  constructor(private readonly host: InstanceHost) {}
+
+  get first(): Supervisor {
+    return present(this.all[0], 'service instance');
+  }
+
+  get second(): Supervisor | undefined {
+    return this.all[1];
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(this.all.map((each) => each.close()));
+  }
+
+  /** Whether the process accepts connections. */
+  async isListening(process: string): Promise<boolean> {
+    if (!this.#listening.has(process) && (await acceptsConnections(this.first.instance, process)))
+      this.#listening.add(process);
+    return this.#listening.has(process);
+  }
+
+  /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
+  async restart(how: 'killed' | 'stopped' | 'terminated'): Promise<void> {
+    const ended = Promise.all(this.all.map((each) => (how === 'killed' ? each.kill() : this.#stop(each))));
+    this.host.journal.add({ kind: 'service', what: how });
+    await ended;
+    this.host.servers.endHolds('drop');
+    for (const second of this.all.splice(1)) await second.close();
+    // The ports may still be reading what the processes had sent.
+    await this.host.pause();
+    await this.#beforeStart();
+    this.#listening.clear();
+    this.first.startAll();
+    this.host.journal.add({ kind: 'service', what: 'restarted' });
+  }
+
+  /** Kills and restarts one process while the others keep running. SIGKILL is sent synchronously. */
+  async restartProcess(process: string): Promise<void> {
+    const ended = this.first.instance.kill(process);
+    this.host.journal.add({ kind: 'service', what: 'killed', process });
+    await ended;
+    this.host.servers.endHolds('release');
+    await this.host.pause();
+    await this.host.servers.expireMembers();
+    this.#listening.delete(process);
+    if (!this.first.instance.isRunning(process)) this.first.start(process);
+    this.host.journal.add({ kind: 'service', what: 'restarted', process });
+  }
+
+  freeze(): void {
+    this.first.instance.freeze();
+    this.isFrozen = true;
+    this.host.journal.add({ kind: 'service', what: 'frozen' });
+  }
+
+  thaw(): void {
+    this.host.journal.add({ kind: 'service', what: 'thawed' });
+    this.isFrozen = false;
+    this.first.instance.thaw();
+  }
+
+  /**
+   * Starts a second instance. With `takesOver`, Kafka treats the first one as dead: its group members and transactions
+   * expire.
+   */
+  async startSecond(takesOver: boolean): Promise<void> {
+    await this.host.pause();
+    if (takesOver) await this.#beforeStart();
+    (await this.add()).startAll();
+    this.host.journal.add({ kind: 'service', what: 'second-copy' });
+  }
+
+  async stopSecond(): Promise<void> {
+    const [second, members] = [this.second, this.host.servers.members];
+    this.host.journal.add({ kind: 'service', what: 'second-leaves' });
+    if (second) await this.#stop(second);
+    for (const each of this.all.splice(1)) await each.close();
+    await this.host.pause();
+    if (this.host.servers.members >= members) await this.host.servers.expireMembers();
+  }
+
+  async #stop(instance: Supervisor): Promise<void> {
+    let hasExited = false;
+    const exited = instance.stop().then(() => (hasExited = true));
+    await Promise.all([
+      exited,
+      this.host.waitWhile(() => !hasExited, timing.grace).finally(() => hasExited || instance.kill()),
+    ]);
+  }
+
+  async #beforeStart(): Promise<void> {
+    await this.host.servers.expireMembers();
+    await this.host.servers.timeOutTransactions();
+    await this.host.pause(0);
+    this.host.journal.onServiceStart();
+  }
+
+  async add(): Promise<Supervisor> {
+    const { launcher, service } = this.host.resources;
+    const helpers = this.all[0] ? await shareHelpers(this.first.instance, this.host.servers) : {};
+    const added = await Supervisor.prepare(launcher, service, { ...this.host.servers.addresses, helpers }, (exit) => {
+      this.host.journal.exits.push({ ...exit, at: this.host.now });
+      this.host.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
+      this.#listening.delete(exit.process);
+      // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
+      this.host.servers.expireMembers().catch((error: unknown) => this.host.fail(error));
+    });
+    if (this.#isClosed) await added.close();
+    else this.all.push(added);
+    await this.host.pause(0);
+    return added;
+  }
+}

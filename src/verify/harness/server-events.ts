@@ -1,0 +1,78 @@
+import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import { CannotVerify, type RejectedRequest } from '../model/setup-error.js';
+import { toCommitEffect } from '../model/side-effect.js';
+import type { Call } from '../model/state.js';
+import { fatalKafkaRejections, fatalPostgresRejections } from './fatal-rejections.js';
+import type { Journal } from './journal.js';
+
+export const isFromService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== internalClientId;
+
+interface EventOwner {
+  onFired(rule: object, sqlState?: string): void;
+  onLogin(): void;
+  onTablesChanged(): void;
+  onRejected(refused: RejectedRequest): void;
+  fail(error: unknown): void;
+}
+
+/** Records the events of our servers in the journal, and passes on those that need a reaction. */
+export class ServerEvents {
+  constructor(
+    private readonly journal: Journal,
+    private readonly owner: EventOwner,
+  ) {}
+
+  onKafkaEvent(event: PortEvent): void {
+    const { journal } = this;
+    if (event.kind === 'broker') {
+      journal.version++;
+      if (journal.kafka.apply(event.event)) journal.markActive();
+      const isRepeat = event.event.kind === 'offset-committed' && event.event.previous === event.event.offset;
+      const isFromHarness = event.event.kind === 'offset-committed' && !isFromService(event.event);
+      if (!isRepeat && !isFromHarness) journal.add({ kind: 'broker', event: event.event });
+    }
+    if (event.kind === 'fault') this.owner.onFired(event.rule);
+    if (event.kind === 'bug') this.owner.fail(event.error);
+    if (event.kind === 'refused')
+      this.onRejected({ server: 'kafka', refusal: event.refusal }, fatalKafkaRejections.includes(event.refusal.reason));
+  }
+
+  onPostgresEvent(event: ProxyEvent): void {
+    const { journal } = this;
+    if (event.kind === 'login') {
+      journal.recordLogin(event.database);
+      this.owner.onLogin();
+    }
+    if (event.kind === 'committed') {
+      journal.recordSideEffect(toCommitEffect(event.rows), event.rows);
+      journal.add({ kind: 'commit', rows: event.rows });
+    }
+    if (event.kind === 'tables-changed') {
+      journal.version++;
+      this.owner.onTablesChanged();
+    }
+    if (event.kind === 'statement') journal.recordStatementTime(event.text, event.database);
+    if (event.kind === 'error') journal.sqlErrors++;
+    if (event.kind === 'slot') journal.recordSlotEvent(event);
+    if (event.kind === 'fault' || event.kind === 'confirm-fault') this.owner.onFired(event.rule, event.code);
+    if (event.kind === 'bug') this.owner.fail(event.error);
+    if (event.kind === 'refused')
+      this.onRejected(
+        { server: 'postgres', refusal: event.refusal },
+        fatalPostgresRejections.includes(event.refusal.reason),
+      );
+  }
+
+  onRejected(refused: RejectedRequest, isFatal: boolean): void {
+    if (isFatal) this.owner.fail(new CannotVerify({ kind: 'refused', ...refused }));
+    else this.owner.onRejected(refused);
+  }
+
+  onStubCall(call: Call): void {
+    this.journal.calls.push(call);
+    this.journal.recordSideEffect({ kind: 'call', stub: call.stub, method: call.method });
+    this.journal.add({ kind: 'call', call });
+  }
+}

@@ -1,0 +1,69 @@
+import type { Refusal } from '../../servers/wire/kafka/port-event.js';
+import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import type { Difference } from '../compare/difference.js';
+import type { Reply } from '../harness/reply.js';
+
+export type RejectedRequest =
+  | { readonly server: 'kafka'; readonly refusal: Refusal }
+  | { readonly server: 'postgres'; readonly refusal: ProxyRefusal }
+  | {
+      readonly server: 'stub';
+      readonly refusal: { readonly reason: 'no-route'; readonly stub: string; readonly request: string };
+    };
+
+/**
+ * Why no baseline could be established. `unhandled`, `work-varies` and `work-repeats` count as failures of the service.
+ */
+export type SetupError =
+  | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
+  | { readonly kind: 'port-taken'; readonly port: number }
+  | { readonly kind: 'exits'; readonly process: string; readonly status: string }
+  /** The service did not log in to PostgreSQL. With several databases, `database` names the one without a login. */
+  | { readonly kind: 'no-postgres'; readonly database?: string }
+  | { readonly kind: 'no-kafka' }
+  /** The processes used the CPU for this long and still are not ready. */
+  | { readonly kind: 'still-starting'; readonly milliseconds: number }
+  /** After a restart, the service saw our triggers in the catalog and did not become ready. */
+  | { readonly kind: 'sees-triggers' }
+  | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
+  /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
+  | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
+  /** The service read this slot in an earlier run, but this time did not read it before the input. */
+  | { readonly kind: 'slot-not-read'; readonly source: string }
+  /** A helper exited or, if `status` is null, is not listening on its port. */
+  | { readonly kind: 'helper-failed'; readonly process: string; readonly status: string | null; readonly port: number }
+  | ({ readonly kind: 'request-failed'; readonly input: number } & Reply)
+  | ({ readonly kind: 'command-failed'; readonly input: number } & Reply)
+  /** The reply does not contain the value that `from` refers to. */
+  | ({ readonly kind: 'not-saved'; readonly input: number; readonly from: string } & Reply)
+  /** No input changed a table, topic or stub. `statuses` are the HTTP response statuses. */
+  | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
+  | {
+      /** The state never stops changing. `work-repeats` means that the service keeps redoing an input's work. */
+      readonly kind: 'never-quiet' | 'work-repeats';
+      /** The input index, or -1 before the first input. */
+      readonly input: number;
+      readonly differences: readonly Difference[];
+    }
+  /**
+   * The baseline runs disagree. `work-varies` means that one only lacked some of the other's work, even after the
+   * recovery timeout.
+   */
+  | { readonly kind: 'clean-runs-differ' | 'work-varies'; readonly differences: readonly Difference[] }
+  /** This input's record had no effect, and is still uncommitted after the recovery timeout. */
+  | { readonly kind: 'unhandled'; readonly input: number; readonly group: string; readonly topic: string }
+  /** The service logs an unknown topic error, but never sent the topic name to the broker. */
+  | { readonly kind: 'unknown-topic' }
+  /** The service requested a feature that our servers do not support. */
+  | ({ readonly kind: 'refused' } & RejectedRequest)
+  | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
+
+export class CannotVerify extends Error {
+  constructor(
+    readonly setupError: SetupError,
+    /** The last lines of the service's output. */
+    readonly log: readonly string[] = [],
+  ) {
+    super(setupError.kind);
+  }
+}

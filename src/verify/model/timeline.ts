@@ -1,0 +1,51 @@
+import type { RowChange } from '../../common/model/sql.js';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
+import type { Reply } from '../harness/reply.js';
+import type { ServerRestart, SideEffect } from './schedule.js';
+import type { Call } from './state.js';
+
+/** An event during a schedule. `at` is the time since the first input, in milliseconds. */
+export type TimelineEvent = { readonly at: number } & (
+  | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
+  | { readonly kind: 'garbage'; readonly topic: string }
+  | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
+  | ({ readonly kind: 'response'; readonly index: number } & Reply)
+  | { readonly kind: 'broker'; readonly event: BrokerEvent }
+  /** The service received records up to `offset`. */
+  | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
+  /** With `backgroundCount`, the event stands for that many background commits, such as heartbeats. */
+  | { readonly kind: 'commit'; readonly rows: readonly RowChange[]; readonly backgroundCount?: number }
+  | { readonly kind: 'call'; readonly call: Call }
+  /**
+   * The relay received a transaction from the replication slot with this source (`decoded`), or confirmed a position
+   * (`confirm`).
+   */
+  | { readonly kind: 'decoded'; readonly source: string }
+  | { readonly kind: 'confirm'; readonly source: string }
+  /** A fault hit a side effect. If the side effect was applied, its event directly precedes this one. */
+  | {
+      readonly kind: 'fault';
+      readonly change: SideEffect;
+      readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
+    }
+  | { readonly kind: 'fault'; readonly change: SideEffect; readonly fault: 'error'; readonly code: string }
+  /** `shape` is the normalized statement, or null for a login. `code` is null for a dropped connection. */
+  | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }
+  | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' | 'silent' }
+  /**
+   * `stopped` is the SIGTERM of the restart that verify tries before reporting a difference. `terminated` is the
+   * SIGTERM of a simulated deployment.
+   */
+  | {
+      readonly kind: 'service';
+      readonly what:
+        | ('killed' | 'stopped' | 'terminated' | 'restarted')
+        | ('frozen' | 'thawed' | 'second-copy' | 'second-leaves');
+      /** Set if the event affects only this process. */
+      readonly process?: string;
+    }
+  /** We moved these `table.column` timestamps back in the rows of abandoned work. */
+  | { readonly kind: 'aged'; readonly columns: readonly string[] }
+  /** The process exited on its own and will be restarted. */
+  | { readonly kind: 'exited'; readonly process: string; readonly status: string }
+);
