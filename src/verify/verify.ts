@@ -11,11 +11,12 @@ import { planSchedules } from './plan/plan.js';
 import { planRecoveries } from './plan/recoveries.js';
 import { isRequested, prioritizeSchedules, selectRecoveries, selectSchedules } from './plan/selection.js';
 import { collapseBackgroundCommits } from './run/background-commits.js';
-import { adaptToLoad, computeConcurrencyLimits, reportProgress } from './run/concurrency.js';
+import { adaptToLoad, computeConcurrencyLimits } from './run/concurrency.js';
 import { InstancePool, mayReuse } from './run/instance-pool.js';
+import { reportProgress } from './run/progress.js';
 import { RunExecutor } from './run/run-executor.js';
 import { RunQueue } from './run/run-queue.js';
-import { notRunResult, ScheduleRunner } from './run/schedule-runner.js';
+import { notRunResult, type RecoveryPlan, ScheduleRunner } from './run/schedule-runner.js';
 import { schedulesSharePort } from './service-file/fixed-ports.js';
 import type { Service } from './service-file/service.js';
 
@@ -129,24 +130,23 @@ async function runPlan(
   const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.copies), { onResult, onSuspected, fail: end });
   // Report immediately, because the caller may not wait for the cleanup to finish.
   signal.addEventListener('abort', () => runner.unconfirmed.forEach(onResult));
-  const recoveries = () => {
+  const findRecoveries = () => {
     if (signal.aborted) return [];
     const results = first.flatMap(({ id }) => run.results.get(id) ?? []);
     const isNamed = options.replay?.some((name) => name.includes('+')) ?? false;
-    const found = selectRecoveries(
-      planRecoveries(results, plan.baselineSummary, baseline, isNamed),
-      plan.schedules,
-      options,
-    );
-    run.schedules = [...run.schedules, ...found];
-    if (found.length > 0) options.onFollowUps(found);
-    return found;
+    return selectRecoveries(planRecoveries(results, plan.baselineSummary, baseline, isNamed), plan.schedules, options);
   };
-  const counts = (): [number, number] => [
-    run.schedules.filter(({ id }) => run.results.has(id)).length,
-    run.schedules.length,
-  ];
-  const timers = [reportProgress(runner, counts, options.onProgress), ...(options.workers ? [] : [adaptToLoad(queue)])];
+  const recoveries: RecoveryPlan = {
+    // A replayed id would count as unknown until its parent has finished.
+    predict: () => (options.replay ? [] : findRecoveries()),
+    finalize() {
+      const found = findRecoveries();
+      run.schedules = [...run.schedules, ...found];
+      if (found.length > 0) options.onFollowUps(found);
+      return found;
+    },
+  };
+  const timers = [reportProgress(runner, run, options.onProgress), ...(options.workers ? [] : [adaptToLoad(queue)])];
   await runner.run(
     prioritized.filter((each) => first.includes(each)),
     recoveries,

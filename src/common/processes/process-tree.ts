@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** The environment variable that every process in a tree inherits. Its value is unique to the tree. */
@@ -95,6 +95,12 @@ export class ProcessTree {
     return sumCpuTime(stdout ?? '', this.root.pid);
   }
 
+  /** Returns the tree's resident memory in bytes, or 0 without `/proc`. */
+  residentBytes(): number {
+    const readKibibytes = (pid: number) => Number(/^VmRSS:\s*(\d+)/m.exec(readProc(pid, 'status'))?.[1] ?? 0);
+    return this.#search().reduce((sum, { pid }) => sum + 1024 * readKibibytes(pid), 0);
+  }
+
   /** Whether a signal has stopped one of the processes. Cheap enough to poll, and always false without `/proc`. */
   hasStoppedProcess(): boolean {
     const pids = new Set([this.root.pid, ...this.#members.map(({ pid }) => pid)]);
@@ -177,12 +183,22 @@ function sendSignal(pid: number, signal: NodeJS.Signals | 0): boolean {
   }
 }
 
+/** Shared, because a search reads hundreds of files, and `readFileSync` would allocate buffers for each. */
+const procBuffer = Buffer.allocUnsafe(4096);
+
 /** Reads a `/proc` file. Returns an empty string if the process is gone or belongs to another user. */
 function readProc(pid: number, file: string): string {
+  let descriptor: number | undefined;
   try {
-    return readFileSync(`/proc/${pid}/${file}`, 'latin1');
+    descriptor = openSync(`/proc/${pid}/${file}`, 'r');
+    let text = '';
+    for (let size = readSync(descriptor, procBuffer); size > 0; size = readSync(descriptor, procBuffer))
+      text += procBuffer.toString('latin1', 0, size);
+    return text;
   } catch {
     return '';
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
   }
 }
 

@@ -114,6 +114,7 @@ async function runInputs(
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     withoutAcks: [...journal.kafka.withoutAcks].sort(),
     sessions: harness.servers.proxy?.sessions() ?? 0,
+    residentBytes: harness.first.instance.residentBytes(),
     streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,
     log: harness.log(),
     fullLog: harness.first.instance.log(Number.POSITIVE_INFINITY),

@@ -1,3 +1,4 @@
+import type { Baseline } from '../baseline/baseline.js';
 import type { Evidence } from '../model/evidence.js';
 import type { RunRecord } from '../model/observations.js';
 import type { Fault, FaultPoint, Schedule } from '../model/schedule.js';
@@ -13,6 +14,8 @@ export interface KindDefinition<Injected extends Fault = Fault> {
   checkEvidence(run: RunRecord): Evidence;
   /** Whether the fault is especially likely to reveal a bug here. Such a schedule runs first, and with `--quick`. */
   isPromising(site: FaultPoint, isRequest: boolean, schedule: Schedule): boolean;
+  /** Estimates how long the fault lasts, in milliseconds, unless it is brief. Long schedules start early. */
+  estimateWait?(schedule: Schedule, baseline: Baseline): number;
   /** Whether clients reconnect with their own backoff, so that they get the recovery timeout before we restart them. */
   readonly waitsBeforeRestart: boolean;
 }

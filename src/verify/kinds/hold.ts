@@ -32,6 +32,7 @@ export const holdKind: KindDefinition<SideEffectFault> = {
       : { kind: 'tested', bound: { name: 'hold', milliseconds: hold.milliseconds } };
   },
   isPromising: () => false,
+  estimateWait: () => timing.hold,
   waitsBeforeRestart: false,
 };
 

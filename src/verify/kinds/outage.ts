@@ -36,6 +36,14 @@ export const outageKind: KindDefinition<SideEffectFault> = {
     return { kind: 'tested', bound: { name: 'outage', milliseconds, attempts } };
   },
   isPromising: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
+  estimateWait(schedule, { checker, quietTime }) {
+    const change = firstFaultPoint(schedule)?.change;
+    const queues = checker.roles.tablesWithRole('outbox', 'inbox');
+    const isPolled =
+      change?.kind !== 'commit' || change.writes.some(({ table, kind }) => kind !== 'insert' && queues.includes(table));
+    // A relay makes one attempt per poll, and the quiet time is a little longer than its interval.
+    return isPolled ? Math.min(timing.outage, outageAttempts * quietTime) : timing.stall;
+  },
   waitsBeforeRestart: false,
 };
 

@@ -72,6 +72,10 @@ export class RunningCommand {
     return !this.#isFrozen && (this.#tree?.hasStoppedProcess() ?? false);
   }
 
+  residentBytes(): number {
+    return this.#tree?.residentBytes() ?? 0;
+  }
+
   processorTime(): number {
     return this.#tree?.cpuTime() ?? 0;
   }

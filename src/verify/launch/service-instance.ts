@@ -173,6 +173,10 @@ export class ServiceInstance {
     return [...this.#running.values()].reduce((sum, running) => sum + running.processorTime(), 0);
   }
 
+  residentBytes(): number {
+    return [...this.#running.values(), ...this.#auxiliary].reduce((sum, running) => sum + running.residentBytes(), 0);
+  }
+
   isSuspended(): boolean {
     return [...this.#running.values()].some((running) => running.isSuspended());
   }

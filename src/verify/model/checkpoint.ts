@@ -58,6 +58,8 @@ export interface BaselineRun {
   /** The topics that the service produces to with acks=0. */
   readonly withoutAcks: readonly string[];
   readonly sessions: number;
+  /** The memory that the processes and helpers used at the end, or 0 if the OS does not report it. */
+  readonly residentBytes: number;
   /** The last lines of the service's output. `fullLog` has all retained lines. */
   readonly log: readonly string[];
   readonly fullLog: readonly string[];

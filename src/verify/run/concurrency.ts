@@ -1,20 +1,24 @@
-// How many schedules run at a time, and how long they will take.
+// How many schedules run at a time.
 
-import { availableParallelism, cpus, freemem } from 'node:os';
+import { availableParallelism, cpus, freemem, totalmem } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import type { Baseline } from '../baseline/baseline.js';
 import { databaseCount } from '../model/database-names.js';
-import type { Progress, VerifyOptions } from '../model/result.js';
 import type { ConcurrencyLimits, RunQueue } from './run-queue.js';
-import type { ScheduleRunner } from './schedule-runner.js';
 
-/** The assumed memory use of one service process. */
-const processBytes = 400 * 1024 * 1024;
-const maxLiveRuns = 32;
+const mebibyte = 1024 * 1024;
+/** The assumed memory use of a service process that cannot be measured. */
+const processBytes = 400 * mebibyte;
+/** The assumed private memory of a PostgreSQL backend. */
+const backendBytes = 8 * mebibyte;
+/** Leaves room for growth under faults, and for the schedules that start a second instance. */
+const memoryMargin = 1.5;
+/** Each run of a service with logical replication needs WAL senders and slots, which the server limits. */
+const maxReplicatingRuns = 32;
 /** The event loop utilization above which this process becomes the bottleneck for the services. */
-const busyUtilization = 0.7;
+const busyUtilization = 0.85;
 /** The CPU utilization below which one more schedule may run. */
-const idleUtilization = 0.6;
+const idleUtilization = 0.8;
 const sampleMilliseconds = 250;
 
 /**
@@ -22,21 +26,30 @@ const sampleMilliseconds = 250;
  * active at once, because each additional one costs a service startup.
  */
 export function computeConcurrencyLimits(
-  { resources, runs }: Baseline,
+  { resources, runs, subscriptions }: Baseline,
   workers: number | null,
   reuses: boolean,
+  { cores, freeBytes } = { cores: availableParallelism(), freeBytes: readFreeBytes() },
 ): ConcurrencyLimits {
   const { service, postgres } = resources;
-  const cores = availableParallelism();
   // A connection pool may grow under faults, and a schedule may run two instances of the service.
-  const sessions = 2 * Math.max(...runs.map((play) => play.sessions)) + 4 * databaseCount(service);
+  const sessions = 2 * Math.max(...runs.map((run) => run.sessions)) + 4 * databaseCount(service);
   const byConnections = (postgres?.databases.maxConnections ?? Number.POSITIVE_INFINITY) / sessions;
-  const byMemory = freemem() / (processBytes * (service.processes.length + service.helpers.length));
-  const live = Math.max(1, Math.floor(Math.min(workers ?? Math.min(maxLiveRuns, byMemory), byConnections)));
+  const measuredBytes = memoryMargin * Math.max(...runs.map((run) => run.residentBytes));
+  const serviceBytes = measuredBytes || processBytes * (service.processes.length + service.helpers.length);
+  const byMemory = freeBytes / (serviceBytes + backendBytes * sessions);
+  const bySlots = subscriptions.slots.length > 0 ? maxReplicatingRuns : Number.POSITIVE_INFINITY;
+  const live = Math.max(1, Math.floor(Math.min(workers ?? Math.min(bySlots, byMemory), byConnections)));
   return { live, working: workers ?? (reuses ? 2 : 6) * cores, starting: cores };
 }
 
-/** Raises concurrency while the CPU is idle, and lowers it while this process is busy. */
+/** macOS and containers count reclaimable cache as used memory, so a fixed share is assumed to be free there. */
+function readFreeBytes(): number {
+  const free = Math.max(freemem(), process.platform === 'darwin' ? totalmem() / 4 : 0);
+  return Math.min(free, 0.75 * (process.constrainedMemory() || Number.POSITIVE_INFINITY));
+}
+
+/** Raises concurrency while the CPU is idle, and lowers it while this process is busy or memory is short. */
 export function adaptToLoad(queue: RunQueue): NodeJS.Timeout {
   const busyTime = () => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0);
   let last = { own: performance.eventLoopUtilization(), busy: busyTime(), at: performance.now() };
@@ -47,44 +60,8 @@ export function adaptToLoad(queue: RunQueue): NodeJS.Timeout {
     const recentCpuShare = now.busy === 0 ? 1 : (now.busy - last.busy) / (now.at - last.at) / availableParallelism();
     share += (recentCpuShare - share) / 4;
     queue.setSpareCapacity(share < idleUtilization);
-    queue.setBusy(performance.eventLoopUtilization(last.own).utilization > busyUtilization);
+    const isOverloaded = performance.eventLoopUtilization(last.own).utilization > busyUtilization;
+    queue.setBusy(isOverloaded || readFreeBytes() < processBytes);
     last = now;
   }, sampleMilliseconds);
-}
-
-export function reportProgress(
-  { executor, unconfirmed }: ScheduleRunner,
-  counts: () => [done: number, total: number],
-  onProgress: VerifyOptions['onProgress'],
-): NodeJS.Timeout {
-  const { baseline, queue, waits } = executor;
-  const { clock } = baseline.resources;
-  const startedAt = clock.now();
-  let end = startedAt + estimateInitialDuration(baseline, queue.limits, counts()[1]);
-  return setInterval(() => {
-    const [[done, total], now] = [counts(), clock.now()];
-    const longestWait = Math.max(0, ...[...waits].map((each) => each() - now));
-    const estimatedDone = Math.min(total, done + unconfirmed.size + queue.working / 2);
-    if (done > 0) end += (startedAt + ((now - startedAt) * total) / estimatedDone - end) / 20;
-    const left = Math.max(end - now, longestWait);
-    const progress: Progress = {
-      ...{ phase: 'schedules', done, total, left, longestWait },
-      ...{ differing: unconfirmed.size, waiting: waits.size },
-    };
-    onProgress(progress);
-  }, sampleMilliseconds);
-}
-
-/**
- * Estimates the total time before any schedule has finished. Each is assumed to take one startup, the baseline's
- * processing time and a few quiet periods.
- */
-function estimateInitialDuration(
-  { runs: [firstRun], quietTime }: Baseline,
-  { live, working, starting }: ConcurrencyLimits,
-  total: number,
-): number {
-  const work = firstRun.checkpoints.slice(1).reduce((sum, { milliseconds }) => sum + milliseconds, 4 * quietTime);
-  const start = firstRun.startMilliseconds;
-  return start + work + total * Math.max((start + work) / Math.min(live, working), start / starting / 2);
 }

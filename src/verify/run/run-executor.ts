@@ -4,7 +4,9 @@ import type { Baseline } from '../baseline/baseline.js';
 import { columnNames } from '../model/aging.js';
 import { notTested } from '../model/evidence.js';
 import { isOverlapFeed, type Schedule } from '../model/schedule.js';
+import { timing } from '../model/timing.js';
 import { ControlRuns } from './controls.js';
+import { estimateWait } from './durations.js';
 import type { InstancePool } from './instance-pool.js';
 import { orderWithout } from './overlap-driver.js';
 import type { UnconfirmedFinding } from './recovery.js';
@@ -28,9 +30,19 @@ export interface ExecutionOptions extends QueueOptions {
  */
 const maxControlRounds = 4;
 
+/** A run that is queued or in progress. */
+interface UnfinishedRun {
+  readonly schedule: Schedule;
+  readonly isAlone: boolean;
+  startedAt: number | null;
+  /** Returns the deadline of its latest wait for recovery. */
+  waitEnd?(): number;
+}
+
 export class RunExecutor {
-  /** The deadlines of the recovery waits in progress. */
-  readonly waits = new Set<() => number>();
+  readonly runs = new Set<UnfinishedRun>();
+  /** The schedules whose first run has started. */
+  readonly startedIds = new Set<string>();
   readonly #silentSignatures = new Set<string>();
   readonly #knownQuestions = new Set<string>();
   readonly #controls: ControlRuns;
@@ -87,15 +99,16 @@ export class RunExecutor {
     const { resources } = baseline;
     const { priority, signal, waitsBeforeRestart = false, isExtended = false } = options;
     const runResources = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
+    const tracked: UnfinishedRun = { schedule, isAlone: priority === 'alone', startedAt: null };
     const use = async (permit: RunPermit) => {
       const startedAt = resources.clock.now();
       const timed = (run: ScheduleRun) => ({ ...run, milliseconds: resources.clock.now() - startedAt });
-      const waits: (() => number)[] = [];
+      tracked.startedAt = startedAt;
+      this.startedIds.add(schedule.id);
       const waitingAt = (input: number) => ({
         silentSignatures: this.#silentSignatures,
         onWaitStart: (end: () => number) => {
-          waits.push(end);
-          this.waits.add(end);
+          tracked.waitEnd = end;
           if (queue.limits.live > 1 && schedule.kind !== 'poison')
             this.#controls.idleStatesAfter(input, true).catch(() => {});
           permit.markWaiting();
@@ -109,19 +122,18 @@ export class RunExecutor {
         isExtended,
         // With reuse, another schedule would have to start an instance instead of taking over this one.
         onWatching: () => pool.isReuseEnabled || permit.markWaiting(),
+        // A long fault needs little CPU, and must not hold up a run that waits to be alone.
+        onFault: () => priority === 'usual' && estimateWait(schedule, baseline) > timing.tail && permit.markWaiting(),
         waitingAt,
         knownQuestions: this.#knownQuestions,
         fresh: priority === 'usual' ? null : runResources,
         finalStateFor: this.#controls.finalStateFor.bind(this.#controls),
         onUnconfirmed: (run: ScheduleRun) => options.onUnconfirmed?.(timed(run)),
       };
-      try {
-        return timed(await runSchedule(schedule, context));
-      } finally {
-        for (const end of waits) this.waits.delete(end);
-      }
+      return timed(await runSchedule(schedule, context));
     };
-    const run = queue.withPermit(priority, use, options);
+    this.runs.add(tracked);
+    const run = queue.withPermit(priority, use, options).finally(() => this.runs.delete(tracked));
     this.#startedRuns.push(run.then(() => {}).catch(() => {}));
     return run;
   }

@@ -42,8 +42,9 @@ export class RunQueue {
 
   constructor(readonly limits: ConcurrencyLimits) {}
 
-  get working(): number {
-    return this.#counts.working;
+  /** Whether no run is queued, although there is room for more. */
+  get hasRoom(): boolean {
+    return this.#queue.length === 0 && this.#counts.live < this.limits.live / 2;
   }
 
   /**

@@ -25,6 +25,7 @@ export interface DriverContext {
   readonly isExtended: boolean;
   /** Called when the run starts to watch for late work, which needs no CPU. */
   onWatching(): void;
+  onFault(): void;
   /** Returns the recovery wait hooks for the input whose goal the service missed. */
   waitingAt(input: number): RecoveryWait;
   /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
@@ -69,7 +70,10 @@ export abstract class ScheduleDriver {
       harness: goal.harness,
       baseline: goal.baseline,
       limits: this.limits,
-      onFired,
+      onFired: () => {
+        onFired();
+        this.context.onFault();
+      },
       hasLag: () => goal.lags().length > 0,
       isFeeding: () => this.isFeeding,
     });

@@ -7,6 +7,7 @@ import { sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
 import { instancesSharePort } from '../service-file/fixed-ports.js';
 import { Confirmations } from '../verdict/confirmations.js';
+import { orderByWait } from './durations.js';
 import { planRerun, type RunConditions } from './reruns.js';
 import type { ExecutionOptions, RunExecutor, TimedRun } from './run-executor.js';
 import type { ScheduleRun } from './run-schedule.js';
@@ -20,9 +21,6 @@ function toScheduleResult(schedule: Schedule, run: TimedRun, outcome: Outcome): 
 
 const refutesFinding = ({ end, evidence }: ScheduleRun): boolean => end === 'same' && evidence.kind === 'tested';
 
-/** At or below this concurrency, the slow poison-record schedules run last, so that the first finding is not delayed. */
-const lowConcurrencyLimit = 4;
-
 export function notRunResult(schedule: Schedule, outcome: Outcome): ScheduleResult {
   return { schedule, outcome, questions: [], start: null, timeline: [], milliseconds: 0 };
 }
@@ -32,6 +30,14 @@ export interface RunnerListener {
   onSuspected(result: ScheduleResult): void;
   /** Must abort `resources.signal`. */
   fail(error: unknown): void;
+}
+
+/** The recovery schedules depend on the results of the others. */
+export interface RecoveryPlan {
+  /** Returns those that follow from the results so far. They may start early, but count only if they are final. */
+  predict(): readonly Schedule[];
+  /** Called once, when all schedules that can lead to a recovery schedule have finished. */
+  finalize(): readonly Schedule[];
 }
 
 /** Returns a key that is equal for schedules that inject the same kind of fault at the same side effect. */
@@ -59,6 +65,8 @@ export class ScheduleRunner {
   readonly #confirmations: Confirmations<TimedRun>;
   /** The conditions of each schedule's latest rerun, which its confirmation run must share. */
   readonly #conditions = new Map<Schedule, RunConditions>();
+  /** The first run of each schedule, by id. */
+  readonly #firstRuns = new Map<string, Promise<TimedRun>>();
   /** The fault targets that already have a confirmed finding. */
   readonly #confirmedTargets = new Set<string>();
 
@@ -75,34 +83,29 @@ export class ScheduleRunner {
     );
   }
 
-  /**
-   * Starts the schedules in order. Calls `getRecoveries` once all schedules that can lead to a recovery schedule have
-   * finished. Resolves when every schedule has an outcome, or after a failure.
-   */
-  async run(schedules: readonly Schedule[], getRecoveries: () => readonly Schedule[] = () => []): Promise<void> {
+  /** Resolves when every schedule and recovery schedule has an outcome, or after a failure. */
+  async run(schedules: readonly Schedule[], recoveryPlan?: RecoveryPlan): Promise<void> {
     const { baseline, queue } = this.executor;
     // An open transaction holds back `pg_snapshot_xmin` in every database on the server, which would stall the relays
     // of all other schedules.
     const needsSerialRun = (each: Schedule) => baseline.runs[0].readsSnapshots && mayKeepTransactionOpen(each);
-    // A blocking poison record takes the full recovery timeout. Start those schedules early if others can run
-    // meanwhile, and otherwise last.
-    const kinds = new Set(schedules.map(({ kind }) => kind)).size;
-    const queuePosition = (each: Schedule) =>
-      each.kind !== 'poison'
-        ? schedules.indexOf(each)
-        : queue.limits.live > lowConcurrencyLimit
-          ? kinds - 1.5
-          : schedules.length;
-    const parallelSchedules = schedules
-      .filter((each) => !needsSerialRun(each))
-      .sort((one, other) => queuePosition(one) - queuePosition(other));
+    const parallelSchedules = orderByWait(
+      schedules.filter((each) => !needsSerialRun(each)),
+      baseline,
+      queue.limits.live,
+    );
     const completions = new Map(parallelSchedules.map((schedule) => [schedule, this.#runToOutcome(schedule)]));
     const serialSchedules = schedules.filter(needsSerialRun);
     const before = parallelSchedules.filter((each) => serialSchedules.length > 0 || mayRecover(each));
+    const startLikelyRecoveries = () => {
+      if (queue.hasRoom && !baseline.runs[0].readsSnapshots)
+        for (const each of recoveryPlan?.predict() ?? []) this.#startFirstRun(each).catch(() => {});
+    };
+    for (const each of completions.values()) each.then(startLikelyRecoveries).catch(this.listener.fail);
     const recoveries = Promise.all(before.map((each) => completions.get(each)))
       .then(async () => {
         for (const each of serialSchedules) await this.#runToOutcome(each);
-        const found = getRecoveries();
+        const found = recoveryPlan?.finalize() ?? [];
         await Promise.all(found.filter((each) => !needsSerialRun(each)).map((each) => this.#runToOutcome(each)));
         for (const each of found.filter(needsSerialRun)) await this.#runToOutcome(each);
       })
@@ -129,6 +132,12 @@ export class ScheduleRunner {
     if (this.executor.queue.limits.live > 1) this.#confirmations.startEarly(schedule, run.end.finding);
   }
 
+  #startFirstRun(schedule: Schedule, options: Partial<ExecutionOptions> = {}): Promise<TimedRun> {
+    const run = this.#firstRuns.get(schedule.id) ?? this.executor.run(schedule, { ...options, priority: 'usual' });
+    this.#firstRuns.set(schedule.id, run);
+    return run;
+  }
+
   /** Performs the first run. Returns null if the outcome was already reported. */
   async #runFirst(schedule: Schedule): Promise<TimedRun | null> {
     if (schedule.kind === 'two-copies' && instancesSharePort(this.executor.baseline.resources.service)) {
@@ -140,7 +149,7 @@ export class ScheduleRunner {
       canBeDeferred: () => this.#confirmedTargets.has(faultTargetKey(schedule)),
     };
     // If the service fails while other schedules run, perhaps because of an undeclared port, retry it alone.
-    const first = await this.executor.run(schedule, { ...options, priority: 'usual' }).catch((error: unknown) => {
+    const first = await this.#startFirstRun(schedule, options).catch((error: unknown) => {
       if (error instanceof CannotVerify && this.executor.queue.limits.live > 1) return null;
       throw error;
     });

@@ -11,7 +11,7 @@ import type { UnconfirmedFinding } from '../../../src/verify/run/recovery.js';
 import { RunExecutor } from '../../../src/verify/run/run-executor.js';
 import type { Priority, RunQueue } from '../../../src/verify/run/run-queue.js';
 import type { ScheduleRun } from '../../../src/verify/run/run-schedule.js';
-import { ScheduleRunner } from '../../../src/verify/run/schedule-runner.js';
+import { type RecoveryPlan, ScheduleRunner } from '../../../src/verify/run/schedule-runner.js';
 import type { KnownBug } from '../../../src/verify/service-file/service.js';
 import { createChecker, state, table } from '../compare/states.js';
 import { shop } from '../shop.js';
@@ -58,6 +58,8 @@ const unproven: ScheduleRun = { ...same, evidence: { kind: 'not-tested', reason:
 const batched: ScheduleRun = { ...same, evidence: { kind: 'no-occasion', reason: 'batched' } };
 const early = (play: ScheduleRun): ScheduleRun => ({ ...play, hasFired: false, evidence: unproven.evidence });
 
+const scheduleWithId = (id: string): Schedule => ({ id, kind: 'twice', feed: { way: 'twice' }, faults: [] });
+
 interface PreparedRuns {
   /** The first run of each schedule; their ids are 1, 2 and so on. */
   readonly usual: readonly ScheduleRun[];
@@ -71,6 +73,7 @@ interface PreparedRuns {
   readonly swapped?: State;
   readonly known?: readonly KnownBug[];
   readonly live?: number;
+  readonly recoveries?: RecoveryPlan & { readonly runs: readonly ScheduleRun[] };
 }
 
 async function outcomesOf({
@@ -82,8 +85,9 @@ async function outcomesOf({
   swapped,
   known = [],
   live = 2,
+  recoveries,
 }: PreparedRuns): Promise<string[]> {
-  const queues = { usual: [...usual], alone: [...alone], first: [...again] };
+  const queues = { usual: [...usual, ...(recoveries?.runs ?? [])], alone: [...alone], first: [...again] };
   const controls = [control, earlier];
   const take = async (priority: Priority, use: () => unknown) =>
     String(use).includes('runOrderControl')
@@ -94,7 +98,7 @@ async function outcomesOf({
     resources: { service: shop('right', { known }), signal: new AbortController().signal },
     ...{ checker, runs: [{ checkpoints: [{ state: start }, { state: baselineState }] }] },
   } as unknown as Baseline;
-  const turns = { limits: { live }, withPermit: take } as unknown as RunQueue;
+  const turns = { limits: { live }, hasRoom: true, withPermit: take } as unknown as RunQueue;
   const runner = new ScheduleRunner(new RunExecutor(baseline, turns, new InstancePool(baseline, false)), {
     onResult({ schedule, outcome }) {
       const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
@@ -104,7 +108,8 @@ async function outcomesOf({
     fail: (error) => void outcomes.push(error instanceof CannotVerify ? error.setupError.kind : String(error)),
   });
   await runner.run(
-    usual.map((_, at): Schedule => ({ id: `${at + 1}`, kind: 'twice', feed: { way: 'twice' }, faults: [] })),
+    usual.map((_, at) => scheduleWithId(`${at + 1}`)),
+    recoveries,
   );
   expect(queues).toEqual({ usual: [], alone: [], first: [] });
   return outcomes.sort();
@@ -213,4 +218,13 @@ test.each<[string, PreparedRuns, string[]]>([
   ['a rerun that cannot apply does not refute a finding', { usual: [lost], alone: [batched] }, ['1: not-tested']],
 ])('%s', async (_, runs, outcomes) => {
   expect(await outcomesOf(runs)).toEqual(outcomes);
+});
+
+test('a predicted recovery schedule runs once, and is reported only if it is final', async () => {
+  const recoveries = {
+    predict: () => ['1+1a', '2+1a'].map(scheduleWithId),
+    finalize: () => [scheduleWithId('1+1a')],
+    runs: [same, same],
+  };
+  expect(await outcomesOf({ usual: [same, same], recoveries })).toEqual(['1+1a: same', '1: same', '2: same']);
 });

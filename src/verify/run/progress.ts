@@ -1,0 +1,51 @@
+import type { VerifyOptions } from '../model/result.js';
+import type { Schedule } from '../model/schedule.js';
+import { estimateDuration } from './durations.js';
+import { RemainingTime } from './remaining-time.js';
+import type { ScheduleRunner } from './schedule-runner.js';
+
+const sampleMilliseconds = 250;
+
+interface Results {
+  readonly schedules: readonly Schedule[];
+  readonly results: ReadonlyMap<string, unknown>;
+}
+
+/** Reports the progress of the schedules several times a second, until the caller clears the timer. */
+export function reportProgress(
+  { executor, unconfirmed }: ScheduleRunner,
+  state: Results,
+  onProgress: VerifyOptions['onProgress'],
+): NodeJS.Timeout {
+  const { baseline, queue, runs, startedIds } = executor;
+  const { clock } = baseline.resources;
+  const remainingTime = new RemainingTime(Math.min(queue.limits.live, queue.limits.working));
+  const predict = (schedule: Schedule) => estimateDuration(schedule, baseline);
+  let sampledAt = clock.now();
+  return setInterval(() => {
+    const now = clock.now();
+    const unfinished = state.schedules.filter(({ id }) => !state.results.has(id));
+    const running = [...runs].flatMap(({ schedule, startedAt, waitEnd }) =>
+      startedAt === null
+        ? []
+        : { predicted: predict(schedule), elapsed: now - startedAt, waitLeft: (waitEnd?.() ?? now) - now },
+    );
+    const workload = {
+      started: state.schedules.filter(({ id }) => startedIds.has(id)).map(predict),
+      unstarted: unfinished.filter(({ id }) => !startedIds.has(id)).map(predict),
+      exclusive: [...runs].flatMap((run) => (run.isAlone && run.startedAt === null ? predict(run.schedule) : [])),
+      running,
+    };
+    const waits = running.map(({ waitLeft }) => waitLeft).filter((each) => each > 0);
+    onProgress({
+      phase: 'schedules',
+      done: state.schedules.length - unfinished.length,
+      total: state.schedules.length,
+      left: remainingTime.update(workload, now - sampledAt),
+      longestWait: Math.max(0, ...waits),
+      differing: unconfirmed.size,
+      waiting: waits.length,
+    });
+    sampledAt = now;
+  }, sampleMilliseconds);
+}

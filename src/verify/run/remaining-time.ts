@@ -1,0 +1,44 @@
+/** The state of a verification at one moment. Times are in milliseconds. */
+export interface Workload {
+  /** The predicted durations of the schedules that have started, and of those that have not. */
+  readonly started: readonly number[];
+  readonly unstarted: readonly number[];
+  /** The predicted durations of the queued reruns that must run alone. */
+  readonly exclusive: readonly number[];
+  /** `waitLeft` is the rest of a run's recovery timeout, if it is waiting for that. */
+  readonly running: readonly { readonly predicted: number; readonly elapsed: number; readonly waitLeft: number }[];
+}
+
+/** The period over which concurrency is averaged. */
+const averagingMilliseconds = 5000;
+
+const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0);
+
+/**
+ * Estimates the remaining time as the longer of the slowest run and the remaining work at the recent concurrency.
+ * Predictions are scaled by what the schedules have cost so far, including their reruns and recovery timeouts.
+ */
+export class RemainingTime {
+  /** The sum of the elapsed times of all runs. */
+  #spent = 0;
+
+  constructor(private concurrency: number) {}
+
+  /** `interval` is the time since the previous call. */
+  update({ started, unstarted, exclusive, running }: Workload, interval: number): number {
+    this.#spent += running.length * interval;
+    // The queue drains before an exclusive run, and fills up again afterward.
+    if (exclusive.length === 0) {
+      const weight = Math.min(1, interval / averagingMilliseconds);
+      this.concurrency += weight * (Math.max(1, running.length) - this.concurrency);
+    }
+    // The later a run is, the longer it is likely to continue.
+    const remaining = running.map(({ predicted, elapsed, waitLeft }) =>
+      waitLeft > 0 ? waitLeft : Math.max(predicted - elapsed, (elapsed - predicted) / 2),
+    );
+    const scale = started.length > 0 ? (this.#spent + sum(remaining)) / sum(started) : 1;
+    const work = sum(remaining) + scale * sum(unstarted);
+    const slowest = Math.max(0, ...remaining, scale * Math.max(0, ...unstarted));
+    return sum(exclusive) + Math.max(slowest, work / Math.max(this.concurrency, running.length));
+  }
+}

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { RemainingTime } from '../../../src/verify/run/remaining-time.js';
+
+/** Seconds. `wait` is a recovery timeout that starts after the `actual` time. */
+interface Run {
+  readonly predicted: number;
+  readonly actual: number;
+  readonly wait: number;
+}
+
+const runs = (count: number, predicted: number, actual: number, wait = 0): Run[] =>
+  Array(count).fill({ predicted, actual, wait });
+
+/** Simulates the runs, and returns the estimate after each second. */
+function estimate(plan: readonly Run[], concurrency: number): number[] {
+  const remainingTime = new RemainingTime(concurrency);
+  const queued = [...plan];
+  const started: (Run & { at: number })[] = [];
+  const estimates: number[] = [];
+  for (let now = 0; ; now++) {
+    const timeLeft = ({ at, actual, wait }: (typeof started)[number]) => at + actual + wait - now;
+    const running = () => started.filter((each) => timeLeft(each) > 0);
+    started.push(...queued.splice(0, concurrency - running().length).map((each) => ({ ...each, at: now })));
+    if (running().length === 0) return estimates;
+    const workload = {
+      started: started.map(({ predicted }) => 1000 * predicted),
+      unstarted: queued.map(({ predicted }) => 1000 * predicted),
+      exclusive: [],
+      running: running().map((each) => ({
+        predicted: 1000 * each.predicted,
+        elapsed: 1000 * (now - each.at),
+        waitLeft: timeLeft(each) <= each.wait ? 1000 * timeLeft(each) : 0,
+      })),
+    };
+    estimates.push(remainingTime.update(workload, 1000) / 1000);
+  }
+}
+
+test.each([
+  ['two long outages among short runs', [...runs(2, 70, 78), ...runs(70, 16, 18)], 32],
+  ['a machine that is three times slower than predicted', runs(80, 6, 18), 4],
+  ['reused instances, which are faster than predicted', runs(80, 15, 6), 4],
+  [
+    'a recovery timeout in every other run',
+    Array(15)
+      .fill([...runs(1, 5, 5), ...runs(1, 5, 8, 70)])
+      .flat(),
+    1,
+  ],
+  ['one blocking poison record', [...runs(1, 5, 5, 70), ...runs(40, 5, 5)], 12],
+])('the estimate is within a factor of two between 10 and 80 percent of the time: %s', (_, plan, concurrency) => {
+  const estimates = estimate(plan, concurrency);
+  const { length } = estimates;
+  const ratios = estimates.map((each, now) => each / (length - now)).slice(0.1 * length, 0.8 * length);
+  expect(ratios.filter((ratio) => !(ratio >= 0.5 && ratio <= 2))).toEqual([]);
+});
+
+test('reruns that must be alone add up', () => {
+  const workload = { started: [5000, 5000], unstarted: [], exclusive: [5000, 5000], running: [] };
+  expect(new RemainingTime(12).update(workload, 250)).toBe(10_000);
+});
