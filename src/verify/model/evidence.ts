@@ -1,6 +1,7 @@
 // A correct final state is a pass only if the run also shows that the fault took its intended shape.
 
 import type { AgingProblem } from './aging.js';
+import type { PolicyWarning } from './policy.js';
 
 /** Why a schedule has no verdict. The report has a text for each reason, which says what to change. */
 export type NotTestedReason =
@@ -47,7 +48,9 @@ export type UntestedOutcome =
   /** Two instances cannot share a hard-coded port. */
   | { readonly kind: 'impossible'; readonly why: 'fixed-port' };
 
-export type Evidence = { readonly kind: 'tested'; readonly bound?: Bound } | UntestedOutcome;
+export type Evidence =
+  | { readonly kind: 'tested'; readonly bound?: Bound; readonly warning?: PolicyWarning }
+  | UntestedOutcome;
 
 export const tested: Evidence = { kind: 'tested' };
 export const notTested = (reason: NotTestedReason): UntestedOutcome => ({ kind: 'not-tested', reason });

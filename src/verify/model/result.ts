@@ -2,6 +2,7 @@ import type { Diagnosis, Difference, IgnoredItem, Place, Question } from '../com
 import type { Clock } from './clock.js';
 import type { Bound, UntestedOutcome } from './evidence.js';
 import type { Hint } from './hint.js';
+import type { PolicyWarning } from './policy.js';
 import type { FaultPoint, Schedule } from './schedule.js';
 import type { RejectedRequest } from './setup-error.js';
 import type { State } from './state.js';
@@ -47,6 +48,7 @@ export type Outcome =
   | { readonly kind: 'same'; readonly bound?: Bound }
   /** `isMeant` is true if the service kept the record, or behaved as the service file declares. */
   | { readonly kind: 'poison'; readonly fate: PoisonHandling; readonly isMeant: boolean }
+  | { readonly kind: 'policy'; readonly warning: PolicyWarning; readonly isMeant: boolean }
   /**
    * The difference was reproduced, in this schedule or a similar one. `parked` and `interleaved` are warnings, as is
    * `reordered` unless order is required. The others are failures.

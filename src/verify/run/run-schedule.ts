@@ -64,6 +64,7 @@ export async function runSchedule(
   const isPlainPass = ({ end, evidence, hasFired, faults, fixedByRestart, fate, questions }: ScheduleRun) =>
     end === 'same' &&
     evidence.kind !== 'not-tested' &&
+    !(evidence.kind === 'tested' && evidence.warning) &&
     hasFired &&
     faults === schedule.faults.length &&
     !fixedByRestart &&

@@ -1,5 +1,6 @@
 import { baselineMismatchError } from '../baseline/baseline-checks.js';
 import { notTested } from '../model/evidence.js';
+import { isIntended } from '../model/policy.js';
 import type { Finding, Outcome, ScheduleResult } from '../model/result.js';
 import { firstFaultPoint, type Schedule, scheduleTrigger } from '../model/schedule.js';
 import { CannotVerify } from '../model/setup-error.js';
@@ -188,8 +189,11 @@ export class ScheduleRunner {
   #outcomeWithoutDifference({ evidence, fixedByRestart, fate }: ScheduleRun): Outcome {
     if (fixedByRestart) return { kind: 'needs-restart', finding: fixedByRestart };
     if (evidence.kind !== 'tested') return evidence;
+    const { service } = this.executor.baseline.resources;
+    const { warning } = evidence;
+    if (warning) return { kind: 'policy', warning, isMeant: isIntended(service, warning.name) };
     if (!fate) return { ...evidence, kind: 'same' };
-    const isMeant = fate.name === 'parks' || fate.name === this.executor.baseline.resources.service.poison;
+    const isMeant = fate.name === 'parks' || fate.name === service.poison;
     return { kind: 'poison', fate, isMeant };
   }
 

@@ -15,7 +15,7 @@ import { databaseProblems } from './database-texts.js';
 import { http, save, send, topicName } from './grammar-input.js';
 import { fixedPort, key, requiredKey } from './grammar-keys.js';
 import { stub } from './grammar-stub.js';
-import { knownOutcomes, outcomeAliases, triggers } from './service.js';
+import { knownOutcomes, outcomeAliases, policies, triggers } from './service.js';
 import { expected } from './texts.js';
 import { anyText, timeoutRule } from './values.js';
 
@@ -157,6 +157,18 @@ export const serviceFileGrammar = mapping({
   'on-poison': key(
     'The intended behavior for a poison record, if the service does not dead-letter it: "blocks" or "drops".',
     oneOf('knob-value', ['blocks', 'drops']),
+  ),
+  'on-slow-dependency': key(
+    'Set to "blocks" if one slow write or call is meant to delay all later work, as in a relay that keeps a total order.',
+    oneOf('knob-value', [policies['head-of-line'].value]),
+  ),
+  'on-fetch-error': key(
+    'Set to "stops" if the service is meant to exit when the broker returns an error for a fetch.',
+    oneOf('knob-value', [policies['stops-on-fetch-error'].value]),
+  ),
+  'on-retention': key(
+    'Set to "stops" if the service is meant to exit when retention has deleted records that it did not consume.',
+    oneOf('knob-value', [policies['stops-after-retention'].value]),
   ),
   known: key(
     'Known bugs that should not fail verification. Copy each entry from the "Mark as known" line of the report.',

@@ -4,7 +4,15 @@ import { serviceDefaults, serviceLimits } from './limits.js';
 import { DatabaseLinker } from './link-databases.js';
 import { linkInput } from './link-input.js';
 import { linkRoutes } from './link-stub.js';
-import type { Command, Service, ServiceProcess, SetupStep, Template } from './service.js';
+import {
+  type Command,
+  type PolicyName,
+  policies,
+  type Service,
+  type ServiceProcess,
+  type SetupStep,
+  type Template,
+} from './service.js';
 import { type LoaderHost, ServiceFiles } from './service-files.js';
 import { templateNames } from './template.js';
 import { findTemplateProblems, type TemplateContext, type TemplateScope } from './template-check.js';
@@ -62,6 +70,7 @@ export class ServiceLinker {
       partitions: value.partitions?.value ?? serviceDefaults.partitions,
     }));
     const postgres = parsed.postgres && !('value' in parsed.postgres) ? parsed.postgres : undefined;
+    const intended = (Object.keys(policies) as PolicyName[]).filter((name) => parsed[policies[name].key]);
     return {
       file,
       folder: this.#folder,
@@ -74,6 +83,7 @@ export class ServiceLinker {
       elsewhere: { relay: parsed.relay !== undefined, offsets: parsed.offsets !== undefined },
       allowsMultipleInstances: parsed.instances?.value !== 1,
       poison: parsed['on-poison']?.value ?? null,
+      ...(intended.length > 0 && { intended }),
       known: (parsed.known ?? []).map((bug) => ({
         is: bug.is.map(({ value }) => value),
         in: (bug.in ?? []).map(({ value }) => value),

@@ -48,6 +48,8 @@ export interface Service {
   readonly allowsMultipleInstances: boolean;
   /** The intended handling of a poison record, as declared by the user. */
   readonly poison: 'blocks' | 'drops' | null;
+  /** The other behaviors under faults that the user declared as intended. */
+  readonly intended?: readonly PolicyName[];
   /** Known bugs, which do not fail the verification. */
   readonly known: readonly KnownBug[];
   /** Whether each instance runs in a separate network namespace. */
@@ -63,6 +65,15 @@ export interface Service {
   readonly watchTime?: number;
   readonly parallel: boolean;
 }
+
+/** For each warning about behavior that may be intended, the setting that accepts it. */
+export const policies = {
+  'head-of-line': { key: 'on-slow-dependency', value: 'blocks' },
+  'stops-on-fetch-error': { key: 'on-fetch-error', value: 'stops' },
+  'stops-after-retention': { key: 'on-retention', value: 'stops' },
+} as const;
+
+export type PolicyName = keyof typeof policies;
 
 /** The outcomes allowed in a `known` entry. */
 export const knownOutcomes = [

@@ -1,10 +1,12 @@
 // Decides whether a schedule passed, failed or only warrants a warning.
 
 import type { UntestedOutcome } from '../model/evidence.js';
+import type { PolicyWarning } from '../model/policy.js';
 import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../model/result.js';
 
 export type OutcomeName =
-  | Exclude<Outcome['kind'], 'finding' | 'poison'>
+  | Exclude<Outcome['kind'], 'finding' | 'poison' | 'policy'>
+  | PolicyWarning['name']
   | Finding['diagnosis']['name']
   | (typeof poisonOutcomeNames)[PoisonHandling['name']]
   | 'not-fired'
@@ -22,6 +24,7 @@ const poisonOutcomeNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept' 
 export function outcomeName({ outcome, questions }: ScheduleResult): OutcomeName {
   if (outcome.kind === 'finding') return outcome.finding.diagnosis.name;
   if (outcome.kind === 'poison') return poisonOutcomeNames[outcome.fate.name];
+  if (outcome.kind === 'policy') return outcome.warning.name;
   if (outcome.kind === 'out-of-time' && outcome.unconfirmed) return 'suspected';
   if (outcome.kind === 'not-tested' && outcome.reason.name === 'not-fired') return 'not-fired';
   return outcome.kind === 'same' && questions.length > 0 ? 'question' : outcome.kind;
@@ -37,6 +40,9 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   parked: 'warning',
   blocked: 'warning',
   dropped: 'warning',
+  'head-of-line': 'warning',
+  'stops-on-fetch-error': 'warning',
+  'stops-after-retention': 'warning',
   interleaved: 'warning',
   'needs-restart': 'warning',
   question: 'warning',
@@ -53,7 +59,7 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
 
 export function scheduleSeverity(result: ScheduleResult): Severity {
   const { outcome } = result;
-  if (outcome.kind === 'poison' && outcome.isMeant) return 'passed';
+  if ('isMeant' in outcome && outcome.isMeant) return 'passed';
   return outcome.kind === 'finding' ? findingSeverity(outcome.finding) : severityByOutcome[outcomeName(result)];
 }
 
@@ -65,6 +71,7 @@ export function findingSeverity({ diagnosis }: Finding): Severity {
 const firedByOutcome: Readonly<Record<Outcome['kind'], boolean>> = {
   same: true,
   poison: true,
+  policy: true,
   finding: true,
   'needs-restart': true,
   'not-confirmed': true,

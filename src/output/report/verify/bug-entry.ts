@@ -1,6 +1,7 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
 import type { Difference, Item } from '../../../verify/compare/difference.js';
+import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { faultedInput, isOverlapFeed } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
@@ -50,6 +51,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     const texts = lines.filter((line) => typeof line === 'string');
     return texts.length > 0 ? [{ key, form, lines: texts }] : [];
   };
+  const warning = outcome.kind === 'policy' ? outcome.warning : null;
   const ids = bug.shown.map((each) => each.schedule.id);
   return {
     name:
@@ -67,12 +69,14 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...fact('database', 'prose', [origin && words.bug.beginsIn(origin.database)]),
       ...fact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view),
-      ...fact('fix', 'prose', [fix && words.fixes[fix]]),
+      ...fact('fix', 'prose', [warning ? words.policies.fixes[warning.name] : fix && words.fixes[fix]]),
       ...fact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
       ...fact('shownBy', 'prose', [view.truncateList(ids, displayLimits.ids).join(', ')]),
       ...fact('replay', 'code', [subject.verifyCommand(subject.invocation, schedule.id)]),
       ...fact('harmless', 'code', [finding?.mayIgnore.length ? listLine('ignore', finding.mayIgnore, view) : null]),
-      ...fact('meant', 'code', [outcome.kind === 'poison' ? `on-poison: ${outcome.fate.name}` : null]),
+      ...fact('meant', 'code', [
+        outcome.kind === 'poison' ? `on-poison: ${outcome.fate.name}` : warning && policyLine(warning),
+      ]),
       ...fact('accept', 'code', [suggestKnownEntry(bug, view)]),
     ],
   };
@@ -96,6 +100,7 @@ export function collectEvidence(result: ScheduleResult, baselineSummary: Baselin
 /** Returns an additional explanation if the bug's name and sentence are not enough. */
 function outcomeRemark(result: ScheduleResult, view: ReportView): string | null {
   const { outcome } = result;
+  if (outcome.kind === 'policy') return view.words.policies.observed(outcome.warning);
   if (outcome.kind === 'finding')
     return outcome.finding.diagnosis.name === 'half-done' ? null : explainDiagnosis(outcome.finding, view);
   return outcome.kind === 'same' || outcome.kind === 'poison' || isUntested(outcome)

@@ -93,7 +93,7 @@ export function wouldFail(result: ScheduleResult): boolean {
 
 function toSymptom(result: ScheduleResult, baselineSummary: BaselineSummary, subject: ReportSubject): Symptom | null {
   const finding = findingIn(result);
-  if (scheduleSeverity(result) === 'passed' || (!finding && result.outcome.kind !== 'poison')) return null;
+  if (scheduleSeverity(result) === 'passed' || (!finding && !('isMeant' in result.outcome))) return null;
   return {
     ...{ result, impact: impactName(result), trigger: scheduleTrigger(result.schedule) },
     fix: finding ? suggestFix(result, finding, baselineSummary, subject) : suggestPoisonFix(result),

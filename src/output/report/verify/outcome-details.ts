@@ -1,3 +1,4 @@
+import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import { isOverlapFeed } from '../../../verify/model/schedule.js';
 import { isUntested } from '../../../verify/verdict/severity.js';
@@ -30,6 +31,13 @@ export function outcomeDetails(result: ScheduleResult, baselineSummary: Baseline
     if (!fix) return fate;
     const line = suggestionLines({ lines: [`on-poison: ${outcome.fate.name}`] }, view);
     return [...fate, ...view.prose(`${words.fixes[fix]} ${words.ifMeant}`), ...line, ...commandsFor(fix)];
+  }
+  if (outcome.kind === 'policy') {
+    const { warning, isMeant } = outcome;
+    const observed = view.prose(words.policies.observed(warning));
+    if (isMeant) return observed;
+    const advice = view.prose(`${words.policies.fixes[warning.name]} ${words.ifMeant}`);
+    return [...observed, ...advice, ...suggestionLines({ lines: [policyLine(warning)] }, view), ...commandsFor(null)];
   }
   const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : outcome.finding;
   if (!finding) return [];

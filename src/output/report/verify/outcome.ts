@@ -1,7 +1,8 @@
 // Describes the outcome of one schedule.
 
-import type { Finding, PoisonHandling, ScheduleResult } from '../../../verify/model/result.js';
-import { outcomeName, type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../../../verify/model/result.js';
+import { isUntested, outcomeName, type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { untestedText } from './evidence.js';
 import { scheduleText } from './phrases.js';
 import type { ReportView } from './view.js';
 
@@ -28,6 +29,13 @@ export function outcomeHeading(result: ScheduleResult, view: ReportView, sameAsI
 
 export function poisonHandlingText(fate: PoisonHandling, { words }: ReportView): string {
   return fate.name === 'parks' ? words.fates.parks(words.place(fate.place)) : words.fates[fate.name];
+}
+
+/** Explains an outcome that is neither a plain pass nor a confirmed difference. */
+export function explainOutcome(outcome: Exclude<Outcome, { kind: 'same' | 'finding' }>, view: ReportView): string {
+  if (outcome.kind === 'poison') return poisonHandlingText(outcome.fate, view);
+  if (outcome.kind === 'policy') return view.words.policies.observed(outcome.warning);
+  return isUntested(outcome) ? untestedText(outcome, view) : view.words.warnings[outcome.kind];
 }
 
 /** Explains a diagnosis whose name alone is not enough. */

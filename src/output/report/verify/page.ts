@@ -3,16 +3,15 @@
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import type { Table } from '../../../verify/model/state.js';
-import { isUntested, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { scheduleSeverity } from '../../../verify/verdict/severity.js';
 import type { TraceDocument } from '../../json-trace/document.js';
 import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { Moment, Picture, PictureChange, PictureEnd, PictureNode } from '../../picture/picture.js';
 import { renderHtml } from '../html/page.js';
 import { differencesByPlace } from './differences.js';
-import { untestedText } from './evidence.js';
 import { lessonByFix } from './fix-lessons.js';
 import { actors, buildMoments, type Localize } from './moments.js';
-import { explainDiagnosis, outcomeSentence, poisonHandlingText } from './outcome.js';
+import { explainDiagnosis, explainOutcome, outcomeSentence } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { picturedDatabases, picturedTable } from './pictured-databases.js';
 import { shownRow } from './scene-changes.js';
@@ -156,17 +155,7 @@ function buildPictureEnd(
     command: subject.verifyCommand(subject.invocation, schedule.id),
   };
   const warnings =
-    outcome.kind === 'same' || outcome.kind === 'finding'
-      ? []
-      : [
-          local((view) =>
-            outcome.kind === 'poison'
-              ? poisonHandlingText(outcome.fate, view)
-              : isUntested(outcome)
-                ? untestedText(outcome, view)
-                : view.words.warnings[outcome.kind],
-          ),
-        ];
+    outcome.kind === 'same' || outcome.kind === 'finding' ? [] : [local((view) => explainOutcome(outcome, view))];
   const finding = 'finding' in outcome ? outcome.finding : null;
   const differences = finding?.differences ?? result.questions.flatMap((question) => question.differences);
   const places = local((view) => differencesByPlace(differences, view));

@@ -27,6 +27,12 @@ export const verify = {
     dropped:
       'A poison record (one that can never be processed) was skipped without being dead-lettered. This is a warning, unless the service file says "on-poison: drops".',
     kept: 'A poison record (one that can never be processed) was saved, for example in a dead-letter topic, and the other records were processed. This is a pass.',
+    'head-of-line':
+      'While one write or call was slow, unrelated work waited for it. Nothing was lost, and a relay that keeps a total order does this on purpose. This is a warning, unless the service file says "on-slow-dependency: blocks".',
+    'stops-on-fetch-error':
+      'The service exited when the broker returned an error for a fetch. This is a warning, unless the service file says "on-fetch-error: stops".',
+    'stops-after-retention':
+      'Retention deleted records past the committed offset, and the service exits instead of continuing with the remaining records. This is a warning, unless the service file says "on-retention: stops".',
     interleaved:
       'Inputs that each take several transactions ran concurrently, and the final state matches no sequential order of those inputs. This can happen in a correct service, for example when an order is canceled before its stock is reserved. This is a warning.',
     'no-occasion':

@@ -4,6 +4,7 @@ import { advice } from './verify-advice.js';
 import { bug } from './verify-bug.js';
 import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
+import { policies } from './verify-policies.js';
 import { story } from './verify-timeline.js';
 
 const schedules = (count: number) => pluralize(count, 'schedule');
@@ -17,6 +18,7 @@ export const verify = {
   bug,
   evidence,
   fixes,
+  policies,
   story,
 
   begins: (target: string) => `Verifying ${target}, starting with a baseline run (no faults).`,
@@ -52,6 +54,9 @@ export const verify = {
     blocked: 'Blocked',
     dropped: 'Dropped',
     kept: 'Kept',
+    'head-of-line': 'Head-of-line blocking',
+    'stops-on-fetch-error': 'Stops on a fetch error',
+    'stops-after-retention': 'Stops after retention',
     interleaved: 'Interleaved',
     'no-occasion': 'Cannot apply',
     'needs-restart': 'Needs a restart',

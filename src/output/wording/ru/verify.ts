@@ -4,6 +4,7 @@ import { advice } from './verify-advice.js';
 import { bug } from './verify-bug.js';
 import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
+import { policies } from './verify-policies.js';
 import { story } from './verify-timeline.js';
 
 const places = { table: 'таблица', topic: 'топик', stub: 'заглушка' };
@@ -18,6 +19,7 @@ export const verify = {
   bug,
   evidence,
   fixes,
+  policies,
   story,
 
   begins: (target) => `Проверяем ${target}. Сначала эталонный прогон (без сбоев).`,
@@ -55,6 +57,9 @@ export const verify = {
     blocked: 'Партиция стоит',
     dropped: 'Отброшено',
     kept: 'Сохранено',
+    'head-of-line': 'Очередь ждёт одну операцию',
+    'stops-on-fetch-error': 'Остановка при ошибке fetch',
+    'stops-after-retention': 'Остановка после retention',
     interleaved: 'Чередование транзакций',
     'no-occasion': 'Неприменимо',
     'needs-restart': 'Нужен перезапуск',

@@ -2,11 +2,11 @@
 
 import type { BaselineSummary, ScheduleResult } from '../../../../verify/model/result.js';
 import { type Schedule, scheduleKinds } from '../../../../verify/model/schedule.js';
-import { isUntested, outcomeName, type Severity } from '../../../../verify/verdict/severity.js';
+import { outcomeName, type Severity } from '../../../../verify/verdict/severity.js';
 import { type Content, html, type Markup } from '../../html/template.js';
 import { effectiveSeverity, type FoundBug } from '../bugs.js';
-import { boundText, untestedText } from '../evidence.js';
-import { poisonHandlingText } from '../outcome.js';
+import { boundText } from '../evidence.js';
+import { explainOutcome } from '../outcome.js';
 import { faultPointText, inputText, scheduleText } from '../phrases.js';
 import { howToAnswerText } from '../warnings.js';
 import { bugHeading, bugNumber } from './bug-cards.js';
@@ -112,11 +112,9 @@ function markMarkup({ schedule, result, severity, bug }: Mark, view: PageView): 
 }
 
 function outcomeRemark({ outcome, questions }: ScheduleResult, view: PageView): string | null {
-  const { question, story, warnings } = view.words;
-  if (outcome.kind === 'poison') return poisonHandlingText(outcome.fate, view);
+  const { question, story } = view.words;
   if (outcome.kind === 'finding' || outcome.kind === 'out-of-time') return null;
-  if (isUntested(outcome)) return untestedText(outcome, view);
-  if (outcome.kind !== 'same') return warnings[outcome.kind];
+  if (outcome.kind !== 'same') return explainOutcome(outcome, view);
   if (questions.length === 0) return outcome.bound ? boundText(outcome.bound, view) : story.page.same;
   return [question.heading, ...questions.map((each) => howToAnswerText(each, view))].join(' ');
 }

@@ -1,0 +1,42 @@
+import { describe, expect, test } from 'vitest';
+import { toSuiteSummary } from '../../../../src/output/report/verify/cases.js';
+import { renderVerificationHtml } from '../../../../src/output/report/verify/page/document.js';
+import { TextReport } from '../../../../src/output/report/verify/text-report.js';
+import { verificationStatus } from '../../../../src/output/report/verify/verdict.js';
+import { ReportView } from '../../../../src/output/report/verify/view.js';
+import { type PolicyWarning, policyLine } from '../../../../src/verify/model/policy.js';
+import { emptyComparisonSummary } from '../../../../src/verify/model/result.js';
+import { loadAmong, serviceAround } from '../../../verify/service-file/support.js';
+import { made, ofFile } from './result-fixtures.js';
+import { sketches } from './sketches.js';
+
+const { result, baselineSummary } = made(sketches['no-inbox']);
+
+describe.each<PolicyWarning>([
+  { name: 'head-of-line', milliseconds: 6000 },
+  { name: 'stops-on-fetch-error', process: 'api' },
+  { name: 'stops-after-retention', process: 'api' },
+])('the warning $name', (warning) => {
+  function createVerification(isMeant: boolean) {
+    const schedules = ['1a', '2a'].map((id) => ({ ...result.schedule, id }));
+    const outcome = { kind: 'policy', warning, isMeant } as const;
+    const results = schedules.map((schedule) => ({ ...result, schedule, outcome }));
+    return { ...emptyComparisonSummary, baselineSummary, schedules, results, stoppedBy: null };
+  }
+
+  test('fails the run only with --strict, and only until it is accepted', () => {
+    const statuses = [false, true].flatMap((isMeant) =>
+      [false, true].map((isStrict) => verificationStatus(createVerification(isMeant), { ...ofFile, isStrict })),
+    );
+    expect(statuses).toEqual(['passed', 'failed', 'passed', 'passed']);
+  });
+
+  test('is one entry in each report, with the line that accepts it', async () => {
+    const [verification, view, line] = [createVerification(false), new ReportView(ofFile, 'en'), policyLine(warning)];
+    expect(new TextReport(view).end(verification).match(/(?<=If intended +)\S.*/g)).toEqual([line]);
+    expect(renderVerificationHtml(verification, ofFile, 'en')).toContain(line);
+    const skipped = { code: warning.name, text: expect.stringContaining(line) };
+    expect(toSuiteSummary(verification, view)).toMatchObject({ results: [], skipped: [skipped, skipped] });
+    expect(await loadAmong(serviceAround(line))).toMatchObject({ service: { intended: [warning.name] } });
+  });
+});
