@@ -2,8 +2,8 @@ import { cliMessages } from '../app/cli-messages.js';
 import { type EngineOptions, openEngine, type PostgresEngine } from '../app/engine.js';
 import { UsageError } from '../app/errors.js';
 import { present } from '../common/base/assert.js';
+import { localServer } from '../library/local-postgres/option.js';
 import { onInterrupt } from './interrupt.js';
-import { localServer } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { postponeOptimization } from './wasm-tiering.js';
 
@@ -16,15 +16,19 @@ export function startEngine(flags: EngineOptions): Promise<PostgresEngine> {
 export function startEngines(flags: EngineOptions, workers: number): Promise<PostgresEngine>[] {
   const isLocal = flags.postgres === localServer;
   if (flags.postgres !== undefined && !isLocal && workers > 1) throw new UsageError(cliMessages().noWorkersOnServer);
-  const local = isLocal
-    ? import('./local-postgres/local-engines.js').then(({ openLocalEngines }) => openLocalEngines(flags, workers))
-    : null;
+  const local = isLocal ? startLocalEngines(flags, workers) : null;
   return Array.from({ length: workers }, (_, worker) => {
     const starting = local?.then((engines) => present(engines[worker], 'engine')) ?? openWithCleanup(flags, worker);
     // It may fail before the caller awaits it; that is not an unhandled rejection.
     starting.catch(() => {});
     return starting;
   });
+}
+
+async function startLocalEngines(flags: EngineOptions, workers: number): Promise<PostgresEngine[]> {
+  const { openLocalEngines } = await import('../library/local-postgres/local-engines.js');
+  const { withStartupStatus } = await import('./startup-status.js');
+  return withStartupStatus(localServer, openLocalEngines(flags, workers));
 }
 
 /** Prints the engine's warning, and cleans up a server on Ctrl-C. */

@@ -1,9 +1,10 @@
 // How the user's shell starts inbox-sim. Keep the imports light: the help needs this file.
 
 import { existsSync, realpathSync } from 'node:fs';
-import { basename, delimiter, join, relative, sep } from 'node:path';
+import { basename, relative, sep } from 'node:path';
 import { platform } from '#platform';
 import { quoteArgument } from '../common/text/shell.js';
+import { findOnPath, withCmdShim } from '../library/path-lookup.js';
 
 const name = 'inbox-sim';
 const ownScript = platform.files.packagePath('bin/inbox-sim.js');
@@ -32,20 +33,6 @@ export function launcher(env = process.env, script = process.argv[1] ?? ''): str
 export function withLauncher(text: string): string {
   const command = /(?<=: )inbox-sim(?= (?:run|explain|new|check|--help) )|(?<=")inbox-sim(?= (?:list|explain)")/g;
   return text.replace(/^(?! *\d* \|).*/gm, (line) => line.replace(command, () => launcher()));
-}
-
-/** PowerShell prefers `npx.ps1` to `npx.cmd`, and the default execution policy of Windows PowerShell 5.1 blocks it. */
-export function withCmdShim(command: string, env = process.env): string {
-  if (process.platform !== 'win32') return command;
-  return command.replace(/^\S+/, (program) =>
-    findOnPath(`${program}.ps1`, env) && findOnPath(`${program}.cmd`, env) ? `${program}.cmd` : program,
-  );
-}
-
-export function findOnPath(file: string, env = process.env): string | undefined {
-  // Windows spells it `Path`, and a copy of `process.env` is case-sensitive.
-  const folders = (env.PATH ?? env.Path ?? '').split(delimiter);
-  return folders.map((folder) => join(folder, file)).find((path) => path !== file && existsSync(path));
 }
 
 function isOwnScript(path: string): boolean {

@@ -3,9 +3,6 @@ import { cliMessages } from '../app/cli-messages.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 
-/** The value of `--postgres` that starts a temporary server. */
-export const localServer = 'local';
-
 export function addEngineOptions(command: Command): Command {
   const { help } = cliMessages();
   return command

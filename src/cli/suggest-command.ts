@@ -2,9 +2,9 @@ import { relative } from 'node:path';
 import type { LimitOptions } from '../app/limits.js';
 import { formatDuration } from '../common/base/time.js';
 import { quoteArgument, quoteHandlerCommand } from '../common/text/shell.js';
+import { localServer } from '../library/local-postgres/option.js';
 import type { ProgramFlags } from './external-handler/program-options.js';
 import { launcher } from './launcher.js';
-import { localServer } from './shared-options.js';
 
 interface RepeatedFlags extends LimitOptions, ProgramFlags {
   readonly postgres?: string | undefined;

@@ -4,10 +4,14 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import pg from 'pg';
-import { findInstallation } from '../../src/cli/local-postgres/installation.js';
-import { type LocalServer, type StartOptions, startLocalServer } from '../../src/cli/local-postgres/local-server.js';
-import { serverUser } from '../../src/cli/local-postgres/server-user.js';
 import { nodeHost } from '../../src/common/platform/node/host.js';
+import { findInstallation } from '../../src/library/local-postgres/installation.js';
+import {
+  type LocalServer,
+  type StartOptions,
+  startLocalServer,
+} from '../../src/library/local-postgres/local-server.js';
+import { serverUser } from '../../src/library/local-postgres/server-user.js';
 import { openPostgres } from '../../src/servers/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../src/servers/postgres/server/postgres-server.js';
 

@@ -35,11 +35,12 @@ export const levels: Readonly<Record<string, number>> = {
   'output/explain': 16,
   app: 17,
   build: 17,
+  library: 18,
   // The entry points have the same level, so none can import another.
-  cli: 18,
-  page: 18,
-  'build.ts': 18,
-  'index.ts': 18,
+  cli: 19,
+  page: 19,
+  'build.ts': 19,
+  'index.ts': 19,
 };
 
 function wingOf(path: string): string {
@@ -105,7 +106,8 @@ export const determinismRule: Rule = (sources) =>
   sources
     .filter(
       ({ path }) =>
-        !['cli', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) && path !== 'build.ts',
+        !['cli', 'library', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) &&
+        path !== 'build.ts',
     )
     .flatMap((source) =>
       nondeterministic.flatMap(([pattern, instead]) =>

@@ -2,7 +2,7 @@
 
 import { dirname, join } from 'node:path';
 import { platform } from '#platform';
-import { findOnPath, withCmdShim } from '../../launcher.js';
+import { findOnPath, withCmdShim } from '../../../library/path-lookup.js';
 import { commandInFolder, pathArgument } from '../../suggest-command.js';
 import type { ExampleName } from './templates/template.js';
 

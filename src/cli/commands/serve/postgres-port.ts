@@ -1,6 +1,7 @@
 import { cliMessages as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { openServiceDatabases } from '../../../library/local-postgres/service-databases.js';
 import {
   describeCommit,
   describeCommitFault,
@@ -17,8 +18,8 @@ import { openPostgresProxy } from '../../../servers/wire/postgres-proxy/proxy.js
 import type { ProxyEvent } from '../../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { Database } from '../../../verify/database/database.js';
-import { CannotVerify } from '../../../verify/model/setup-error.js';
-import { openServiceDatabases } from '../../local-postgres/service-databases.js';
+import { CannotVerify } from '../../../verify/model/result.js';
+import { withStartupStatus } from '../../startup-status.js';
 import { writeStderr } from '../../stderr.js';
 import type { LineFeed } from './line-feed.js';
 
@@ -47,9 +48,11 @@ interface PortOptions {
  */
 export async function openPostgresPort(options: PortOptions): Promise<PostgresPort> {
   const { words } = options.narrator;
-  const databases = await openServiceDatabases(options.postgres).catch((error: unknown) => {
-    throw asUsageError(error, options);
-  });
+  const databases = await withStartupStatus(options.postgres, openServiceDatabases(options.postgres)).catch(
+    (error: unknown) => {
+      throw asUsageError(error, options);
+    },
+  );
   databases.rewrites.onNew = ({ kind, statement }) => {
     const text = `${safetyWordings[currentLanguage()].rewrites.kinds[kind]}: ${escapeControlChars(statement)}`;
     options.feed.add(() => [options.narrator.line('·', text, 'quiet')]);

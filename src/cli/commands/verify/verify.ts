@@ -2,6 +2,8 @@ import { UsageError } from '../../../app/errors.js';
 import { loadServiceOrFail } from '../../../app/load-service.js';
 import { present } from '../../../common/base/assert.js';
 import { quoteForPosix } from '../../../common/text/visible.js';
+import { localServer } from '../../../library/local-postgres/option.js';
+import { openServiceDatabases } from '../../../library/local-postgres/service-databases.js';
 import { type VerificationResult, verificationStatus } from '../../../output/report/verify/verdict.js';
 import { ReportView, verifyWordings } from '../../../output/report/verify/view.js';
 import type { Databases } from '../../../verify/database/databases.js';
@@ -10,8 +12,7 @@ import { CannotVerify } from '../../../verify/model/setup-error.js';
 import { verify as verifyService } from '../../../verify/verify.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, onInterrupt, ownsProcess, withoutSignalHandlers } from '../../interrupt.js';
-import { openServiceDatabases } from '../../local-postgres/service-databases.js';
-import { localServer } from '../../shared-options.js';
+import { withStartupStatus } from '../../startup-status.js';
 import { writeStderr } from '../../stderr.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { detectDiagnosticLayout, detectDisplay, resolveLanguage } from '../../terminal/terminal.js';
@@ -118,7 +119,8 @@ async function runVerification(
   const close = () => (closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error));
   let run: Omit<CommandResult, 'plan'>;
   try {
-    if (service.postgres.connects !== 'never') databases = await openServiceDatabases(postgres, limit.signal);
+    if (service.postgres.connects !== 'never')
+      databases = await withStartupStatus(postgres, openServiceDatabases(postgres, limit.signal));
     limit.signal.throwIfAborted();
     onInterrupt(async () => void (await close()));
     // Closing interrupts every wait for the server, and saves each schedule from dropping its own database.

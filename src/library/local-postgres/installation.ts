@@ -8,7 +8,7 @@ import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
 import { UsageError } from '../../app/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { oldestVersion } from '../../servers/postgres/server/unavailable.js';
-import { withCmdShim } from '../launcher.js';
+import { withCmdShim } from '../path-lookup.js';
 import { findPackage } from './embedded-package.js';
 import type { ServerUser } from './server-user.js';
 

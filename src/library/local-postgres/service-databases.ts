@@ -1,4 +1,5 @@
 import { type Databases, openDatabases } from '../../verify/database/databases.js';
+import { localServer } from './option.js';
 import { startOnThisMachine } from './this-machine.js';
 
 /** Many service instances run concurrently, each with its own connection pool. */
@@ -11,7 +12,7 @@ const maxConnections = 500;
  * @throws ServerUnavailable
  */
 export async function openServiceDatabases(postgres: string, signal?: AbortSignal): Promise<Databases> {
-  if (postgres !== 'local') return openDatabases(postgres);
+  if (postgres !== localServer) return openDatabases(postgres);
   const local = await startOnThisMachine(maxConnections, true, {
     signal,
     allowsPrepared: true,

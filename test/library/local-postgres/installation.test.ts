@@ -2,8 +2,8 @@ import { chmodSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from '
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { setLanguage } from '../../../src/app/cli-messages.js';
-import { findInstallation } from '../../../src/cli/local-postgres/installation.js';
-import { canEnter, unprivilegedUserIn } from '../../../src/cli/local-postgres/server-user.js';
+import { findInstallation } from '../../../src/library/local-postgres/installation.js';
+import { canEnter, unprivilegedUserIn } from '../../../src/library/local-postgres/server-user.js';
 import { inFolder } from '../../support/cli.js';
 
 type Files = Readonly<Record<string, string>>;

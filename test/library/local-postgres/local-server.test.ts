@@ -6,9 +6,9 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, 
 import { dirname, join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { findPackage } from '../../../src/cli/local-postgres/embedded-package.js';
-import { startLocalServer } from '../../../src/cli/local-postgres/local-server.js';
-import { serverUser } from '../../../src/cli/local-postgres/server-user.js';
+import { findPackage } from '../../../src/library/local-postgres/embedded-package.js';
+import { startLocalServer } from '../../../src/library/local-postgres/local-server.js';
+import { serverUser } from '../../../src/library/local-postgres/server-user.js';
 import { bin, cli, ended, inFolder } from '../../support/cli.js';
 import { listCommandLines } from '../../support/processes.js';
 

@@ -1,0 +1,17 @@
+import { findInstallation } from './installation.js';
+import { type LocalServer, type StartOptions, startLocalServer } from './local-server.js';
+import { serverUser } from './server-user.js';
+
+/**
+ * Finds and starts a local PostgreSQL server.
+ * @throws UsageError if there is no PostgreSQL, or it does not start.
+ */
+export async function startOnThisMachine(
+  maxConnections: number,
+  prefersContrib = false,
+  options: StartOptions = {},
+): Promise<LocalServer> {
+  const user = serverUser();
+  const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user }, prefersContrib);
+  return startLocalServer(installation, user, maxConnections, options);
+}
