@@ -44,15 +44,6 @@ export function interruptSignal(): AbortSignal {
   return gracefulStop.signal;
 }
 
-/** Resolves to null if `signal` is aborted before `promise` settles. */
-export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T | null> {
-  const aborted = new Promise<null>((resolve) => {
-    if (signal.aborted) resolve(null);
-    signal.addEventListener('abort', () => resolve(null));
-  });
-  return Promise.race([aborted, promise]);
-}
-
 /** Drops the cleanups and the abort signal of the previous command. */
 export function resetInterrupts(): void {
   cleanUps.length = 0;

@@ -2,6 +2,7 @@ import { Command, Option } from 'commander';
 import { cliMessages, setLanguage } from '../app/cli-messages.js';
 import { courseMessages } from '../app/course-messages.js';
 import { defaultFaults } from '../app/explore-defaults.js';
+import { launcher, withLauncher } from '../library/launcher.js';
 import { SUITE_REPORTERS } from '../output/report/reporters/reporter.js';
 import { addAuthoringCommands } from './authoring-commands.js';
 import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
@@ -35,7 +36,6 @@ import { programOption, programTimeoutOption } from './external-handler/program-
 import type { ForceFlag } from './files/named-output.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
-import { launcher, withLauncher } from './launcher.js';
 import { addEngineOptions, forceOption, languageOption, postgresOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { resolveLanguage } from './terminal/terminal.js';

@@ -1,5 +1,5 @@
 import { escapeCiCommands, escapeMultiline } from '../common/text/visible.js';
-import { withLauncher } from './launcher.js';
+import { withLauncher } from '../library/launcher.js';
 
 /**
  * Use this for every message to stderr. Messages may quote user input, so it escapes control characters and CI workflow

@@ -4,12 +4,12 @@ import { bundledLessonTexts } from '../../app/lesson-texts.js';
 import type { Language } from '../../common/model/text.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
+import { withLauncher } from '../../library/launcher.js';
 import { renderFoundLessons, renderTermList, renderTerms } from '../../output/explain/explain.js';
 import { searchLessons } from '../../output/explain/lesson-search.js';
 import { findMeanings, isKey, suggestedNames } from '../../output/explain/meanings.js';
 import { explainWordings, findTerms } from '../../output/explain/terms.js';
 import { isVerifyTerm } from '../../output/explain/verify-terms.js';
-import { withLauncher } from '../launcher.js';
 import { standardOutput } from '../output.js';
 import { detectDisplay, resolveLanguage } from '../terminal/terminal.js';
 

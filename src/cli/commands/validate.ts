@@ -5,6 +5,7 @@ import { parseCourseFile } from '../../app/load-course.js';
 import { parseServiceFile } from '../../app/load-service.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import { withLauncher } from '../../library/launcher.js';
 import {
   isValid,
   renderValidation,
@@ -15,7 +16,6 @@ import {
 import { detectFileKind } from '../../simulator/scenario/expand/definitions.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
-import { withLauncher } from '../launcher.js';
 import { standardOutput } from '../output.js';
 import { expandTargets, readTarget } from '../scenario-paths.js';
 import { detectDiagnosticLayout, resolveLanguage } from '../terminal/terminal.js';

@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { suggestCommand } from '../../../src/cli/suggest-command.js';
 import { toCmdSyntax } from '../../../src/common/text/windows-shell.js';
+import { suggestCommand } from '../../../src/library/suggest-command.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
 import { usePlatform } from './use-platform.js';

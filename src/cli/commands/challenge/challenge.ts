@@ -1,11 +1,11 @@
 import type { LoadedScenario } from '../../../app/load.js';
 import { present } from '../../../common/base/assert.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
 import { Formatter } from '../../../output/report/formatter.js';
 import { nextOnPath } from '../../../output/report/run-report/course-suggestions.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { exitCodes } from '../../exit-codes.js';
-import { pathArgument, suggestCommand } from '../../suggest-command.js';
 import { LineInput } from '../../terminal/line-input.js';
 import { pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';

@@ -1,10 +1,10 @@
 import { courseMessages } from '../../../app/course-messages.js';
+import { suggestCommand } from '../../../library/suggest-command.js';
 import type { CaseResult } from '../../../output/report/reporters/result.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { withCheck } from '../../../simulator/course/progress.js';
 import { changeProgress, openProgressFile } from '../../progress.js';
 import { writeStderr } from '../../stderr.js';
-import { suggestCommand } from '../../suggest-command.js';
 import { isInCi } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
 

@@ -5,12 +5,12 @@ import { UsageError } from '../../../app/errors.js';
 import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { findSimilarNames } from '../../../common/yaml/nearest.js';
+import { suggestCommand } from '../../../library/suggest-command.js';
 import { customCourse, resolveLesson } from '../../../simulator/course/current-course.js';
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
 import { startEngines } from '../../engine.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
 import { expandTargets, isYaml } from '../../scenario-paths.js';
-import { suggestCommand } from '../../suggest-command.js';
 import { resolveLanguage } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
 

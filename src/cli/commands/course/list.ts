@@ -2,6 +2,8 @@ import { currentLanguage } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { launcher } from '../../../library/launcher.js';
+import { suggestCommand } from '../../../library/suggest-command.js';
 import {
   renderCatalog,
   renderCatalogJson,
@@ -16,10 +18,8 @@ import type { Chapter, Course } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import type { CourseProgress } from '../../../simulator/course/progress.js';
 import { exitCodes } from '../../exit-codes.js';
-import { launcher } from '../../launcher.js';
 import { standardOutput } from '../../output.js';
 import { openProgressFile, progressIn } from '../../progress.js';
-import { suggestCommand } from '../../suggest-command.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import type { CourseFlags, ListFlags } from './course-flags.js';
 

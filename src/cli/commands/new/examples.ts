@@ -3,7 +3,7 @@
 import { dirname, join } from 'node:path';
 import { platform } from '#platform';
 import { findOnPath, withCmdShim } from '../../../library/path-lookup.js';
-import { commandInFolder, pathArgument } from '../../suggest-command.js';
+import { commandInFolder, pathArgument } from '../../../library/suggest-command.js';
 import type { ExampleName } from './templates/template.js';
 
 interface Example {

@@ -5,7 +5,7 @@ import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { quoteHandlerCommand } from '../../../common/text/shell.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { suggestCommand } from '../../suggest-command.js';
+import { suggestCommand } from '../../../library/suggest-command.js';
 import { examples, goModuleFiles } from './examples.js';
 import { createFiles, pathExists } from './new-files.js';
 import { homeworkFile } from './templates/homework.js';

@@ -2,10 +2,11 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { limits } from '../../../common/base/limits.js';
 import { quoteArgument } from '../../../common/text/shell.js';
+import { parseHostAndPort } from '../../../library/address.js';
+import { launcher } from '../../../library/launcher.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { exitCodesHelp } from '../../help.js';
-import { launcher } from '../../launcher.js';
 import { languageOption } from '../../shared-options.js';
 
 interface NewTopic {
@@ -68,8 +69,7 @@ function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[]
 
 /** Parses `host:port`. An IPv6 address must be in brackets. */
 export function parseAddress(text: string): Address {
-  const [, name, ipv6, digits] = /^(?:([\w.-]+)|\[([\da-f:.]+)\]):(\d{1,5})$/i.exec(text) ?? [];
-  const [host, port] = [name ?? ipv6, Number(digits)];
-  if (host === undefined || port < 1 || port > 65_535) throw new InvalidArgumentError(cliMessages().usage.address);
-  return { host, port };
+  const address = parseHostAndPort(text);
+  if (!address) throw new InvalidArgumentError(cliMessages().usage.address);
+  return address;
 }

@@ -1,5 +1,6 @@
 import { cliMessages as cliWords, currentLanguage, fileErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
+import { unlessAborted } from '../../../library/abort.js';
 import { PortNarrator } from '../../../output/report/serve/port-narrator.js';
 import type { ServeRule } from '../../../output/report/serve/rule-text.js';
 import type { ServeLine } from '../../../output/report/serve/serve-line.js';
@@ -8,7 +9,7 @@ import { type KafkaPort, openKafkaPort } from '../../../servers/wire/kafka/port.
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { exitCodes } from '../../exit-codes.js';
-import { interruptSignal, unlessAborted } from '../../interrupt.js';
+import { interruptSignal } from '../../interrupt.js';
 import { writeStderr } from '../../stderr.js';
 import { bugText } from '../../version.js';
 import type { Backend } from './backend.js';

@@ -1,8 +1,9 @@
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { unlessAborted } from '../../../library/abort.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import type { CleanupResult } from '../../../servers/wire/kafka/cluster.js';
 import type { KafkaPort } from '../../../servers/wire/kafka/port.js';
-import { onInterrupt, unlessAborted } from '../../interrupt.js';
+import { onInterrupt } from '../../interrupt.js';
 import { writeStderr } from '../../stderr.js';
 import type { Backend } from './backend.js';
 import type { LineFeed } from './line-feed.js';

@@ -1,41 +1,20 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { formatDuration, parseDuration } from '../../../common/base/time.js';
+import { launcher } from '../../../library/launcher.js';
+import { defaultBudget, type VerifySettings, verifyLimits } from '../../../library/verify/settings.js';
 import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
-import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { exitCodesHelp } from '../../help.js';
-import { launcher } from '../../launcher.js';
 import { forceOption, languageOption } from '../../shared-options.js';
 import { parseAddress } from '../serve/serve-flags.js';
 import { parseReporter, type TestFlags } from '../test/test-flags.js';
 
-export interface VerifyFlags extends Pick<TestFlags, 'reporter' | 'force' | 'lang' | 'postgres'> {
-  readonly send?: readonly string[];
-  readonly setup?: readonly string[];
-  readonly kafka?: Address;
-  /** The recovery timeout as typed. The loader validates it like the value in a service file. */
-  readonly recoveryTimeout?: string;
-  /** The total time limit, in milliseconds. */
-  readonly budget: number;
-  readonly workers?: number;
-  readonly shard?: { readonly index: number; readonly count: number };
-  readonly list?: boolean;
-  readonly quick?: boolean;
-  readonly failed?: boolean;
-  /** The ids or kinds of the schedules to replay. */
-  readonly replay?: readonly string[];
-  readonly verbose?: boolean;
-  readonly fresh?: boolean;
-  readonly strict?: boolean;
-  readonly isolate?: boolean;
+export interface VerifyFlags extends VerifySettings, Pick<TestFlags, 'reporter' | 'force'> {
   readonly yes?: boolean;
   readonly format: 'text' | 'html';
   readonly out?: string;
 }
-
-const defaultBudget = 30 * 60_000;
-const flagLimits = { budget: 24 * 3_600_000, workers: 64, shards: 1000 };
 
 /** Defines the `verify` command. The caller attaches its action. */
 export function defineVerify(program: Command): Command {
@@ -62,7 +41,7 @@ export function defineVerify(program: Command): Command {
     .addOption(
       new Option('--budget <duration>', verifyHelp.budget).argParser(parseBudget).default(defaultBudget, '30m'),
     )
-    .option('--workers <n>', verifyHelp.workers, (text) => parseInteger(text, [1, flagLimits.workers]))
+    .option('--workers <n>', verifyHelp.workers, (text) => parseInteger(text, [1, verifyLimits.workers]))
     .option('--shard <i/n>', verifyHelp.shard, parseShard)
     .addOption(new Option('--list', verifyHelp.list).conflicts(['format', 'reporter']))
     .addOption(new Option('--quick', verifyHelp.quick).conflicts(['failed', 'replay']))
@@ -86,8 +65,8 @@ export function defineVerify(program: Command): Command {
 
 function parseBudget(text: string): number {
   const milliseconds = parseDuration(text);
-  if (milliseconds && milliseconds <= flagLimits.budget) return milliseconds;
-  throw new InvalidArgumentError(cliMessages().usage.duration(formatDuration(flagLimits.budget)));
+  if (milliseconds && milliseconds <= verifyLimits.budget) return milliseconds;
+  throw new InvalidArgumentError(cliMessages().usage.duration(formatDuration(verifyLimits.budget)));
 }
 
 function parseIds(text: string, earlier: readonly string[] = []): string[] {
@@ -97,6 +76,6 @@ function parseIds(text: string, earlier: readonly string[] = []): string[] {
 
 function parseShard(text: string): NonNullable<VerifyFlags['shard']> {
   const [index = 0, count = 0] = /^(\d{1,9})\/(\d{1,9})$/.exec(text)?.slice(1).map(Number) ?? [];
-  if (index >= 1 && index <= count && count <= flagLimits.shards) return { index, count };
-  throw new InvalidArgumentError(cliMessages().usage.shard(flagLimits.shards));
+  if (index >= 1 && index <= count && count <= verifyLimits.shards) return { index, count };
+  throw new InvalidArgumentError(cliMessages().usage.shard(verifyLimits.shards));
 }

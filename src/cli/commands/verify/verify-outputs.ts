@@ -3,6 +3,7 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeCiCommands } from '../../../common/text/visible.js';
+import { secretMask, withSecretsMasked } from '../../../library/verify/secret-mask.js';
 import { toSuiteSummary } from '../../../output/report/verify/cases.js';
 import { TextReport } from '../../../output/report/verify/text-report.js';
 import type { VerificationResult } from '../../../output/report/verify/verdict.js';
@@ -12,7 +13,6 @@ import { openNamedOutput } from '../../files/named-output.js';
 import { type Output, standardOutput } from '../../output.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import { openSuiteOutputs } from '../test/suite-outputs.js';
-import { type SecretMask, secretMask } from './secret-mask.js';
 import type { VerifyFlags } from './verify-flags.js';
 
 export interface VerifyOutputs {
@@ -24,16 +24,6 @@ export interface VerifyOutputs {
    */
   finish(verification: VerificationResult | null): Promise<void>;
   abandon(): void;
-}
-
-/** Masks the arguments of every method, so that a newly added report method cannot leak secrets. */
-function withSecretsMasked(report: TextReport, mask: SecretMask): TextReport {
-  return new Proxy(report, {
-    get(target, name) {
-      const member: unknown = Reflect.get(target, name);
-      return typeof member === 'function' ? (...args: unknown[]) => member.apply(target, mask(args)) : member;
-    },
-  });
 }
 
 /** @throws UsageError if two reports would be written to the same file, or both to stdout. */

@@ -1,10 +1,10 @@
-import { unlessAborted } from '../../interrupt.js';
+import { unlessAborted } from '../abort.js';
 
 /** Delays our timer slightly, so that the verification's own budget timer fires first. */
 const marginMilliseconds = 50;
 
 /**
- * Signals the end of a run when the time budget expires or the user presses Ctrl-C. The budget starts at construction.
+ * Signals the end of a run when the time budget expires or the caller interrupts it. The budget starts at construction.
  */
 export class TimeLimit {
   readonly #reached = new AbortController();
@@ -22,6 +22,7 @@ export class TimeLimit {
   ) {
     this.#end = performance.now() + budget;
     this.#timer = setTimeout(this.#reach, budget + marginMilliseconds);
+    if (interrupt.aborted) this.#reach();
     interrupt.addEventListener('abort', this.#reach);
   }
 

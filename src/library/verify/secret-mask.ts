@@ -1,9 +1,10 @@
 // Secrets are masked in the report data rather than in the output, where wrapping, truncation and escaping would hide
 // them from a search.
 
-import { groupBy } from '../../../verify/compare/groups.js';
-import { listSavedTokens } from '../../../verify/service-file/saved-tokens.js';
-import type { Service } from '../../../verify/service-file/service.js';
+import type { TextReport } from '../../output/report/verify/text-report.js';
+import { groupBy } from '../../verify/compare/groups.js';
+import { listSavedTokens } from '../../verify/service-file/saved-tokens.js';
+import type { Service } from '../../verify/service-file/service.js';
 
 /** Replaces each secret in plain data with its template. Objects without secrets keep their identity. */
 export type SecretMask = <Data>(data: Data) => Data;
@@ -74,6 +75,16 @@ export function secretMask(service: Service, user = process.env): SecretMask {
     if (added.length > 0) maskText = textMask(labels);
     return labels.size === 0 ? data : (mask(data) as Data);
   };
+}
+
+/** Masks the arguments of every method, so that a newly added report method cannot leak secrets. */
+export function withSecretsMasked(report: TextReport, mask: SecretMask): TextReport {
+  return new Proxy(report, {
+    get(target, name) {
+      const member: unknown = Reflect.get(target, name);
+      return typeof member === 'function' ? (...args: unknown[]) => member.apply(target, mask(args)) : member;
+    },
+  });
 }
 
 /**

@@ -1,10 +1,10 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { launcher } from '../../src/cli/launcher.js';
-import { suggestCommand } from '../../src/cli/suggest-command.js';
 import { wrap } from '../../src/common/text/layout.js';
 import { quoteForPosix } from '../../src/common/text/visible.js';
+import { launcher } from '../../src/library/launcher.js';
+import { suggestCommand } from '../../src/library/suggest-command.js';
 import { bin, cli, inFolder, shell } from '../support/cli.js';
 
 test.each([

@@ -1,17 +1,28 @@
-import { present } from '../../../common/base/assert.js';
-import type { VerificationResult } from '../../../output/report/verify/verdict.js';
+import { present } from '../../common/base/assert.js';
+import type { TextReport } from '../../output/report/verify/text-report.js';
+import type { VerificationResult } from '../../output/report/verify/verdict.js';
 import {
   type ComparisonSummary,
   emptyComparisonSummary,
+  type Progress,
   type ScheduleResult,
   type VerifyOptions,
-} from '../../../verify/model/result.js';
-import type { Schedule } from '../../../verify/model/schedule.js';
-import { notRunResult } from '../../../verify/run/schedule-runner.js';
-import type { VerifyOutputs } from './verify-outputs.js';
-import type { VerifyProgress } from './verify-progress.js';
+} from '../../verify/model/result.js';
+import type { Schedule } from '../../verify/model/schedule.js';
+import { notRunResult } from '../../verify/run/schedule-runner.js';
 
-/** Prints verification events as they arrive, and collects the results in case the run ends early. */
+/** Receives the events of a running verification. */
+export interface VerificationObserver {
+  /** Called for each section of the text report. The report must mask secrets; see `withSecretsMasked`. */
+  onSection(render: (report: TextReport) => string): void;
+  onProgress?(progress: Progress): void;
+  /** May be called more than once. */
+  onCleanup?(): void;
+  /** Wraps the start of PostgreSQL, which can take seconds. */
+  whileStarting?<T>(starting: Promise<T>): Promise<T>;
+}
+
+/** Forwards verification events as they arrive, and collects the results in case the run ends early. */
 export class RunListener {
   isOver = false;
   plan: readonly Schedule[] = [];
@@ -21,8 +32,7 @@ export class RunListener {
   readonly #results = new Map<string, ScheduleResult>();
 
   constructor(
-    private readonly outputs: VerifyOutputs,
-    private readonly progress: VerifyProgress,
+    private readonly observer: VerificationObserver,
     private readonly interrupt: AbortSignal,
     private readonly onlyLists: boolean,
   ) {}
@@ -30,26 +40,26 @@ export class RunListener {
   readonly callbacks: Pick<VerifyOptions, keyof VerifyOptions & `on${Capitalize<string>}`> = {
     onProgress: (each) => {
       if (this.isOver) return;
-      if (this.interrupt.aborted) this.progress.showCleanup();
-      else this.progress.update(each);
+      if (this.interrupt.aborted) this.observer.onCleanup?.();
+      else this.observer.onProgress?.(each);
     },
     onBaseline: (baselineSummary, schedules, plan) => {
       [this.#baselineSummary, this.#schedules, this.plan] = [baselineSummary, schedules, plan];
-      this.#print((report) =>
+      this.#report((report) =>
         this.onlyLists ? report.list(baselineSummary, schedules) : report.baseline(baselineSummary, schedules),
       );
     },
     onFollowUps: (schedules) => {
       this.#schedules = [...this.#schedules, ...schedules];
-      this.#print((report) => report.followUps(schedules));
+      this.#report((report) => report.followUps(schedules));
     },
     onCompared: (each) => {
       this.#compared = each;
     },
-    onSuspected: (each) => this.#print((report) => report.suspected(each, present(this.#baselineSummary, 'baseline'))),
+    onSuspected: (each) => this.#report((report) => report.suspected(each, present(this.#baselineSummary, 'baseline'))),
     onResult: (each) => {
       if (!this.isOver) this.#results.set(each.schedule.id, each);
-      this.#print((report) => report.result(each, present(this.#baselineSummary, 'baseline')));
+      this.#report((report) => report.result(each, present(this.#baselineSummary, 'baseline')));
     },
   };
 
@@ -65,9 +75,7 @@ export class RunListener {
     };
   }
 
-  #print(piece: Parameters<VerifyOutputs['print']>[0]): void {
-    if (this.isOver) return;
-    this.progress.clear();
-    this.outputs.print(piece);
+  #report(render: (report: TextReport) => string): void {
+    if (!this.isOver) this.observer.onSection(render);
   }
 }

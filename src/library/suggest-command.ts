@@ -2,11 +2,12 @@ import { relative } from 'node:path';
 import type { LimitOptions } from '../app/limits.js';
 import { formatDuration } from '../common/base/time.js';
 import { quoteArgument, quoteHandlerCommand } from '../common/text/shell.js';
-import { localServer } from '../library/local-postgres/option.js';
-import type { ProgramFlags } from './external-handler/program-options.js';
 import { launcher } from './launcher.js';
+import { localServer } from './local-postgres/option.js';
 
-interface RepeatedFlags extends LimitOptions, ProgramFlags {
+interface RepeatedFlags extends LimitOptions {
+  readonly program?: readonly string[] | undefined;
+  readonly programTimeout?: number | undefined;
   readonly postgres?: string | undefined;
   readonly lang?: string | undefined;
   readonly course?: string | undefined;

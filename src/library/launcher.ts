@@ -4,7 +4,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, relative, sep } from 'node:path';
 import { platform } from '#platform';
 import { quoteArgument } from '../common/text/shell.js';
-import { findOnPath, withCmdShim } from '../library/path-lookup.js';
+import { findOnPath, withCmdShim } from './path-lookup.js';
 
 const name = 'inbox-sim';
 const ownScript = platform.files.packagePath('bin/inbox-sim.js');

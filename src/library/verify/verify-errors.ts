@@ -1,13 +1,14 @@
-import { serverErrorText } from '../../../app/cli-messages.js';
-import { UsageError } from '../../../app/errors.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
-import { serveWordings } from '../../../output/report/serve/port-narrator.js';
-import { scheduleLines } from '../../../output/report/verify/opening.js';
-import type { ReportView } from '../../../output/report/verify/view.js';
-import { ServerUnavailable } from '../../../servers/postgres/server/unavailable.js';
-import { ClusterUnavailable } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
-import { KafkaWriteFailed } from '../../../servers/wire/kafka/internal-client.js';
-import { UnknownSchedule } from '../../../verify/model/result.js';
+import { serverErrorText } from '../../app/cli-messages.js';
+import { UsageError } from '../../app/errors.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { serveWordings } from '../../output/report/serve/port-narrator.js';
+import { scheduleLines } from '../../output/report/verify/opening.js';
+import type { ReportView } from '../../output/report/verify/view.js';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import { ClusterUnavailable } from '../../servers/wire/kafka/forward/cluster-unavailable.js';
+import { KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.js';
+import { UnknownSchedule } from '../../verify/model/result.js';
+import { secretMask } from './secret-mask.js';
 
 /** Turns an error that the user can fix into a `UsageError`, and returns any other unchanged. */
 export function explainVerifyError(error: unknown, view: ReportView): unknown {
@@ -22,6 +23,6 @@ export function explainVerifyError(error: unknown, view: ReportView): unknown {
     return new UsageError([words.notStored(error.topic, error.message), ...note].join('\n'));
   }
   if (!(error instanceof UnknownSchedule)) return error;
-  const lines = scheduleLines(error.schedules, view);
+  const lines = scheduleLines(secretMask(view.service)(error.schedules), view);
   return new UsageError([words.unknownSchedule(escapeControlChars(error.id)), ...lines].join('\n'));
 }

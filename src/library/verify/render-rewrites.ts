@@ -1,15 +1,14 @@
-import type { ReportView } from '../../../output/report/verify/view.js';
-import { safetyWordings } from '../../../output/wording/safety-wordings.js';
-import type { Rewrite } from '../../../servers/wire/postgres-proxy/rewrites.js';
-import { writeStderr } from '../../stderr.js';
+import type { ReportView } from '../../output/report/verify/view.js';
+import { safetyWordings } from '../../output/wording/safety-wordings.js';
+import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
 import { secretMask } from './secret-mask.js';
 
 /** The lists are truncated because they can be long. For example, a dump sets the owner of every table. */
 const maxShownPerKind = { usual: 3, skipped: 20 };
 
-/** Prints the statements that did not run as written. */
-export function reportRewrites(rewrites: readonly Rewrite[], view: ReportView): void {
-  if (rewrites.length === 0) return;
+/** Lists the statements that did not run as written; empty if there are none. */
+export function renderRewrites(rewrites: readonly Rewrite[], view: ReportView): string {
+  if (rewrites.length === 0) return '';
   const words = safetyWordings[view.lang].rewrites;
   const shown = secretMask(view.service)(rewrites);
   const lines = [...new Set(shown.map(({ kind }) => kind))].flatMap((kind) => {
@@ -20,5 +19,5 @@ export function reportRewrites(rewrites: readonly Rewrite[], view: ReportView): 
       ...view.truncateList(statements, max).flatMap((each) => view.data(each)),
     ];
   });
-  writeStderr(`\n${[...view.prose(words.heading, 0), ...lines].join('\n')}\n`);
+  return `\n${[...view.prose(words.heading, 0), ...lines].join('\n')}\n`;
 }

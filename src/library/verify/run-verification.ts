@@ -1,0 +1,91 @@
+import type { VerificationResult } from '../../output/report/verify/verdict.js';
+import type { ReportSubject } from '../../output/report/verify/view.js';
+import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
+import type { Databases } from '../../verify/database/databases.js';
+import { CannotVerify, type VerifyOptions } from '../../verify/model/result.js';
+import type { Schedule } from '../../verify/model/schedule.js';
+import { verify } from '../../verify/verify.js';
+import { localServer } from '../local-postgres/option.js';
+import { openServiceDatabases } from '../local-postgres/service-databases.js';
+import { RunListener, type VerificationObserver } from './run-listener.js';
+import type { VerifySettings } from './settings.js';
+import { awaitWithin, TimeLimit } from './time-limit.js';
+
+/**
+ * How long a process that is about to exit waits for the schedules to stop. A hung server could block them forever, and
+ * exiting kills their processes anyway.
+ */
+const shutdownMilliseconds = 2500;
+/** How long to wait for each step of a full cleanup. The next run drops any databases that remain on the user's server. */
+const cleanupMilliseconds = 120_000;
+
+export interface RunControl extends Pick<VerifyOptions, 'budget' | 'signal' | 'picks'> {
+  /** Set if the process exits after the run, so that slow cleanup can be left to the process reaper. */
+  readonly exitsAfterwards?: boolean;
+  /** Receives the cleanup to attempt if the process has to exit during the run. */
+  readonly onForcedExit?: (cleanUp: () => Promise<void>) => void;
+}
+
+export interface VerificationRun {
+  readonly ending: VerificationResult;
+  /** All planned schedules, including those that were not requested. */
+  readonly plan: readonly Schedule[];
+  readonly rewrites: readonly Rewrite[];
+  /** The error that ended the run or its cleanup. It is reported after the summary of the completed schedules. */
+  readonly failure?: unknown;
+}
+
+/**
+ * Opens the databases, runs the verification within its budget, and cleans up. It never rejects, and the secrets in its
+ * result are not masked yet.
+ */
+export async function runVerification(
+  { service, replay, shard, part }: ReportSubject,
+  settings: VerifySettings,
+  { budget, signal, picks, exitsAfterwards = false, onForcedExit }: RunControl,
+  observer: VerificationObserver,
+): Promise<VerificationRun> {
+  const postgres = settings.postgres ?? localServer;
+  const limit = new TimeLimit(budget, signal);
+  const listener = new RunListener(observer, signal, settings.list === true);
+  let databases: Databases | null = null;
+  let closing: Promise<unknown> | null = null;
+  /** Closes the databases once. Resolves to the error, if there is one. */
+  const close = () => (closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error));
+  let run: Omit<VerificationRun, 'plan' | 'rewrites'>;
+  try {
+    if (service.postgres.connects !== 'never') {
+      const starting = openServiceDatabases(postgres, limit.signal);
+      databases = await (observer.whileStarting?.(starting) ?? starting);
+    }
+    limit.signal.throwIfAborted();
+    onForcedExit?.(async () => void (await close()));
+    // Closing interrupts every wait for the server, and saves each schedule from dropping its own database.
+    limit.signal.addEventListener('abort', close);
+    const verifying = verify(service, databases, {
+      ...{ replay, shard, isQuick: part === 'quick', onlyLists: settings.list === true },
+      ...(picks && { picks }),
+      ...(settings.fresh && { reuse: false }),
+      ...{ budget: limit.remaining, signal, workers: settings.workers ?? null, kafka: settings.kafka ?? null },
+      ...listener.callbacks,
+    });
+    const verification = await limit.awaitWork(verifying, exitsAfterwards ? shutdownMilliseconds : cleanupMilliseconds);
+    if (!verification) limit.signal.throwIfAborted();
+    run = { ending: { ...listener.partialResult(null), ...verification } };
+  } catch (error) {
+    if (signal.aborted) run = { ending: listener.partialResult('interrupt') };
+    else if (error instanceof CannotVerify) run = { ending: listener.partialResult(error) };
+    else if (limit.signal.aborted) run = { ending: listener.partialResult(null) };
+    else run = { ending: listener.partialResult('interrupt'), failure: error };
+  }
+  listener.isOver = true;
+  observer.onCleanup?.();
+  // The process reaper deletes a temporary server's files even after we exit, so there is no need to wait beyond the
+  // budget.
+  const canSkipCleanup = exitsAfterwards && postgres === localServer && !signal.aborted;
+  const cleanupError = await (canSkipCleanup
+    ? limit.awaitWork(close(), shutdownMilliseconds)
+    : awaitWithin(close(), cleanupMilliseconds));
+  limit.cancel();
+  return { ...run, plan: listener.plan, rewrites: databases?.rewrites.all ?? [], failure: run.failure ?? cleanupError };
+}

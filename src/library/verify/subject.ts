@@ -1,0 +1,45 @@
+import type { Invocation, ReportSubject } from '../../output/report/verify/view.js';
+import { addressText } from '../../servers/wire/kafka/forward/broker-socket.js';
+import type { Service } from '../../verify/service-file/service.js';
+import { flagArguments, pathArgument, suggestCommand } from '../suggest-command.js';
+import type { VerifySettings } from './settings.js';
+
+export function toInvocation(target: string, { send = [], setup = [] }: VerifySettings): Invocation {
+  return { target, send, setup };
+}
+
+/**
+ * Builds a command that repeats this verification. It omits `--yes`, because a command from a CI log may be pasted on a
+ * machine with real data.
+ */
+export function verifyCommand({ target, send, setup }: Invocation, settings: VerifySettings, replay?: string): string {
+  const args = [
+    'verify',
+    pathArgument(target),
+    ...setup.flatMap((path) => flagArguments({ setup: path })),
+    ...send.flatMap((each) => flagArguments({ send: each })),
+    ...(settings.isolate ? ['--isolate'] : []),
+    ...flagArguments({
+      kafka: settings.kafka && addressText(settings.kafka),
+      'recovery-timeout': settings.recoveryTimeout,
+      replay,
+    }),
+  ];
+  return suggestCommand(args.join(' '), { postgres: settings.postgres, lang: settings.lang });
+}
+
+export function createReportSubject(service: Service, invocation: Invocation, settings: VerifySettings): ReportSubject {
+  return {
+    service,
+    invocation,
+    replay: settings.replay ?? null,
+    part: settings.quick ? 'quick' : settings.failed ? 'failed' : null,
+    isVerbose: settings.verbose ?? false,
+    shard: settings.shard ?? null,
+    budget: settings.budget,
+    isStrict: settings.strict ?? false,
+    hasRealKafka: settings.kafka !== undefined,
+    verifyCommand: (changed, replay) => verifyCommand(changed, settings, replay),
+    lessonCommand: (lesson) => suggestCommand(`run ${lesson}`, { lang: settings.lang }),
+  };
+}
