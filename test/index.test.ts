@@ -244,7 +244,7 @@ describe('the second argument', () => {
   test.each([
     ['varient', 'did you mean variant?'],
     ['statement-timeout', 'did you mean statementTimeout?'],
-    ['postgres', 'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows.'],
+    ['kafka', 'the options are variant, statementTimeout, scenarioTimeout, memoryLimit, maxRows, postgres, signal.'],
   ])('with the unknown option %s gives a warning', async (name, advice) => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     try {
@@ -314,7 +314,7 @@ test('every type of the trace can be imported by name', () => {
   const document = source('output/json-trace/document.ts');
   const declared = [...document.matchAll(/^export (?:interface|type) (\w+)/gm)].flatMap(([, name]) => name ?? []);
   const imported = [...document.matchAll(/^import type \{(.*?)\}/gm)].flatMap(([, names]) => words(names ?? ''));
-  const exported = [...source('index.ts').matchAll(/^export type \{(.*?)\} from/gms)].flatMap(([, names]) =>
+  const exported = [...source('index.ts').matchAll(/^export type \{([^}]*)\} from/gm)].flatMap(([, names]) =>
     words(names ?? ''),
   );
   expect(exported.sort()).toEqual([...declared, ...imported].sort());

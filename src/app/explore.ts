@@ -12,11 +12,11 @@ import type { LoadedScenario } from './load.js';
 import { checkVariant } from './variants.js';
 
 export interface ExploreTarget {
-  readonly variant?: string;
+  readonly variant?: string | undefined;
   /** A second variant to compare with. */
   readonly against?: string;
   /** Defaults to the first branch. */
-  readonly branch?: string;
+  readonly branch?: string | undefined;
   readonly processes: number;
 }
 
@@ -57,8 +57,13 @@ export async function withOriginalLineNumbers<T>(
   }
 }
 
+export interface WantedBound extends Pick<FaultBound, 'faults'> {
+  readonly maxFaults?: number | undefined;
+  readonly crashes?: number | undefined;
+}
+
 /** Fills in defaults for the limits that the user did not set. */
-export function resolveBound(wanted: Pick<FaultBound, 'faults'> & Partial<FaultBound>): FaultBound {
+export function resolveBound(wanted: WantedBound): FaultBound {
   const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0) } = wanted;
   return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: Math.min(crashes ?? maxFaults, maxFaults) };
 }

@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { cliMessages, setLanguage } from '../app/cli-messages.js';
 import { courseMessages } from '../app/course-messages.js';
-import { defaultFaults } from '../app/explore-defaults.js';
+import { defaultFaults, exploreBounds } from '../app/explore-defaults.js';
 import { launcher, withLauncher } from '../library/launcher.js';
 import { SUITE_REPORTERS } from '../output/report/reporters/reporter.js';
 import { addAuthoringCommands } from './authoring-commands.js';
@@ -16,13 +16,7 @@ import {
   useCourse,
 } from './commands/course/course-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
-import {
-  type ExploreFlags,
-  exploreBounds,
-  parseBudget,
-  parseFaults,
-  parseProcesses,
-} from './commands/explore/explore-flags.js';
+import { type ExploreFlags, parseBudget, parseFaults, parseProcesses } from './commands/explore/explore-flags.js';
 import type { MenuFlags } from './commands/menu.js';
 import { defineOpen, defineSite, type OpenFlags } from './commands/pages/page-flags.js';
 import type { PlayFlags } from './commands/play/play.js';

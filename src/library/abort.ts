@@ -1,8 +1,22 @@
 /** Resolves to null if `signal` is aborted before `promise` settles. */
 export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T | null> {
-  const aborted = new Promise<null>((resolve) => {
-    if (signal.aborted) resolve(null);
-    signal.addEventListener('abort', () => resolve(null));
+  return new Promise((resolve, reject) => {
+    const onAbort = () => resolve(null);
+    if (signal.aborted) onAbort();
+    signal.addEventListener('abort', onAbort);
+    promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort));
   });
-  return Promise.race([aborted, promise]);
+}
+
+/**
+ * Waits for `work`, and rejects with the reason of `given` if that was aborted meanwhile. The work gets its own signal,
+ * because listeners on a signal that many calls share would leak, and make Node print a warning.
+ */
+export async function withOwnSignal<T>(
+  given: AbortSignal | undefined,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  if (!given) return work(new AbortController().signal);
+  given.throwIfAborted();
+  return work(AbortSignal.any([given])).finally(() => given.throwIfAborted());
 }

@@ -76,6 +76,7 @@ describe('the packed package', () => {
       'dist/types',
       'dist/types/common/base',
       'dist/types/common/model',
+      'dist/types/library/types',
       'dist/types/output/json-trace',
       'dist/types/output/picture',
       'dist/types/simulator/trace',

@@ -1,11 +1,6 @@
 import { resolve } from 'node:path';
-import { UsageError } from '../../app/errors.js';
-import { parseFile } from '../../app/load.js';
-import { parseCourseFile } from '../../app/load-course.js';
-import { parseServiceFile } from '../../app/load-service.js';
-import { escapeControlChars } from '../../common/text/visible.js';
-import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import { withLauncher } from '../../library/launcher.js';
+import { validateFile } from '../../library/scenarios/validate-file.js';
 import {
   isValid,
   renderValidation,
@@ -13,7 +8,6 @@ import {
   type ValidatedFile,
   warningCount,
 } from '../../output/report/errors/validation.js';
-import { detectFileKind } from '../../simulator/scenario/expand/definitions.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
@@ -46,33 +40,8 @@ function validateAll(targets: readonly string[]): ValidatedFile[] {
   const named = new Set(targets.map((path) => resolve(path)));
   return targets.flatMap((target) => {
     const lessons: string[] = [];
-    const file = validateFile(target, (path) => lessons.push(path));
+    const file = validateFile(target, readTarget, (path) => lessons.push(path));
     const others = lessons.filter((path) => !named.has(resolve(path)) && named.add(resolve(path)));
-    return [file, ...others.map((path) => validateFile(path))];
+    return [file, ...others.map((path) => validateFile(path, readTarget))];
   });
-}
-
-function validateFile(target: string, onLesson?: (path: string) => void): ValidatedFile {
-  try {
-    const { path, name, text } = readTarget(target);
-    const kind = detectFileKind(text);
-    // A typo in "chapters" must not cause a course to be treated as a scenario.
-    const isCourse =
-      kind === 'course' || (/(?:^|[/\\])course\.ya?ml$/.test(path) && !/^(?:steps|branches):/m.test(text));
-    const course = isCourse ? parseCourseFile({ path, text }) : null;
-    for (const { file } of course?.lessons ?? []) onLesson?.(file.path);
-    const loaded =
-      course?.loaded ?? (kind === 'service' ? parseServiceFile({ path, text }, 'check') : parseFile({ path, text }));
-    const diagnostics = loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings;
-    return {
-      file: name,
-      text: normalizeSource(text),
-      diagnostics,
-      problem: null,
-      isOtherKind: isCourse || kind === 'service',
-    };
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    return { file: escapeControlChars(target), text: '', diagnostics: [], problem: error.message };
-  }
 }

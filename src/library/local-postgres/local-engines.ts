@@ -12,11 +12,16 @@ import { startOnThisMachine } from './this-machine.js';
 const connectionsPerWorker = 100;
 
 /**
- * Starts one server, with a database for each worker. Closing the last engine removes the server.
+ * Starts one server, with a database for each worker. Closing the last engine removes the server. `signal` aborts its
+ * startup.
  * @throws UsageError if there is no PostgreSQL, or it does not start.
  */
-export async function openLocalEngines(options: EngineOptions, workers: number): Promise<PostgresEngine[]> {
-  const local = await startOnThisMachine(workers * connectionsPerWorker);
+export async function openLocalEngines(
+  options: EngineOptions,
+  workers: number,
+  signal?: AbortSignal,
+): Promise<PostgresEngine[]> {
+  const local = await startOnThisMachine(workers * connectionsPerWorker, false, { signal });
   const open = new Set<PostgresEngine>();
   try {
     for (let worker = 1; worker <= workers; worker++) open.add(await openWorkerEngine(local, worker, options));

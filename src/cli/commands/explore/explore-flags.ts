@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
+import { type Budget, exploreBounds } from '../../../app/explore-defaults.js';
 import type { LimitOptions } from '../../../app/limits.js';
 import { parseDuration } from '../../../common/base/time.js';
 import { FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
@@ -26,20 +27,6 @@ export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, Pro
   readonly out?: string;
   readonly force?: boolean;
 }
-
-/** When to stop an unfinished search. */
-export type Budget = { readonly schedules: number } | { readonly milliseconds: number };
-
-/** With `--program` or `--postgres`, a schedule may take milliseconds or seconds. */
-export const defaultStatelessBudget = { milliseconds: 60_000 } as const;
-
-/** The maximum or the range of each numeric flag. */
-export const exploreBounds = {
-  faults: 9,
-  processes: [1, 8],
-  samples: 1_000_000,
-  seed: 999_999_999,
-} as const;
 
 /** @throws InvalidArgumentError */
 export function parseProcesses(text: string): number {

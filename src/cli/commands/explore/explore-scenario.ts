@@ -1,15 +1,12 @@
 import { resolve } from 'node:path';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { baseToExplore, exploredName, resolveBound, withOriginalLineNumbers } from '../../../app/explore.js';
-import { defaultBudget } from '../../../app/explore-defaults.js';
-import { yieldIfDue } from '../../../common/base/event-loop.js';
-import { nodeHost } from '../../../common/platform/node/host.js';
+import { baseToExplore } from '../../../app/explore.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { unlessAborted } from '../../../library/abort.js';
+import { searchSchedules } from '../../../library/scenarios/search-schedules.js';
 import { pathArgument, suggestCommand } from '../../../library/suggest-command.js';
-import { findHandlerBugs } from '../../../output/report/explore/bug-patterns.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
 import { type ExplorationVerdict, evaluateExploration } from '../../../output/report/explore/summary.js';
@@ -17,13 +14,8 @@ import { renderExploration } from '../../../output/report/explore/text.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
-import { type Exploration, explore, type Progress } from '../../../simulator/explore/explore.js';
-import type { FreeRun } from '../../../simulator/explore/free-run/free-run.js';
-import { encodeReplayToken } from '../../../simulator/explore/replay.js';
-import { createSeededChooser } from '../../../simulator/explore/search/seeded-chooser.js';
-import { exploreStateless } from '../../../simulator/explore/stateless/explore-stateless.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { ExternalHandlers } from '../../../simulator/explore/stateless/program-setup.js';
-import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -40,7 +32,7 @@ import { detectDisplay } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
-import { defaultStatelessBudget, type ExploreFlags } from './explore-flags.js';
+import type { ExploreFlags } from './explore-flags.js';
 import { progressText } from './progress-text.js';
 
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
@@ -106,44 +98,20 @@ async function exploreVariant(
   programs: ExternalHandlers,
   server: DatabaseServer,
 ): Promise<ExplorationWithToken> {
-  const { sample, seed } = flags;
-  const signal = interruptSignal();
-  const isStateless = programs.size > 0 || flags.postgres !== undefined;
-  const budget =
-    sample === undefined
-      ? (flags.budget ?? (isStateless ? defaultStatelessBudget : defaultBudget))
-      : { schedules: sample };
-  const progress = new StatusLine({ silenceMilliseconds: 0 });
-  onInterrupt(() => progress.end());
-  const startedAt = nodeHost.milliseconds();
-  const shouldStop = async (current: Progress) => {
-    progress.update(() => progressText(current, nodeHost.milliseconds() - startedAt, budget, lang));
-    await yieldIfDue();
-    if (signal.aborted) return true;
-    return 'schedules' in budget
-      ? current.played >= budget.schedules
-      : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
-  };
-  const bound = resolveBound(flags);
-  const chooser = sample === undefined ? undefined : createSeededChooser(seed);
-  const mistakes = new Set<BugPatternKind>();
-  const onEnd = ({ world: { recorder } }: FreeRun) => {
-    for (const { kind } of findHandlerBugs({ trace: recorder.events, world: recorder.monitor.world }))
-      mistakes.add(kind);
-  };
-  const onShorten = () => progress.show(wordings[lang].exploration.stateless.shortening);
-  const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten };
-  const search = isStateless ? exploreStateless : explore;
-  const exploration = await withOriginalLineNumbers(search(base, server, options), base, server).finally(() =>
-    progress.end(),
-  );
-  const { counterexample } = exploration;
-  const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
-  const replay = token && runCommand(`${quoteArgument(file.target)} --replay ${token}`, counterexample, flags);
-  const commands = [...new Set([...programs.values()].map(({ command }) => escapeControlChars(command)))].join(', ');
-  const name = commands || exploredName(base);
-  const holds = exploration.ends.every(({ violated }) => violated.length === 0);
-  return { name, exploration, token, replay, warnings: holds ? [...mistakes] : [] };
+  const status = new StatusLine({ silenceMilliseconds: 0 });
+  onInterrupt(() => status.end());
+  const result = await searchSchedules(base, server, {
+    ...flags,
+    programs,
+    signal: interruptSignal(),
+    onProgress: (progress, milliseconds, budget) =>
+      status.update(() => progressText(progress, milliseconds, budget, lang)),
+    onShorten: () => status.show(wordings[lang].exploration.stateless.shortening),
+  }).finally(() => status.end());
+  const { counterexample } = result.exploration;
+  const replay =
+    counterexample && runCommand(`${quoteArgument(file.target)} --replay ${result.token}`, counterexample, flags);
+  return { ...result, replay };
 }
 
 /** Rebuilds the `--program` flags, because a counterexample may have more or fewer processes than the user named. */

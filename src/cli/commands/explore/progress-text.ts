@@ -1,8 +1,8 @@
+import type { Budget } from '../../../app/explore-defaults.js';
 import type { Language } from '../../../common/model/text.js';
 import { formatCount } from '../../../output/report/explore/summary.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { Progress } from '../../../simulator/explore/explore.js';
-import type { Budget } from './explore-flags.js';
 
 export function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
   const { states, foundViolation, queued } = progress;

@@ -18,7 +18,7 @@ import { openPostgresProxy } from '../../../servers/wire/postgres-proxy/proxy.js
 import type { ProxyEvent } from '../../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { Database } from '../../../verify/database/database.js';
-import { CannotVerify } from '../../../verify/model/result.js';
+import { CannotVerify } from '../../../verify/model/setup-error.js';
 import { withStartupStatus } from '../../startup-status.js';
 import { writeStderr } from '../../stderr.js';
 import type { LineFeed } from './line-feed.js';

@@ -76,7 +76,7 @@ export function renderValidationJson(files: readonly ValidatedFile[], language: 
   )}\n`;
 }
 
-function fileDocument(validated: ValidatedFile, language: Language): FileDocument {
+export function fileDocument(validated: ValidatedFile, language: Language): FileDocument {
   const { file, text, diagnostics, problem } = validated;
   const lineIndex = new LineIndex(text);
   return {

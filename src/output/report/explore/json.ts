@@ -79,9 +79,13 @@ export interface ExplorationWithToken extends NamedExploration {
 }
 
 export function renderExplorationJson([first, second]: readonly [ExplorationWithToken, ExplorationWithToken?]): string {
+  return `${stringifyWithBigints(explorationDocument(first, second))}\n`;
+}
+
+export function explorationDocument(first: ExplorationWithToken, second?: ExplorationWithToken): ExplorationDocument {
   const { base, bound } = first.exploration;
   const { id, hash } = base.scenario;
-  const document: ExplorationDocument = {
+  return {
     format: 'inbox-sim/exploration',
     version: 1,
     scenario: { id, hash, branch: base.branch },
@@ -89,7 +93,6 @@ export function renderExplorationJson([first, second]: readonly [ExplorationWith
     bound: { ...bound, processes: base.processes },
     against: second ? variantDocument(second) : null,
   };
-  return `${stringifyWithBigints(document)}\n`;
 }
 
 function variantDocument({ exploration, token, warnings = [] }: ExplorationWithToken): VariantDocument {

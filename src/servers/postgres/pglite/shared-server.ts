@@ -11,14 +11,29 @@ export class SharedServer {
     this.#open = open;
   }
 
-  /** Gives `work` exclusive use of the server until it settles, with the given overrides of the default limits. */
-  use<T>(overrides: Partial<EngineLimits>, work: (server: PgliteServer) => Promise<T>): Promise<T> {
+  /**
+   * Gives `work` exclusive use of the server until it settles, with the given overrides of the default limits. The work
+   * is skipped if `signal` is aborted before its turn.
+   */
+  use<T>(
+    overrides: Partial<EngineLimits>,
+    work: (server: PgliteServer) => Promise<T>,
+    signal?: AbortSignal,
+  ): Promise<T> {
     const turn = this.#last.then(() => {
+      signal?.throwIfAborted();
       this.#server ??= this.#open(overrides);
       this.#server.setLimits(overrides);
       return work(this.#server);
     });
     this.#last = turn.catch(() => {});
     return turn;
+  }
+
+  /** Stops the server, even in the middle of a statement. The next caller gets a new one. */
+  async discard(): Promise<void> {
+    const server = this.#server;
+    this.#server = null;
+    await server?.close();
   }
 }

@@ -1,0 +1,107 @@
+// Checks the arguments of the public API, which may come from untyped JavaScript.
+
+import { escapeControlChars } from '../common/text/visible.js';
+import { findSimilarNames } from '../common/yaml/nearest.js';
+
+/** @throws TypeError if the value has the wrong type, and RangeError if it is not one of the valid choices. */
+export type Check = (value: unknown, name: string) => void;
+
+export type OptionChecks<Options> = Readonly<Record<keyof Options, Check>>;
+
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** Avoids `instanceof`, because a test environment may replace the global `URL`. */
+export function isFileUrl(value: unknown): value is URL {
+  return isObject(value) && value.protocol === 'file:';
+}
+
+/** The message never quotes a string or an object, which could contain a password. */
+export function wrongType(name: string, expected: string, value: unknown): TypeError {
+  return new TypeError(`${name} must be ${expected}, but it is ${describeValue(value)}`);
+}
+
+function describeValue(value: unknown): string {
+  if (value === null || ['undefined', 'number', 'boolean'].includes(typeof value)) return String(value);
+  if (!isObject(value)) return Array.isArray(value) ? 'an array' : `a ${typeof value}`;
+  if ('href' in value) return 'a URL object';
+  const keys = escapeControlChars(Object.keys(value).slice(0, 5).join(', '));
+  return keys === '' ? 'an object' : `{ ${keys} }`;
+}
+
+export const checkBoolean: Check = (value, name) => {
+  if (typeof value !== 'boolean') throw wrongType(name, 'true or false', value);
+};
+
+export const checkSignal: Check = (value, name) => {
+  if (!isObject(value) || typeof value.throwIfAborted !== 'function') throw wrongType(name, 'an AbortSignal', value);
+};
+
+export function stringCheck(expected: string, isValid: (text: string) => boolean = () => true): Check {
+  return (value, name) => {
+    if (typeof value !== 'string') throw wrongType(name, expected, value);
+    if (!isValid(value)) throw new RangeError(`${name} must be ${expected}`);
+  };
+}
+
+export const checkPostgres = stringCheck(
+  '"local" or a string such as "postgres://user:password@host/database"',
+  (text) => text === 'local' || /^\s*postgres(?:ql)?:\/\//i.test(text),
+);
+
+/** The range is inclusive. */
+export function integerCheck(min: number, max: number, unit?: string): Check {
+  const expected = `a whole number ${unit ? `of ${unit} ` : ''}from ${min} to ${max}`;
+  return (value, name) => {
+    if (typeof value !== 'number') throw wrongType(name, expected, value);
+    if (!Number.isInteger(value) || value < min || value > max)
+      throw new RangeError(`${name} must be ${expected}, but it is ${value}`);
+  };
+}
+
+export function choiceCheck(choices: readonly string[]): Check {
+  const expected = `one of ${choices.join(', ')}`;
+  return (value, name) => {
+    if (typeof value !== 'string') throw wrongType(name, expected, value);
+    if (!choices.includes(value))
+      throw new RangeError(`${name} must be ${expected}, but it is "${escapeControlChars(value)}"`);
+  };
+}
+
+export function arrayCheck(expected: string, checkItem: Check): Check {
+  return (value, name) => {
+    if (!Array.isArray(value)) throw wrongType(name, expected, value);
+    for (const [index, item] of value.entries()) checkItem(item, `${name}[${index}]`);
+  };
+}
+
+/** Accepts an object that has exactly the keys of one of the shapes. */
+export function shapeCheck(...shapes: readonly Readonly<Record<string, Check>>[]): Check {
+  const keysOf = (object: object) => Object.keys(object).sort().join();
+  const expected = shapes.map((shape) => `{ ${Object.keys(shape).join(', ')} }`).join(' or ');
+  return (value, name) => {
+    const shape = isObject(value) && shapes.find((each) => keysOf(each) === keysOf(value));
+    if (!shape) throw wrongType(name, expected, value);
+    for (const [key, check] of Object.entries(shape)) check(value[key], `${name}.${key}`);
+  };
+}
+
+/** Checks each option that is not `undefined`. By default, an unknown option is a TypeError. */
+export function checkOptions<Options>(
+  options: Options,
+  checks: OptionChecks<Options>,
+  onUnknown: (name: string, known: readonly string[]) => void = rejectUnknownOption,
+): void {
+  if (!isObject(options)) throw wrongType('options', 'an object', options);
+  const known = Object.keys(checks);
+  for (const name of Object.keys(options)) if (!known.includes(name)) onUnknown(name, known);
+  for (const [name, check] of Object.entries<Check>(checks))
+    if (options[name] !== undefined) check(options[name], name);
+}
+
+function rejectUnknownOption(name: string, known: readonly string[]): never {
+  const near = findSimilarNames(name, known);
+  const hint = near.length > 0 ? ` (did you mean ${near.join(' or ')}?)` : '';
+  throw new TypeError(`there is no option "${escapeControlChars(name)}"${hint}; the options are ${known.join(', ')}`);
+}

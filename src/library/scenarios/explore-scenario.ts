@@ -1,0 +1,91 @@
+import { platform } from '#platform';
+import { explainError } from '../../app/error-texts.js';
+import { baseToExplore } from '../../app/explore.js';
+import { defaultFaults, exploreBounds } from '../../app/explore-defaults.js';
+import { limitRanges, withoutScenarioTimeout } from '../../app/limits.js';
+import type { LoadedScenario } from '../../app/load.js';
+import { enableYielding } from '../../common/base/event-loop.js';
+import { FAULT_KINDS } from '../../common/model/fault.js';
+import { escapeMultiline } from '../../common/text/visible.js';
+import { type ExplorationWithToken, explorationDocument } from '../../output/report/explore/json.js';
+import { violatedInvariants } from '../../output/report/explore/summary.js';
+import { renderExploration } from '../../output/report/explore/text.js';
+import {
+  arrayCheck,
+  checkOptions,
+  choiceCheck,
+  integerCheck,
+  type OptionChecks,
+  shapeCheck,
+  stringCheck,
+} from '../arguments.js';
+import { pathArgument, suggestCommand } from '../suggest-command.js';
+import type { ExplorationResult, ExploreOptions } from '../types/exploration.js';
+import type { ScenarioSource } from '../types/scenario.js';
+import { scenarioChecks } from './run-scenario.js';
+import { withServer } from './scenario-server.js';
+import { inlineName, withScenario } from './scenario-source.js';
+import { searchSchedules } from './search-schedules.js';
+
+const checks: OptionChecks<ExploreOptions> = {
+  variant: scenarioChecks.variant,
+  branch: stringCheck('the name of a branch'),
+  faults: arrayCheck(`an array with any of ${FAULT_KINDS.join(', ')}`, choiceCheck(FAULT_KINDS)),
+  maxFaults: integerCheck(0, exploreBounds.faults),
+  crashes: integerCheck(0, exploreBounds.faults),
+  processes: integerCheck(...exploreBounds.processes),
+  budget: shapeCheck(
+    { schedules: integerCheck(1, 999_999_999) },
+    { milliseconds: integerCheck(...limitRanges.scenarioTimeout) },
+  ),
+  statementTimeout: scenarioChecks.statementTimeout,
+  memoryLimit: scenarioChecks.memoryLimit,
+  postgres: scenarioChecks.postgres,
+  signal: scenarioChecks.signal,
+};
+
+export async function checkAndExplore(source: ScenarioSource, options: ExploreOptions): Promise<ExplorationResult> {
+  checkOptions(options, checks);
+  const { crashes = 0, maxFaults = crashes } = options;
+  if (crashes > maxFaults)
+    throw new RangeError(`crashes must be at most maxFaults (${maxFaults}), because a crash counts as a fault`);
+  // A search answers most queries from its cache, so it would block the caller's timers.
+  enableYielding(platform.host);
+  return withScenario(source, async (loaded) => toResult(await search(loaded, options), loaded.warnings));
+}
+
+async function search(loaded: LoadedScenario, options: ExploreOptions): Promise<ExplorationWithToken> {
+  const { name, target } = loaded.file;
+  const base = baseToExplore(loaded, { ...options, processes: options.processes ?? 1 });
+  const faults = FAULT_KINDS.filter((kind) => (options.faults ?? defaultFaults).includes(kind));
+  const result = await withServer(withoutScenarioTimeout(options), (server, signal) =>
+    searchSchedules(base, server, { ...options, faults, signal }).catch((error: unknown) => {
+      throw explainError(error, name, 'en');
+    }),
+  );
+  const canReplay = result.token !== null && target !== inlineName;
+  const replay = canReplay ? suggestCommand(`run ${pathArgument(target)} --replay ${result.token}`, options) : null;
+  return { ...result, replay };
+}
+
+/** Converts the counts to numbers, because neither `JSON.stringify` nor a Jest worker can serialize a `bigint`. */
+function toResult(result: ExplorationWithToken, warnings: string): ExplorationResult {
+  const { scenario, variant, bound, complete, schedules, ends, unavoidable, skippedSteps, counterexample } =
+    explorationDocument(result);
+  const violated = violatedInvariants(result.exploration);
+  return {
+    verdict: violated.length > 0 ? 'violated' : complete && ends.length > 0 ? 'held' : 'inconclusive',
+    violated,
+    scenario,
+    variant,
+    bound,
+    complete,
+    schedules: Number(schedules),
+    ends: ends.map((end) => ({ violated: end.violated, count: Number(end.count) })),
+    unavoidable: { schedules: Number(unavoidable.schedules), violated: unavoidable.violated },
+    skippedSteps,
+    counterexample,
+    text: renderExploration([result], { columns: 80, color: 0, lang: 'en' }),
+    notes: escapeMultiline(warnings),
+  };
+}

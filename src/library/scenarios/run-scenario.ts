@@ -1,0 +1,68 @@
+import { platform } from '#platform';
+import { checkLimits } from '../../app/limits.js';
+import type { LoadedScenario } from '../../app/load.js';
+import { renderNotes, runLoadedScenario } from '../../app/run-branches.js';
+import { failureMessage, toScenarioResult } from '../../app/scenario-result.js';
+import { checkVariant } from '../../app/variants.js';
+import { enableYielding } from '../../common/base/event-loop.js';
+import { escapeControlChars, escapeMultiline } from '../../common/text/visible.js';
+import { findSimilarNames } from '../../common/yaml/nearest.js';
+import { evidenceNotes } from '../../output/report/findings/evidence-notes.js';
+import { createCase, findVariantCase } from '../../simulator/suite/cases.js';
+import { type Check, checkOptions, checkPostgres, checkSignal, type OptionChecks, stringCheck } from '../arguments.js';
+import type { ScenarioOptions, ScenarioResult, ScenarioSource } from '../types/scenario.js';
+import { withServer } from './scenario-server.js';
+import { withScenario } from './scenario-source.js';
+
+export interface CompletedRun {
+  readonly result: ScenarioResult;
+  explainFailure(): string;
+}
+
+const checkLimit: Check = (value, name) => checkLimits({ [name]: value });
+
+export const scenarioChecks: OptionChecks<ScenarioOptions> = {
+  variant: stringCheck('the name of a variant'),
+  statementTimeout: checkLimit,
+  scenarioTimeout: checkLimit,
+  memoryLimit: checkLimit,
+  maxRows: checkLimit,
+  postgres: checkPostgres,
+  signal: checkSignal,
+};
+
+export async function checkAndRun(source: ScenarioSource, given: ScenarioOptions | string): Promise<CompletedRun> {
+  // `ids.map(runScenario)` passes an index as the options, which earlier releases ignored.
+  const options: ScenarioOptions = typeof given === 'string' ? { variant: given } : Object(given);
+  checkOptions({ ...options }, scenarioChecks, warnOfUnknownOption);
+  // Steps without SQL never wait, so they would keep an abort from being noticed.
+  if (options.signal) enableYielding(platform.host);
+  return withScenario(source, (loaded) => run(loaded, options));
+}
+
+/** Only warns, because earlier releases ignored an unknown option and existing tests must keep passing. */
+function warnOfUnknownOption(name: string, known: readonly string[]): void {
+  const near = findSimilarNames(name, known);
+  const advice = near.length > 0 ? `did you mean ${near.join(' or ')}?` : `the options are ${known.join(', ')}.`;
+  platform.warn(`The unknown option "${escapeControlChars(name)}" is ignored; ${advice}`);
+}
+
+async function run(loaded: LoadedScenario, options: ScenarioOptions): Promise<CompletedRun> {
+  const { variant } = options;
+  const { scenario, warnings } = loaded;
+  checkVariant(scenario, variant);
+  const suiteCase = (variant === undefined ? null : findVariantCase(scenario, variant)) ?? createCase(scenario, null);
+  const runs = await withServer(options, (server, signal) =>
+    runLoadedScenario(loaded, server, {
+      variant: suiteCase.variant ?? undefined,
+      onEvent: ({ kind }) => {
+        if (kind === 'step-began' && signal.aborted) throw signal.reason;
+      },
+    }),
+  );
+  const notes = warnings + renderNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name);
+  return {
+    result: toScenarioResult(suiteCase, runs, variant ?? null, escapeMultiline(notes)),
+    explainFailure: () => failureMessage(loaded, runs, variant ?? null),
+  };
+}

@@ -1,0 +1,67 @@
+import { openEngine, type PostgresEngine, startPglite } from '../../app/engine.js';
+import { toEngineLimits } from '../../app/limits.js';
+import { present } from '../../common/base/assert.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import { SharedServer } from '../../servers/postgres/pglite/shared-server.js';
+import { unlessAborted, withOwnSignal } from '../abort.js';
+import { localServer } from '../local-postgres/option.js';
+import type { ScenarioOptions } from '../types/scenario.js';
+
+type Work<T> = (server: DatabaseServer, signal: AbortSignal) => Promise<T>;
+
+const embedded = new SharedServer(startPglite);
+
+/** Runs on real servers take turns too, because advisory locks and extensions belong to the whole database. */
+let lastServerTurn: Promise<unknown> = Promise.resolve();
+
+/**
+ * Gives `work` exclusive use of the PostgreSQL that the options select. An abort closes that server, which interrupts
+ * its queries; a call that is still queued rejects at once.
+ */
+export function withServer<T>(options: ScenarioOptions, work: Work<T>): Promise<T> {
+  return withOwnSignal(options.signal, async (signal) => {
+    const { postgres } = options;
+    let hasStarted = false;
+    let turn: Promise<T>;
+    if (postgres === undefined) {
+      const start = (server: DatabaseServer) => {
+        hasStarted = true;
+        return runOnEmbedded(server, signal, work);
+      };
+      turn = embedded.use(toEngineLimits(options), start, signal);
+    } else {
+      turn = lastServerTurn.then(async () => {
+        signal.throwIfAborted();
+        hasStarted = true;
+        return runOnServer(await connect({ ...options, postgres }, signal), signal, work);
+      });
+      lastServerTurn = turn.catch(() => {});
+    }
+    await unlessAborted(turn, signal);
+    if (!hasStarted) signal.throwIfAborted();
+    return turn;
+  });
+}
+
+async function runOnEmbedded<T>(server: DatabaseServer, signal: AbortSignal, work: Work<T>): Promise<T> {
+  const working = work(server, signal);
+  await unlessAborted(Promise.allSettled([working]), signal);
+  if (signal.aborted) await embedded.discard();
+  return working;
+}
+
+async function runOnServer<T>(engine: PostgresEngine, signal: AbortSignal, work: Work<T>): Promise<T> {
+  const working = work(engine.server, signal);
+  await unlessAborted(Promise.allSettled([working]), signal);
+  await engine.close();
+  return working;
+}
+
+async function connect(
+  options: ScenarioOptions & { readonly postgres: string },
+  signal: AbortSignal,
+): Promise<PostgresEngine> {
+  if (options.postgres !== localServer) return openEngine(options);
+  const { openLocalEngines } = await import('../local-postgres/local-engines.js');
+  return present((await openLocalEngines(options, 1, signal))[0], 'engine');
+}

@@ -1,0 +1,58 @@
+import { platform } from '#platform';
+import { cliMessages } from '../../app/cli-messages.js';
+import { NothingPlayed, UsageError } from '../../app/errors.js';
+import { type LoadedScenario, loadFile } from '../../app/load.js';
+import { readScenario, type ScenarioFile } from '../../app/scenario-files.js';
+import { limits } from '../../common/base/limits.js';
+import { escapeMultiline } from '../../common/text/visible.js';
+import { isFileUrl, isObject, shapeCheck, stringCheck, wrongType } from '../arguments.js';
+import { ScenarioError } from '../types/errors.js';
+import type { ScenarioSource } from '../types/scenario.js';
+
+/** Also serves as the path of an inline scenario, which places it in the current directory. */
+export const inlineName = '<inline>';
+
+export interface ResolvedSource {
+  readonly target: string;
+  /** @throws UsageError */
+  read(): ScenarioFile;
+}
+
+/** @throws TypeError */
+export function resolveSource(source: ScenarioSource): ResolvedSource {
+  if (typeof source === 'string' || isFileUrl(source)) {
+    const target = typeof source === 'string' ? source : platform.files.urlToPath(source);
+    return { target, read: () => readPath(target) };
+  }
+  if (!isObject(source) || !('yaml' in source))
+    throw wrongType('scenario', 'a path, a lesson id, a file: URL or { yaml }', source);
+  shapeCheck({ yaml: stringCheck('a string') })(source, 'scenario');
+  return { target: inlineName, read: () => readInline(source.yaml) };
+}
+
+function readPath(target: string): ScenarioFile {
+  if (target.trim().includes('\n') && !platform.files.exists(target))
+    throw new UsageError('a string must be a path or a lesson id; pass the text of a scenario as { yaml }');
+  return readScenario(target);
+}
+
+function readInline(text: string): ScenarioFile {
+  const [size, max] = [Buffer.byteLength(text) / 2 ** 20, limits.scenarioBytes / 2 ** 20];
+  if (size > max) throw new UsageError(cliMessages().tooLarge(inlineName, size.toFixed(1), max));
+  return { target: inlineName, path: inlineName, name: inlineName, text };
+}
+
+/** Loads the scenario for `work`, and converts the errors that the user can fix to {@link ScenarioError}. */
+export async function withScenario<T>(
+  source: ScenarioSource,
+  work: (loaded: LoadedScenario) => Promise<T>,
+): Promise<T> {
+  const { read } = resolveSource(source);
+  await platform.preloadStringWidth();
+  try {
+    return await work(loadFile(read(), 'en'));
+  } catch (error) {
+    if (!(error instanceof UsageError || error instanceof NothingPlayed)) throw error;
+    throw new ScenarioError(escapeMultiline(error.message));
+  }
+}

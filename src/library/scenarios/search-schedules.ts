@@ -1,0 +1,69 @@
+import { exploredName, resolveBound, type WantedBound, withOriginalLineNumbers } from '../../app/explore.js';
+import { type Budget, defaultBudget, defaultStatelessBudget } from '../../app/explore-defaults.js';
+import { yieldIfDue } from '../../common/base/event-loop.js';
+import { nodeHost } from '../../common/platform/node/host.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { findHandlerBugs } from '../../output/report/explore/bug-patterns.js';
+import type { ExplorationWithToken } from '../../output/report/explore/json.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import { explore, type Progress } from '../../simulator/explore/explore.js';
+import type { FreeRun } from '../../simulator/explore/free-run/free-run.js';
+import { encodeReplayToken } from '../../simulator/explore/replay.js';
+import { createSeededChooser } from '../../simulator/explore/search/seeded-chooser.js';
+import { exploreStateless } from '../../simulator/explore/stateless/explore-stateless.js';
+import type { ExternalHandlers } from '../../simulator/explore/stateless/program-setup.js';
+import type { BugPatternKind } from '../../simulator/grade/bug-patterns.js';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
+
+export interface SearchSettings extends WantedBound {
+  /** Set if the search runs on a real server, which cannot restore a saved state. */
+  readonly postgres?: string | undefined;
+  readonly programs?: ExternalHandlers;
+  readonly budget?: Budget | undefined;
+  /** The number of random schedules to run instead of a systematic search. */
+  readonly sample?: number;
+  readonly seed?: number;
+  /** Aborting ends the search with a partial result. */
+  readonly signal: AbortSignal;
+  readonly onProgress?: (progress: Progress, milliseconds: number, budget: Budget) => void;
+  readonly onShorten?: () => void;
+}
+
+/** Explores one variant within its budget. */
+export async function searchSchedules(
+  base: BaseScenario,
+  server: DatabaseServer,
+  settings: SearchSettings,
+): Promise<Omit<ExplorationWithToken, 'replay'>> {
+  const { sample, seed = 1, signal, onProgress, onShorten = () => {} } = settings;
+  const programs: ExternalHandlers = settings.programs ?? new Map();
+  const isStateless = programs.size > 0 || settings.postgres !== undefined;
+  const budget =
+    sample === undefined
+      ? (settings.budget ?? (isStateless ? defaultStatelessBudget : defaultBudget))
+      : { schedules: sample };
+  const startedAt = nodeHost.milliseconds();
+  const shouldStop = async (current: Progress) => {
+    onProgress?.(current, nodeHost.milliseconds() - startedAt, budget);
+    await yieldIfDue();
+    if (signal.aborted) return true;
+    return 'schedules' in budget
+      ? current.played >= budget.schedules
+      : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
+  };
+  const bound = resolveBound(settings);
+  const chooser = sample === undefined ? undefined : createSeededChooser(seed);
+  const bugPatterns = new Set<BugPatternKind>();
+  const onEnd = ({ world: { recorder } }: FreeRun) => {
+    for (const { kind } of findHandlerBugs({ trace: recorder.events, world: recorder.monitor.world }))
+      bugPatterns.add(kind);
+  };
+  const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten };
+  const search = isStateless ? exploreStateless : explore;
+  const exploration = await withOriginalLineNumbers(search(base, server, options), base, server);
+  const { counterexample } = exploration;
+  const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
+  const commands = [...new Set([...programs.values()].map(({ command }) => escapeControlChars(command)))].join(', ');
+  const holds = exploration.ends.every(({ violated }) => violated.length === 0);
+  return { name: commands || exploredName(base), exploration, token, warnings: holds ? [...bugPatterns] : [] };
+}

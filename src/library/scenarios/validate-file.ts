@@ -1,0 +1,39 @@
+import { UsageError } from '../../app/errors.js';
+import { parseFile } from '../../app/load.js';
+import { parseCourseFile } from '../../app/load-course.js';
+import { parseServiceFile } from '../../app/load-service.js';
+import type { ScenarioFile } from '../../app/scenario-files.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import type { ValidatedFile } from '../../output/report/errors/validation.js';
+import { detectFileKind } from '../../simulator/scenario/expand/definitions.js';
+
+/** Validates a scenario, a service file or a course. `onLesson` receives the path of each custom lesson of a course. */
+export function validateFile(
+  target: string,
+  read: (target: string) => ScenarioFile,
+  onLesson?: (path: string) => void,
+): ValidatedFile {
+  try {
+    const { path, name, text } = read(target);
+    const kind = detectFileKind(text);
+    // A typo in "chapters" must not cause a course to be treated as a scenario.
+    const isCourse =
+      kind === 'course' || (/(?:^|[/\\])course\.ya?ml$/.test(path) && !/^(?:steps|branches):/m.test(text));
+    const course = isCourse ? parseCourseFile({ path, text }) : null;
+    for (const { file } of course?.lessons ?? []) onLesson?.(file.path);
+    const loaded =
+      course?.loaded ?? (kind === 'service' ? parseServiceFile({ path, text }, 'check') : parseFile({ path, text }));
+    const diagnostics = loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings;
+    return {
+      file: name,
+      text: normalizeSource(text),
+      diagnostics,
+      problem: null,
+      isOtherKind: isCourse || kind === 'service',
+    };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return { file: escapeControlChars(target), text: '', diagnostics: [], problem: error.message };
+  }
+}

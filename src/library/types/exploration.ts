@@ -1,0 +1,61 @@
+import type { FaultKind } from '../../common/model/fault.js';
+import type { ScenarioOptions } from './scenario.js';
+
+/** The options and their defaults match the flags of `inbox-sim explore`. */
+export interface ExploreOptions
+  extends Pick<ScenarioOptions, 'variant' | 'statementTimeout' | 'memoryLimit' | 'postgres' | 'signal'> {
+  /** Default: the first branch. */
+  readonly branch?: string | undefined;
+  /** The kinds of fault to inject; `[]` for none. Default: all except delays. */
+  readonly faults?: readonly FaultKind[] | undefined;
+  /** The maximum number of faults in one schedule. Default: 1, or `crashes` if that is higher. */
+  readonly maxFaults?: number | undefined;
+  /** How many of those faults may be crashes. Default: all. */
+  readonly crashes?: number | undefined;
+  /** The number of instances of each process. Default: 1. */
+  readonly processes?: number | undefined;
+  /** When to stop an unfinished search. Default: 10,000 schedules, or one minute with `postgres`. */
+  readonly budget?: { readonly schedules: number } | { readonly milliseconds: number } | undefined;
+}
+
+/** Except for `verdict`, `violated`, `text` and `notes`, the properties come from `inbox-sim explore --format json`. */
+export interface ExplorationResult {
+  /** `held` needs a complete search. A deliberately buggy variant is `violated`, although the command exits with 0. */
+  readonly verdict: 'held' | 'violated' | 'inconclusive';
+  /** The violated invariants, except those that a correct built-in variant does not guarantee. */
+  readonly violated: readonly string[];
+  readonly scenario: { readonly id: string; readonly hash: string; readonly branch: string | null };
+  /** The `variant` option; null if it was not given. */
+  readonly variant: string | null;
+  readonly bound: {
+    readonly faults: readonly FaultKind[];
+    readonly maxFaults: number;
+    readonly crashes: number;
+    readonly processes: number;
+  };
+  /** Whether the search covered every schedule within the bound. */
+  readonly complete: boolean;
+  /** The number of schedules covered. Counts above `Number.MAX_SAFE_INTEGER` are rounded. */
+  readonly schedules: number;
+  /** The number of schedules for each set of violated invariants. */
+  readonly ends: readonly { readonly violated: readonly string[]; readonly count: number }[];
+  /** Violations caused by Kafka's retention or offset expiration. They do not affect the verdict. */
+  readonly unavoidable: { readonly schedules: number; readonly violated: readonly string[] };
+  /** The scenario steps that no schedule runs. */
+  readonly skippedSteps: readonly string[];
+  /** The shortest violating schedule that was found. */
+  readonly counterexample: {
+    readonly violated: readonly string[];
+    readonly faults: number;
+    /** The steps, in scenario syntax. */
+    readonly steps: readonly string[];
+    /** The token for `inbox-sim run --replay`. */
+    readonly token: string;
+    /** A scenario that reproduces the violation. Pass it to `runScenario()` as `{ yaml }`. */
+    readonly scenario: string;
+  } | null;
+  /** The English report, which also says what was not tested. Its wording may change between releases. */
+  readonly text: string;
+  /** The warnings about the scenario; empty if there are none. */
+  readonly notes: string;
+}

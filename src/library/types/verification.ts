@@ -1,0 +1,62 @@
+/** The options and their defaults match the flags of `inbox-sim verify`. */
+export interface VerifyOptions {
+  /** The connection URL of your server. Default: `local`, a temporary server. */
+  readonly postgres?: string | undefined;
+  /** The `host:port` of a real Kafka cluster. Default: the simulated broker. */
+  readonly kafka?: string | undefined;
+  /** Runs one schedule of each kind. */
+  readonly quick?: boolean | undefined;
+  /** Runs only the schedules with these ids or kinds, such as `['1a', 'race']`. Excludes `quick` and `shard`. */
+  readonly replay?: readonly string[] | undefined;
+  /** Runs one of `count` parts of the schedules. `index` starts at 1. */
+  readonly shard?: { readonly index: number; readonly count: number } | undefined;
+  /** Limits the total time. Unlike `signal`, it gives a result for the finished schedules. Default: 30 minutes. */
+  readonly budget?: { readonly milliseconds: number } | undefined;
+  /** Overrides the recovery timeout of the service file, in milliseconds. */
+  readonly recoveryTimeout?: number | undefined;
+  /** The maximum number of schedules that run in parallel. */
+  readonly workers?: number | undefined;
+  /** Starts a new instance for every schedule. */
+  readonly fresh?: boolean | undefined;
+  /** Treats warnings as failures. */
+  readonly strict?: boolean | undefined;
+  /** Runs each instance in its own network namespace (Linux only). `false` does not override the service file. */
+  readonly isolate?: boolean | undefined;
+  /**
+   * Like `--yes`: starts the service even if an `.env` file or a server on a default port could lead it to real data.
+   * Set it only if the service uses just the addresses that it is given.
+   */
+  readonly allowDataRisks?: boolean | undefined;
+  /** Stops the verification. The promise rejects with the signal's reason after the cleanup. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Secrets are masked in every property. Codes and schedule ids are stable, but the wording may change. */
+export interface VerificationResult {
+  /** Corresponds to the exit codes 0, 1 and 3. */
+  readonly verdict: 'passed' | 'failed' | 'inconclusive';
+  /** The schedules' findings, grouped by probable cause. A verification can also fail without one, so check `verdict`. */
+  readonly bugs: readonly {
+    /** For example, `Duplicated in stock`. */
+    readonly name: string;
+    /** A finding code, such as `lost` or `doubled`. */
+    readonly code: string;
+    /** `inconclusive` if the bug is only suspected, and `known` if the service file accepts it. */
+    readonly severity: 'failed' | 'warning' | 'inconclusive' | 'known';
+    /** The ids of the schedules that show the bug, for the `replay` option. */
+    readonly schedules: readonly string[];
+  }[];
+  /** As in `--reporter json`: the schedules that are not in `skipped`, and any failures outside a schedule. */
+  readonly cases: readonly {
+    readonly name: string;
+    readonly status: 'passed' | 'failed' | 'inconclusive';
+    readonly durationMs: number;
+    readonly findings: readonly { readonly code: string; readonly text: string }[];
+  }[];
+  /** As in `--reporter json`: the warnings, and the schedules of known bugs. */
+  readonly skipped: readonly { readonly name: string; readonly code: string; readonly text: string }[];
+  /** The English report that the command prints. */
+  readonly text: string;
+  /** Warnings about the service file, and SQL statements that did not run as written; empty if there are none. */
+  readonly notes: string;
+}

@@ -1,0 +1,31 @@
+import { assert, present } from '../../common/base/assert.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { buildBugEntry } from '../../output/report/verify/bug-entry.js';
+import { groupIntoBugs } from '../../output/report/verify/bugs.js';
+import { toSuiteSummary } from '../../output/report/verify/cases.js';
+import type { VerificationResult as Verification } from '../../output/report/verify/verdict.js';
+import type { ReportView } from '../../output/report/verify/view.js';
+import { impactName } from '../../verify/verdict/symptoms.js';
+import type { VerificationResult } from '../types/verification.js';
+
+/** Copies each property by name, so that an internal one never becomes public by accident. */
+export function listFindings(
+  verification: Verification,
+  view: ReportView,
+): Pick<VerificationResult, 'bugs' | 'cases' | 'skipped'> {
+  const { baselineSummary, results } = verification;
+  const { results: cases, skipped = [] } = toSuiteSummary(verification, view);
+  return {
+    bugs: groupIntoBugs(results, baselineSummary, view.subject).map((bug) => ({
+      name: escapeControlChars(buildBugEntry(bug, present(baselineSummary, 'baseline'), view).name),
+      code: impactName(bug.representative),
+      severity: bug.severity,
+      schedules: bug.shown.map(({ schedule }) => schedule.id),
+    })),
+    cases: cases.map(({ name, status, durationMs = 0, findings }) => {
+      assert(status === 'passed' || status === 'failed' || status === 'inconclusive', `a case is ${status}`);
+      return { name, status, durationMs, findings: findings.map(({ code, text }) => ({ code, text })) };
+    }),
+    skipped: skipped.map(({ name, code, text }) => ({ name, code, text })),
+  };
+}

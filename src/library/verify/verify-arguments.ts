@@ -1,0 +1,63 @@
+import { platform } from '#platform';
+import { formatDuration } from '../../common/base/time.js';
+import { serviceLimits } from '../../verify/service-file/limits.js';
+import { parseHostAndPort } from '../address.js';
+import {
+  arrayCheck,
+  checkBoolean,
+  checkOptions,
+  checkPostgres,
+  checkSignal,
+  integerCheck,
+  isFileUrl,
+  type OptionChecks,
+  shapeCheck,
+  stringCheck,
+} from '../arguments.js';
+import type { VerifyOptions } from '../types/verification.js';
+import { defaultBudget, type VerifySettings, verifyLimits } from './settings.js';
+
+const checkPath = stringCheck('the path or file: URL of a .yaml or .yml file', (path) => /\.ya?ml$/i.test(path));
+
+const checks: OptionChecks<VerifyOptions> = {
+  postgres: checkPostgres,
+  kafka: stringCheck('a string of the form "host:port"', (text) => parseHostAndPort(text) !== null),
+  quick: checkBoolean,
+  replay: arrayCheck(
+    'an array such as ["1a", "race"]',
+    stringCheck('one schedule id or kind', (id) => /^[^\s,]+$/.test(id)),
+  ),
+  shard: shapeCheck({ index: integerCheck(1, verifyLimits.shards), count: integerCheck(1, verifyLimits.shards) }),
+  budget: shapeCheck({ milliseconds: integerCheck(1, verifyLimits.budget) }),
+  recoveryTimeout: integerCheck(1, serviceLimits.waitMilliseconds, 'milliseconds'),
+  workers: integerCheck(1, verifyLimits.workers),
+  fresh: checkBoolean,
+  strict: checkBoolean,
+  isolate: checkBoolean,
+  allowDataRisks: checkBoolean,
+  signal: checkSignal,
+};
+
+/** @throws TypeError, RangeError */
+export function toServicePath(serviceFile: string | URL): string {
+  const path = isFileUrl(serviceFile) ? platform.files.urlToPath(serviceFile) : serviceFile;
+  checkPath(path, 'serviceFile');
+  return path;
+}
+
+/** @throws TypeError, RangeError */
+export function toSettings(options: VerifyOptions): VerifySettings {
+  checkOptions(options, checks);
+  const { kafka, quick, replay, shard, budget, recoveryTimeout, isolate } = options;
+  if (shard) integerCheck(1, shard.count)(shard.index, 'shard.index');
+  if (replay?.length === 0) throw new RangeError('replay must name at least one schedule; omit it to run all of them');
+  if (replay && (quick || shard)) throw new TypeError(`replay cannot be used with ${quick ? 'quick' : 'shard'}`);
+  return {
+    ...options,
+    kafka: parseHostAndPort(kafka ?? '') ?? undefined,
+    budget: budget?.milliseconds ?? defaultBudget,
+    recoveryTimeout: recoveryTimeout === undefined ? undefined : formatDuration(recoveryTimeout),
+    // As on the command line, the isolation that a service file asks for cannot be turned off.
+    isolate: isolate || undefined,
+  };
+}

@@ -1,0 +1,96 @@
+import { platform } from '#platform';
+import { UsageError } from '../../app/errors.js';
+import { loadServiceOrFail } from '../../app/load-service.js';
+import { readText } from '../../app/scenario-files.js';
+import { escapeCiCommands, escapeMultiline } from '../../common/text/visible.js';
+import { TextReport } from '../../output/report/verify/text-report.js';
+import { verificationStatus } from '../../output/report/verify/verdict.js';
+import { ReportView, verifyWordings } from '../../output/report/verify/view.js';
+import type { DataRisk } from '../../verify/launch/data-risks.js';
+import { withOwnSignal } from '../abort.js';
+import { ServiceError } from '../types/errors.js';
+import type { VerificationResult, VerifyOptions } from '../types/verification.js';
+import { describeDataRisks, guardRealData } from './data-guard.js';
+import { listFindings } from './list-findings.js';
+import { renderRewrites } from './render-rewrites.js';
+import { runVerification } from './run-verification.js';
+import { secretMask, withSecretsMasked } from './secret-mask.js';
+import type { VerifySettings } from './settings.js';
+import { createReportSubject, toInvocation } from './subject.js';
+import { toServicePath, toSettings } from './verify-arguments.js';
+import { explainVerifyError } from './verify-errors.js';
+
+/** The texts quote the service's output, and callers print them into CI logs. */
+const escapeText = (text: string) => escapeCiCommands(escapeMultiline(text));
+
+export async function checkAndVerify(serviceFile: string | URL, options: VerifyOptions): Promise<VerificationResult> {
+  const path = toServicePath(serviceFile);
+  const settings = toSettings(options);
+  await platform.preloadStringWidth();
+  try {
+    return await withOwnSignal(options.signal, async (signal) => {
+      const { view, warnings } = loadService(path, settings);
+      const note = await guardRealData(view, options.allowDataRisks === true, rejectDataRisks);
+      signal.throwIfAborted();
+      return runAndCollect(view, settings, signal, warnings + note);
+    });
+  } catch (error) {
+    throw error instanceof UsageError ? new ServiceError(escapeText(error.message)) : error;
+  }
+}
+
+/** @throws UsageError */
+function loadService(path: string, settings: VerifySettings): { view: ReportView; warnings: string } {
+  if (platform.isWindows()) throw new UsageError(verifyWordings.en.needsUnix);
+  // Report a missing file here, because the loader would take a path with a space for a command.
+  if (!platform.files.exists(path)) readText(path, path);
+  const invocation = toInvocation(path, settings);
+  const { recoveryTimeout, isolate } = settings;
+  const warnings: string[] = [];
+  const service = loadServiceOrFail(
+    { ...invocation, recoveryTimeout, isolate },
+    { onWarnings: (text) => warnings.push(text) },
+  );
+  return {
+    view: new ReportView(createReportSubject(service, invocation, settings), 'en'),
+    warnings: warnings.join(''),
+  };
+}
+
+async function rejectDataRisks(risks: readonly DataRisk[], view: ReportView): Promise<never> {
+  const advice = [
+    'Nothing was started. If the service uses only the test addresses, pass { allowDataRisks: true }.',
+    ...(process.platform === 'linux' ? ['With { isolate: true }, it can reach only the test servers.'] : []),
+  ];
+  throw new UsageError([...describeDataRisks(risks, view), ...advice].join('\n'));
+}
+
+/** @throws UsageError if the service cannot be verified. */
+async function runAndCollect(
+  view: ReportView,
+  settings: VerifySettings,
+  signal: AbortSignal,
+  earlierNotes: string,
+): Promise<VerificationResult> {
+  const { subject } = view;
+  const mask = secretMask(subject.service);
+  const report = withSecretsMasked(new TextReport(view), mask);
+  const sections = [report.begin()];
+  const { ending, rewrites, failure } = await runVerification(
+    subject,
+    settings,
+    { budget: settings.budget, signal },
+    { onSection: (render) => sections.push(render(report)) },
+  );
+  if (failure) throw explainVerifyError(failure, view);
+  const verdict = verificationStatus(ending, subject);
+  const summary = report.end(ending);
+  const notes = earlierNotes + renderRewrites(rewrites, view);
+  if (verdict === 'invalid') throw new UsageError(`${summary.trim()}\n\n${notes.trim()}`.trim());
+  return {
+    verdict,
+    ...listFindings(mask(ending), view),
+    text: escapeText([...sections, summary].join('')),
+    notes: escapeText(notes),
+  };
+}
