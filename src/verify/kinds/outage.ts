@@ -93,6 +93,14 @@ class OutageInjection extends SideEffectInjection {
     return this.context.harness.journal.observedTime - (this.#attemptTimes.at(-1) ?? 0);
   }
 
+  #reportIfLong(elapsed: number, timeout: number): void {
+    if (elapsed < timing.stall) return;
+    const attempts = Math.max(1, this.#attemptTimes.length);
+    // The pauses may stay the same or keep growing, so the estimate lies between the two.
+    const pause = 1.5 * (elapsed / attempts);
+    this.context.onLongFault(Math.min(timeout - elapsed, (outageAttempts - attempts + 1) * pause));
+  }
+
   async #sustain(): Promise<void> {
     const { harness, limits } = this.context;
     const { journal, service } = harness;
@@ -108,7 +116,11 @@ class OutageInjection extends SideEffectInjection {
         estimateNextBackoff(this.#attemptTimes),
       );
     const mayRetry = () => !this.#hasEnded && this.#sinceLastAttempt < maxSilence();
-    const waitEnd = await harness.waitWhile(mayRetry, Math.max(service.recoveryTimeout, timing.outage));
+    const timeout = Math.max(service.recoveryTimeout, timing.outage);
+    const waitEnd = await harness.waitWhile(() => {
+      this.#reportIfLong(harness.now - startedAt, timeout);
+      return mayRetry();
+    }, timeout);
     const describeEnd = () => {
       if (this.#hasEnded) return 'attempts-used';
       if (waitEnd === 'timeout' || this.#sinceLastAttempt >= timing.outage) return 'timeout';

@@ -10,7 +10,7 @@ const lowConcurrencyLimit = 4;
 /** How many of the most promising schedules start before the long ones. */
 const leadingSchedules = 4;
 
-export function estimateWait(schedule: Schedule, baseline: Baseline): number {
+function estimateWait(schedule: Schedule, baseline: Baseline): number {
   return kindDefinitions[schedule.kind].estimateWait?.(schedule, baseline) ?? 0;
 }
 

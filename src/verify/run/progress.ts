@@ -1,5 +1,6 @@
 import type { VerifyOptions } from '../model/result.js';
 import type { Schedule } from '../model/schedule.js';
+import { timing } from '../model/timing.js';
 import { estimateDuration } from './durations.js';
 import { RemainingTime } from './remaining-time.js';
 import type { ScheduleRunner } from './schedule-runner.js';
@@ -25,10 +26,14 @@ export function reportProgress(
   return setInterval(() => {
     const now = clock.now();
     const unfinished = state.schedules.filter(({ id }) => !state.results.has(id));
-    const running = [...runs].flatMap(({ schedule, startedAt, waitEnd }) =>
+    const running = [...runs].flatMap(({ schedule, startedAt, faultEnd = 0, waitEnd }) =>
       startedAt === null
         ? []
-        : { predicted: predict(schedule), elapsed: now - startedAt, waitLeft: (waitEnd?.() ?? now) - now },
+        : {
+            predicted: Math.max(predict(schedule), faultEnd + timing.watch - startedAt),
+            elapsed: now - startedAt,
+            waitLeft: (waitEnd?.() ?? now) - now,
+          },
     );
     const workload = {
       started: state.schedules.filter(({ id }) => startedIds.has(id)).map(predict),

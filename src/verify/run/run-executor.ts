@@ -4,9 +4,7 @@ import type { Baseline } from '../baseline/baseline.js';
 import { columnNames } from '../model/aging.js';
 import { notTested } from '../model/evidence.js';
 import { isOverlapFeed, type Schedule } from '../model/schedule.js';
-import { timing } from '../model/timing.js';
 import { ControlRuns } from './controls.js';
-import { estimateWait } from './durations.js';
 import type { InstancePool } from './instance-pool.js';
 import { orderWithout } from './overlap-driver.js';
 import type { UnconfirmedFinding } from './recovery.js';
@@ -35,6 +33,8 @@ interface UnfinishedRun {
   readonly schedule: Schedule;
   readonly isAlone: boolean;
   startedAt: number | null;
+  /** When its long fault is expected to end. */
+  faultEnd?: number;
   /** Returns the deadline of its latest wait for recovery. */
   waitEnd?(): number;
 }
@@ -122,8 +122,11 @@ export class RunExecutor {
         isExtended,
         // With reuse, another schedule would have to start an instance instead of taking over this one.
         onWatching: () => pool.isReuseEnabled || permit.markWaiting(),
-        // A long fault needs little CPU, and must not hold up a run that waits to be alone.
-        onFault: () => priority === 'usual' && estimateWait(schedule, baseline) > timing.tail && permit.markWaiting(),
+        onLongFault: (timeLeft: number) => {
+          tracked.faultEnd = resources.clock.now() + timeLeft;
+          // A long fault needs little CPU, and must not hold up a run that waits to be alone.
+          if (priority === 'usual') permit.markWaiting();
+        },
         waitingAt,
         knownQuestions: this.#knownQuestions,
         fresh: priority === 'usual' ? null : runResources,

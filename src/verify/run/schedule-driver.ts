@@ -10,6 +10,7 @@ import type { State } from '../model/state.js';
 import { outageAttempts, timing, watchTimes } from '../model/timing.js';
 import type { InputOrder } from './control-run.js';
 import { FaultSequence } from './faults/faults.js';
+import type { InjectionContext } from './faults/injection.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
 import { partialCommandQuestions } from './partial-command.js';
 import { buildFinding, type RecoveryResult, type RecoveryWait, type UnconfirmedFinding } from './recovery.js';
@@ -25,7 +26,7 @@ export interface DriverContext {
   readonly isExtended: boolean;
   /** Called when the run starts to watch for late work, which needs no CPU. */
   onWatching(): void;
-  onFault(): void;
+  readonly onLongFault: InjectionContext['onLongFault'];
   /** Returns the recovery wait hooks for the input whose goal the service missed. */
   waitingAt(input: number): RecoveryWait;
   /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
@@ -70,10 +71,8 @@ export abstract class ScheduleDriver {
       harness: goal.harness,
       baseline: goal.baseline,
       limits: this.limits,
-      onFired: () => {
-        onFired();
-        this.context.onFault();
-      },
+      onFired,
+      onLongFault: this.context.onLongFault,
       hasLag: () => goal.lags().length > 0,
       isFeeding: () => this.isFeeding,
     });
