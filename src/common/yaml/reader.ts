@@ -93,6 +93,10 @@ export class Reader {
     return this.diagnostics.some(({ span }) => span.start >= start && span.end <= end);
   }
 
+  hasErrorIn({ start, end }: Span): boolean {
+    return this.diagnostics.some(({ code, span }) => !isWarning(code) && span.start >= start && span.end <= end);
+  }
+
   markBroken(name: string): undefined {
     this.#broken.add(name);
     return undefined;

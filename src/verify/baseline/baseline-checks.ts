@@ -11,6 +11,7 @@ import type { BaselineWarning } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { State } from '../model/state.js';
 import type { Service } from '../service-file/service.js';
+import { countEffects, findInputChanges } from './input-changes.js';
 
 const isSamePartition = (one: Lag, other: Lag): boolean =>
   one.group === other.group && one.topic === other.topic && one.partition === other.partition;
@@ -46,6 +47,19 @@ export function findUnhandledRecord(
     if (input !== undefined) return { lag, input };
   }
   return null;
+}
+
+/**
+ * Call this only for the last attempt at the baseline. An earlier one may not have waited long enough.
+ * @throws CannotVerify
+ */
+export function requireExpectations(
+  { unmetExpectations: unmet, checkpoints, log }: BaselineRun,
+  { roles }: StateChecker,
+): void {
+  if (unmet.length === 0) return;
+  const effects = findInputChanges(checkpoints, roles).map((each) => countEffects(each, roles));
+  throw new CannotVerify({ kind: 'unmet-expectations', unmet, effects }, log);
 }
 
 export function findBaselineWarnings(

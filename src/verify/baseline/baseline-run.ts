@@ -10,6 +10,7 @@ import { CannotVerify } from '../model/setup-error.js';
 import type { Shift, State } from '../model/state.js';
 import { retryLoopErrors, timing } from '../model/timing.js';
 import { findUnhandledRecord } from './baseline-checks.js';
+import { checkExpectations } from './expectations.js';
 import { guessTopics, MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { tablesWritten, waitForCheckpoint, watchTail } from './wait-until-idle.js';
 
@@ -118,6 +119,7 @@ async function runInputs(
     streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,
     log: harness.log(),
     fullLog: harness.first.instance.log(Number.POSITIVE_INFINITY),
+    unmetExpectations: isSecond ? [] : await checkExpectations(resources.service, end, harness.servers.database),
   };
   return { ...baselineRun, startWrites: isSecond ? await findStartupWrites(harness, checkpoints, quietTime) : [] };
 }

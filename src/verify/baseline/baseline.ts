@@ -7,7 +7,7 @@ import { multiDatabaseNames } from '../model/database-names.js';
 import type { Progress } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
 import { timing, watchTimes } from '../model/timing.js';
-import { baselineMismatchError } from './baseline-checks.js';
+import { baselineMismatchError, requireExpectations } from './baseline-checks.js';
 import { type BaselineRunOptions, quietTimeFor, runBaseline } from './baseline-run.js';
 import { findHeartbeatTables } from './heartbeats.js';
 import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
@@ -155,7 +155,9 @@ class BaselineRecorder {
       const unstableEntries = union(
         pairs.flatMap(({ expected, found }) => checker.questions(expected, found).map(({ entry }) => entry)),
       );
-      return this.#lacksTopic(first, checker) && !isLast ? null : this.#buildBaseline(runs, checker, unstableEntries);
+      if (this.#lacksTopic(first, checker) && !isLast) return null;
+      requireExpectations(first, checker);
+      return this.#buildBaseline(runs, checker, unstableEntries);
     }
     if (differing && !isExplained && this.#shifts && !isLast) {
       [this.#shifts, this.#tails] = [false, [0, 0]];
@@ -167,11 +169,13 @@ class BaselineRecorder {
     const lacksWork = atEnd?.setupError.kind === 'work-varies';
     const hasWaited = this.#tails[1] >= recoveryTimeout;
     if (atEnd && lacksWork && hasWaited) throw atEnd;
-    if (differing && (isLast || (!isExplained && quietTime >= fullTail && !lacksWork)))
+    if (differing && (isLast || (!isExplained && quietTime >= fullTail && !lacksWork))) {
+      requireExpectations(first, checker);
       throw new CannotVerify({
         kind: 'clean-runs-differ',
         differences: checker.compare(differing.expected, differing.found),
       });
+    }
     const next = isExplained ? Math.max(quietTime, quietTimeFor(longest)) : fullTail;
     this.#quietTimes = [next, next + 600];
     // Skip the observation after the last input if it was already long enough to reveal the pauses. Work counts as

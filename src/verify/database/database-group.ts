@@ -1,12 +1,15 @@
+import { present } from '../../common/base/assert.js';
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import type { TimeMove } from '../model/aging.js';
 import { multiDatabaseNames, qualifyTable, splitStatement, splitTable } from '../model/database-names.js';
+import type { QueryResult } from '../model/expectations.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { Shift, Table } from '../model/state.js';
 import type { Service, SetupStep } from '../service-file/service.js';
 import type { Database } from './database.js';
 import type { Databases } from './databases.js';
 import type { MoveResult } from './move-times.js';
+import { runReadOnlyQuery } from './read-only-query.js';
 import type { RowSnapshot } from './row-snapshot.js';
 import { shiftSequences } from './shift-sequences.js';
 
@@ -74,6 +77,10 @@ export class DatabaseGroup {
       ),
     );
     return tables.flat();
+  }
+
+  query(database: string | null, sql: string): Promise<QueryResult> {
+    return runReadOnlyQuery(present(this.#findByName(database), 'database').upstream, sql);
   }
 
   /** Takes a snapshot of the rows in every database. Returns null if a table was locked. */

@@ -69,6 +69,7 @@ export function estimateNextBackoff(attemptTimes: readonly number[]): number {
 class OutageInjection extends SideEffectInjection {
   /** When each attempt failed, in the journal's observed time. */
   readonly #attemptTimes: number[] = [];
+  #lastAttemptAt = 0;
   #hasEnded = false;
 
   constructor(fault: SideEffectFault, context: InjectionContext) {
@@ -84,7 +85,10 @@ class OutageInjection extends SideEffectInjection {
 
   protected override onHit(change: SideEffect): void {
     const { journal, sessionExpiry } = this.context.harness;
-    if (this.isTarget(change)) this.#attemptTimes.push(journal.observedTime);
+    if (this.isTarget(change)) {
+      this.#attemptTimes.push(journal.observedTime);
+      this.#lastAttemptAt = this.context.harness.now;
+    }
     if (this.#attemptTimes.length >= outageAttempts) this.#hasEnded = true;
     if (this.recordHit()) this.runInBackground(sessionExpiry.disableDuring(() => this.#sustain()));
   }
@@ -130,6 +134,7 @@ class OutageInjection extends SideEffectInjection {
       end: describeEnd(),
       attempts: this.#attemptTimes.length,
       milliseconds: harness.now - startedAt,
+      retryMilliseconds: this.#lastAttemptAt - startedAt,
       eventCount: journal.timeline.length,
     };
     this.#hasEnded = true;

@@ -2,6 +2,7 @@ import type { RowChange } from '../../common/model/sql.js';
 import type { JournalStatement, RecordedSideEffect } from '../harness/journal.js';
 import type { GroupSubscription, Lag } from '../harness/kafka-view.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
+import type { UnmetExpectation } from './expectations.js';
 import type { InputStep } from './input-steps.js';
 import type { Shift, State } from './state.js';
 
@@ -30,6 +31,8 @@ export interface BaselineRun {
   /** The state at the end of the observation period. `lags` has the records that were still uncommitted then. */
   readonly end: State;
   readonly lags: readonly Lag[];
+  /** Empty for the second run, whose sequences may be shifted. */
+  readonly unmetExpectations: readonly UnmetExpectation[];
   readonly subscriptions: Subscriptions;
   readonly startMilliseconds: number;
   /** The idle time after which this run considered an input handled. */

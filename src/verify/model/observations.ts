@@ -8,6 +8,8 @@ export interface Observations {
     readonly end: 'attempts-used' | 'gave-up' | 'silence' | 'timeout';
     readonly attempts: number;
     readonly milliseconds: number;
+    /** The time from the first failed attempt to the last. */
+    readonly retryMilliseconds?: number;
     /** The length of the timeline when the outage ended. */
     readonly eventCount: number;
   };

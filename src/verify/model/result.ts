@@ -2,6 +2,7 @@ import type { Diagnosis, Difference, IgnoredItem, Place, Question } from '../com
 import type { Clock } from './clock.js';
 import type { Bound, UntestedOutcome } from './evidence.js';
 import type { Hint } from './hint.js';
+import type { InputEffects } from './input-effects.js';
 import type { PolicyWarning } from './policy.js';
 import type { FaultPoint, Schedule } from './schedule.js';
 import type { RejectedRequest } from './setup-error.js';
@@ -29,6 +30,8 @@ export interface Finding {
   readonly differences: readonly Difference[];
   /** The inbox, outbox or queue tables that still hold the missing work. */
   readonly pending?: readonly string[];
+  /** For parked work, the time from the first to the last failed attempt of the outage that preceded it. */
+  readonly outageMilliseconds?: number;
   /** Whether the consumer had no committed offset, and started at the end of the log after its restart. */
   readonly startsAtLatest: boolean;
   /** Whether a consumer received a record from an aborted Kafka transaction. */
@@ -84,6 +87,8 @@ export interface BaselineSummary {
   readonly numbered: readonly FaultPoint[];
   /** For each input, its response status and the normalized write statements that it caused. */
   readonly inputs: readonly { readonly status: number | null; readonly writes: readonly string[] }[];
+  /** What each input did. */
+  readonly effects?: readonly InputEffects[];
   /** The tables detected as inboxes. */
   readonly inboxes: readonly string[];
   readonly outboxes: readonly string[];
@@ -97,8 +102,19 @@ export interface BaselineSummary {
   readonly warnings: readonly BaselineWarning[];
 }
 
+/** Two events of one entity can land in different partitions. */
+export interface KeyWarning {
+  readonly kind: 'partition-key';
+  readonly topic: string;
+  /** The keys of the two events. */
+  readonly keys: readonly [string | null, string | null];
+  /** The row that both events are about. Null if they have the same key, but went to different partitions. */
+  readonly entity: { readonly table: string; readonly id: string; readonly inputs: readonly [number, number] } | null;
+}
+
 /** Baseline behavior that is a bug, unless a component outside the service file takes care of it. */
 export type BaselineWarning =
+  | KeyWarning
   | { readonly kind: 'unsent-outbox'; readonly table: string }
   /** The same event was published more times than there are inputs. */
   | { readonly kind: 'sent-again'; readonly topic: string; readonly copies: number }

@@ -2,6 +2,8 @@ import type { Refusal } from '../../servers/wire/kafka/port-event.js';
 import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Difference } from '../compare/difference.js';
 import type { Reply } from '../harness/reply.js';
+import type { UnmetExpectation } from './expectations.js';
+import type { InputEffects } from './input-effects.js';
 
 export type RejectedRequest =
   | { readonly server: 'kafka'; readonly refusal: Refusal }
@@ -12,7 +14,7 @@ export type RejectedRequest =
     };
 
 /**
- * Why no baseline could be established. `unhandled`, `work-varies` and `work-repeats` count as failures of the service.
+ * Why no baseline could be established. `isServiceFailure` tells which of these count as failures of the service.
  */
 export type SetupError =
   | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
@@ -52,6 +54,11 @@ export type SetupError =
   | { readonly kind: 'clean-runs-differ' | 'work-varies'; readonly differences: readonly Difference[] }
   /** This input's record had no effect, and is still uncommitted after the recovery timeout. */
   | { readonly kind: 'unhandled'; readonly input: number; readonly group: string; readonly topic: string }
+  | {
+      readonly kind: 'unmet-expectations';
+      readonly unmet: readonly UnmetExpectation[];
+      readonly effects: readonly InputEffects[];
+    }
   /** The service logs an unknown topic error, but never sent the topic name to the broker. */
   | { readonly kind: 'unknown-topic' }
   /** The service requested a feature that our servers do not support. */

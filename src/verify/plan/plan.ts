@@ -1,5 +1,7 @@
 import type { Baseline } from '../baseline/baseline.js';
 import { findBaselineWarnings } from '../baseline/baseline-checks.js';
+import { countEffects, findInputChanges } from '../baseline/input-changes.js';
+import { checkKeys } from '../baseline/key-check.js';
 import { kindDefinitions } from '../kinds/kinds.js';
 import { databaseCount } from '../model/database-names.js';
 import type { BaselineSummary } from '../model/result.js';
@@ -45,6 +47,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
   }));
   const sites = byInput.flat().map(({ site }) => site);
   const { roles } = baseline.checker;
+  const changes = findInputChanges(baseline.runs[0].checkpoints, roles);
   const created = baseline.resources.service.topics.filter(
     ({ name }) => !service.topics.some((own) => own.name === name),
   );
@@ -54,6 +57,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
       status,
       writes: statements.flatMap(({ kind, shape }) => (kind === 'write' ? shape : [])),
     })),
+    effects: changes.map((each) => countEffects(each, roles)),
     inboxes: roles.tablesWithRole('inbox'),
     outboxes: roles.tablesWithRole('outbox', 'unsent-outbox'),
     directTargets: roles.evidence.messageTables.findDirectTargets(),
@@ -70,6 +74,9 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
         : []),
       ...unracedOutboxes(planning).map((table) => ({ kind: 'no-free-pair', table }) as const),
     ],
-    warnings: findBaselineWarnings(service, baseline.runs[0], baseline.checker),
+    warnings: [
+      ...findBaselineWarnings(service, baseline.runs[0], baseline.checker),
+      ...checkKeys(changes, roles, service.unordered),
+    ],
   };
 }

@@ -201,5 +201,7 @@ export function buildFinding(goal: Goal, before: State, found: State, isDown: bo
     log: harness.log(),
     news,
   };
+  const { attempts = 0, retryMilliseconds = 0 } = harness.journal.observations.outage ?? {};
+  if (diagnosis.name === 'parked' && attempts > 1) return { ...finding, outageMilliseconds: retryMilliseconds };
   return isUnfinished ? { ...finding, pending } : finding;
 }

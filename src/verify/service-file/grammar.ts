@@ -12,6 +12,7 @@ import {
 } from '../../common/yaml/collections.js';
 import { integer, oneOf, orNothing, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
 import { databaseProblems } from './database-texts.js';
+import { expectation } from './grammar-expect.js';
 import { http, save, send, topicName } from './grammar-input.js';
 import { fixedPort, key, requiredKey } from './grammar-keys.js';
 import { stub } from './grammar-stub.js';
@@ -88,7 +89,7 @@ const input = mapping({
 const topic = mapping({
   partitions: key('The number of partitions. The default is 1.', integer(1, limits.partitions)),
   ordered: key(
-    'Set to "true" to report out-of-order events with the same key as a failure instead of a warning.',
+    'Set to "true" to report out-of-order events with the same key as a failure instead of a warning. Set to "false" to skip the key check.',
     trueOrFalse,
   ),
 });
@@ -137,6 +138,10 @@ export const serviceFileGrammar = mapping({
   postgres: key('How the service uses PostgreSQL. Write "none" if it has no database.', postgres),
   kafka: key('How the service connects to Kafka.', mapping({ port: fixedPort })),
   input: requiredKey('The records, requests and commands to send to the service, in order.', withSpan(list(input))),
+  expect: key(
+    'Optional assertions about the final state of the baseline: event counts and results of SQL queries.',
+    oneOrMore(expectation),
+  ),
   ignore: key('Tables, columns, topics and fields that are not compared, such as outbox.note.', oneOrMore(text)),
   compare: key(
     'Tables, columns, topics and fields that are always compared, even if they look like metadata, such as contracts.version.',

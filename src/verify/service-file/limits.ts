@@ -11,6 +11,8 @@ export const serviceLimits = {
   filesChars: 32 * 1024 * 1024,
   /** The maximum for `recovery-timeout` and `start-timeout`. */
   waitMilliseconds: 3_600_000,
+  /** The statement timeout for a query in `expect`. */
+  queryMilliseconds: 5000,
 } as const;
 
 export const serviceDefaults = { recoveryTimeout: 70_000, startTimeout: 60_000, partitions: 1 } as const;

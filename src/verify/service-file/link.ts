@@ -2,6 +2,7 @@ import type { Located, Reader } from '../../common/yaml/reader.js';
 import type { ParsedCommand, ParsedService, ParsedVariables } from './grammar.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { DatabaseLinker } from './link-databases.js';
+import { linkExpectation } from './link-expect.js';
 import { linkInput } from './link-input.js';
 import { linkRoutes } from './link-stub.js';
 import {
@@ -71,6 +72,12 @@ export class ServiceLinker {
     }));
     const postgres = parsed.postgres && !('value' in parsed.postgres) ? parsed.postgres : undefined;
     const intended = (Object.keys(policies) as PolicyName[]).filter((name) => parsed[policies[name].key]);
+    const unordered = (parsed.topics ?? []).flatMap(({ name, value }) =>
+      value.ordered?.value === false ? name.value : [],
+    );
+    const expect = parsed.expect?.flatMap(
+      (each) => linkExpectation(each, { reader, databases: this.#databases, hasPostgres }) ?? [],
+    );
     return {
       file,
       folder: this.#folder,
@@ -80,6 +87,8 @@ export class ServiceLinker {
       ignore: (parsed.ignore ?? []).map(({ value }) => value),
       compare: (parsed.compare ?? []).map(({ value }) => value),
       ordered: (parsed.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
+      ...(unordered.length > 0 && { unordered }),
+      ...(expect && { expect }),
       elsewhere: { relay: parsed.relay !== undefined, offsets: parsed.offsets !== undefined },
       allowsMultipleInstances: parsed.instances?.value !== 1,
       poison: parsed['on-poison']?.value ?? null,

@@ -39,6 +39,10 @@ export interface Service {
   readonly compare: readonly string[];
   /** The topics where events with the same key must stay in order. */
   readonly ordered: readonly string[];
+  /** The topics with an explicit `ordered: false`, which the key check skips. */
+  readonly unordered?: readonly string[];
+  /** Assertions about the final state of the baseline. */
+  readonly expect?: readonly Expectation[];
   /**
    * Whether the user declared that the outbox relay runs outside these processes, or that offsets are stored outside
    * Kafka.
@@ -93,6 +97,23 @@ export interface KnownBug {
   readonly pending?: readonly string[];
   readonly after: readonly (typeof triggers)[number][];
 }
+
+export type Expectation =
+  | { readonly kind: 'events'; readonly line: number; readonly topic: string; readonly count: number }
+  | QueryExpectation;
+
+export interface QueryExpectation {
+  readonly kind: 'query';
+  readonly line: number;
+  readonly sql: string;
+  readonly database: string | null;
+  readonly count: number;
+  /** Null if only the count is checked. */
+  readonly rows: readonly ExpectedRow[] | null;
+}
+
+/** Either all values in order, without `column`, or the values of selected columns. */
+export type ExpectedRow = readonly { readonly column?: string; readonly value: string | null }[];
 
 export interface Command {
   /** The shell command. */

@@ -214,3 +214,28 @@ export const skipAdvice: Readonly<Record<SkipReason, LocalText>> = {
   ),
   'not-sql': text(`only .sql files run; ${asCommand.en}`, `выполняются только файлы .sql; ${asCommand.ru}`),
 };
+
+/** The same kind of fragments as in `expected`, for the items of `expect`. */
+export const expectationProblems = {
+  eventCount: expect(
+    '"topic" with "count" and no other key, such as {topic: orders, count: 2}',
+    '"topic" и "count" без других ключей, например {topic: orders, count: 2}',
+  ),
+  noPostgres: expect(
+    'either a query or "postgres: none"; remove one of the two',
+    'либо запрос, либо "postgres: none"; уберите одно из двух',
+  ),
+  query: expect(
+    'a query that starts with SELECT, WITH, VALUES or TABLE',
+    'запрос, который начинается с SELECT, WITH, VALUES или TABLE',
+  ),
+  noTemplate: expect(
+    'a literal value, because templates do not work in "expect"',
+    'само значение: шаблоны в "expect" не работают',
+  ),
+  database: (names: readonly string[]) =>
+    expect(
+      `the key "database" with one of these names: ${names.join(', ')}`,
+      `ключ "database" с одним из имён: ${names.join(', ')}`,
+    ),
+};

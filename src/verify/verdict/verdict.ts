@@ -1,3 +1,4 @@
+import { isViolation } from '../model/expectations.js';
 import type { ScheduleResult } from '../model/result.js';
 import type { CannotVerify, SetupError } from '../model/setup-error.js';
 import { hasFired, type Severity, scheduleSeverity } from './severity.js';
@@ -34,6 +35,8 @@ export function reportedSeverity(result: ScheduleResult, isAccepted: boolean): S
 }
 
 /** Whether the error is a bug that the service shows even without faults. */
-export function isServiceFailure({ kind }: SetupError): boolean {
+export function isServiceFailure(error: SetupError): boolean {
+  const { kind } = error;
+  if (kind === 'unmet-expectations') return error.unmet.every(isViolation);
   return kind === 'unhandled' || kind === 'work-varies' || kind === 'work-repeats';
 }

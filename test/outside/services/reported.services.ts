@@ -28,7 +28,7 @@ const folders = globSync('[0-9]*', { cwd: root, onlyDirectories: true, expandDir
 /**
  * verify does not identify these bugs, or stops with a setup error. docs/reference/verify.md lists their categories.
  */
-const missed = ['01', '02', '04', '13', '16', '18', '20', '22', '23', '28', '29', '31', '33'];
+const missed = ['02', '04', '18', '20', '23', '31', '33'];
 
 beforeAll(() => {
   if (folders.length === 0) return;
@@ -54,9 +54,7 @@ async function verdictOf(folder: string, file: string) {
     '4s',
     ...flags,
   );
-  const warnings = [...out.matchAll(/^ {2}! (?!Blocked|Dropped).*|^! .*\d\s+general\s+warning/gm)].map(
-    ([line]) => line,
-  );
+  const warnings = [...out.matchAll(/^ {2}! (?!Blocked|Dropped).*|^! .*\d\s+other\s+warning/gm)].map(([line]) => line);
   return { code, warnings, report: out + err };
 }
 

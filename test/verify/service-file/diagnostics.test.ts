@@ -82,6 +82,14 @@ const mistakes = [
   'input: [{run: ./login, save: {token: output}}, {run: "./pay ${saved.tokn}", save: {token: header.X}}]',
   'input: [{run: ./login, save: {id: output}}, {http: {get: /, save: {id: body}}}]',
   'env: {A: "${saved.id}"}',
+  'expect: {events: {orders: 2}}',
+  'expect:\n  - {count: 1}\n  - {topic: t}\n  - {topic: t, rows: []}\n  - {topic: t, count: -1}',
+  'expect:\n  - {sql: SELECT 1}\n  - {sql: DELETE FROM t, count: 0}\n  - {sql: SELECT 1, rows: [1]}',
+  'expect: [{sql: SELECT a, b FROM t, count: 1}]',
+  'expect: [{sql: SELECT true, rows: [[true]]}]',
+  'expect: [{sql: SELECT id FROM t, rows: [["${saved.id}"]]}]',
+  'expect: [{sql: SELECT 1, count: 1}]\npostgres: none',
+  'expect:\n  - {sql: SELECT 1, count: 1}\n  - {sql: SELECT 1, count: 1, database: shoop}\ndatabases: {shop: {}, billing: {}}\nprocesses: {api: {run: ./api, database: shop}}',
   `input: [{run: "curl localhost:\${port}"}]\n${two}`,
 ];
 

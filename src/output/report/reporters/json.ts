@@ -10,7 +10,7 @@ export function jsonReporter(): SuiteReporter {
   };
 }
 
-function suiteDocument({ results, notRun, endedBy, obsolete, pruned, skipped }: SuiteSummary) {
+function suiteDocument({ results, notRun, endedBy, obsolete, pruned, skipped, inputs }: SuiteSummary) {
   return {
     format: 'inbox-sim/test',
     version: 1,
@@ -27,6 +27,7 @@ function suiteDocument({ results, notRun, endedBy, obsolete, pruned, skipped }: 
     })),
     notRun: notRun.map(({ name, file }) => ({ name, file })),
     ...(skipped && { skipped }),
+    ...(inputs && { inputs }),
     obsolete,
     pruned,
   };

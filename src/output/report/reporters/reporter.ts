@@ -1,4 +1,5 @@
 import { CASE_STATUSES, type CaseStatus } from '../../../simulator/suite/case-status.js';
+import type { InputEffects } from '../../../verify/model/input-effects.js';
 import type { CaseResult } from './result.js';
 
 /** Reports a suite as it runs. Each method returns the next text to print. */
@@ -24,6 +25,8 @@ export interface SuiteSummary {
   readonly endedBy: 'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle' | null;
   /** Used only by `verify`. Skipped cases count as planned, but are not in `results`. */
   readonly skipped?: readonly SkippedCase[];
+  /** Used only by `verify`: what each input did in the baseline. */
+  readonly inputs?: readonly (InputEffects & { readonly name: string })[];
   /** Snapshot files that belong to no scenario. */
   readonly obsolete: readonly string[];
   /** Whether the obsolete files were removed. */

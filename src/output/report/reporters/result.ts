@@ -55,6 +55,7 @@ export type FindingCode =
   | 'uncommitted'
   | 'slot-lag'
   | 'sent-again'
+  | 'partition-key'
   | 'unused-entry'
   | 'cannot-verify'
   | 'bug';

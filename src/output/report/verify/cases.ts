@@ -6,32 +6,35 @@ import { outcomeName } from '../../../verify/verdict/severity.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
 import { effectiveSeverity, groupIntoBugs } from './bugs.js';
+import { expectationCases } from './expectations.js';
+import { findInputEffects } from './input-summary.js';
 import { outcomeSentence } from './outcome.js';
 import { outcomeDetails } from './outcome-details.js';
-import { scheduleText } from './phrases.js';
+import { inputContent, scheduleText } from './phrases.js';
 import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
 import { explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
 import type { ReportView } from './view.js';
 import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings.js';
 
+const joinText = (sentence: string, details: readonly string[] = []) =>
+  [escapeControlChars(sentence), ...details].join('\n');
+const toFinding = (code: FindingCode, text: string, causeKey: string) => ({
+  code,
+  line: null,
+  text,
+  frame: [],
+  causeKey,
+});
+
 /**
- * Creates one case per schedule, plus one for the whole run if it failed outside any schedule. `view` must have colors
- * disabled.
+ * Creates one case per expectation and schedule, plus one for the whole run if it failed outside any schedule.
+ * `view` must have colors disabled.
  */
 export function toSuiteSummary(verification: VerificationResult, view: ReportView): SuiteSummary {
   const { baselineSummary, schedules, results: played, stoppedBy } = verification;
   const file = view.subject.invocation.target;
   const toCase = (schedule: Schedule) => ({ name: `${schedule.id}: ${scheduleText(schedule, view)}`, file });
-  const joinText = (sentence: string, details: readonly string[] = []) =>
-    [escapeControlChars(sentence), ...details].join('\n');
-  const toFinding = (code: FindingCode, text: string, causeKey: string) => ({
-    code,
-    line: null,
-    text,
-    frame: [],
-    causeKey,
-  });
-  const [results, skipped]: [CaseResult[], SkippedCase[]] = [[], []];
+  const [results, skipped]: [CaseResult[], SkippedCase[]] = [expectationCases(verification, view), []];
   const { isStrict } = view.subject;
   const bugs = groupIntoBugs(played, baselineSummary, view.subject);
   for (const each of played) {
@@ -71,7 +74,8 @@ export function toSuiteSummary(verification: VerificationResult, view: ReportVie
   if (
     stoppedBy !== 'interrupt' &&
     status !== 'passed' &&
-    (stoppedBy || !results.some((each) => each.status === status))
+    ((stoppedBy && stoppedBy.setupError.kind !== 'unmet-expectations') ||
+      !results.some((each) => each.status === status))
   ) {
     const text = stoppedBy
       ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view))
@@ -82,5 +86,6 @@ export function toSuiteSummary(verification: VerificationResult, view: ReportVie
   const ended = new Set(played.map(({ schedule }) => schedule.id));
   const notRun = schedules.filter(({ id }) => !ended.has(id)).map(toCase);
   const endedBy = stoppedBy === 'interrupt' ? 'interrupted' : notRun.length > 0 ? 'obstacle' : null;
-  return { results, skipped, notRun, endedBy, obsolete: [], pruned: false };
+  const inputs = findInputEffects(verification).map((each, at) => ({ name: inputContent(at, view), ...each }));
+  return { ...(inputs.length > 0 && { inputs }), results, skipped, notRun, endedBy, obsolete: [], pruned: false };
 }

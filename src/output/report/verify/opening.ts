@@ -6,6 +6,7 @@ import type { BaselineSummary } from '../../../verify/model/result.js';
 import { type Schedule, scheduleKinds } from '../../../verify/model/schedule.js';
 import { splitSend, suggestionLines, yamlText } from './config-suggestion.js';
 import { byBaselineOrder } from './fault-point-order.js';
+import { inputSummaryLines } from './input-summary.js';
 import { faultPointText, inputContent, inputText, scheduleText } from './phrases.js';
 import type { ReportView } from './view.js';
 import { formatBaselineWarning, warningLines } from './warnings.js';
@@ -58,9 +59,13 @@ export function scheduleLines(schedules: readonly Schedule[], view: ReportView):
   });
 }
 
-function remarkLines({ warnings, hints }: BaselineSummary, view: ReportView): string[] {
-  const { words } = view;
+function remarkLines({ effects = [], warnings, hints }: BaselineSummary, view: ReportView): string[] {
+  const { words, service } = view;
   return [
+    ...inputSummaryLines(effects, view),
+    ...(service.expect?.length
+      ? view.item(`✓ ${words.expectations.met(service.expect.length)}`, 0).map(view.paint.good)
+      : []),
     ...warnings.flatMap((each) => ['', ...warningLines(formatBaselineWarning(each, view), view)]),
     ...hints
       .slice(0, displayLimits.hints)

@@ -39,11 +39,18 @@ export function explainOutcome(outcome: Exclude<Outcome, { kind: 'same' | 'findi
 }
 
 /** Explains a diagnosis whose name alone is not enough. */
-export function explainDiagnosis({ diagnosis, hasReadAborted }: Finding, { words }: ReportView): string | null {
+export function explainDiagnosis(
+  { diagnosis, hasReadAborted, outageMilliseconds }: Finding,
+  { words }: ReportView,
+): string | null {
   const { meanings } = words;
   if (diagnosis.name === 'half-done')
     return diagnosis.event === 'lost' ? meanings.lostEvent : hasReadAborted ? meanings.aborted : meanings.phantom;
-  if (diagnosis.name === 'parked') return meanings.parked(words.place(diagnosis.place));
+  if (diagnosis.name === 'parked') {
+    const parked = meanings.parked(words.place(diagnosis.place));
+    if (outageMilliseconds === undefined) return parked;
+    return `${parked} ${meanings.parkedByOutage(Math.max(1, Math.ceil(outageMilliseconds / 1000)))}`;
+  }
   if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? meanings.orderDemanded : meanings.reordered;
   if (diagnosis.name === 'interleaved') return meanings.interleaved;
   if (diagnosis.name !== 'stuck') return null;

@@ -16,6 +16,7 @@ import {
   yamlText,
 } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
+import { explainUnmetExpectations } from './expectations.js';
 import { inputText, rejectedRequestText } from './phrases.js';
 import { ellipsize, type ReportView } from './view.js';
 
@@ -52,6 +53,8 @@ export function setupErrorDetails({ setupError, log }: CannotVerify, view: Repor
 }
 
 function explain(setupError: SetupError, log: readonly string[], view: ReportView): Explanation {
+  if (setupError.kind === 'unmet-expectations')
+    return { ...explainUnmetExpectations(setupError.unmet, view), hasNoLog: true };
   const lacksTables = log.some((line) => missingTable.test(line));
   const tables: Advice[] = lacksTables ? [[view.words.advice.needsTables, suggestSetup('./migrations', view)]] : [];
   if (isClientSetupError(setupError)) return { ...explainClientError(setupError, view), hasNoLog: log.length === 0 };
@@ -157,7 +160,7 @@ function explainStart(
 }
 
 function explainRun(
-  setupError: Exclude<SetupError, StartupError | ClientSetupError>,
+  setupError: Exclude<SetupError, StartupError | ClientSetupError | { kind: 'unmet-expectations' }>,
   log: readonly string[],
   tables: Advice[],
   view: ReportView,

@@ -4,6 +4,7 @@ import { outcomeName, scheduleSeverity } from '../../../verify/verdict/severity.
 import { buildBugEntry } from './bug-entry.js';
 import { type FoundBug, groupIntoBugs, wouldFail } from './bugs.js';
 import { closingLines } from './closing.js';
+import { findInputEffects, inputSummaryLines } from './input-summary.js';
 import { baselineLines, listLines } from './opening.js';
 import { outcomeHeading } from './outcome.js';
 import { outcomeDetails } from './outcome-details.js';
@@ -130,7 +131,8 @@ export class TextReport {
       ...warningLines(each, view),
     ]);
     const summary = verification.results.length > 0 ? closingLines(verification, view) : warnings;
-    return joinLines([...summary, '', ...heading, ...setupErrorDetails(stoppedBy, view)]);
+    const inputs = verification.baselineSummary ? [] : inputSummaryLines(findInputEffects(verification), view);
+    return joinLines([...inputs, ...summary, '', ...heading, ...setupErrorDetails(stoppedBy, view)]);
   }
 }
 

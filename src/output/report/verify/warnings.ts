@@ -4,13 +4,13 @@ import type { Question } from '../../../verify/compare/difference.js';
 import { groupBy } from '../../../verify/compare/groups.js';
 import { duplicatesEntry, orderPrefix } from '../../../verify/compare/roles/comparison-rules.js';
 import { multiDatabaseNames, qualifyTable } from '../../../verify/model/database-names.js';
-import type { BaselineWarning, ScheduleResult } from '../../../verify/model/result.js';
-import { listLine, suggestionLines } from './config-suggestion.js';
+import type { BaselineWarning, KeyWarning, ScheduleResult } from '../../../verify/model/result.js';
+import { listLine, suggestionLines, yamlText } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { knownText } from './known.js';
 import { inputText, rejectedRequestText } from './phrases.js';
 import { findStaleKnownBugs, type VerificationResult } from './verdict.js';
-import type { ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 
 export interface Warning {
   readonly code: BaselineWarning['kind'] | 'refused' | 'unused-entry';
@@ -20,6 +20,7 @@ export interface Warning {
 }
 
 const shownIds = 3;
+const longestKey = 80;
 
 export function warningLines({ sentence, details }: Omit<Warning, 'code'>, view: ReportView): string[] {
   return [...view.item(`! ${sentence}`, 0).map(view.paint.warning), ...details];
@@ -27,6 +28,7 @@ export function warningLines({ sentence, details }: Omit<Warning, 'code'>, view:
 
 export function formatBaselineWarning(warning: BaselineWarning, view: ReportView): Warning {
   const { advice } = view.words;
+  if (warning.kind === 'partition-key') return formatKeyWarning(warning, view);
   if (warning.kind === 'sent-again') {
     const line = view.code([listLine('ignore', [duplicatesEntry(warning.topic)], view)]);
     const details = [...view.prose(advice.markFails), ...line];
@@ -43,6 +45,25 @@ export function formatBaselineWarning(warning: BaselineWarning, view: ReportView
             'offsets: elsewhere',
           ];
   return { code: warning.kind, sentence, details: [...view.prose(text), ...suggestionLines({ lines: [line] }, view)] };
+}
+
+function formatKeyWarning({ kind, topic, keys, entity }: KeyWarning, view: ReportView): Warning {
+  const words = view.words.keyCheck;
+  const [one, other] = keys.flatMap((key) => (key === null ? [] : ellipsize(key, longestKey)));
+  const evidence = entity
+    ? [
+        words.sameRow(entity.inputs[0] + 1, entity.inputs[1] + 1, entity.table, ellipsize(entity.id, longestKey)),
+        one === undefined ? words.noKeys : other === undefined ? words.oneKey(one) : words.twoKeys(one, other),
+        words.useId,
+      ]
+    : [words.splitKey(one ?? '')];
+  const partitions = view.service.topics.find(({ name }) => name === topic)?.partitions ?? 1;
+  const lines = [
+    'topics:',
+    `  ${yamlText(topic)}: { ${partitions > 1 ? `partitions: ${partitions}, ` : ''}ordered: false }`,
+  ];
+  const details = [...view.prose(evidence.join(' ')), ...view.prose(words.accept), ...suggestionLines({ lines }, view)];
+  return { code: kind, sentence: words.heading(topic), details };
 }
 
 /** The warnings that are known only at the end of the run. */

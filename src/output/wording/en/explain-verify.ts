@@ -2,7 +2,7 @@
 export const verify = {
   concepts: {
     baseline:
-      'In verify, the run of your service without faults. It determines where faults are injected, and every later run is compared with it. The comparison misses bugs that also occur in the baseline.',
+      'In verify, the run of your service without faults. It determines where faults are injected, and every later run is compared with it. The comparison misses bugs that also occur in the baseline, so read the summary of each input, or add "expect" to the service file.',
     'side-effect':
       'In verify, an operation whose result outlives the process: a COMMIT that wrote data, a produce, an offset commit, a replication slot confirmation or an HTTP call. Faults are injected at the side effects of the baseline run.',
     'recovery-timeout':

@@ -19,6 +19,7 @@ export const verifyPage = {
   headings: {
     obstacle: 'Why verification stopped',
     bugs: 'Findings',
+    inputs: 'What each input did',
     map: 'Fault matrix',
     questions: 'Questions',
     warnings: 'Warnings and notes',

@@ -1,6 +1,7 @@
 import type { IgnoredItem, Place } from '../../../verify/compare/difference.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
+import { effects, expectations, keyCheck } from './verify-baseline.js';
 import { bug } from './verify-bug.js';
 import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
@@ -16,8 +17,11 @@ type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'known' |
 export const verify = {
   advice,
   bug,
+  effects,
   evidence,
+  expectations,
   fixes,
+  keyCheck,
   policies,
   story,
 
@@ -85,6 +89,8 @@ export const verify = {
     parked: (place: string) => `The service stopped retrying and saved the message in ${place}. This is a warning.`,
     reordered:
       'All inputs were processed, but events with the same key are out of order. This is a warning; "ordered: true" on the topic makes it a failure.',
+    parkedByOutage: (seconds: number) =>
+      `An outage of ${pluralize(seconds, 'second')} is enough to park every event that is retried throughout it.`,
     orderDemanded: 'Events with the same key are out of order in a topic that has "ordered: true".',
     interleaved:
       "Each input is processed in several transactions, and one input saw another's intermediate state. No sequential order of the inputs produces this final state. Your business rules may allow it, so this is a warning.",

@@ -19,6 +19,7 @@ export const verifyPage: VerifyPageWording = {
   headings: {
     obstacle: 'Почему проверка остановилась',
     bugs: 'Что найдено',
+    inputs: 'Что сделал каждый вход',
     map: 'Матрица сбоев',
     questions: 'Вопросы',
     warnings: 'Предупреждения и заметки',

@@ -1,6 +1,7 @@
 import type { VerifyWording } from '../en/verify.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
+import { effects, expectations, keyCheck } from './verify-baseline.js';
 import { bug } from './verify-bug.js';
 import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
@@ -17,8 +18,11 @@ const items = {
 export const verify = {
   advice,
   bug,
+  effects,
   evidence,
+  expectations,
   fixes,
+  keyCheck,
   policies,
   story,
 
@@ -88,6 +92,8 @@ export const verify = {
     parked: (place) => `Сервис прекратил ретраи, но сохранил сообщение (${place}). Это предупреждение.`,
     reordered:
       'Все входы обработаны, но события с одним ключом поменялись местами. Это предупреждение; с "ordered: true" у топика это будет ошибкой.',
+    parkedByOutage: (seconds) =>
+      `Достаточно ${seconds} с недоступности, чтобы попытки кончились у всех событий, которые всё это время ретраятся.`,
     orderDemanded: 'События с одним ключом поменялись местами, а топик в файле сервиса помечен как ordered.',
     interleaved:
       'Каждый вход обрабатывается в нескольких транзакциях, и один увидел промежуточное состояние другого. При последовательной обработке такой итог невозможен. Ваша бизнес-логика может его допускать, поэтому это предупреждение.',

@@ -82,7 +82,7 @@ export async function logIn(
 }
 
 /** Sets the credentials as query parameters, which override the URL's user and password. */
-function asRole(address: ServerAddress, { name, password }: RunRole): ServerAddress {
+export function asRole(address: ServerAddress, { name, password }: RunRole): ServerAddress {
   const [base, query] = address.connectionString.split(/\?(.*)/s);
   const parameters = new URLSearchParams(query);
   parameters.set('user', name);

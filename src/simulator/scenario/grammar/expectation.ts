@@ -1,4 +1,4 @@
-import { isScalar, isSeq } from 'yaml';
+import { isSeq } from 'yaml';
 import { limits } from '../../../common/base/limits.js';
 import type { Span } from '../../../common/model/diagnostic.js';
 import { OUTCOMES } from '../../../common/model/names.js';
@@ -12,6 +12,7 @@ import {
   scalarOr,
   withSpan,
 } from '../../../common/yaml/collections.js';
+import { expectedRow } from '../../../common/yaml/expected-row.js';
 import { spanOf } from '../../../common/yaml/reader.js';
 import {
   described,
@@ -36,28 +37,6 @@ const seedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
 
 /** A seed row: a list of values, or a mapping from columns to values. */
 export const row = listOr(list(seedValue), entries(text, seedValue));
-
-/** An expected column value, which must be written as PostgreSQL prints it. */
-const printedValue: typeof sqlValue = {
-  ...sqlValue,
-  read: (node, reader) => {
-    const read = sqlValue.read(node, reader);
-    const right = read?.sql != null && isScalar(node) && node.type === 'PLAIN' ? toPostgresSpelling(read.sql) : null;
-    if (read?.sql != null && right !== null)
-      reader.report('postgres-spelling', spanOf(node), { found: read.sql, right });
-    return read;
-  },
-};
-
-/** PostgreSQL's spelling of a YAML boolean or timestamp; null for any other value. */
-function toPostgresSpelling(value: string): string | null {
-  if (/^true$/i.test(value)) return 't';
-  if (/^false$/i.test(value)) return 'f';
-  const [, day, time] = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d(?:\.\d{1,6})?)Z$/.exec(value) ?? [];
-  return day === undefined || time === undefined ? null : `"${day} ${time.replace(/\.0+$/, '')}+00"`;
-}
-
-const expectedRow = listOr(list(printedValue), entries(text, printedValue));
 
 /** An expected record: its event id, or some of its fields. */
 export const record = scalarOr(

@@ -3,6 +3,7 @@
 import { hasFired } from '../../../../verify/verdict/severity.js';
 import { type Content, html, type Markup } from '../../html/template.js';
 import { coverageLines, ignoredItemLines } from '../closing.js';
+import { findInputEffects, groupInputs } from '../input-summary.js';
 import { hintText } from '../opening.js';
 import { setupErrorDetails } from '../setup-error.js';
 import { formatBaselineWarning, lateWarnings, questionLines } from '../warnings.js';
@@ -13,6 +14,15 @@ export function setupErrorMarkup(view: PageView): Content[] {
   const { stoppedBy } = view.results.ending;
   const lines = stoppedBy === null || stoppedBy === 'interrupt' ? [] : setupErrorDetails(stoppedBy, view);
   return lines.length > 0 ? [html`<div class="report-remark">${linesMarkup(lines)}</div>`] : [];
+}
+
+export function inputsMarkup(view: PageView): Content[] {
+  const { ending } = view.results;
+  const metCount = ending.baselineSummary ? view.service.expect?.length : 0;
+  return [
+    ...groupInputs(findInputEffects(ending), view).map(({ text }) => html`<p class="report-entry">${text}</p>`),
+    ...(metCount ? [html`<p>${signMarkup('passed', view)} ${view.words.expectations.met(metCount)}</p>`] : []),
+  ];
 }
 
 export function questionsMarkup(view: PageView): Content[] {

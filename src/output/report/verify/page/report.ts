@@ -9,7 +9,14 @@ import { explainIncompleteRun, verificationStatus } from '../verdict.js';
 import { bugCards } from './bug-cards.js';
 import { mapMarkup } from './map.js';
 import { type PageView, pageWordings } from './page-view.js';
-import { coverageMarkup, ignoredItemsMarkup, questionsMarkup, setupErrorMarkup, warningsMarkup } from './remarks.js';
+import {
+  coverageMarkup,
+  ignoredItemsMarkup,
+  inputsMarkup,
+  questionsMarkup,
+  setupErrorMarkup,
+  warningsMarkup,
+} from './remarks.js';
 
 export function reportMarkup(view: PageView): Markup {
   const { page, lang, title } = view;
@@ -17,6 +24,7 @@ export function reportMarkup(view: PageView): Markup {
   const contents = {
     obstacle: setupErrorMarkup(view),
     bugs: baselineSummary ? bugCards(baselineSummary, view) : [],
+    inputs: inputsMarkup(view),
     map: baselineSummary ? mapMarkup(baselineSummary, view) : [],
     questions: questionsMarkup(view),
     warnings: warningsMarkup(view),

@@ -13,3 +13,6 @@ input:
       post: /orders
       json: { id: o2, customer: ben, total: 25 }
       idempotent: true
+expect:
+  - sql: SELECT order_id FROM order_activity ORDER BY order_id
+    rows: [[o1], [o2]]

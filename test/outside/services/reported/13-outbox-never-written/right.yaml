@@ -14,3 +14,5 @@ input:
       post: /sales
       json: { id: s2, shop: south, amount: 15 }
       idempotent: true
+expect:
+  - { topic: shop-totals, count: 2 }

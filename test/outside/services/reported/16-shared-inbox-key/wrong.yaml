@@ -13,3 +13,6 @@ input:
       topic: purchases
       key: anna
       value: { event_id: p2, customer: anna, total: 50 }
+expect:
+  - sql: SELECT due, points FROM balances FULL JOIN loyalty USING (customer)
+    rows: [{ due: 80, points: 8 }]

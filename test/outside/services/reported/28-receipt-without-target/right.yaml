@@ -18,3 +18,5 @@ input:
       post: /tasks/cancel
       json: { session: s1, task: t2, request_key: k1 }
       idempotent: true
+expect:
+  - { topic: task-events, count: 2 }

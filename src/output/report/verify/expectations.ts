@@ -1,0 +1,104 @@
+// Reports the results of the `expect` items.
+
+import { present } from '../../../common/base/assert.js';
+import { durationText } from '../../../common/text/duration.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import { qualifyStatement } from '../../../verify/model/database-names.js';
+import { isViolation, type UnmetExpectation } from '../../../verify/model/expectations.js';
+import { watchTimes } from '../../../verify/model/timing.js';
+import { serviceLimits } from '../../../verify/service-file/limits.js';
+import type { Expectation, ExpectedRow, QueryExpectation } from '../../../verify/service-file/service.js';
+import type { CaseResult } from '../reporters/result.js';
+import type { VerificationResult } from './verdict.js';
+import { ellipsize, type ReportView } from './view.js';
+
+const displayLimits = { sql: 200, row: 300 };
+
+export function explainUnmetExpectations(unmet: readonly UnmetExpectation[], view: ReportView) {
+  const { service, lang } = view;
+  const words = view.words.expectations;
+  const isValid = unmet.every(isViolation);
+  const evidence = unmet.flatMap((each) => {
+    const expectation = present(service.expect?.[each.index], 'expectation');
+    return [
+      ...view.item(`${service.file}:${expectation.line}: ${expectationName(expectation, view)}`),
+      ...problemTexts(expectation, each, view).flatMap((text) => view.data(text)),
+    ];
+  });
+  const lateWork = [words.lateWork(durationText(watchTimes(service).baseline, lang))] as const;
+  return { what: isValid ? words.violated(unmet.length) : words.invalid, evidence, advice: isValid ? [lateWork] : [] };
+}
+
+/** Creates one test case per item, or none if the baseline ended before they were checked. */
+export function expectationCases({ baselineSummary, stoppedBy }: VerificationResult, view: ReportView): CaseResult[] {
+  const error = stoppedBy === 'interrupt' ? null : stoppedBy?.setupError;
+  const unmet = error?.kind === 'unmet-expectations' ? error.unmet : [];
+  if (!baselineSummary && unmet.length === 0) return [];
+  return (view.service.expect ?? []).map((expectation, index) => {
+    const name = escapeControlChars(`expect-${index + 1}: ${expectationName(expectation, view)}`);
+    const testCase = { name, file: view.subject.invocation.target, snapshot: null };
+    const problem = unmet.find((each) => each.index === index);
+    if (!problem) return { ...testCase, status: 'passed', findings: [] };
+    const text = problemTexts(expectation, problem, view).map(escapeControlChars).join('\n');
+    const finding = { code: 'expectation', line: expectation.line, text, frame: [], causeKey: name } as const;
+    return { ...testCase, status: isViolation(problem) ? 'failed' : 'invalid', findings: [finding] };
+  });
+}
+
+function expectationName(expectation: Expectation, { words }: ReportView): string {
+  if (expectation.kind === 'events') return words.expectations.topic(expectation.topic);
+  return qualifyStatement(
+    expectation.database,
+    ellipsize(expectation.sql.replace(/\s+/g, ' ').trim(), displayLimits.sql),
+  );
+}
+
+function problemTexts(expectation: Expectation, problem: UnmetExpectation, view: ReportView): string[] {
+  const words = view.words.expectations;
+  switch (problem.kind) {
+    case 'events':
+      return [words.eventCount(expectation.count, problem.count)];
+    case 'rows':
+      return expectation.kind === 'query' ? rowTexts(expectation, problem, view) : [];
+    case 'error':
+      return [words.error(problem.code, ellipsize(problem.message, displayLimits.row))];
+    case 'timeout':
+      return [words.timeout(durationText(serviceLimits.queryMilliseconds, view.lang))];
+    case 'unknown-column':
+      return [words.unknownColumn(problem.column, problem.columns.join(', '))];
+    case 'column-count':
+      return [words.columnCount(problem.count, problem.columns.join(', '))];
+  }
+}
+
+function rowTexts(
+  expected: QueryExpectation,
+  { columns, rows, count, firstDifference }: Extract<UnmetExpectation, { kind: 'rows' }>,
+  { words: { expectations: words } }: ReportView,
+): string[] {
+  const [expectedRow, foundRow] = [expected.rows?.[firstDifference], rows[firstDifference]];
+  const cells: ExpectedRow = expectedRow ?? columns.map((column) => ({ column, value: null }));
+  const found = cells.map((cell, at) => ({
+    ...cell,
+    value: foundRow?.[expectedRow && cell.column !== undefined ? columns.indexOf(cell.column) : at] ?? null,
+  }));
+  const mayBeMisordered = count > 1 && count === expected.count && !/\border\s+by\b/i.test(expected.sql);
+  return [
+    ...(count === expected.count ? [] : [words.rowCount(expected.count, count)]),
+    ...(expectedRow ? [words.expectedRow(firstDifference + 1, rowText(expectedRow))] : []),
+    ...(foundRow ? [words.foundRow(firstDifference + 1, rowText(found))] : []),
+    ...(mayBeMisordered ? [words.needsOrder] : []),
+    ...(!expected.rows && count === 1 && columns.join() === 'count' ? [words.countsRows(expected.count)] : []),
+  ];
+}
+
+/** Formats a row as it would be written under `rows`. */
+function rowText(row: ExpectedRow): string {
+  const quote = (text: string) =>
+    /^(?!(?:null|true|false|-)$)[\p{L}\w.-]+$/iu.test(text) ? text : JSON.stringify(text);
+  const cells = row.map(
+    ({ column, value }) => (column === undefined ? '' : `${quote(column)}: `) + (value === null ? '~' : quote(value)),
+  );
+  const text = ellipsize(cells.join(', '), displayLimits.row);
+  return row[0]?.column === undefined ? `[${text}]` : `{ ${text} }`;
+}

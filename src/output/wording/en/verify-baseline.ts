@@ -1,0 +1,53 @@
+import { pluralize } from './pluralize.js';
+
+const changes = { insert: 'inserted into', update: 'updated in', delete: 'deleted from' };
+
+/** Messages for the summary of what each input did. */
+export const effects = {
+  heading: 'What each input did in the baseline:',
+  rows: (count: number, change: keyof typeof changes, table: string) =>
+    `${pluralize(count, 'row')} ${changes[change]} ${table}`,
+  otherRows: (count: number) => `${pluralize(count, 'other row')} changed`,
+  events: (count: number, topic: string) => `${pluralize(count, 'event')} in ${topic}`,
+  calls: (count: number, stub: string) => `${pluralize(count, 'call')} to ${stub}`,
+  noRows: 'no row changed',
+  noEvent: 'no event',
+  each: (input: string) => `${input} (each)`,
+  moreInputs: (count: number) => `Use --verbose to see ${pluralize(count, 'more input')}.`,
+};
+
+export const expectations = {
+  met: (count: number) => `The baseline meets ${count === 1 ? 'the expectation' : `all ${count} expectations`}.`,
+  violated: (count: number) => `The baseline fails ${pluralize(count, 'expectation')}, so no faults were injected.`,
+  invalid: 'an item in "expect" is invalid.',
+  topic: (topic: string) => `events in ${topic}`,
+  eventCount: (expected: number, found: number) => `Expected ${pluralize(expected, 'event')}, found ${found}.`,
+  rowCount: (expected: number, found: number) => `Expected ${pluralize(expected, 'row')}, found ${found}.`,
+  expectedRow: (number: number, row: string) => `Expected row ${number}: ${row}`,
+  foundRow: (number: number, row: string) => `Actual row ${number}:   ${row}`,
+  needsOrder: 'Rows are compared in order, and the query has no ORDER BY.',
+  countsRows: (count: number) => `"count" is the number of rows. To check the value, write "rows: [[${count}]]".`,
+  error: (code: string, message: string) => `PostgreSQL error ${code}: ${message}`,
+  timeout: (duration: string) => `The query did not finish within ${duration}.`,
+  unknownColumn: (column: string, columns: string) =>
+    `The result has no column "${column}". Its columns are: ${columns}.`,
+  columnCount: (count: number, columns: string) =>
+    `An expected row has ${pluralize(count, 'value')}, but the columns of the result are: ${columns}.`,
+  lateWork: (duration: string) =>
+    `The idle service was watched for ${duration}. If it does this work later, increase "watch-time".`,
+};
+
+export const keyCheck = {
+  heading: (topic: string) =>
+    `Events of one entity can land in different partitions of ${topic}, so a consumer may read them out of order.`,
+  sameRow: (first: number, second: number, table: string, id: string) =>
+    `Inputs ${first} and ${second} both changed the row ${id} in ${table}, and produced events about it.`,
+  noKeys: 'These events have no key.',
+  oneKey: (key: string) => `One has the key "${key}", and the other has no key.`,
+  twoKeys: (first: string, second: string) => `Their keys are "${first}" and "${second}".`,
+  useId: "Use the entity's id as the key.",
+  splitKey: (key: string) =>
+    `Events with the key "${key}" went to different partitions. Use a partitioner that hashes the key.`,
+  accept:
+    'If their order does not matter, or the topic will always have one partition, turn this check off for the topic.',
+};

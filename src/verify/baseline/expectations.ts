@@ -1,0 +1,42 @@
+// Checks the `expect` items of a service file.
+
+import { present } from '../../common/base/assert.js';
+import type { DatabaseGroup } from '../database/database-group.js';
+import type { QueryResult, UnmetExpectation } from '../model/expectations.js';
+import type { State } from '../model/state.js';
+import type { ExpectedRow, QueryExpectation, Service } from '../service-file/service.js';
+
+export async function checkExpectations(
+  { expect = [] }: Service,
+  { records }: State,
+  databases: DatabaseGroup | null,
+): Promise<UnmetExpectation[]> {
+  const unmet: UnmetExpectation[] = [];
+  for (const [index, each] of expect.entries()) {
+    if (each.kind === 'events') {
+      const count = records.filter(({ topic }) => topic === each.topic).length;
+      if (count !== each.count) unmet.push({ index, kind: 'events', count });
+    } else {
+      const problem = compareResult(index, each, await present(databases, 'database').query(each.database, each.sql));
+      if (problem) unmet.push(problem);
+    }
+  }
+  return unmet;
+}
+
+function compareResult(index: number, expected: QueryExpectation, result: QueryResult): UnmetExpectation | null {
+  if (result.kind !== 'rows') return { index, ...result };
+  const { columns } = result;
+  const rows = expected.rows ?? [];
+  const unknown = rows.flat().find(({ column }) => column !== undefined && !columns.includes(column))?.column;
+  if (unknown !== undefined) return { index, kind: 'unknown-column', column: unknown, columns };
+  const misfit = rows.find((row) => row[0]?.column === undefined && row.length !== columns.length);
+  if (misfit) return { index, kind: 'column-count', count: misfit.length, columns };
+  const differs = (row: ExpectedRow, rowIndex: number) =>
+    row.some(
+      ({ column, value }, at) => value !== result.rows[rowIndex]?.[column === undefined ? at : columns.indexOf(column)],
+    );
+  const differing = rows.findIndex(differs);
+  if (differing < 0 && result.count === expected.count) return null;
+  return { index, ...result, firstDifference: differing < 0 ? rows.length : differing };
+}

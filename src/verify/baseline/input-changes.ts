@@ -1,0 +1,69 @@
+// What each input of the baseline did, taken from the states before and after it.
+
+import type { LogRecord } from '../../common/model/record.js';
+import type { Row } from '../../common/model/sql.js';
+import { groupBy } from '../compare/groups.js';
+import type { Roles } from '../compare/roles/roles.js';
+import type { InputEffects } from '../model/input-effects.js';
+import type { Call, State, Table } from '../model/state.js';
+
+export interface NetRowChange {
+  readonly table: Table;
+  readonly before: Row | null;
+  readonly after: Row | null;
+}
+
+export interface InputChanges {
+  readonly rows: readonly NetRowChange[];
+  readonly records: readonly LogRecord[];
+  readonly calls: readonly Call[];
+}
+
+/** The first checkpoint precedes the first input. Tables with only background or library data are left out. */
+export function findInputChanges(checkpoints: readonly { readonly state: State }[], roles: Roles): InputChanges[] {
+  const skipped = roles.tablesWithRole('background', 'tooling');
+  return checkpoints.slice(1).map(({ state }, at) => {
+    const previous = checkpoints[at]?.state ?? state;
+    return {
+      rows: state.tables
+        .filter(({ name }) => !skipped.includes(name))
+        .flatMap((table) => diffRows(table, previous.tables.find(({ name }) => name === table.name)?.rows ?? [])),
+      records: state.records.slice(previous.records.length),
+      calls: state.calls.slice(previous.calls.length),
+    };
+  });
+}
+
+export const primaryKeyText = ({ columns }: Table, row: Row): string =>
+  JSON.stringify(row.filter((_, at) => columns[at]?.isKey));
+
+/** In a table without a primary key, a removed row and an added row count as one update. */
+function diffRows(table: Table, oldRows: readonly Row[]): NetRowChange[] {
+  if (table.rows === oldRows) return [];
+  const unmatched = groupBy(oldRows, (row) => JSON.stringify(row));
+  const added = table.rows.filter((row) => !unmatched.get(JSON.stringify(row))?.pop());
+  const removed = groupBy([...unmatched.values()].flat(), (row) => primaryKeyText(table, row));
+  const written = added.map((after) => ({
+    table,
+    before: removed.get(primaryKeyText(table, after))?.pop() ?? null,
+    after,
+  }));
+  return [...written, ...[...removed.values()].flat().map((before) => ({ table, before, after: null }))];
+}
+
+/** Lists business tables before inboxes and outboxes. */
+export function countEffects({ rows, records, calls }: InputChanges, roles: Roles): InputEffects {
+  const rank = ({ table: { name } }: NetRowChange) => Number(roles.holdsOnlyMessages({ kind: 'table', name }));
+  const changeOf = ({ before, after }: NetRowChange) => (before ? (after ? 'update' : 'delete') : 'insert');
+  const byTable = groupBy(
+    rows.toSorted((one, other) => rank(one) - rank(other)),
+    ({ table }) => table.name,
+  );
+  return {
+    rows: [...byTable].flatMap(([table, own]) =>
+      [...groupBy(own, changeOf)].map(([change, { length }]) => ({ table, change, count: length })),
+    ),
+    events: [...groupBy(records, ({ topic }) => topic)].map(([topic, { length }]) => ({ topic, count: length })),
+    calls: [...groupBy(calls, ({ stub }) => stub)].map(([stub, { length }]) => ({ stub, count: length })),
+  };
+}

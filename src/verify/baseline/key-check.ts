@@ -1,0 +1,107 @@
+// Finds events of one entity that can land in different partitions. No schedule would show their reordering, because
+// a consumer under test keeps up with all partitions.
+
+import type { LogRecord } from '../../common/model/record.js';
+import { type Entry, type Leaf, recordEntry, rowEntry } from '../compare/entries.js';
+import { groupBy } from '../compare/groups.js';
+import { findRowReference } from '../compare/roles/entities.js';
+import { isIgnoredRole } from '../compare/roles/role.js';
+import type { Roles } from '../compare/roles/roles.js';
+import type { KeyWarning } from '../model/result.js';
+import { type InputChanges, type NetRowChange, primaryKeyText } from './input-changes.js';
+
+/** One input's change to a row, and its events that contain the row's identifier. */
+interface PublishedChange {
+  readonly input: number;
+  readonly change: NetRowChange;
+  readonly id: string;
+  readonly events: readonly { readonly key: string | null; readonly entry: Entry }[];
+}
+
+/** How many of one input's rows and events are checked. Each row is compared with each event. */
+const maxItems = 100;
+
+/** Returns at most one warning per topic. */
+export function checkKeys(
+  inputs: readonly InputChanges[],
+  roles: Roles,
+  skippedTopics: readonly string[] = [],
+): KeyWarning[] {
+  const byTopic = groupBy(
+    inputs.flatMap(({ records }) => records),
+    ({ topic }) => topic,
+  );
+  return [...byTopic]
+    .filter(([name]) => !skippedTopics.includes(name) && roles.kindOf({ kind: 'topic', name }) === 'work')
+    .flatMap(([topic, records]) => findSplitKey(topic, records) ?? findSplitEntity(topic, inputs, roles) ?? []);
+}
+
+/** Detects a partitioner that ignores the key. */
+function findSplitKey(topic: string, records: readonly LogRecord[]): KeyWarning | null {
+  for (const [key, own] of groupBy(records, (record) => record.key))
+    if (key && own.some(({ partition }) => partition !== own[0]?.partition))
+      return { kind: 'partition-key', topic, keys: [key, key], entity: null };
+  return null;
+}
+
+function findSplitEntity(topic: string, inputs: readonly InputChanges[], roles: Roles): KeyWarning | null {
+  const latest = new Map<string, PublishedChange>();
+  for (const later of inputs.flatMap((changes, input) => findPublishedChanges(topic, input, changes, roles))) {
+    const { table, before, after } = later.change;
+    const rowKey = `${table.name} ${primaryKeyText(table, after ?? before ?? [])}`;
+    const earlier = latest.get(rowKey);
+    latest.set(rowKey, later);
+    if (earlier?.id !== later.id) continue;
+    if (later.events.some(({ key }) => key !== null && earlier.events.some((other) => other.key === key))) continue;
+    const keys = [earlier.events[0]?.key ?? null, later.events[0]?.key ?? null] as const;
+    if (keys.includes(null) || dependsOnOrder(earlier, later, roles)) {
+      const entity = { table: table.name, id: later.id, inputs: [earlier.input, later.input] } as const;
+      return { kind: 'partition-key', topic, keys, entity };
+    }
+  }
+  return null;
+}
+
+function findPublishedChanges(
+  topic: string,
+  input: number,
+  { rows, records }: InputChanges,
+  roles: Roles,
+): PublishedChange[] {
+  const candidates = records
+    .filter((record) => record.topic === topic)
+    .slice(0, maxItems)
+    .map((record) => ({ key: record.key, entry: recordEntry(record) }));
+  const isBusinessData = ({ table }: NetRowChange) => {
+    const place = { kind: 'table', name: table.name } as const;
+    return !roles.holdsOnlyMessages(place) && !isIgnoredRole(roles.placeRole(place, table));
+  };
+  return rows
+    .filter(isBusinessData)
+    .slice(0, maxItems)
+    .flatMap((change) => {
+      const row = rowEntry(change.table, change.after ?? change.before ?? []);
+      const ids = candidates.map(({ entry }) => findRowReference(entry, row));
+      const id = ids.find((each) => each !== null);
+      return id ? { input, change, id, events: candidates.filter((_, at) => ids[at] !== null) } : [];
+    });
+}
+
+/**
+ * Whether a consumer would get a different result from the events in reverse order. Two orders that only subtract from
+ * one product's stock commute, so they may have different keys.
+ */
+function dependsOnOrder(earlier: PublishedChange, later: PublishedChange, roles: Roles): boolean {
+  const { table, before, after } = later.change;
+  if (!before || !after) return true;
+  const [oldRow, newRow] = [rowEntry(table, before), rowEntry(table, after)];
+  const fieldsWith = ({ events }: PublishedChange, cell: Leaf | undefined) =>
+    events.flatMap(({ entry }) => entry.leaves.flatMap(({ field, text }) => (text === cell?.text ? field : [])));
+  return newRow.leaves.some((cell) => {
+    const old = oldRow.leaves.find(({ path }) => path === cell.path);
+    if (old?.text === cell.text || isIgnoredRole(roles.fieldRole(newRow, cell))) return false;
+    if (cell.type === 'time' || cell.column?.type.startsWith('timestamp')) return false;
+    // A number matters only if the events carry its value, rather than an increment.
+    return cell.type !== 'number' || fieldsWith(later, cell).some((field) => fieldsWith(earlier, old).includes(field));
+  });
+}

@@ -1,0 +1,29 @@
+// Decides whether an event is about a row.
+
+import type { Entry, Leaf } from '../entries.js';
+import { isIdName } from './names.js';
+
+/**
+ * Returns the row's identifier, such as `id=o1`, if the event contains it. That is the primary key, or else a unique id
+ * column, as in a table with a surrogate key.
+ */
+export function findRowReference(event: Entry, row: Entry): string | null {
+  const cells = row.leaves.filter(({ field, column, text }) => field === column?.name && text !== null);
+  // A number may equal an amount or a version by chance.
+  const isIdField = ({ name }: Leaf, cell: Leaf) =>
+    isIdName(name) || name === cell.name || row.place.name.includes(name);
+  const isInEvent = (cell: Leaf) =>
+    event.leaves.some((leaf) => leaf.text === cell.text && (/\D/.test(leaf.text ?? '') || isIdField(leaf, cell)));
+  const isUnique = ({ name, text }: Leaf) => {
+    const at = row.table?.columns.findIndex((each) => each.name === name) ?? -1;
+    return (row.table?.rows ?? []).filter((each) => each[at] === text).length <= 1;
+  };
+  const key = cells.filter(({ column }) => column?.isKey);
+  const id = key.every(isInEvent)
+    ? key
+    : cells
+        .filter((cell) => !key.includes(cell) && !cell.column?.references && isIdName(cell.name))
+        .filter((cell) => isInEvent(cell) && isUnique(cell))
+        .slice(0, 1);
+  return id.length > 0 ? id.map(({ name, text }) => `${name}=${text}`).join(', ') : null;
+}

@@ -1,0 +1,21 @@
+import { list, mapping, withSpan } from '../../common/yaml/collections.js';
+import { expectedRow } from '../../common/yaml/expected-row.js';
+import { integer, type Read, text } from '../../common/yaml/rules.js';
+import { topicName } from './grammar-input.js';
+import { key } from './grammar-keys.js';
+
+export const expectation = mapping({
+  topic: key(
+    'The topic in which to count the events that the service produced. Input records are not counted.',
+    topicName,
+  ),
+  sql: key('A query to run in a read-only transaction.', text),
+  database: key('The entry in "databases" to query. Required if there are several.', text),
+  count: key('The number of events in the topic, or of rows that the query must return.', integer(0, 1_000_000)),
+  rows: key(
+    'The rows that the query must return, in order. Write values as PostgreSQL prints them, and NULL as "~".',
+    withSpan(list(expectedRow)),
+  ),
+});
+
+export type ParsedExpectation = Read<typeof expectation>;

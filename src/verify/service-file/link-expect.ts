@@ -1,0 +1,44 @@
+import type { Reader } from '../../common/yaml/reader.js';
+import type { ParsedExpectation } from './grammar-expect.js';
+import type { DatabaseLinker } from './link-databases.js';
+import type { Expectation } from './service.js';
+import { expectationProblems, expected } from './texts.js';
+
+interface ExpectationScope {
+  readonly reader: Reader;
+  readonly databases: DatabaseLinker;
+  readonly hasPostgres: boolean;
+}
+
+const comments = /--.*|\/\*[\s\S]*?\*\//g;
+const queryStart = /^[\s(]*(?:select|with|values|table)\b/i;
+
+/** Returns undefined after reporting an error. */
+export function linkExpectation(parsed: ParsedExpectation, scope: ExpectationScope): Expectation | undefined {
+  const { topic, sql, database, count, rows, span } = parsed;
+  const { reader, databases, hasPostgres } = scope;
+  // A key with an error looks like a missing key.
+  if (reader.hasErrorIn(span)) return undefined;
+  const line = reader.lineOf(parsed);
+  if (topic && !sql) {
+    const misplaced = rows ?? database;
+    if (misplaced || !count) return reader.wrongValue(misplaced?.span ?? span, expectationProblems.eventCount);
+    return { kind: 'events', line, topic: topic.value, count: count.value };
+  }
+  if (topic || !sql) return reader.wrongValue(span, expected.oneOf(['topic', 'sql']));
+  if (!hasPostgres) return reader.wrongValue(sql.span, expectationProblems.noPostgres);
+  if (!queryStart.test(sql.value.replace(comments, ' '))) return reader.wrongValue(sql.span, expectationProblems.query);
+  const template = /\$\{(?:saved|env)\.[^}]*\}/.exec(reader.text.slice(span.start, span.end));
+  if (template) {
+    const start = span.start + template.index;
+    return reader.wrongValue({ start, end: start + template[0].length }, expectationProblems.noTemplate);
+  }
+  const rowCount = count?.value ?? rows?.value.length;
+  if (rowCount === undefined || (count && rows)) return reader.wrongValue(span, expected.oneOf(['rows', 'count']));
+  const name = databases.resolveForCommand(database);
+  if (name === null) return reader.wrongValue(database?.span ?? span, expectationProblems.database(databases.names));
+  const expectedRows = rows?.value.map((row) =>
+    row.map((cell) => ('name' in cell ? { column: cell.name.value, value: cell.value.sql } : { value: cell.sql })),
+  );
+  return { kind: 'query', line, sql: sql.value, database: name ?? null, count: rowCount, rows: expectedRows ?? null };
+}
