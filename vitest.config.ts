@@ -11,6 +11,7 @@ const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
 /** The files that verify running services in real time. */
 const verifications = [
   'test/cli/commands/verify/{loop,own-files,verify}.test.ts',
+  'test/library/verify-service.test.ts',
   'test/project/docs/verify-commands.test.ts',
   'test/releases/service.test.ts',
   'test/verify/{busy,cases,launch}/*.test.ts',

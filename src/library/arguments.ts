@@ -47,7 +47,7 @@ export function stringCheck(expected: string, isValid: (text: string) => boolean
 
 export const checkPostgres = stringCheck(
   '"local" or a string such as "postgres://user:password@host/database"',
-  (text) => text === 'local' || /^\s*postgres(?:ql)?:\/\//i.test(text),
+  (text) => text === 'local' || /^\s*postgres(?:ql)?:\/\//.test(text),
 );
 
 /** The range is inclusive. */

@@ -35,6 +35,13 @@ export type JobReport<Result> = { readonly result: Result } | { readonly failure
  */
 const exitMilliseconds = 3000;
 
+/** All reapers share one `exit` listener, because Node prints a warning at more than ten. */
+const exitCleanups = new Set<() => void>();
+
+function runExitCleanups(): void {
+  for (const cleanUp of exitCleanups) cleanUp();
+}
+
 /**
  * Kills child processes and removes their directories no matter how this process exits. A separate process does the
  * cleanup.
@@ -64,7 +71,8 @@ export class ProcessReaper {
     this.#ended = new Promise((done) => this.#child.on('exit', done).on('error', done));
     this.#child.stdin.on('error', () => {});
     if (!plan.job) this.#unref();
-    process.on('exit', this.#onExit);
+    if (exitCleanups.size === 0) process.on('exit', runExitCleanups);
+    exitCleanups.add(this.#onExit);
   }
 
   /** Waits for the job's start result. Call this once, right after the constructor. */
@@ -102,7 +110,8 @@ export class ProcessReaper {
     this.#child.ref();
     this.#child.stdin.end();
     await this.#ended;
-    process.off('exit', this.#onExit);
+    exitCleanups.delete(this.#onExit);
+    if (exitCleanups.size === 0) process.off('exit', runExitCleanups);
     removeFolder(this.#plan.folder);
   }
 

@@ -73,8 +73,10 @@ function toResult(result: ExplorationWithToken, warnings: string): ExplorationRe
   const { scenario, variant, bound, complete, schedules, ends, unavoidable, skippedSteps, counterexample } =
     explorationDocument(result);
   const violated = violatedInvariants(result.exploration);
+  const { invariants, customInvariants } = result.exploration.branch;
+  const isTested = complete && ends.length > 0 && invariants.length + customInvariants.length > 0;
   return {
-    verdict: violated.length > 0 ? 'violated' : complete && ends.length > 0 ? 'held' : 'inconclusive',
+    verdict: violated.length > 0 ? 'violated' : isTested ? 'held' : 'inconclusive',
     violated,
     scenario,
     variant,

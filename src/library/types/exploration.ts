@@ -12,7 +12,7 @@ export interface ExploreOptions
   readonly maxFaults?: number | undefined;
   /** How many of those faults may be crashes. Default: all. */
   readonly crashes?: number | undefined;
-  /** The number of instances of each process. Default: 1. */
+  /** The minimum number of concurrent instances of a process. Default: 1. */
   readonly processes?: number | undefined;
   /** When to stop an unfinished search. Default: 10,000 schedules, or one minute with `postgres`. */
   readonly budget?: { readonly schedules: number } | { readonly milliseconds: number } | undefined;
@@ -20,7 +20,10 @@ export interface ExploreOptions
 
 /** Except for `verdict`, `violated`, `text` and `notes`, the properties come from `inbox-sim explore --format json`. */
 export interface ExplorationResult {
-  /** `held` needs a complete search. A deliberately buggy variant is `violated`, although the command exits with 0. */
+  /**
+   * `held` needs a complete search and at least one invariant. A deliberately buggy variant is `violated`, although the
+   * command exits with 0.
+   */
   readonly verdict: 'held' | 'violated' | 'inconclusive';
   /** The violated invariants, except those that a correct built-in variant does not guarantee. */
   readonly violated: readonly string[];

@@ -1,0 +1,57 @@
+// Runs the examples of docs/library.md in each test runner, with the tarball installed.
+
+import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { codeBlocks, readText, root } from '../../project/docs/pages.js';
+import { pack } from '../../support/npm.js';
+import { User } from './user.js';
+
+const user = new User(realpathSync(mkdtempSync(join(tmpdir(), 'inbox-sim-library-'))));
+const examples = codeBlocks(readText('docs/library.md'), 'js');
+
+const imports = `
+import assert from 'node:assert';
+import { assertScenario, exploreScenario, validateScenario, verifyService as verify } from 'inbox-sim';
+// The result must not depend on the servers that this machine runs.
+const verifyService = (file, options) => verify(file, { ...options, allowDataRisks: true });
+`;
+
+beforeAll(async () => {
+  cpSync(join(root, 'test/project/example'), user.cwd, { recursive: true });
+  const { tarball } = await pack(user.cwd);
+  await user.run(`npm install --save-dev --no-audit --no-fund --prefer-offline "${tarball}" jest@30`);
+  const processes = { shop: `node "${join(root, 'test/support/services/shop.mjs')}" right` };
+  const input = [{ send: { topic: 'orders', value: { id: 'e1', product: 'tea', amount: 2 } } }];
+  user.write('service.yaml', JSON.stringify({ processes, input }));
+});
+afterAll(() => rmSync(user.cwd, { recursive: true, force: true }));
+
+function writeTests(name: string, runner: string): void {
+  user.write(name, [`import { test } from '${runner}';`, imports, ...examples].join('\n'));
+}
+
+describe.concurrent('the library works in', () => {
+  const passed = { success: true, numPassedTests: 4 };
+
+  test('vitest', async () => {
+    writeTests('in-vitest.test.js', 'vitest');
+    expect(JSON.parse(await user.run('vitest run in-vitest --reporter=json --test-timeout=180000'))).toMatchObject(
+      passed,
+    );
+  });
+
+  test('node:test', async () => {
+    writeTests('in-node.test.js', 'node:test');
+    expect(await user.run('node --test --test-reporter=tap in-node.test.js')).toContain(
+      `# pass ${passed.numPassedTests}`,
+    );
+  });
+
+  test('Jest', async () => {
+    writeTests('in-jest.test.js', '@jest/globals');
+    const command = 'NODE_OPTIONS=--experimental-vm-modules jest in-jest --json --testTimeout=180000';
+    expect(JSON.parse(await user.run(command))).toMatchObject(passed);
+  });
+});

@@ -1,0 +1,30 @@
+// The public API is supported for good. Review a changed snapshot as a compatibility decision: it may only gain
+// exports, optional options and result properties.
+
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { expect, test } from 'vitest';
+
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8').replaceAll('\r', '');
+
+const manifest: { exports: Record<string, { types?: string }> } = JSON.parse(read('package.json'));
+const entries = Object.values(manifest.exports).flatMap(({ types }) => (types ? posix.normalize(types) : []));
+
+/** Follows imports only within the library. The trace schema and `test/releases` hold the types of the trace. */
+function collectDeclarations(entry: string): string {
+  const files = new Set([entry]);
+  const sections: string[] = [];
+  for (const file of files) {
+    const code = read(file).replaceAll(/^ *\/\*\*.*?\*\/\n/gms, '');
+    sections.push(`// ${file}\n${code}`);
+    for (const [, name] of code.matchAll(/['"](\.[^'"]+)\.js['"]/g)) {
+      const imported = posix.join(posix.dirname(file), `${name}.d.ts`);
+      if (imported.startsWith('dist/types/library/')) files.add(imported);
+    }
+  }
+  return sections.join('\n');
+}
+
+test.each(entries)('%s declares the supported API', async (entry) => {
+  await expect(collectDeclarations(entry)).toMatchFileSnapshot(`public-types/${posix.basename(entry, '.d.ts')}.txt`);
+});
