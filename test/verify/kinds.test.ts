@@ -18,7 +18,7 @@ const input: TimelineEvent = { at: 0, kind: 'input', index: 0, isRepeat: false }
 const restart: TimelineEvent = { at: 0, kind: 'service', what: 'stopped' };
 const commit = (kind: 'insert' | 'update') =>
   ({ at: 0, kind: 'commit', rows: [{ table: 'outbox', kind, before: null, after: [] }] }) as TimelineEvent;
-const overlap = (way: 'race' | 'backlog', copies: 1 | 2 = 1): Feed => ({
+const overlap = (way: 'race' | 'backlog' | 'spaced', copies: 1 | 2 = 1): Feed => ({
   way,
   inputs: [0, 1],
   copies,
@@ -26,6 +26,10 @@ const overlap = (way: 'race' | 'backlog', copies: 1 | 2 = 1): Feed => ({
 });
 const outage = (end: NonNullable<Observations['outage']>['end']) => ({
   outage: { end, attempts: 2, milliseconds: 9000, eventCount: 0 },
+});
+const stalled = (backlog: NonNullable<Observations['backlog']>, hasBlockedOthers = false) => ({
+  feed: overlap('spaced'),
+  observations: { backlog, stall: { milliseconds: 4000, hasBlockedOthers } },
 });
 const boundedOutage: Evidence = { kind: 'tested', bound: { name: 'outage', attempts: 2, milliseconds: 9000 } };
 
@@ -56,6 +60,32 @@ test.each<[Schedule['kind'], string, Partial<RunRecord> & { feed?: Feed }, Evide
     { observations: { hold: { end: 'timeout', milliseconds: 7000 } } },
     { kind: 'tested', bound: { name: 'hold', milliseconds: 7000 } },
   ],
+  [
+    'hold',
+    'had no backlog',
+    { feed: overlap('backlog'), observations: { backlog: 'timeout', hold: { end: 'timeout', milliseconds: 7000 } } },
+    notTested({ name: 'no-backlog' }),
+  ],
+  [
+    'hold',
+    'killed a consumer with a long session',
+    {
+      observations: {
+        hold: { end: 'timeout', milliseconds: 7000 },
+        longSession: { group: 'g', milliseconds: 300_000 },
+      },
+    },
+    { kind: 'tested', warning: { name: 'long-session', group: 'g', milliseconds: 300_000 } },
+  ],
+  ['slow', 'sent every input', stalled('built'), { kind: 'tested', bound: { name: 'hold', milliseconds: 4000 } }],
+  [
+    'slow',
+    'blocked other workers',
+    stalled('built', true),
+    { kind: 'tested', warning: { name: 'head-of-line', milliseconds: 4000 } },
+  ],
+  ['slow', 'blocked a request', stalled('synchronous'), cannotApply('synchronous')],
+  ['slow', 'got no response', stalled('timeout'), notTested({ name: 'no-backlog' })],
   ['outage', 'made the service give up', { observations: outage('gave-up') }, tested],
   [
     'outage',

@@ -41,7 +41,7 @@ export function findMeanings(input: string, language: Language): readonly Term[]
     .replace(/:$/, '')
     .replace(/^.+\+\d[ad]$/, 'recovery')
     .replace(
-      /^(hold|outage|two-copies|backlog|race|statement|deploy|rebalance|process|poison)-\d+$|^(restart)-(?:postgres|kafka)$/,
+      /^(hold|outage|two-copies|backlog|race|slow|statement|deploy|rebalance|process|poison)-\d+$|^(restart)-(?:postgres|kafka)$/,
       '$1$2',
     );
   const all = allMeanings(language);

@@ -52,6 +52,8 @@ export class KafkaView {
   readonly recentlyFetched = new Set<string>();
   /** The topics to which the service produces with acks=0. */
   readonly withoutAcks = new Set<string>();
+  /** The session timeout of each group, except for static members, which get their partitions back on a restart. */
+  readonly sessionTimeouts = new Map<string, number>();
   readonly #topics = new Map<string, PartitionState[]>();
   readonly #readers = new Map<string, GroupSubscription>();
   readonly #stableGroups = new Set<string>();

@@ -70,6 +70,8 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
       await watcher.onSubscribe(
         request.body.protocols.flatMap(({ metadata }) => decodeSubscribedTopics(metadata) ?? []),
       );
+    if (request.api === 'JoinGroup' && !request.body.groupInstanceId)
+      watcher.view.sessionTimeouts.set(request.body.groupId, request.body.sessionTimeoutMs);
     const meaning = summarizeRequest(request, topicName);
     const changes = meaning ? requestSideEffects(meaning, watcher.view) : [];
     if (request.api === 'Produce' && request.body.acks === 0)

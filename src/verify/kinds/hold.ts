@@ -1,31 +1,43 @@
 import { notTested, tested } from '../model/evidence.js';
-import type { SideEffect, SideEffectFault } from '../model/schedule.js';
+import { carriesInput, sharePartition } from '../model/inputs.js';
+import { type FaultPoint, isOverlapFeed, type SideEffectFault } from '../model/schedule.js';
+import { isSend, rowTexts } from '../model/side-effect.js';
 import { timing, watchTimes } from '../model/timing.js';
-import { assignIds, mayHandleRecord, planAtSideEffects } from '../plan/planning.js';
+import { findHeldWork } from '../plan/held-work.js';
+import {
+  assignIds,
+  mayHandleRecord,
+  type PlanningContext,
+  planAtSideEffects,
+  type ScheduleDraft,
+} from '../plan/planning.js';
 import type { InjectionContext } from '../run/faults/injection.js';
 import { followSideEffects, holdSideEffect } from '../run/faults/while-held.js';
 import type { KindDefinition } from './definition.js';
-import { requireFaults } from './requirements.js';
+import { requireFaults, requireFeed } from './requirements.js';
 
 /** Holds a side effect until the service acknowledges its input, and then kills the service. */
 export const holdKind: KindDefinition<SideEffectFault> = {
   plan: (planning) =>
     assignIds('hold', [
       ...planAtSideEffects(planning, 'hold', mayHandleRecord),
-      ...planAtSideEffects(
-        planning,
-        'hold',
-        ({ site }) => site.change.kind === 'produce' || site.change.kind === 'call',
-      ),
+      ...planAtSideEffects(planning, 'hold', ({ site }) => isSend(site.change)),
+      ...planWithLaterInputs(planning),
     ]),
-  inject: (fault, context) =>
-    holdSideEffect(fault, context, async () => {
-      await awaitAcknowledgement(fault.site.change, context);
+  inject(fault, context) {
+    const isUncommitted = followOffset(fault.site, context);
+    const killWhenAcknowledged = async () => {
+      await awaitAcknowledgement(fault.site, context, isUncommitted);
+      recordLongSession(context);
       await context.harness.instances.restart('killed');
-    }),
+    };
+    return holdSideEffect(fault, context, killWhenAcknowledged, (texts) => isForOtherInput(texts, fault.site, context));
+  },
   checkEvidence(run) {
-    const { hold } = run.observations;
-    if (!hold) return requireFaults(run) ?? notTested({ name: 'not-fired' });
+    const { hold, longSession } = run.observations;
+    const missing = requireFaults(run) ?? requireFeed(run);
+    if (missing || !hold) return missing ?? notTested({ name: 'not-fired' });
+    if (longSession) return { kind: 'tested', warning: { name: 'long-session', ...longSession } };
     // A correct service never acknowledges, so no wait could prove more.
     return hold.end === 'acknowledged'
       ? tested
@@ -36,15 +48,73 @@ export const holdKind: KindDefinition<SideEffectFault> = {
   waitsBeforeRestart: false,
 };
 
+/** A later input can overtake the held one within a batch, which takes a backlog, or in a batch of its own. */
+function planWithLaterInputs(planning: PlanningContext): ScheduleDraft<SideEffectFault>[] {
+  return findHeldWork(planning).flatMap(({ site, feed, isFirstOfRecord }) => {
+    const faults = [{ kind: 'hold', site }] as const;
+    // Holding an input between its transactions could give a correct state that no control run has.
+    if (!isFirstOfRecord) return feed.interleaves ? [] : [{ feed, faults }];
+    const hasSuccessor = feed.inputs.slice(1).some((input) => sharePartition(planning.service, site.input, input));
+    return hasSuccessor ? (['backlog', 'spaced'] as const).map((way) => ({ feed: { ...feed, way }, faults })) : [];
+  });
+}
+
+/** The restart removes dead group members at once, which would hide how long a real broker waits for them. */
+function recordLongSession({ harness: { journal, service } }: InjectionContext): void {
+  for (const { group } of journal.kafka.lags()) {
+    const milliseconds = journal.kafka.sessionTimeouts.get(group) ?? 0;
+    if (milliseconds > Math.max(timing.longSession, service.recoveryTimeout))
+      journal.observations.longSession = { group, milliseconds };
+  }
+}
+
+/** Concurrent workers finish in any order, so only the data shows which input a side effect belongs to. */
+function isForOtherInput(
+  texts: readonly (string | null)[],
+  site: FaultPoint,
+  { feed, harness }: InjectionContext,
+): boolean {
+  const carries = (input: number) => carriesInput(texts, harness.service, input);
+  return isOverlapFeed(feed) && feed.way === 'backlog' && !carries(site.input) && feed.inputs.some(carries);
+}
+
+/** Call this before the input is sent. The returned function tells whether a restart would still redeliver it. */
+function followOffset(site: FaultPoint, { harness, feed }: InjectionContext): () => boolean {
+  const { journal, service, client } = harness;
+  const input = service.input[site.input];
+  if (!isOverlapFeed(feed) || input?.kind !== 'send') return () => journal.lags().length > 0;
+  const partition = client.partitionOf(input);
+  const getLogEnd = () => journal.kafka.recordsIn(input.topic)[partition] ?? 0;
+  const offset = getLogEnd();
+  return () =>
+    journal
+      .lags()
+      .some(
+        (lag) =>
+          lag.isSlot ||
+          (lag.topic === input.topic && lag.partition === partition && getLogEnd() - lag.records <= offset),
+      );
+}
+
 /** Waits until the service commits the offset or confirms the slot position and, for a produce or a call, marks its row. */
-async function awaitAcknowledgement(held: SideEffect, context: InjectionContext): Promise<void> {
-  const { harness, limits } = context;
-  const { journal } = harness;
-  const startedAt = harness.now;
+async function awaitAcknowledgement(
+  site: FaultPoint,
+  context: InjectionContext,
+  isUncommitted: () => boolean,
+): Promise<void> {
+  const { harness, limits, feed } = context;
+  const { journal, service } = harness;
+  const [startedAt, since] = [harness.now, journal.timeline.length];
   const sideEffects = followSideEffects(context);
-  const markTimeout = Math.max(limits.stall, watchTimes(harness.service).schedule);
-  const isUnmarked = () => held.kind !== 'commit' && !sideEffects().some(({ kind }) => kind === 'commit');
-  const mayAcknowledge = () => journal.lags().length > 0 || (isUnmarked() && journal.idleFor < markTimeout);
+  const markTimeout = Math.max(limits.stall, watchTimes(service).schedule);
+  const listWritten = () =>
+    journal.timeline.slice(since).flatMap((each) => (each.kind === 'commit' ? rowTexts(each.rows) : []));
+  const isMarked = () =>
+    isOverlapFeed(feed)
+      ? carriesInput(listWritten(), service, site.input)
+      : sideEffects().some(({ kind }) => kind === 'commit');
+  const isUnmarked = () => isSend(site.change) && !isMarked();
+  const mayAcknowledge = () => isUncommitted() || (isUnmarked() && journal.idleFor < markTimeout);
   const end = await harness.waitWhile(mayAcknowledge, Math.max(timing.hold, markTimeout));
   journal.observations.hold = {
     end: end === 'timeout' || isUnmarked() ? 'timeout' : 'acknowledged',

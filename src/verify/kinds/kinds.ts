@@ -14,6 +14,7 @@ import { raceKind } from './race.js';
 import { rebalanceKind } from './rebalance.js';
 import { recoveryKind } from './recovery.js';
 import { restartKind } from './restart.js';
+import { slowKind } from './slow.js';
 import { statementKind } from './statement.js';
 import { twiceKind } from './twice.js';
 import { twoCopiesKind } from './two-copies.js';
@@ -29,6 +30,7 @@ export const kindDefinitions: Readonly<Record<Schedule['kind'], KindDefinition>>
   'two-copies': twoCopiesKind,
   backlog: backlogKind,
   race: raceKind,
+  slow: slowKind,
   statement: statementKind,
   deploy: deployKind,
   rebalance: rebalanceKind,

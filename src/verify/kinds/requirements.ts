@@ -38,7 +38,7 @@ export function requireFeed(run: RunRecord): UntestedOutcome | null {
   if (!isOverlapFeed(feed)) return null;
   if (abandoned) return abandoned === 'dependent' ? cannotApply('dependent') : notTested({ name: 'not-fired' });
   if (backlog === 'synchronous') return cannotApply('synchronous');
-  if (feed.way === 'backlog' && backlog !== 'built') return notTested({ name: 'no-backlog' });
+  if (feed.way !== 'race' && backlog !== 'built') return notTested({ name: 'no-backlog' });
   return feed.copies === 2 ? requireSecondInstance(run) : null;
 }
 

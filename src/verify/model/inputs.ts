@@ -73,3 +73,11 @@ export function uniqueInputValues({ input }: Service, index: number): string[] {
   const others = new Set(input.toSpliced(index, 1).flatMap(inputValues));
   return inputValues(input[index]).filter((value) => !others.has(value));
 }
+
+/** Whether the texts, which may be JSON, contain a value that only this input has. A number could be a coincidence. */
+export function carriesInput(texts: readonly (string | null)[], service: Service, index: number): boolean {
+  const unique = uniqueInputValues(service, index);
+  const words = unique.filter((value) => Number.isNaN(Number(value)));
+  const values = words.length > 0 ? words : unique;
+  return texts.some((each) => flattenValue('', each).some(({ text }) => text !== null && values.includes(text)));
+}

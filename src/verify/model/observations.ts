@@ -4,6 +4,10 @@ import type { TimelineEvent } from './timeline.js';
 /** What ended each of a run's waits. A property is missing if the run never got to that wait. */
 export interface Observations {
   hold?: { readonly end: 'acknowledged' | 'timeout'; readonly milliseconds: number };
+  /** Set if the killed consumer would have kept its partitions for too long, had we not removed it from its group. */
+  longSession?: { readonly group: string; readonly milliseconds: number };
+  /** With `hasBlockedOthers`, unrelated work waited for a lock until the stall ended. */
+  stall?: { readonly milliseconds: number; readonly hasBlockedOthers: boolean };
   outage?: {
     readonly end: 'attempts-used' | 'gave-up' | 'silence' | 'timeout';
     readonly attempts: number;

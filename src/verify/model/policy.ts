@@ -5,6 +5,8 @@ import { policies, type Service } from '../service-file/service.js';
 export type PolicyWarning =
   /** Unrelated work waited for one write or call, which stalled for `milliseconds`. */
   | { readonly name: 'head-of-line'; readonly milliseconds: number }
+  /** A killed member of the group would keep its partitions for its session timeout, in `milliseconds`. */
+  | { readonly name: 'long-session'; readonly group: string; readonly milliseconds: number }
   | { readonly name: 'stops-on-fetch-error'; readonly process: string }
   | { readonly name: 'stops-after-retention'; readonly process: string };
 

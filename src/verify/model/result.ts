@@ -32,6 +32,8 @@ export interface Finding {
   readonly pending?: readonly string[];
   /** For parked work, the time from the first to the last failed attempt of the outage that preceded it. */
   readonly outageMilliseconds?: number;
+  /** Set if the work was parked, and the state differs after `input` replayed it. */
+  readonly replay?: { readonly isReordered: boolean };
   /** Whether the consumer had no committed offset, and started at the end of the log after its restart. */
   readonly startsAtLatest: boolean;
   /** Whether a consumer received a record from an aborted Kafka transaction. */

@@ -47,9 +47,9 @@ export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed;
 export interface OverlapFeed {
   /**
    * With `backlog`, the service cannot fetch or read its outbox until all `inputs` are sent. With `race`, the second
-   * input is sent while a fault holds the first.
+   * input is sent while a fault holds the first. With `spaced`, all the others are, with pauses between them.
    */
-  readonly way: 'backlog' | 'race';
+  readonly way: 'backlog' | 'race' | 'spaced';
   readonly inputs: readonly number[];
   /**
    * The number of instances running when the inputs are sent. In a race, the second instance gets the second request.
@@ -72,11 +72,12 @@ export interface SideEffectFault {
    * - `hold` holds the side effect until the service acknowledges its input, and then kills the service.
    * - `takeover` freezes the service at the side effect until a second instance takes over the record.
    * - `delay` holds the side effect until the service has done all the other work that it can.
+   * - `stall` holds it until the remaining inputs have arrived.
    * - `sigterm`, `join` and `leave` hold it while the service receives SIGTERM, or a second instance starts or stops.
    */
   readonly kind:
     | ('kill' | 'lost-request' | 'lost-reply' | 'error' | 'outage' | 'hold' | 'takeover')
-    | ('delay' | 'sigterm' | 'join' | 'leave' | 'kill-process');
+    | ('delay' | 'stall' | 'sigterm' | 'join' | 'leave' | 'kill-process');
   readonly site: FaultPoint;
   /** How many identical side effects the earlier inputs in the backlog cause. */
   readonly earlier?: number;
@@ -111,7 +112,18 @@ export type PoisonFault =
 /** All schedule kinds, in report order. */
 export const scheduleKinds = [
   ...(['kill', 'lost-request', 'lost-reply', 'error', 'twice', 'hold', 'outage', 'two-copies'] as const),
-  ...(['backlog', 'race', 'statement', 'deploy', 'rebalance', 'restart', 'process', 'poison', 'recovery'] as const),
+  ...([
+    'backlog',
+    'race',
+    'slow',
+    'statement',
+    'deploy',
+    'rebalance',
+    'restart',
+    'process',
+    'poison',
+    'recovery',
+  ] as const),
 ];
 
 export interface Schedule<Injected extends Fault = Fault> {
@@ -128,6 +140,8 @@ export const serialFeed: Feed = { way: 'serial' };
 export const isOverlapFeed = (feed: Feed): feed is OverlapFeed => 'inputs' in feed;
 export const isPoison = (fault: Fault | undefined): fault is PoisonFault =>
   fault?.kind === 'garbage' || fault?.kind === 'refusal';
+/** Whether the fault only makes inputs overlap, and nothing fails. */
+export const isDelay = ({ kind }: Fault): boolean => kind === 'delay' || kind === 'stall';
 export const faultedInput = (fault: Fault): number => ('site' in fault ? fault.site.input : fault.input);
 
 type Trigger = KnownBug['after'][number];
@@ -136,7 +150,7 @@ const triggerByFault: Readonly<Record<Fault['kind'], Trigger>> = {
   ...({ kill: 'kill', 'kill-process': 'kill', hold: 'kill', sigterm: 'kill' } as const),
   ...({ 'lost-request': 'error', 'lost-reply': 'error', error: 'error', outage: 'error' } as const),
   ...({ statement: 'error', 'server-restart': 'error', garbage: 'poison', refusal: 'poison' } as const),
-  ...({ delay: 'overlap', takeover: 'overlap', join: 'overlap', leave: 'overlap' } as const),
+  ...({ delay: 'overlap', stall: 'overlap', takeover: 'overlap', join: 'overlap', leave: 'overlap' } as const),
 };
 
 /** Returns the category of event that triggers a difference in this schedule, as used in `known`. */

@@ -46,3 +46,8 @@ export function toSideEffect(timelineEvent: TimelineEvent): SideEffect | null {
 }
 
 export const isInput = ({ clientId }: { readonly clientId: string }): boolean => clientId === internalClientId;
+
+export const isSend = ({ kind }: SideEffect): boolean => kind === 'produce' || kind === 'call';
+
+export const rowTexts = (rows: readonly RowChange[]): (string | null)[] =>
+  rows.flatMap(({ before, after }) => after ?? before ?? []);

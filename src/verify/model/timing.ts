@@ -47,6 +47,10 @@ export const timing = {
   serverDowntime: 1500,
   /** How much longer than the baseline's processing time a backlog waits at each of its two gates: fetches and outbox reads. */
   gate: 2000,
+  /** A session timeout above this and above the recovery timeout is a warning. The Java client defaults to 45 seconds. */
+  longSession: 120_000,
+  /** The pause between spaced inputs, unless the service batches for longer or there are many inputs. */
+  inputGap: 1000,
   /** If startup takes at least this long, instances are reused across schedules. */
   slowStart: 1500,
   request: 30_000,

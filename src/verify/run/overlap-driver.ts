@@ -4,7 +4,7 @@ import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import { extractCommits } from '../model/checkpoint.js';
 import { inputValues, isRequest, sharePartition, validOrders } from '../model/inputs.js';
-import { isPoison, type OverlapFeed, type Schedule } from '../model/schedule.js';
+import { isDelay, isPoison, type OverlapFeed, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
 import { Backlog } from './backlog.js';
 import type { InputOrder } from './control-run.js';
@@ -13,6 +13,7 @@ import { awaitPoisonHandling } from './poison.js';
 import { buildFinding, type UnconfirmedFinding } from './recovery.js';
 import { type DriverContext, ScheduleDriver } from './schedule-driver.js';
 import { addSecondInstance } from './second-instance.js';
+import { feedSpaced, recoverAfterRepeat } from './spaced-feed.js';
 import { feedInOrder } from './without-fault.js';
 
 const maxOrders = 48;
@@ -28,7 +29,7 @@ export function orderWithout(feed: OverlapFeed, rejectedInput: number): InputOrd
 }
 
 /**
- * Sends inputs as a backlog or a race. The final state must match a fault-free run of the same inputs in some order.
+ * Sends inputs so that they overlap. The final state must match a fault-free run of the same inputs in some order.
  */
 export class OverlapDriver extends ScheduleDriver {
   readonly #goal: Goal;
@@ -55,7 +56,7 @@ export class OverlapDriver extends ScheduleDriver {
     if (feed.copies === 2) await addSecondInstance({ harness, baseline, limits: this.limits }, 'is-in');
     harness.journal.faultLog.begin(harness.first.instance);
     if (feed.way === 'backlog') await this.#feedBacklog();
-    else if (!(await this.#feedRace())) return 'same';
+    else if (!(await (feed.way === 'race' ? this.#feedRace() : this.#feedSpaced()))) return 'same';
     this.hasVariedInput = true;
     const [fault] = this.schedule.faults;
     if (isPoison(fault)) {
@@ -110,11 +111,14 @@ export class OverlapDriver extends ScheduleDriver {
     }
     const recover = (result: GoalResult) =>
       result === 'stalled' ? this.attemptRecovery(goal, before, [...this.#failed]) : result;
-    let end = await recover(goalResult);
+    const mayHaveDropped = goalResult === 'stalled' && this.schedule.kind === 'slow' && context.feedsAhead;
+    let end = await (mayHaveDropped
+      ? recoverAfterRepeat(goal, feed.inputs, async () => recover('stalled'))
+      : recover(goalResult));
     if (goalResult === 'stalled' && typeof end !== 'object')
       end = await recover((await this.watchForLateWork(goal)) ?? end);
     if (typeof end === 'object') return end;
-    await this.checkQuestionsAndOrder(goal, goal.after.state, feed.way === 'backlog' && this.#keepsOrder());
+    await this.checkQuestionsAndOrder(goal, goal.after.state, feed.way !== 'race' && this.#keepsOrder());
     this.addQuestions(this.#batchingQuestions(await harness.state()) ?? []);
     return this.reordered ?? 'same';
   }
@@ -130,6 +134,20 @@ export class OverlapDriver extends ScheduleDriver {
       if (this.faults?.isBusy) await this.awaitService();
       await this.#feed(input);
     });
+  }
+
+  async #feedSpaced(): Promise<boolean> {
+    await this.arm(this.#goal);
+    this.isFeeding = true;
+    const endFeed = () => (this.isFeeding = false);
+    return feedSpaced(this.feed.inputs, {
+      harness: this.harness,
+      baseline: this.context.baseline,
+      limits: this.limits,
+      send: (input) => this.#feed(input),
+      hasFired: () => this.hasFired,
+      onBlocked: endFeed,
+    }).finally(endFeed);
   }
 
   /** Returns false if the first input never reached the side effect to hold. */
@@ -188,7 +206,7 @@ export class OverlapDriver extends ScheduleDriver {
 
   /** Whether the schedule only makes inputs overlap, without injecting any failure. */
   get #onlyOverlaps(): boolean {
-    return this.schedule.faults.every(({ kind }) => kind === 'delay');
+    return this.schedule.faults.every(isDelay);
   }
 
   /**
@@ -235,7 +253,7 @@ export class OverlapDriver extends ScheduleDriver {
   #batchingQuestions(state: State): Question[] | null {
     const { harness, feed } = this;
     const { checker, runs } = this.context.baseline;
-    const differences = feed.way === 'backlog' ? checker.compare(this.#goal.after.state, state) : [];
+    const differences = feed.way !== 'race' ? checker.compare(this.#goal.after.state, state) : [];
     if (differences.length === 0) return null;
     const baselineCommits = extractCommits(
       runs[0].checkpoints.slice(1, this.#goal.input + 2).flatMap(({ changes }) => changes),

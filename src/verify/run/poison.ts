@@ -52,7 +52,7 @@ export async function awaitPoisonHandling(
 }
 
 /** Removes dead letters from the state. Otherwise any missing work would be diagnosed as `parked`. */
-function withoutDeadLetters(checker: StateChecker, state: State, expected: State): State {
+export function withoutDeadLetters(checker: StateChecker, state: State, expected: State): State {
   const topics = [...new Set(state.records.map(({ topic }) => topic))];
   const usual = topics.filter((name) => checker.isTouched({ kind: 'topic', name }));
   const isUntouched = ({ name }: Table) => !checker.isTouched({ kind: 'table', name });

@@ -120,6 +120,7 @@ export class RunExecutor {
         permit,
         waitsBeforeRestart,
         isExtended,
+        feedsAhead: true,
         // With reuse, another schedule would have to start an instance instead of taking over this one.
         onWatching: () => pool.isReuseEnabled || permit.markWaiting(),
         onLongFault: (timeLeft: number) => {

@@ -12,8 +12,8 @@ import type { InstancePool } from './instance-pool.js';
 import { OverlapDriver } from './overlap-driver.js';
 import type { UnconfirmedFinding } from './recovery.js';
 import type { RunPermit } from './run-queue.js';
-import type { DriverContext, ScheduleDriver } from './schedule-driver.js';
-import { FedTooEarly, SerialDriver } from './serial-driver.js';
+import { type DriverContext, FedTooEarly, type ScheduleDriver } from './schedule-driver.js';
+import { SerialDriver } from './serial-driver.js';
 
 export interface ScheduleContext extends DriverContext {
   readonly copies: InstancePool;
@@ -43,16 +43,12 @@ export interface ScheduleRun {
 }
 
 /** Runs a schedule once: sends the inputs as it specifies, and injects its faults. */
-export async function runSchedule(
-  schedule: Schedule,
-  context: ScheduleContext,
-  feedsAhead = true,
-): Promise<ScheduleRun> {
+export async function runSchedule(schedule: Schedule, context: ScheduleContext): Promise<ScheduleRun> {
   const { baseline, copies: pool, permit, fresh } = context;
   const play = async (harness: Harness, start: State) => {
     const driver = isOverlapFeed(schedule.feed)
       ? new OverlapDriver(harness, schedule, context, schedule.feed)
-      : new SerialDriver(harness, schedule, context, feedsAhead);
+      : new SerialDriver(harness, schedule, context);
     driver.onUnconfirmed = (candidate) => context.onUnconfirmed(toScheduleRun(driver, start, candidate));
     try {
       return toScheduleRun(driver, start, await driver.run());
@@ -76,7 +72,7 @@ export async function runSchedule(
     return await pool.use(permit, { run: play, isPlainPass }, freshResources);
   } catch (error) {
     if (error instanceof FedTooEarly)
-      return runSchedule(schedule, { ...context, fresh: freshResources ?? baseline.resources }, false);
+      return runSchedule(schedule, { ...context, fresh: freshResources ?? baseline.resources, feedsAhead: false });
     throw error;
   }
 }

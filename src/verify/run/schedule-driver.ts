@@ -24,6 +24,8 @@ export interface DriverContext {
   readonly waitsBeforeRestart: boolean;
   /** Whether this is a rerun with longer limits. */
   readonly isExtended: boolean;
+  /** Whether a stalled consumer may get another record, to see whether it commits past the unfinished one. */
+  readonly feedsAhead: boolean;
   /** Called when the run starts to watch for late work, which needs no CPU. */
   onWatching(): void;
   readonly onLongFault: InjectionContext['onLongFault'];
@@ -32,6 +34,9 @@ export interface DriverContext {
   /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
   finalStateFor(order: InputOrder): State | undefined;
 }
+
+/** Thrown when an input that was sent ahead changes the result, so that the run must be repeated without it. */
+export class FedTooEarly extends Error {}
 
 /** The base class for drivers, which send a schedule's inputs, arm its faults and check the resulting state. */
 export abstract class ScheduleDriver {
@@ -73,6 +78,7 @@ export abstract class ScheduleDriver {
       limits: this.limits,
       onFired,
       onLongFault: this.context.onLongFault,
+      feed: this.schedule.feed,
       hasLag: () => goal.lags().length > 0,
       isFeeding: () => this.isFeeding,
     });

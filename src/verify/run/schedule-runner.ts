@@ -55,7 +55,7 @@ function mayKeepTransactionOpen({ faults }: Schedule): boolean {
   return faults.some((fault) =>
     fault.kind === 'outage'
       ? fault.site.change.kind === 'produce' || fault.site.change.kind === 'call'
-      : ['hold', 'takeover', 'delay', 'join', 'leave'].includes(fault.kind),
+      : ['hold', 'takeover', 'delay', 'stall', 'join', 'leave'].includes(fault.kind),
   );
 }
 

@@ -1,27 +1,12 @@
-import type { Harness } from '../harness/harness.js';
 import { inputKindKey, mayRepeat } from '../model/inputs.js';
-import { faultedInput, type Schedule } from '../model/schedule.js';
+import { faultedInput } from '../model/schedule.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
+import { continueAfterParking } from './parked-work.js';
 import { buildFinding, type UnconfirmedFinding } from './recovery.js';
-import { type DriverContext, ScheduleDriver } from './schedule-driver.js';
-
-/**
- * Thrown when an input that was sent early gets a different response, which means that input order matters to this
- * service.
- */
-export class FedTooEarly extends Error {}
+import { FedTooEarly, ScheduleDriver } from './schedule-driver.js';
 
 /** Sends one input at a time. The service must reach each baseline checkpoint. */
 export class SerialDriver extends ScheduleDriver {
-  constructor(
-    harness: Harness,
-    schedule: Schedule,
-    context: DriverContext,
-    readonly feedsAhead: boolean,
-  ) {
-    super(harness, schedule, context);
-  }
-
   async run(): Promise<'same' | UnconfirmedFinding> {
     const { harness } = this;
     const { baseline } = this.context;
@@ -38,7 +23,7 @@ export class SerialDriver extends ScheduleDriver {
       const recover = (result: GoalResult) =>
         result === 'stalled' ? this.attemptRecovery(goal, before, goal.mayBeUndone ? [index] : []) : result;
       let end = await recover(goalResult);
-      if (typeof end === 'object') return end;
+      if (typeof end === 'object') return this.#continueIfParked(end);
       if (this.faults && !this.hasFired) break;
       // The later inputs may depend on a request that had no effect.
       const isLast = end === 'undone' || !this.#canSend(index + 1);
@@ -49,6 +34,14 @@ export class SerialDriver extends ScheduleDriver {
       if (isLast) break;
     }
     return this.reordered ?? 'same';
+  }
+
+  async #continueIfParked(end: UnconfirmedFinding): Promise<UnconfirmedFinding> {
+    const { faults } = this.schedule;
+    const [fault] = faults;
+    // A fault that is still armed would hit one of the remaining inputs.
+    if (!fault || this.faults?.firedCount !== faults.length || end.finding.input !== faultedInput(fault)) return end;
+    return continueAfterParking(this.harness, this.context, end);
   }
 
   /** False after the last input, and for an input that needs a value from a lost reply. */
@@ -138,7 +131,7 @@ export class SerialDriver extends ScheduleDriver {
     const [input, next] = harness.service.input.slice(goal.input);
     const lags = goal.lags();
     if (
-      !this.feedsAhead ||
+      !this.context.feedsAhead ||
       goal.mayBeUndone ||
       lags.length === 0 ||
       !input ||

@@ -167,6 +167,10 @@ export const serviceFileGrammar = mapping({
     'Set to "blocks" if one slow write or call is meant to delay all later work, as in a relay that keeps a total order.',
     oneOf('knob-value', [policies['head-of-line'].value]),
   ),
+  'on-consumer-crash': key(
+    'Set to "waits" if the partitions of a crashed consumer are meant to stay unread for minutes, until its session expires.',
+    oneOf('knob-value', [policies['long-session'].value]),
+  ),
   'on-fetch-error': key(
     'Set to "stops" if the service is meant to exit when the broker returns an error for a fetch.',
     oneOf('knob-value', [policies['stops-on-fetch-error'].value]),

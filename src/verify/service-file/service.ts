@@ -73,6 +73,7 @@ export interface Service {
 /** For each warning about behavior that may be intended, the setting that accepts it. */
 export const policies = {
   'head-of-line': { key: 'on-slow-dependency', value: 'blocks' },
+  'long-session': { key: 'on-consumer-crash', value: 'waits' },
   'stops-on-fetch-error': { key: 'on-fetch-error', value: 'stops' },
   'stops-after-retention': { key: 'on-retention', value: 'stops' },
 } as const;

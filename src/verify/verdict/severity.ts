@@ -41,6 +41,7 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   blocked: 'warning',
   dropped: 'warning',
   'head-of-line': 'warning',
+  'long-session': 'warning',
   'stops-on-fetch-error': 'warning',
   'stops-after-retention': 'warning',
   interleaved: 'warning',

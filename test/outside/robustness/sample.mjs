@@ -30,6 +30,7 @@ export const sample = [
   { kind: 'two-copies', replay: 'two-copies-1', ...shop('select-then-insert', 'right') },
   { kind: 'backlog', replay: 'backlog-2', ...busy('batch') },
   { kind: 'race', replay: 'race-1', ...busy('overdraft', requests(payments)) },
+  { kind: 'slow', replay: 'slow-1', ...busy('full-buffer') },
   { kind: 'statement', replay: 'statement-2', ...busy('swallow') },
   { kind: 'deploy', replay: 'deploy-1', ...busy('sigterm') },
   { kind: 'rebalance', replay: 'rebalance', ...shop('no-inbox', 'right') },

@@ -3,7 +3,7 @@
 import { present } from '../../../common/base/assert.js';
 import { groupBy } from '../../../verify/compare/groups.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
-import { isOverlapFeed, type Schedule, scheduleTrigger } from '../../../verify/model/schedule.js';
+import { isDelay, isOverlapFeed, type Schedule, scheduleTrigger } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
 import { matchKnownBugs } from '../../../verify/verdict/known.js';
@@ -160,8 +160,7 @@ function groupSymptoms(symptoms: readonly Symptom[]): Symptom[][] {
  * grouped with one caused by a fault.
  */
 function similarity(one: Symptom, other: Symptom): number {
-  const isPlain = ({ trigger, result }: Symptom) =>
-    trigger === 'overlap' && result.schedule.faults.every(({ kind }) => kind === 'delay');
+  const isPlain = ({ trigger, result }: Symptom) => trigger === 'overlap' && result.schedule.faults.every(isDelay);
   if (one.impact !== other.impact || !differInSamePlaces(one, other)) return 0;
   if (isPlain(one) && other.trigger !== 'overlap' && other.trigger !== 'repeat') return 0;
   const both = countShared(one.places, other.places);

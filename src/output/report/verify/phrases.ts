@@ -127,6 +127,7 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
   const faultsText = second === undefined ? first : story.andThen(first ?? '', second);
   if (!isOverlapFeed(feed) || feed.inputs.length === 1) return faultsText ?? story.twice;
   if (feed.way === 'race') return raceText(feed, schedule.faults[0], view);
+  if (feed.way === 'spaced') return story.whileArriving(faultsText ?? '');
   const backlog = story.backlog(
     view
       .truncateList(

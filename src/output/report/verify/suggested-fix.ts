@@ -17,6 +17,7 @@ import {
   writesDifferingPlace,
 } from './fix-context.js';
 import type { SuggestedFix } from './fix-lessons.js';
+import { fixForHeldWork } from './held-work-fix.js';
 import { attributeToInput, commitsOffsetInHold } from './phrases.js';
 import type { ReportSubject } from './view.js';
 
@@ -31,10 +32,19 @@ export function suggestFix(
   const context = createFixContext(result, finding, fullBaseline, subject);
   if (!context) return null;
   if (outcome.kind === 'needs-restart') return fixForNeededRestart(schedule);
-  const { faultKind, baselineSummary, isRequest, isDownstream, appliedEffects, after } = context;
+  if (finding.replay) return fixForReplay(finding);
+  if (finding.diagnosis.name !== 'interleaved' && losesWithoutAcks(context)) return 'acks-0';
+  return fixForHeldWork(context) ?? fixForFault(context, timeline, subject);
+}
+
+function fixForFault(
+  context: FixContext,
+  timeline: readonly TimelineEvent[],
+  subject: ReportSubject,
+): SuggestedFix | null {
+  const { schedule, finding, faultKind, baselineSummary, isRequest, isDownstream, appliedEffects, after } = context;
   const { diagnosis } = finding;
   if (diagnosis.name === 'interleaved') return null;
-  if (losesWithoutAcks(context)) return 'acks-0';
   if (diagnosis.name === 'doubled' && holdsWorker(context)) return 'unlocked-worker';
   if (diagnosis.name === 'parked' && hasLaterRecordWithKey(schedule, subject)) return 'poison-parks-key';
   if (faultKind === 'garbage' || faultKind === 'refusal')
@@ -42,7 +52,7 @@ export function suggestFix(
   if (schedule.kind === 'recovery' && diagnosis.name !== 'parked') return fixForRecovery(context);
   const { feed } = schedule;
   const owners =
-    isOverlapFeed(feed) && feed.way === 'backlog'
+    isOverlapFeed(feed) && feed.way !== 'race'
       ? timeline.flatMap((each) => attributeToInput(each, feed, subject.service) ?? [])
       : [];
   const firsts = [...new Set(owners)];
@@ -52,6 +62,7 @@ export function suggestFix(
     baselineSummary.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
   if (
     faultKind === 'delay' ||
+    faultKind === 'stall' ||
     faultKind === 'backlog' ||
     (isOverlapFeed(schedule.feed) && diagnosis.name === 'lost' && isAllHandled)
   )
@@ -141,7 +152,7 @@ function fixForNeededRestart({ kind, faults: [first] }: Schedule): SuggestedFix 
   if (first?.kind === 'server-restart' && first.isSilent) return 'silent-stream';
   if (kind === 'restart') return 'no-reconnect';
   if (kind === 'race' || (kind === 'backlog' && !first)) return 'missed-wake-up';
-  return kind === 'rebalance' || kind === 'process' ? null : 'stops-trying';
+  return kind === 'slow' || kind === 'rebalance' || kind === 'process' ? null : 'stops-trying';
 }
 
 /** Suggests a fix for how a poison record was handled. Returns null if that handling is intended. */
@@ -167,6 +178,11 @@ function fixForOverlap(context: FixContext): SuggestedFix | null {
   return faultKind === 'delay' && differences.some(({ place, kind }) => place.kind === 'table' && kind === 'extra')
     ? 'check-then-act'
     : null;
+}
+
+function fixForReplay({ diagnosis: { name }, replay }: Finding): SuggestedFix | null {
+  if (name === 'different') return replay?.isReordered ? 'replay-unordered' : null;
+  return name === 'doubled' ? 'replay-repeats' : 'replay-drops';
 }
 
 function fixForRecovery({ schedule, finding: { diagnosis }, baselineSummary }: FixContext): SuggestedFix | null {

@@ -72,8 +72,9 @@ function describeFault(timelineEvent: TimelineEvent, view: ReportView): string |
 
 function describeOverlapEvent(timelineEvent: TimelineEvent, feed: OverlapFeed, view: ReportView): string | null {
   const { story } = view.words;
-  const isRace = feed.way === 'race';
-  if (timelineEvent.kind === 'input' && !timelineEvent.isRepeat && isRace) return inputText(timelineEvent.index, view);
+  const showsInputs = feed.way !== 'backlog';
+  if (timelineEvent.kind === 'input' && !timelineEvent.isRepeat && feed.way === 'race')
+    return inputText(timelineEvent.index, view);
   if (timelineEvent.kind === 'fetched') return story.brief.fetchedUpTo(recordText(timelineEvent, view.lang));
   if (timelineEvent.kind === 'fault' && timelineEvent.fault === 'held')
     return story.brief.held(sideEffectText(timelineEvent.change, view));
@@ -82,7 +83,7 @@ function describeOverlapEvent(timelineEvent: TimelineEvent, feed: OverlapFeed, v
     attributeToInput(timelineEvent, feed, view.service),
   ];
   if (link === null) return null;
-  if (timelineEvent.kind === 'response' && isRace) return story.brief.responseTo(link, timelineEvent.index + 1);
+  if (timelineEvent.kind === 'response' && showsInputs) return story.brief.responseTo(link, timelineEvent.index + 1);
   return owner === null ? link : story.ofInput(link, owner + 1);
 }
 

@@ -29,6 +29,8 @@ export const verify = {
     kept: 'A poison record (one that can never be processed) was saved, for example in a dead-letter topic, and the other records were processed. This is a pass.',
     'head-of-line':
       'While one write or call was slow, unrelated work waited for it. Nothing was lost, and a relay that keeps a total order does this on purpose. This is a warning, unless the service file says "on-slow-dependency: blocks".',
+    'long-session':
+      'A killed consumer keeps its partitions until its session expires, and its session timeout exceeds both two minutes and the recovery timeout. This is a warning, unless the service file says "on-consumer-crash: waits".',
     'stops-on-fetch-error':
       'The service exited when the broker returned an error for a fetch. This is a warning, unless the service file says "on-fetch-error: stops".',
     'stops-after-retention':
@@ -63,7 +65,7 @@ export const verify = {
       'The server returns an error once, and the side effect is not applied. Only errors that a real server could return at that point are used. The id is the side effect number followed by "d", as in 3d.',
     twice:
       'Each record, and each request with "idempotent: true", is delivered twice. The duplicate must have no effect.',
-    hold: 'A COMMIT, a produce or a call is delayed until the service commits the offset or marks its row, for at most 7 seconds. Then the service is killed. This detects an offset that is committed before processing, for example by auto-commit. The ids are hold-1, hold-2 and so on.',
+    hold: 'A COMMIT, a produce or a call is delayed until the service commits the offset or marks its row, for at most 7 seconds. Then the service is killed. This detects an offset that is committed before processing, for example by auto-commit or by a worker that finishes a later record first. The ids are hold-1, hold-2 and so on.',
     outage:
       'The server returns an error for up to 12 attempts, and then recovers. This detects a service that drops a message after its last retry. The ids are outage-1, outage-2 and so on.',
     'two-copies':
@@ -71,6 +73,7 @@ export const verify = {
     backlog:
       'Records accumulate in their topic and arrive in one fetch, and rows accumulate in the outbox. The backlog runs without a fault, and with an error or a kill at the first item and at a middle item. This detects batch processing bugs. The ids are backlog-1, backlog-2 and so on.',
     race: 'One input is paused before its COMMIT while another input is processed as far as possible and the relay polls. This detects lost updates, check-then-act races, and a relay that skips a row that commits late. The ids are race-1, race-2 and so on.',
+    slow: 'One COMMIT, produce or call takes several seconds, while the remaining inputs arrive one by one. This detects work that is dropped when a buffer is full, and workers that all wait for one locked row. The ids are slow-1, slow-2 and so on.',
     statement:
       'One SQL statement or connection attempt fails once, with a deadlock, a timeout, a read-only error or a broken connection. This detects transient errors that are swallowed or treated as permanent. The ids are statement-1, statement-2 and so on.',
     deploy:

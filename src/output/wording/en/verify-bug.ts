@@ -16,6 +16,7 @@ export const bug = {
     reordered: 'Events are published out of order',
     parked: 'A message is dead-lettered',
     'head-of-line': 'One slow operation delays all other work',
+    'long-session': 'Consumption pauses for minutes',
     'stops-on-fetch-error': 'The service exits',
     'stops-after-retention': 'The service exits',
     interleaved: 'The final state differs from the baseline',

@@ -84,6 +84,18 @@ export const fixes = {
     'Likely cause: batch items are processed in parallel or selected without ORDER BY. Process items with the same key sequentially, oldest first.',
   'sends-in-background':
     'Likely cause: a fire-and-forget send. The offset is committed while the message is still buffered in memory. Wait for the ack, or flush the producer, before committing the offset.',
+  backpressure:
+    'Likely cause: a buffer or worker pool fills up while one operation is slow, and new work is dropped. Apply backpressure: wait for free capacity, or pause the consumer.',
+  'highest-offset':
+    'Likely cause: records are processed in parallel, and the offset of a finished record also covers an earlier one that is still in progress. Commit only up to the first unfinished record of each partition.',
+  'highest-mark':
+    'Likely cause: the relay sends rows in parallel, and its mark or cursor for a later row also covers one that is still in flight. Mark each row only after its own ack.',
+  'replay-unordered':
+    'The work was dead-lettered, and replaying it gave a different result. Likely cause: the replay changes the order. Store each dead letter with its original position, and replay them in that order.',
+  'replay-drops':
+    'The work was dead-lettered, and is still missing after the replay. Likely cause: the replayed message is skipped as a duplicate, or deleted without being processed. Record a message as processed only in the transaction that processes it.',
+  'replay-repeats':
+    'The work was dead-lettered, and the replay duplicated some of it. Likely cause: the replay bypasses deduplication. Keep the original event id, and use the same idempotent handler.',
   shutdown:
     'Likely cause: on shutdown, the consumer discards unprocessed records but commits the offset of the whole batch. Commit offsets only for processed records.',
   revoked:

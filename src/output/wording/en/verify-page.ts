@@ -49,6 +49,7 @@ export const verifyPage = {
       'two-copies': 'two instances',
       backlog: 'backlog',
       race: 'race',
+      slow: 'slow dependency',
       statement: 'failed SQL',
       deploy: 'deploy',
       rebalance: 'rebalance',

@@ -5,7 +5,9 @@ export const policies = {
   observed(warning: PolicyWarning): string {
     switch (warning.name) {
       case 'head-of-line':
-        return `Unrelated work waited ${Math.round(warning.milliseconds / 1000)} s for the slow operation. Nothing was lost.`;
+        return `During the ${Math.round(warning.milliseconds / 1000)} s stall, a database session waited for a lock, and no other message was sent. Nothing was lost.`;
+      case 'long-session':
+        return `In production, the dead member of group ${warning.group} would keep its partitions for up to ${Math.round(warning.milliseconds / 1000)} s. verify skipped that wait.`;
       case 'stops-on-fetch-error':
         return `The process ${warning.process} exited instead of retrying the fetch.`;
       case 'stops-after-retention':
@@ -13,7 +15,10 @@ export const policies = {
     }
   },
   fixes: {
-    'head-of-line': 'Set a timeout on the operation, or process different keys independently.',
+    'head-of-line':
+      'Likely cause: a sender holds a lock while it delivers, and the other senders wait for that lock. Select rows with FOR UPDATE SKIP LOCKED, and set a timeout on the delivery.',
+    'long-session':
+      'Lower session.timeout.ms, and allow for slow processing with max.poll.interval.ms or heartbeats. Or set a stable group.instance.id.',
     'stops-on-fetch-error': 'Retry the fetch with a backoff. Brokers return such errors during routine leader changes.',
     'stops-after-retention':
       'Handle OFFSET_OUT_OF_RANGE: raise an alert, and continue from the earliest offset (auto.offset.reset=earliest).',

@@ -23,12 +23,14 @@ export const story = {
     takeover: (change: string) =>
       `the service is paused at ${change}, a second instance takes over its record, and the first instance resumes`,
     delay: (change: string) => `${change} is delayed while the service keeps running`,
+    stall: (change: string) => `${change} takes several seconds`,
     sigterm: (change: string) => `the service receives SIGTERM during ${change}`,
     join: (change: string) => `a second instance joins the group during ${change}`,
     leave: (change: string) => `a second instance leaves the group during ${change}`,
   },
   backlog: (inputs: string) => `a backlog of inputs ${inputs}`,
   inBacklog: (backlog: string, fault: string) => `in ${backlog}, ${fault}`,
+  whileArriving: (fault: string) => `while more inputs arrive, ${fault}`,
   ofInput: (what: string, number: number) => `${what} for input ${number}`,
   race: (held: number, other: number, change: string, hasCopies: boolean) =>
     `input ${other} arrives${held === other ? ' again' : ''} while ${change} for input ${held} is delayed${hasCopies ? ', with two instances running' : ''}`,

@@ -16,6 +16,7 @@ export const bug: typeof en = {
     reordered: 'Нарушается порядок событий',
     parked: 'Сообщение уходит в DLQ',
     'head-of-line': 'Одна медленная операция задерживает все остальные',
+    'long-session': 'Чтение встаёт на несколько минут',
     'stops-on-fetch-error': 'Сервис завершается',
     'stops-after-retention': 'Сервис завершается',
     interleaved: 'Итоговое состояние отличается от эталонного',

@@ -48,6 +48,7 @@ export const verifyPage: VerifyPageWording = {
       'two-copies': 'два инстанса',
       backlog: 'очередь',
       race: 'гонка',
+      slow: 'медленный ответ',
       statement: 'ошибка SQL',
       deploy: 'деплой',
       rebalance: 'ребаланс',

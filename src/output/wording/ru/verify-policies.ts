@@ -4,7 +4,9 @@ export const policies: typeof en = {
   observed(warning) {
     switch (warning.name) {
       case 'head-of-line':
-        return `Остальная работа ждала медленную операцию ${Math.round(warning.milliseconds / 1000)} с. Ничего не потеряно.`;
+        return `Пока операция висела (${Math.round(warning.milliseconds / 1000)} с), сессия в базе ждала блокировку, и другие сообщения не уходили. Ничего не потеряно.`;
+      case 'long-session':
+        return `В проде убитый участник группы ${warning.group} держал бы партиции до ${Math.round(warning.milliseconds / 1000)} с. verify это ожидание пропустил.`;
       case 'stops-on-fetch-error':
         return `Процесс ${warning.process} завершился, вместо того чтобы повторить fetch.`;
       case 'stops-after-retention':
@@ -12,7 +14,10 @@ export const policies: typeof en = {
     }
   },
   fixes: {
-    'head-of-line': 'Поставьте таймаут на операцию или обрабатывайте разные ключи независимо.',
+    'head-of-line':
+      'Вероятная причина: воркер держит блокировку на время отправки, а остальные её ждут. Выбирайте строки через FOR UPDATE SKIP LOCKED и поставьте таймаут на отправку.',
+    'long-session':
+      'Уменьшите session.timeout.ms, а долгую обработку покройте через max.poll.interval.ms или heartbeat. Или задайте постоянный group.instance.id.',
     'stops-on-fetch-error': 'Повторяйте fetch с паузой: брокер возвращает такие ошибки при обычной смене лидера.',
     'stops-after-retention':
       'Обработайте OFFSET_OUT_OF_RANGE: отправьте алерт и продолжите с самого раннего offset (auto.offset.reset=earliest).',

@@ -24,12 +24,14 @@ export const story = {
     takeover: (change) =>
       `сервис приостановлен на ${change}, его запись забирает второй инстанс, затем первый продолжает работу`,
     delay: (change) => `${change} задержан, а сервис работает дальше`,
+    stall: (change) => `${change} занимает несколько секунд`,
     sigterm: (change) => `сервис получает SIGTERM во время ${change}`,
     join: (change) => `второй инстанс входит в группу во время ${change}`,
     leave: (change) => `второй инстанс выходит из группы во время ${change}`,
   },
   backlog: (inputs) => `очередь из входов ${inputs}`,
   inBacklog: (backlog, fault) => `${backlog}; ${fault}`,
+  whileArriving: (fault) => `входы продолжают приходить; ${fault}`,
   ofInput: (what, number) => `${what} для входа ${number}`,
   race: (held, other, change, hasCopies) =>
     `${held === other ? 'снова ' : ''}приходит вход ${other}, пока задержан ${change} для входа ${held}${hasCopies ? '; работают два инстанса' : ''}`,

@@ -3,7 +3,7 @@ import { errorCategories } from '../../../servers/wire/postgres-proxy/real-error
 import { stubErrorStatus } from '../../harness/stub-server.js';
 import { requestSideEffects } from '../../harness/watched-cluster.js';
 import type { SideEffect, SideEffectFault } from '../../model/schedule.js';
-import { sideEffectKey, toCommitEffect } from '../../model/side-effect.js';
+import { rowTexts, sideEffectKey, toCommitEffect } from '../../model/side-effect.js';
 import { Injection, type InjectionContext } from './injection.js';
 
 /**
@@ -16,6 +16,8 @@ export interface SideEffectAction {
   readonly wire: WireFault<string>['kind'];
   /** Whether the fault may hit more than once. */
   readonly isLasting?: true;
+  /** Exempts a commit by the values in its rows, or a call by its body. */
+  readonly skips?: ((texts: readonly (string | null)[]) => boolean) | undefined;
   /** Starts synchronously at the first hit. The state is not checked until it resolves. */
   afterHit?(): Promise<void>;
 }
@@ -48,7 +50,7 @@ export class SideEffectInjection extends Injection {
               times,
               fault: this.#wireFault(action.isLasting ? errorCategories.lasting : errorCategories.passing),
             },
-            picks: ({ rows }) => this.#matches(toCommitEffect(rows)),
+            picks: ({ rows }) => !action.skips?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows)),
           }),
         );
         break;
@@ -64,7 +66,7 @@ export class SideEffectInjection extends Injection {
         servers.callFaults.arm(
           withListener({
             ...{ times, fault: this.#wireFault(String(stubErrorStatus)) },
-            picks: ({ stub, method }) => this.#matches({ kind: 'call', stub, method }),
+            picks: ({ stub, method, body }) => !action.skips?.([body]) && this.#matches({ kind: 'call', stub, method }),
           }),
         );
         break;

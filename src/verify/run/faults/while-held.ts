@@ -2,7 +2,7 @@ import type { SideEffect, SideEffectFault } from '../../model/schedule.js';
 import { toSideEffect } from '../../model/side-effect.js';
 import { timing } from '../../model/timing.js';
 import { isBackground } from '../../plan/fault-points.js';
-import { SideEffectInjection } from './at-side-effect.js';
+import { type SideEffectAction, SideEffectInjection } from './at-side-effect.js';
 import type { Injection, InjectionContext } from './injection.js';
 
 /** Holds back a side effect and runs `work`, which must either release it or kill the service. */
@@ -10,6 +10,7 @@ export function holdSideEffect(
   fault: SideEffectFault,
   context: InjectionContext,
   work: (release: () => void) => Promise<unknown>,
+  skips?: SideEffectAction['skips'],
 ): Injection {
   const { journal, servers, sessionExpiry } = context.harness;
   const release = () => {
@@ -17,7 +18,7 @@ export function holdSideEffect(
     servers.endHolds('release');
   };
   const afterHit = () => sessionExpiry.disableDuring(() => work(release));
-  return new SideEffectInjection(fault, context, { wire: 'delay', afterHit });
+  return new SideEffectInjection(fault, context, { wire: 'delay', afterHit, skips });
 }
 
 /** Holds back a side effect until a graceful shutdown has begun. */

@@ -14,6 +14,7 @@ const { result, baselineSummary } = made(sketches['no-inbox']);
 
 describe.each<PolicyWarning>([
   { name: 'head-of-line', milliseconds: 6000 },
+  { name: 'long-session', group: 'stock', milliseconds: 300_000 },
   { name: 'stops-on-fetch-error', process: 'api' },
   { name: 'stops-after-retention', process: 'api' },
 ])('the warning $name', (warning) => {

@@ -1,5 +1,6 @@
 import type { SuggestedFix } from '../../../../src/output/report/verify/fix-lessons.js';
 import { cdcSketches } from './cdc-sketches.js';
+import { heldWorkSketches } from './held-work-sketches.js';
 import { overlapSketches } from './overlap-sketches.js';
 import { changes, differs, does, rows, type Sketch } from './result-fixtures.js';
 
@@ -327,4 +328,5 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     steps: [does.record(), does.fault(work, 'lost-request'), does.exit, does.fetch(), does.offset()],
   },
   ...cdcSketches,
+  ...heldWorkSketches,
 };

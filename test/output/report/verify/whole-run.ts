@@ -54,6 +54,7 @@ const schedules: Schedule[] = [
   { id: 'backlog-0', kind: 'backlog', feed: backlog, faults: [] },
   ...ofKind('backlog', [...at('kill', later), ...at('error', later), ...at('lost-reply', later)], backlog),
   ...ofKind('race', at('delay', work), { ...backlog, way: 'race' }),
+  ...ofKind('slow', at('stall', work.slice(0, 1)), { ...backlog, way: 'spaced' }),
   ...ofKind(
     'statement',
     [0, 2].flatMap((input) =>

@@ -1,0 +1,83 @@
+import type { Baseline } from '../baseline/baseline.js';
+import { notTested } from '../model/evidence.js';
+import { isOverlapFeed, type SideEffect, type SideEffectFault } from '../model/schedule.js';
+import { isSend, sideEffectKey } from '../model/side-effect.js';
+import { timing, watchTimes } from '../model/timing.js';
+import { transactionFootprints } from '../plan/footprint.js';
+import { findHeldWork } from '../plan/held-work.js';
+import { assignIds } from '../plan/planning.js';
+import type { InjectionContext } from '../run/faults/injection.js';
+import { followSideEffects, holdSideEffect } from '../run/faults/while-held.js';
+import type { KindDefinition } from './definition.js';
+import { requireFaults, requireFeed } from './requirements.js';
+
+/** Stalls one write or call while the remaining inputs arrive one by one, and then lets it succeed. */
+export const slowKind: KindDefinition<SideEffectFault> = {
+  plan: (planning) =>
+    assignIds(
+      'slow',
+      findHeldWork(planning).map(({ site, feed }) => ({
+        feed: { ...feed, way: 'spaced' },
+        faults: [{ kind: 'stall', site }],
+      })),
+    ),
+  inject: (fault, context) => holdSideEffect(fault, context, (release) => stall(fault.site.change, context, release)),
+  checkEvidence(run) {
+    const missing = requireFaults(run) ?? requireFeed(run);
+    if (missing || !run.observations.stall) return missing ?? notTested({ name: 'not-fired' });
+    const { milliseconds, hasBlockedOthers } = run.observations.stall;
+    return hasBlockedOthers
+      ? { kind: 'tested', warning: { name: 'head-of-line', milliseconds } }
+      : { kind: 'tested', bound: { name: 'hold', milliseconds } };
+  },
+  estimateWait: () => timing.inputGap + timing.stall,
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};
+
+async function stall(held: SideEffect, context: InjectionContext, release: () => void): Promise<void> {
+  const { harness, limits } = context;
+  const { journal, servers, service } = harness;
+  const startedAt = harness.now;
+  const sideEffects = followSideEffects(context);
+  const hasLockWait = async () => (await servers.database?.hasBlockedSession()) ?? false;
+  await harness.waitWhile(context.isFeeding, Number.POSITIVE_INFINITY);
+  const hasBlockedRequest = journal.observations.backlog !== 'built';
+  const duration = Math.max(timing.stall, watchTimes(service).schedule);
+  if (!hasBlockedRequest) await harness.waitWhile(() => true, duration);
+  // A sequential worker waits for no lock. One that retries a stalled commit waits for its own, so only sends count.
+  const mayBlockOthers =
+    isSend(held) &&
+    sideEffects().every((each) => sideEffectKey(each) !== sideEffectKey(held)) &&
+    hasUnrelatedInput(held, context) &&
+    (await hasLockWait());
+  const milliseconds = harness.now - startedAt;
+  release();
+  // A standby also waits for a lock, but keeps waiting after the release.
+  const hasBlockedOthers = mayBlockOthers && (await harness.waitWhile(hasLockWait, limits.stall)) === 'event';
+  journal.observations.stall = { milliseconds, hasBlockedOthers };
+}
+
+/** Whether a later input has the same side effect, but shares no row or key with the stalled one. */
+function hasUnrelatedInput(held: SideEffect, { baseline, feed }: InjectionContext): boolean {
+  const [head = 0, ...later] = isOverlapFeed(feed) ? feed.inputs : [];
+  const stalled = listEntities(baseline, head);
+  const hasSideEffect = (input: number) =>
+    baseline.runs[0].checkpoints[input + 1]?.changes.some(
+      ({ change }) => sideEffectKey(change) === sideEffectKey(held),
+    );
+  return later.some(
+    (input) => hasSideEffect(input) && !listEntities(baseline, input).some((each) => stalled.includes(each)),
+  );
+}
+
+/** Returns the business rows that the input writes, and the keys of its record and its events. */
+function listEntities(baseline: Baseline, index: number): string[] {
+  const input = baseline.resources.service.input[index];
+  const [before, after] = baseline.runs[0].checkpoints.slice(index);
+  const events = after?.state.records.slice(before?.state.records.length) ?? [];
+  return [
+    ...transactionFootprints(baseline, index).flatMap(({ rows }) => rows),
+    ...[...events, ...(input?.kind === 'send' ? [input] : [])].flatMap(({ key }) => key ?? []),
+  ];
+}

@@ -1,0 +1,153 @@
+// Continues a run after the service has parked an input, because a later input may replay the dead letters.
+
+import type { Place } from '../compare/difference.js';
+import { placeKey } from '../compare/entries.js';
+import type { Harness } from '../harness/harness.js';
+import { carriesInput, inputKindKey } from '../model/inputs.js';
+import type { State } from '../model/state.js';
+import type { InputOrder } from './control-run.js';
+import { Goal, succeeded } from './goal.js';
+import { withoutDeadLetters } from './poison.js';
+import { buildFinding, type UnconfirmedFinding, waitForRecovery } from './recovery.js';
+import type { DriverContext } from './schedule-driver.js';
+import { waitUntilIdle } from './without-fault.js';
+
+/** Returns the finding about a broken replay, or else the given finding. */
+export async function continueAfterParking(
+  harness: Harness,
+  context: DriverContext,
+  candidate: UnconfirmedFinding,
+): Promise<UnconfirmedFinding> {
+  const { diagnosis, input } = candidate.finding;
+  if (diagnosis.name !== 'parked') return candidate;
+  const { timeline } = harness.journal;
+  const eventCount = timeline.length;
+  const end = await new ParkedWork(harness, context, {
+    input,
+    place: diagnosis.place,
+    candidate,
+  }).sendRemainingInputs();
+  // Recovery schedules are planned from the timeline, so it must end with the finding that it explains.
+  if (!end) timeline.length = eventCount;
+  return end ?? candidate;
+}
+
+interface Parking {
+  readonly input: number;
+  readonly place: Place;
+  readonly candidate: UnconfirmedFinding;
+}
+
+class ParkedWork {
+  readonly #parkedInputs: number[];
+  /** The places that the first parked input changes in the baseline. */
+  readonly #workPlaces: ReadonlySet<string>;
+
+  constructor(
+    readonly harness: Harness,
+    readonly context: DriverContext,
+    readonly parking: Parking,
+  ) {
+    const { before, after } = this.#goalAfter(parking.input);
+    const changes = context.baseline.checker.compare(before.state, after.state);
+    this.#parkedInputs = [parking.input];
+    this.#workPlaces = new Set(changes.map(({ place }) => placeKey(place)));
+  }
+
+  async sendRemainingInputs(): Promise<UnconfirmedFinding | null> {
+    const { harness, context, parking } = this;
+    const last = harness.service.input.findLastIndex((_, input) => this.#mayReplay(input));
+    for (let input = parking.input + 1; input <= last; input++) {
+      const goal = this.#goalAfter(input);
+      const before = await harness.state();
+      // A request may correctly be refused because it depends on the parked work.
+      if (!succeeded(await harness.feed(input), goal)) return null;
+      await waitUntilIdle(harness, context.baseline, input, 'for-good');
+      const after = await harness.state();
+      if (this.#mayReplay(input)) {
+        if (this.#hasReplayedAll(goal, before, after)) return this.#checkReplay(goal);
+      } else if (this.#listParked(goal.after.state, after).length > this.#listParked(goal.before.state, before).length)
+        this.#parkedInputs.push(input);
+    }
+    return null;
+  }
+
+  /** A replay has nothing to do in the baseline. */
+  #mayReplay(index: number): boolean {
+    const { input } = this.harness.service;
+    const { before, after } = this.#goalAfter(index);
+    const isOtherKind = inputKindKey(input[index]) !== inputKindKey(input[this.parking.input]);
+    return isOtherKind && !this.#hasDifferentWork(before.state, after.state);
+  }
+
+  #hasReplayedAll(goal: Goal, before: State, after: State): boolean {
+    const parked = this.#listParked(goal.before.state, before);
+    const remaining = this.#listParked(goal.after.state, after);
+    if (remaining.length === 0) return parked.length > 0;
+    if (!this.#hasDifferentWork(before, after)) return false;
+    // A topic keeps its dead letters, and a table may only mark them.
+    if (this.#parkedInputs.length === 1) return true;
+    return this.parking.place.kind === 'topic'
+      ? after.records.length - before.records.length >= parked.length
+      : !remaining.some((item) => parked.includes(item));
+  }
+
+  /** The state must match the baseline, or a fault-free run in which the parked inputs arrive just before the replay. */
+  async #checkReplay(goal: Goal): Promise<UnconfirmedFinding | null> {
+    const { harness, context, parking } = this;
+    const handled = [...Array(goal.input).keys()].filter((input) => !this.#parkedInputs.includes(input));
+    const order: InputOrder = { inputs: [...handled, ...this.#parkedInputs, goal.input] };
+    const isBaselineOrder = order.inputs.every((input, at) => input === at);
+    const late = isBaselineOrder ? goal.after.state : context.finalStateFor(order);
+    goal.alternativeStates = late ? [late] : [];
+    goal.alsoAccept((state) =>
+      [goal.after.state, ...goal.alternativeStates].some((expected) => !this.#hasDifferentWork(expected, state)),
+    );
+    if ((await goal.match()) === 'handled') return null;
+    if (!late) return { ...parking.candidate, neededControlRuns: [order] };
+    await waitForRecovery(goal, context.waitingAt(goal.input));
+    if ((await goal.match()) === 'handled') return null;
+    const state = withoutDeadLetters(context.baseline.checker, await harness.state(), late);
+    const finding = buildFinding(goal, this.#goalAfter(parking.input).before.state, state, false);
+    if (finding.pending || ['parked', 'stuck'].includes(finding.diagnosis.name)) return null;
+    const isReordered = finding.differences.every(({ kind }) => kind === 'changed') && this.#hasWrittenOutOfOrder();
+    // An older value that overwrites a newer one would otherwise look like lost or duplicated work.
+    const diagnosis = isReordered ? ({ name: 'different' } as const) : finding.diagnosis;
+    return {
+      ...parking.candidate,
+      finding: { ...finding, diagnosis, replay: { isReordered } },
+      state,
+      hasWaited: true,
+    };
+  }
+
+  #hasWrittenOutOfOrder(): boolean {
+    const { journal, service } = this.harness;
+    const written = journal.timeline
+      .slice(journal.timeline.findLastIndex(({ kind }) => kind === 'input'))
+      .flatMap((each) => (each.kind === 'commit' ? each.rows : []))
+      .filter(({ table }) => this.#workPlaces.has(placeKey({ kind: 'table', name: table })));
+    const positions = this.#parkedInputs
+      .map((input) => written.findLastIndex(({ after }) => carriesInput(after ?? [], service, input)))
+      .filter((position) => position >= 0);
+    return positions.some((position, at) => position < (positions[at - 1] ?? 0));
+  }
+
+  /** Ignores the other places, where a correct replay leaves traces such as republished records and audit rows. */
+  #hasDifferentWork(expected: State, found: State): boolean {
+    return this.context.baseline.checker
+      .compare(expected, found)
+      .some(({ place }) => this.#workPlaces.has(placeKey(place)) && placeKey(place) !== placeKey(this.parking.place));
+  }
+
+  #listParked(expected: State, found: State): string[] {
+    return this.context.baseline.checker
+      .compare(expected, found)
+      .filter(({ place, kind }) => kind !== 'missing' && placeKey(place) === placeKey(this.parking.place))
+      .map(({ item }) => JSON.stringify(item));
+  }
+
+  #goalAfter(input: number): Goal {
+    return new Goal(this.harness, this.context.baseline, input);
+  }
+}

@@ -1,0 +1,96 @@
+import type { Baseline } from '../baseline/baseline.js';
+import type { Harness } from '../harness/harness.js';
+import { isRequest } from '../model/inputs.js';
+import { timing } from '../model/timing.js';
+import type { Goal } from './goal.js';
+import type { RecoveryResult } from './recovery.js';
+import { FedTooEarly } from './schedule-driver.js';
+import type { WaitLimits } from './wait-limits.js';
+
+export interface SpacedFeedContext {
+  readonly harness: Harness;
+  readonly baseline: Baseline;
+  readonly limits: WaitLimits;
+  send(input: number): Promise<unknown>;
+  hasFired(): boolean;
+  /** Must end the hold, because a request is waiting for it. */
+  onBlocked(): void;
+}
+
+/**
+ * Sends the first input and, once its side effect is held, the others with pauses, so that each is a separate batch.
+ * Returns false if nothing was held.
+ */
+export async function feedSpaced(
+  [head = 0, ...later]: readonly number[],
+  context: SpacedFeedContext,
+): Promise<boolean> {
+  const { harness, baseline, limits } = context;
+  const { journal, service } = harness;
+  const gap = Math.min(Math.max(timing.inputGap, baseline.quietTime), timing.hold / later.length);
+  journal.observations.backlog = 'built';
+  await sendDuringHold(head, context);
+  if ((await harness.waitWhile(() => !context.hasFired(), limits.evidence)) === 'timeout') return false;
+  for (const input of later) {
+    const since = journal.timeline.length;
+    await sendDuringHold(input, context);
+    if (input === later.at(-1)) break;
+    // The pause starts when the service has the input. A sequential consumer does not fetch it during the hold.
+    const isUnread = () =>
+      !isRequest(service.input[input]) && journal.timeline.slice(since).every(({ kind }) => kind !== 'fetched');
+    if ((await harness.waitWhile(isUnread, gap)) === 'event') await harness.waitWhile(() => true, gap);
+  }
+  return true;
+}
+
+async function sendDuringHold(input: number, context: SpacedFeedContext): Promise<void> {
+  const { harness, limits } = context;
+  const { observations } = harness.journal;
+  let isPending = true;
+  const releaseIfBlocked = async () => {
+    const timeout = Math.min(timing.gate + limits.processing, timing.requestHold);
+    if ((await harness.waitWhile(() => isPending, timeout)) === 'event') return;
+    observations.backlog = 'timeout';
+    context.onBlocked();
+    if ((await harness.waitWhile(() => isPending, limits.stall)) === 'event') observations.backlog = 'synchronous';
+  };
+  await Promise.all([context.send(input).finally(() => (isPending = false)), releaseIfBlocked()]);
+}
+
+/**
+ * A dropped record is lost only when a later offset is committed, and the last input has no successor. So this sends a
+ * duplicate of a finished input before `recover` restarts the stalled service.
+ * @throws FedTooEarly if the state changes afterwards, because the duplicate may be the cause.
+ */
+export async function recoverAfterRepeat(
+  goal: Goal,
+  inputs: readonly number[],
+  recover: () => Promise<RecoveryResult>,
+): Promise<RecoveryResult> {
+  const { harness, baseline } = goal;
+  const repeated = (await goal.match()) === 'stalled' ? findInputsToRepeat(goal, inputs) : [];
+  if (repeated.length === 0) return recover();
+  const stalled = await harness.state();
+  const requireSameState = async () => {
+    if (baseline.checker.compare(stalled, await harness.state()).length > 0) throw new FedTooEarly();
+  };
+  for (const input of repeated) await harness.feed(input, true);
+  await goal.reach(baseline.quietTime);
+  await requireSameState();
+  const end = await recover();
+  await requireSameState();
+  return end;
+}
+
+/** Returns the last committed input of each partition that ends in fetched but uncommitted records. */
+function findInputsToRepeat(goal: Goal, inputs: readonly number[]): number[] {
+  const { service, client } = goal.harness;
+  const found = goal.lags().flatMap(({ topic, partition, records, isFetched }) => {
+    const inPartition = inputs.filter((index) => {
+      const input = service.input[index];
+      return input?.kind === 'send' && input.topic === topic && client.partitionOf(input) === partition;
+    });
+    return isFetched ? (inPartition.at(-records - 1) ?? []) : [];
+  });
+  return [...new Set(found)];
+}
