@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { openVerifyOutputs } from '../../../../src/cli/commands/verify/verify-outputs.js';
 import { secretMask } from '../../../../src/library/verify/secret-mask.js';
-import { CannotVerify } from '../../../../src/verify/model/result.js';
+import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
 import { recordSavedValue } from '../../../../src/verify/service-file/saved-tokens.js';
 import { made, ofFile, service } from '../../../output/report/verify/result-fixtures.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
