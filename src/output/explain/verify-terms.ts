@@ -18,6 +18,7 @@ const lessons: Texts = {
   'two-copies': 'concurrent-duplicate',
   blocked: 'poison-record',
   backlog: 'highest-offset-wins',
+  retention: 'retention-before-restart',
   race: 'sequence-gap',
   rebalance: 'second-consumer-joins',
   poison: 'poison-record',

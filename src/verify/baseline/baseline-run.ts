@@ -113,6 +113,7 @@ async function runInputs(
     polled: [...journal.queriedTables(end.tables), ...journal.slots.tables()],
     topicGuesses: await topicGuesses(harness, checkpoints),
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
+    inspectedTopics: [...journal.kafka.inspectedTopics].sort(),
     withoutAcks: [...journal.kafka.withoutAcks].sort(),
     sessions: harness.servers.proxy?.sessions() ?? 0,
     residentBytes: harness.first.instance.residentBytes(),

@@ -1,3 +1,4 @@
+import { counterUuid, repeatCount } from '../service-file/counter.js';
 import type { Input } from '../service-file/service.js';
 import { flattenText, flattenValue, type Leaf, splitName } from './entries.js';
 import { parseEpoch, scanTokens } from './scan.js';
@@ -31,7 +32,7 @@ function extractTexts(input: Input): [content: string | null, envelope: (readonl
 }
 
 function parseInputs(input: readonly Input[]): InputMessage[] {
-  const texts = input.map((each) => JSON.stringify(each));
+  const texts = input.map((each) => JSON.stringify({ ...each, repeat: undefined }));
   return input.map((each, index) => {
     const [content, envelope] = extractTexts(each);
     return {
@@ -75,6 +76,7 @@ export class KnownValues {
         if (instant !== null && !Number.isNaN(instant)) this.instants.add(instant);
       }
     }
+    for (let copy = Math.max(0, ...input.map(repeatCount)); copy > 0; copy--) this.input.add(counterUuid(copy));
     for (const table of seed.tables.values()) {
       for (const text of new Set(table.rows.flat())) {
         if (text === null || text.length < 6) continue;

@@ -31,12 +31,12 @@ export class FaultLog {
   }
 
   /** Returns the first few collected lines that match no baseline line, preferring errors. */
-  linesNotIn(baselineLines: readonly string[]): string[] {
+  linesNotIn(baselineLines: readonly string[], limit = maxLines): string[] {
     const seen = new Set(baselineLines.map(normalizeLogLine));
     const newLines = this.#since().filter(
       (line) => !continuation.test(line) && !seen.has(normalizeLogLine(line)) && seen.add(normalizeLogLine(line)),
     );
     const errorLines = newLines.filter((line) => errorPattern.test(line));
-    return (errorLines.length > 0 || this.#hasRestarted ? errorLines : newLines).slice(0, maxLines);
+    return (errorLines.length > 0 || this.#hasRestarted ? errorLines : newLines).slice(0, limit);
   }
 }

@@ -47,7 +47,7 @@ export class Instances {
   }
 
   /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
-  async restart(how: 'killed' | 'stopped' | 'terminated'): Promise<void> {
+  async restart(how: 'killed' | 'stopped' | 'terminated', whileDown?: () => Promise<void>): Promise<void> {
     const ended = Promise.all(this.all.map((each) => (how === 'killed' ? each.kill() : this.#stop(each))));
     this.host.journal.add({ kind: 'service', what: how });
     await ended;
@@ -55,6 +55,7 @@ export class Instances {
     for (const second of this.all.splice(1)) await second.close();
     // The ports may still be reading what the processes had sent.
     await this.host.pause();
+    await whileDown?.();
     await this.#beforeStart();
     this.#listening.clear();
     this.first.startAll();

@@ -50,6 +50,8 @@ export class KafkaView {
   listsTopics = false;
   /** The topics that have been fetched since this set was last cleared. */
   readonly recentlyFetched = new Set<string>();
+  /** The topics whose offsets or records the service has ever requested. */
+  readonly inspectedTopics = new Set<string>();
   /** The topics to which the service produces with acks=0. */
   readonly withoutAcks = new Set<string>();
   /** The session timeout of each group, except for static members, which get their partitions back on a restart. */
@@ -117,6 +119,7 @@ export class KafkaView {
     const log = this.#topics.get(topic)?.[partition];
     if (!log) return;
     this.recentlyFetched.add(topic);
+    this.inspectedTopics.add(topic);
     const { lowest = offset, highest = offset } = log.asked ?? {};
     log.asked = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
   }
@@ -195,6 +198,11 @@ export class KafkaView {
 
   recordsIn(topic: string): number[] {
     return this.#logs(topic).map(({ end }) => end);
+  }
+
+  /** Whether a consumer's position is past the last record in every partition. */
+  isReadToEnd(topic: string): boolean {
+    return this.#logs(topic).every(({ end, asked }) => (asked?.highest ?? 0) >= end);
   }
 
   /** The topics in which a consumer has a position in every partition. */

@@ -62,6 +62,8 @@ export class Servers {
   /** The watchers are consulted in order, until one returns a fault for the statement or login. */
   readonly watchers: Partial<StatementWatcher>[] = [];
   readonly fetches = new Gate();
+  /** For each topic, the work that its fetches wait for. */
+  readonly beforeFetch = new Map<string, () => Promise<void>>();
   /** Set when the schema changed, so that our triggers must be installed again. */
   hasNewTables = false;
   readonly #login = new Gate();
@@ -146,6 +148,7 @@ export class Servers {
   reset(keeps: (group: string, topic: string) => boolean): void {
     for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.disarm();
     this.watchers.length = 0;
+    this.beforeFetch.clear();
     for (const gate of this.gates.splice(2)) gate.open();
     present(this.#broker, 'simulated broker').purge(keeps);
     this.journal.kafka.reset(keeps);
@@ -216,6 +219,7 @@ export class Servers {
     const cluster = watchedCluster(this.cluster, {
       view: journal.kafka,
       waitUntilAllowed: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
+      beforeFetch: (topic) => this.beforeFetch.get(topic)?.(),
       onRequest: () => journal.kafkaRequests++,
       // Ignore errors here: the broker itself rejects an invalid topic name.
       onSubscribe: (topics) => this.#createTopics(topics).catch(() => {}),

@@ -16,6 +16,8 @@ export interface ClusterWatcher {
   readonly view: KafkaView;
   /** Resolves when the service may produce and fetch. */
   waitUntilAllowed(api: 'Produce' | 'Fetch'): Promise<void>;
+  /** The broker gets a fetch of the topic only after this resolves. */
+  beforeFetch(topic: string): Promise<void> | undefined;
   onRequest(): void;
   /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
   onSubscribe(topics: readonly string[]): Promise<void>;
@@ -49,6 +51,8 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
       for (const { partition, fetchOffset } of partitions)
         watcher.view.recordFetchOffset(topic || (topicName(topicId) ?? ''), partition, fetchOffset);
     await watcher.waitUntilAllowed('Fetch');
+    for (const { topic, topicId } of request.body.topics)
+      await watcher.beforeFetch(topic || (topicName(topicId) ?? ''));
     const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
     const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs } });
     const meaning = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
@@ -65,6 +69,8 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     if (request.api === 'Metadata')
       for (const { name } of request.body.topics ?? []) watcher.view.recordTopicRequest(name ?? '');
     if (request.api === 'Metadata' && request.body.topics === null) watcher.view.listsTopics = true;
+    if (request.api === 'ListOffsets')
+      for (const { name } of request.body.topics) watcher.view.inspectedTopics.add(name);
     if (request.api === 'Produce') await watcher.waitUntilAllowed('Produce');
     if (request.api === 'JoinGroup' && request.body.protocolType === consumerProtocolType)
       await watcher.onSubscribe(

@@ -1,15 +1,19 @@
 import type { Baseline } from '../baseline/baseline.js';
+import type { Harness } from '../harness/harness.js';
 import type { Evidence } from '../model/evidence.js';
 import type { RunRecord } from '../model/observations.js';
 import type { Fault, FaultPoint, Schedule } from '../model/schedule.js';
 import type { PlanningContext } from '../plan/planning.js';
 import type { Injection, InjectionContext } from '../run/faults/injection.js';
+import type { DriverContext, ScheduleDriver } from '../run/schedule-driver.js';
 
 /** Everything that distinguishes one kind of schedule from the others. */
 export interface KindDefinition<Injected extends Fault = Fault> {
   plan(planning: PlanningContext): Schedule<Injected>[];
   /** Arms a planned fault. Its waits record what ended them in `Journal.observations`. */
   inject(fault: Injected, context: InjectionContext): Injection;
+  /** Replaces the serial or overlap driver, for a kind that sends its inputs or checks the state in its own way. */
+  createDriver?(harness: Harness, schedule: Schedule, context: DriverContext): ScheduleDriver;
   /** Decides what a run without a difference proves. */
   checkEvidence(run: RunRecord): Evidence;
   /** Whether the fault is especially likely to reveal a bug here. Such a schedule runs first, and with `--quick`. */

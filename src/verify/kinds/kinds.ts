@@ -3,8 +3,10 @@ import { backlogKind } from './backlog.js';
 import type { KindDefinition } from './definition.js';
 import { deployKind } from './deploy.js';
 import { errorKind } from './error.js';
+import { fetchKind } from './fetch.js';
 import { holdKind } from './hold.js';
 import { killKind } from './kill.js';
+import { longBacklogKind } from './long-backlog.js';
 import { lostReplyKind } from './lost-reply.js';
 import { lostRequestKind } from './lost-request.js';
 import { outageKind } from './outage.js';
@@ -14,6 +16,7 @@ import { raceKind } from './race.js';
 import { rebalanceKind } from './rebalance.js';
 import { recoveryKind } from './recovery.js';
 import { restartKind } from './restart.js';
+import { retentionKind } from './retention.js';
 import { slowKind } from './slow.js';
 import { statementKind } from './statement.js';
 import { twiceKind } from './twice.js';
@@ -38,4 +41,7 @@ export const kindDefinitions: Readonly<Record<Schedule['kind'], KindDefinition>>
   process: processKind,
   poison: poisonKind,
   recovery: recoveryKind,
+  fetch: fetchKind,
+  retention: retentionKind,
+  'long-backlog': longBacklogKind,
 };

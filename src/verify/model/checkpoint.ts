@@ -56,6 +56,8 @@ export interface BaselineRun {
   readonly streamsSlot: boolean;
   /** Candidate topic names. Empty unless a client requested the list of all topics. */
   readonly topicGuesses: readonly string[];
+  /** The topics whose offsets or records the service requested, if only at startup. */
+  readonly inspectedTopics: readonly string[];
   /** The number of records in each partition, by topic. */
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
   /** The topics that the service produces to with acks=0. */

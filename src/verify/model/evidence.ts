@@ -10,6 +10,8 @@ export type NotTestedReason =
   | { readonly name: 'not-delivered' }
   | { readonly name: 'no-overlap' }
   | { readonly name: 'no-backlog' }
+  | { readonly name: 'copy-rejected'; readonly input: number; readonly copy: number; readonly status: number | null }
+  | { readonly name: 'copies-ignored' | 'copies-unfinished'; readonly input: number }
   | { readonly name: 'no-second-instance' }
   | { readonly name: 'restart-unnoticed' }
   | { readonly name: 'outage-too-short' }
@@ -25,6 +27,9 @@ export const rerunMayHelp: Readonly<Record<NotTestedReason['name'], boolean>> = 
   'not-delivered': true,
   'no-overlap': true,
   'no-backlog': true,
+  'copy-rejected': false,
+  'copies-ignored': false,
+  'copies-unfinished': false,
   'no-second-instance': true,
   'restart-unnoticed': true,
   'outage-too-short': true,
@@ -33,7 +38,14 @@ export const rerunMayHelp: Readonly<Record<NotTestedReason['name'], boolean>> = 
 };
 
 /** The observed behavior that rules out the schedule's fault. */
-export type CannotApplyReason = 'batched' | 'not-needed' | 'serialized' | 'synchronous' | 'standby' | 'dependent';
+export type CannotApplyReason =
+  | 'batched'
+  | 'not-needed'
+  | 'serialized'
+  | 'synchronous'
+  | 'standby'
+  | 'dependent'
+  | 'compacted';
 
 /** The limit at which we ended a fault that a correct service may sit out forever. */
 export type Bound =

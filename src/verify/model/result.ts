@@ -14,6 +14,8 @@ export type StuckDiagnosis =
   | { readonly name: 'stuck'; readonly how: 'crash-loop'; readonly process: string }
   /** The service is running, but did not become ready again. */
   | { readonly name: 'stuck'; readonly how: 'no-start' }
+  /** The service is running, but stopped reading the topic after a failed fetch or retention. */
+  | { readonly name: 'stuck'; readonly how: 'not-resumed'; readonly topic: string }
   | { readonly name: 'stuck'; readonly how: 'slot'; readonly source: string; readonly transactions: number }
   | {
       readonly name: 'stuck';

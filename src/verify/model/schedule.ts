@@ -2,6 +2,7 @@
 
 import type { RowChange } from '../../common/model/sql.js';
 import type { KnownBug } from '../service-file/service.js';
+import type { ConsumerFault } from './consumer-fault.js';
 
 /** A durable write or external call by the service, described by its kind and target rather than its data. */
 export type SideEffect =
@@ -38,7 +39,13 @@ export interface FaultPoint {
  * How inputs are sent. `serial` sends each one after the previous one is handled. `twice` also sends each repeatable
  * input a second time.
  */
-export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed;
+export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed | LongBacklogFeed;
+
+export interface LongBacklogFeed {
+  readonly way: 'long-backlog';
+  /** For each input, how many copies pile up; 0 if it does not repeat. */
+  readonly counts: readonly number[];
+}
 
 /**
  * Sends `inputs` so that they overlap. Other inputs that precede the last of them are sent first, one at a time. Later
@@ -62,7 +69,7 @@ export interface OverlapFeed {
   readonly interleaves: boolean;
 }
 
-export type Fault = SideEffectFault | StatementFault | ServerRestart | PoisonFault;
+export type Fault = SideEffectFault | StatementFault | ServerRestart | PoisonFault | ConsumerFault;
 
 export interface SideEffectFault {
   /**
@@ -112,18 +119,8 @@ export type PoisonFault =
 /** All schedule kinds, in report order. */
 export const scheduleKinds = [
   ...(['kill', 'lost-request', 'lost-reply', 'error', 'twice', 'hold', 'outage', 'two-copies'] as const),
-  ...([
-    'backlog',
-    'race',
-    'slow',
-    'statement',
-    'deploy',
-    'rebalance',
-    'restart',
-    'process',
-    'poison',
-    'recovery',
-  ] as const),
+  ...(['backlog', 'race', 'slow', 'statement', 'deploy', 'rebalance', 'restart', 'process'] as const),
+  ...(['poison', 'recovery', 'fetch', 'retention', 'long-backlog'] as const),
 ];
 
 export interface Schedule<Injected extends Fault = Fault> {
@@ -149,6 +146,7 @@ type Trigger = KnownBug['after'][number];
 const triggerByFault: Readonly<Record<Fault['kind'], Trigger>> = {
   ...({ kill: 'kill', 'kill-process': 'kill', hold: 'kill', sigterm: 'kill' } as const),
   ...({ 'lost-request': 'error', 'lost-reply': 'error', error: 'error', outage: 'error' } as const),
+  ...({ fetch: 'error', retention: 'error' } as const),
   ...({ statement: 'error', 'server-restart': 'error', garbage: 'poison', refusal: 'poison' } as const),
   ...({ delay: 'overlap', stall: 'overlap', takeover: 'overlap', join: 'overlap', leave: 'overlap' } as const),
 };

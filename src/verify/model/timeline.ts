@@ -7,6 +7,10 @@ import type { Call } from './state.js';
 /** An event during a schedule. `at` is the time since the first input, in milliseconds. */
 export type TimelineEvent = { readonly at: number } & (
   | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
+  /** A fetch failed. `code` is null for a closed connection. */
+  | { readonly kind: 'fetch-fault'; readonly topic: string; readonly code: string | null }
+  /** We deleted records that the service had yet to read. */
+  | { readonly kind: 'retention'; readonly topic: string }
   | { readonly kind: 'garbage'; readonly topic: string }
   | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
   | ({ readonly kind: 'response'; readonly index: number } & Reply)

@@ -5,6 +5,7 @@ import { timing } from '../model/timing.js';
 import { runAgedControl } from './aging/aged-control.js';
 import { type InputOrder, runIdleControl, runOrderControl } from './control-run.js';
 import type { InstancePool } from './instance-pool.js';
+import { type PacedControl, runPacedControl } from './long-backlog/paced-control.js';
 import type { Priority, RunQueue } from './run-queue.js';
 
 /**
@@ -12,6 +13,7 @@ import type { Priority, RunQueue } from './run-queue.js';
  * use.
  */
 export class ControlRuns {
+  paced: PacedControl | null = null;
   readonly #runs = new Map<string, Promise<unknown>>();
   readonly #finalStates = new Map<string, State>();
 
@@ -48,6 +50,14 @@ export class ControlRuns {
       this.#finalStates.set(key, end);
       return end;
     });
+  }
+
+  /** Runs the control of a long backlog, and sets `paced`. */
+  async runPaced(priority: Priority): Promise<void> {
+    const { queue, pool, baseline } = this;
+    this.paced = await this.#runCached('paced', () =>
+      queue.withPermit(priority, (permit) => pool.useOnce(permit, (harness) => runPacedControl(harness, baseline))),
+    );
   }
 
   finalStateFor(order: InputOrder): State | undefined {

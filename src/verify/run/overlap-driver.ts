@@ -9,6 +9,7 @@ import type { State } from '../model/state.js';
 import { Backlog } from './backlog.js';
 import type { InputOrder } from './control-run.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
+import { excuseInterleaving, hasEventStages } from './interleaving.js';
 import { awaitPoisonHandling } from './poison.js';
 import { buildFinding, type UnconfirmedFinding } from './recovery.js';
 import { type DriverContext, ScheduleDriver } from './schedule-driver.js';
@@ -209,21 +210,9 @@ export class OverlapDriver extends ScheduleDriver {
     return this.schedule.faults.every(isDelay);
   }
 
-  /**
-   * If the transactions of several inputs interleave, the final state may match no serial order, and the diagnosis
-   * becomes `interleaved`. This does not apply to an event that was never published.
-   */
   protected override refineDiagnosis(candidate: UnconfirmedFinding): UnconfirmedFinding {
-    const { finding } = candidate;
-    const { diagnosis, differences } = finding;
-    const outboxes = this.context.baseline.checker.roles.tablesWithRole('outbox');
-    const isUnsent =
-      diagnosis.name === 'half-done' &&
-      !differences.some(({ place, kind }) => kind === 'missing' && outboxes.includes(place.name));
-    const isExcused =
-      this.feed.interleaves && this.#onlyOverlaps && !['stuck', 'parked'].includes(diagnosis.name) && !isUnsent;
-    if (!isExcused) return candidate;
-    return { ...candidate, finding: { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } };
+    const isExcused = this.feed.interleaves && this.#onlyOverlaps;
+    return isExcused ? excuseInterleaving(this.context.baseline, candidate) : candidate;
   }
 
   /**
@@ -232,18 +221,11 @@ export class OverlapDriver extends ScheduleDriver {
    */
   #keepsOrder(): boolean {
     const { harness, feed } = this;
-    const { runs, subscriptions } = this.context.baseline;
     const [first = 0] = feed.inputs;
     const isQueue =
       isRequest(harness.service.input[first]) ||
       feed.inputs.every((each) => sharePartition(harness.service, first, each));
-    const hasStages = feed.inputs.some((input) => {
-      const topics = (runs[0].checkpoints[input + 1]?.changes ?? []).flatMap(({ change }) =>
-        change.kind === 'produce' ? change.topic : [],
-      );
-      return topics.length > 1 && topics.some((topic) => subscriptions.topics.includes(topic));
-    });
-    return isQueue && !hasStages;
+    return isQueue && !hasEventStages(this.context.baseline, feed.inputs);
   }
 
   /**

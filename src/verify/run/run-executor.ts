@@ -1,6 +1,7 @@
 // Runs a schedule once, and checks any difference against the control runs.
 
 import type { Baseline } from '../baseline/baseline.js';
+import { kindDefinitions } from '../kinds/kinds.js';
 import { columnNames } from '../model/aging.js';
 import { notTested } from '../model/evidence.js';
 import { isOverlapFeed, type Schedule } from '../model/schedule.js';
@@ -72,7 +73,9 @@ export class RunExecutor {
     // A run that already waited for a control run skips the queue.
     const next: ExecutionOptions = { ...options, priority: options.priority === 'usual' ? 'first' : options.priority };
     if (control) await this.#controls.run(control, options.priority);
-    let run = await this.#runOnce(schedule, control ? next : options);
+    const isLong = feed.way === 'long-backlog';
+    if (isLong) await this.#controls.runPaced(options.priority);
+    let run = await this.#runOnce(schedule, control || isLong ? next : options);
     for (let round = 1; run.end !== 'same' && run.end.neededControlRuns; round++) {
       const { neededControlRuns, state, finding } = run.end;
       const ends = await Promise.all(neededControlRuns.map((order) => this.#controls.run(order)));
@@ -89,7 +92,7 @@ export class RunExecutor {
       return { ...run, end: 'same', fixedByRestart: null, evidence };
     }
     options.onUnconfirmed?.(run);
-    if (end.finding.diagnosis.name === 'reordered') return run;
+    if (end.finding.diagnosis.name === 'reordered' || (isLong && hasFired)) return run;
     const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#occursWithoutFault(end);
     return isHarmless ? { ...run, end: 'same' } : run;
   }
@@ -109,13 +112,14 @@ export class RunExecutor {
         silentSignatures: this.#silentSignatures,
         onWaitStart: (end: () => number) => {
           tracked.waitEnd = end;
-          if (queue.limits.live > 1 && schedule.kind !== 'poison')
+          if (queue.limits.live > 1 && schedule.kind !== 'poison' && schedule.kind !== 'long-backlog')
             this.#controls.idleStatesAfter(input, true).catch(() => {});
           permit.markWaiting();
         },
       });
       const context = {
         baseline,
+        definition: kindDefinitions[schedule.kind],
         copies: pool,
         permit,
         waitsBeforeRestart,
@@ -131,6 +135,7 @@ export class RunExecutor {
         waitingAt,
         knownQuestions: this.#knownQuestions,
         fresh: priority === 'usual' ? null : runResources,
+        pacedControl: this.#controls.paced,
         finalStateFor: this.#controls.finalStateFor.bind(this.#controls),
         onUnconfirmed: (run: ScheduleRun) => options.onUnconfirmed?.(timed(run)),
       };

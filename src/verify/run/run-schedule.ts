@@ -46,9 +46,11 @@ export interface ScheduleRun {
 export async function runSchedule(schedule: Schedule, context: ScheduleContext): Promise<ScheduleRun> {
   const { baseline, copies: pool, permit, fresh } = context;
   const play = async (harness: Harness, start: State) => {
-    const driver = isOverlapFeed(schedule.feed)
-      ? new OverlapDriver(harness, schedule, context, schedule.feed)
-      : new SerialDriver(harness, schedule, context);
+    const driver =
+      kindDefinitions[schedule.kind].createDriver?.(harness, schedule, context) ??
+      (isOverlapFeed(schedule.feed)
+        ? new OverlapDriver(harness, schedule, context, schedule.feed)
+        : new SerialDriver(harness, schedule, context));
     driver.onUnconfirmed = (candidate) => context.onUnconfirmed(toScheduleRun(driver, start, candidate));
     try {
       return toScheduleRun(driver, start, await driver.run());

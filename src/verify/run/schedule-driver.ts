@@ -1,7 +1,6 @@
 import type { Baseline } from '../baseline/baseline.js';
 import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
-import { kindDefinitions } from '../kinds/kinds.js';
 import { mayRepeat } from '../model/inputs.js';
 import type { Finding, PoisonHandling } from '../model/result.js';
 import { faultedInput, isOverlapFeed, type Schedule } from '../model/schedule.js';
@@ -12,6 +11,7 @@ import type { InputOrder } from './control-run.js';
 import { FaultSequence } from './faults/faults.js';
 import type { InjectionContext } from './faults/injection.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
+import type { PacedControl } from './long-backlog/paced-control.js';
 import { partialCommandQuestions } from './partial-command.js';
 import { buildFinding, type RecoveryResult, type RecoveryWait, type UnconfirmedFinding } from './recovery.js';
 import { runRecoveryStages } from './recovery-stages.js';
@@ -20,6 +20,8 @@ import { reachWithRecoveryTimeout } from './without-fault.js';
 
 export interface DriverContext {
   readonly baseline: Baseline;
+  /** The parts of the schedule's `KindDefinition` that a driver needs. */
+  readonly definition: { readonly inject: FaultSequence['inject']; readonly waitsBeforeRestart: boolean };
   /** Whether to also wait for the recovery timeout before restarting a service that missed its goal. */
   readonly waitsBeforeRestart: boolean;
   /** Whether this is a rerun with longer limits. */
@@ -33,6 +35,8 @@ export interface DriverContext {
   waitingAt(input: number): RecoveryWait;
   /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
   finalStateFor(order: InputOrder): State | undefined;
+  /** The control run of a long backlog, once it has finished. */
+  readonly pacedControl: PacedControl | null;
 }
 
 /** Thrown when an input that was sent ahead changes the result, so that the run must be repeated without it. */
@@ -72,7 +76,7 @@ export abstract class ScheduleDriver {
   }
 
   protected arm(goal: Goal, onFired = () => {}): Promise<void> {
-    this.faults = new FaultSequence(this.schedule.faults, kindDefinitions[this.schedule.kind].inject, {
+    this.faults = new FaultSequence(this.schedule.faults, this.context.definition.inject, {
       harness: goal.harness,
       baseline: goal.baseline,
       limits: this.limits,
@@ -108,7 +112,7 @@ export abstract class ScheduleDriver {
   }
 
   protected get waitsBeforeRestart(): boolean {
-    return this.context.waitsBeforeRestart || kindDefinitions[this.schedule.kind].waitsBeforeRestart;
+    return this.context.waitsBeforeRestart || this.context.definition.waitsBeforeRestart;
   }
 
   /**

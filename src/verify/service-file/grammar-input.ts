@@ -5,6 +5,7 @@ import { entries, mapping, oneOrMore, scalarOr, withSpan } from '../../common/ya
 import { integer, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
 import { key, requiredKey } from './grammar-keys.js';
+import { serviceLimits } from './limits.js';
 import { expected } from './texts.js';
 import { anyText, dataRules } from './values.js';
 
@@ -28,6 +29,11 @@ const savedParts = {
 export const save = (whole: keyof typeof savedParts) =>
   withSpan(entries(textMatching(/^[A-Za-z_][\w-]{0,99}$/, expected.savedName), savedParts[whole], expected.saved));
 
+const repeat = key(
+  'The number of copies in the long-backlog schedule. ${n} counts them from 1, and ${n.uuid} is that number as a UUID. Other schedules send only the first copy.',
+  integer(2, serviceLimits.copies),
+);
+
 export const send = mapping({
   topic: requiredKey('The topic to produce the record to.', topicName),
   key: key('The record key, as text or bytes. By default, the record has no key.', dataOrBytes),
@@ -45,6 +51,7 @@ export const send = mapping({
     'The target partition. By default it is derived from the key, as in the Java client; a record without a key goes to partition 0.',
     integer(0, limits.partitions - 1),
   ),
+  repeat,
 });
 
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
@@ -64,6 +71,7 @@ export const http = mapping({
   headers: key('The request headers.', entries(textMatching(/^[\w!#$%&'*+.^`|~-]+$/, expected.headerName), data)),
   save: key('Response values to save for later inputs: body, json.PATH or header.NAME.', save('body')),
   idempotent: key('Set to "true" if the request is safe to repeat. verify then also sends it twice.', trueOrFalse),
+  repeat,
 });
 
 export type ParsedSend = Read<typeof send>;

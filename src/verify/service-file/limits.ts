@@ -2,6 +2,8 @@
 export const serviceLimits = {
   /** Includes the lines of JSONL files. Every schedule waits for each input. */
   inputs: 200,
+  /** The copies of all repeated inputs together. */
+  copies: 2000,
   /** Every schedule starts all processes. */
   processes: 20,
   stubs: 20,

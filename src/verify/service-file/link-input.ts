@@ -1,12 +1,12 @@
 import type { Located, Reader } from '../../common/yaml/reader.js';
 import { parseTemplate, referenceText } from '../../common/yaml/template.js';
 import type { Content } from './bytes.js';
+import { counterNames, createCopy, repeatCount } from './counter.js';
 import type { ParsedCommand, ParsedInput } from './grammar.js';
 import { METHODS, type ParsedBytes, type ParsedHttp, type ParsedSave, type ParsedSend } from './grammar-input.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { contentTypes, hasOneOf, linkBytes, reportTemplate } from './link-parts.js';
 import { isJsonArray, parseRecordLines, type RecordLine } from './record-lines.js';
-import { fillSavedValues } from './saved.js';
 import type { Command, HttpInput, Input, RunInput, SendInput, Service, Template } from './service.js';
 import type { ServiceFiles } from './service-files.js';
 import { escapeTemplate, templateNames } from './template.js';
@@ -36,6 +36,10 @@ export function linkInput(items: Located<readonly ParsedInput[]>, inputScope: In
     if (item.send) all.push(...linkSend(item.send, scope));
     if (item.http) all.push(...linkHttp(item.http, scope));
     if (item.run) all.push(linkRun({ ...item, run: item.run }, scope));
+    const repeat = (item.send ?? item.http)?.repeat;
+    const copies = all.reduce((sum, each) => sum + repeatCount(each), 0);
+    if (repeat && copies > serviceLimits.copies && !reader.hasReportedIn(repeat.span))
+      reader.wrongValue(repeat.span, expected.fewerCopies, String(copies));
     if (all.length <= serviceLimits.inputs) continue;
     reader.wrongValue(item.send?.file?.span ?? item.span, expected.fewerInputs);
     break;
@@ -68,13 +72,25 @@ function linkSaves(save: ParsedSave | undefined, { saved, reader }: Scope): Pick
   return saves.length > 0 ? { saves } : {};
 }
 
-/** Fills in an input's templates immediately if it uses no saved values. */
-function resolveIfStatic<Linked extends SendInput | HttpInput>(
+/** Returns an input's first copy. Its templates are filled in immediately if it uses no saved values. */
+function linkFirstCopy<Linked extends SendInput | HttpInput>(
   input: Linked,
+  { repeat }: ParsedSend | ParsedHttp,
   uses: string[],
   syntax?: 'json' | 'form',
-) {
-  return uses.length === 0 ? fillSavedValues(input, new Map()) : { ...input, uses, ...(syntax && { syntax }) };
+): Linked {
+  const template = { ...input, ...(uses.length > 0 && { uses }), ...(syntax && { syntax }) };
+  return { ...createCopy(template, 1), ...(repeat && { repeat: { count: repeat.value, template } }) };
+}
+
+function checkCounter(
+  texts: readonly (Template | null)[],
+  { repeat, span }: ParsedSend | ParsedHttp,
+  { reader }: Scope,
+): void {
+  const counter = texts.flatMap((text) => templateNames(text ?? '')).find((name) => counterNames.includes(name));
+  if (counter && !repeat && !reader.hasReportedIn(span))
+    reportTemplate(counter, templateProblems.noRepeat, span, reader);
 }
 
 function textOrBytes(parsed: Located<string | null> | ParsedBytes | undefined, scope: Scope): Content | null {
@@ -88,6 +104,7 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
   if (!hasOneOf(send, ['value', 'bytes', 'file'], reader)) return [];
   if (send.value?.isJson && /^\{"(?:\$?base64|\$file)":"[^"]*"\}$/.test(send.value.value ?? ''))
     reader.report('bytes-as-json', send.value.span, {});
+  if (send.file && send.repeat) reader.wrongValue(send.repeat.span, expected.atMostOneOf(['file', 'repeat']));
   const topic = send.topic.value;
   const [key, value] = [textOrBytes(send.key, scope), textOrBytes(send.bytes ?? send.value, scope)];
   const headers = (send.headers ?? []).flat().map((each) => [each.name.value, textOrBytes(each.value, scope)] as const);
@@ -101,7 +118,9 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
   const lines: readonly RecordLine[] = send.file
     ? readRecordFile(send.file, files, reader)
     : [{ value: value?.text ?? null }];
-  const uses = findSavedReferences([shared.key, value?.text ?? null, ...shared.headers.flat()], send, scope);
+  const texts = [shared.key, value?.text ?? null, ...shared.headers.flat()];
+  checkCounter(texts, send, scope);
+  const uses = findSavedReferences(texts, send, scope);
   const records = lines.map((line) => {
     const binary = [
       ...(key?.isBinary && line.key === undefined ? (['key'] as const) : []),
@@ -109,7 +128,7 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
       ...(line.headers ? [] : headers.flatMap(([, content], at) => (content?.isBinary ? at : []))),
     ];
     const record: SendInput = { ...shared, ...line, ...(binary.length > 0 && { binary }) };
-    return resolveIfStatic(record, uses, send.value?.isJson && 'json');
+    return linkFirstCopy(record, send, uses, send.value?.isJson && 'json');
   });
   const count = topics.find(({ name }) => name === topic)?.partitions ?? serviceDefaults.partitions;
   const outOfRange = records.find(({ partition }) => partition !== null && partition >= count);
@@ -153,7 +172,9 @@ function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
   const form = http.form?.value.map(({ name, value }) => [name.value, value.value].map(formText).join('='));
   const content = textOrBytes(http.json ?? http.body ?? http.bytes, scope);
   const body = content?.text ?? form?.join('&') ?? null;
-  const uses = findSavedReferences([path?.value ?? null, body, ...headers.map(([, value]) => value)], http, scope);
+  const texts = [path?.value ?? null, body, ...headers.map(([, value]) => value)];
+  checkCounter(texts, http, scope);
+  const uses = findSavedReferences(texts, http, scope);
   const saves = linkSaves(http.save, scope);
   if (!path) return [];
   const request: HttpInput = {
@@ -162,7 +183,7 @@ function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
     ...(content?.isBinary && { binary: ['content'] }),
     ...saves,
   };
-  return [resolveIfStatic(request, uses, kind === 'json' || kind === 'form' ? kind : undefined)];
+  return [linkFirstCopy(request, http, uses, kind === 'json' || kind === 'form' ? kind : undefined)];
 }
 
 /** Returns the process that receives a request. A helper, such as a token issuer, must be named explicitly. */

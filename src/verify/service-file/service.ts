@@ -171,6 +171,8 @@ export interface Route {
 export type Input = SendInput | HttpInput | RunInput;
 
 interface InputBase {
+  /** Set if a long backlog has `count` copies of this input. The input itself is the first copy. */
+  readonly repeat?: { readonly count: number; readonly template: SendInput | HttpInput };
   /** The saved values that this input uses. If there are any, its strings are still templates. */
   readonly uses?: readonly string[];
   /** How saved values are escaped in the value or body. By default they are inserted verbatim. */

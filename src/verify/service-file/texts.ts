@@ -72,6 +72,10 @@ export const expected = {
     'output, or a part of it such as json.id or json.items.0.id',
     'output или часть вывода, например json.id или json.items.0.id',
   ),
+  fewerCopies: expect(
+    `at most ${serviceLimits.copies} copies in all "repeat" keys together`,
+    `не больше ${serviceLimits.copies} копий во всех "repeat" вместе`,
+  ),
   besideRun: (key: string) =>
     ['save', 'idempotent'].includes(key)
       ? expect(`"${key}" inside "http", or next to "run"`, `"${key}" внутри "http" или рядом с "run"`)
@@ -131,8 +135,8 @@ export const templateProblems = {
     text(`the variable ${name} is not set; export it first`, `переменная ${name} не задана; сначала экспортируйте её`),
   inData: {
     saved: text(
-      `a record or a request can reference only \${saved.NAME}, a value from an earlier response; a command in "run" can reference addresses too; ${literal.en}`,
-      `в записи или запросе доступен только \${saved.NAME} — часть одного из прошлых ответов; адреса доступны команде в "run"; ${literal.ru}`,
+      `a record or a request can reference only \${saved.NAME}, a value from an earlier response, and \${n}, the counter of "repeat"; a command in "run" can reference addresses too; ${literal.en}`,
+      `в записи или запросе доступны только \${saved.NAME} (часть одного из прошлых ответов) и \${n} (счётчик "repeat"); адреса доступны команде в "run"; ${literal.ru}`,
     ),
     stubs: text(
       `a stub response can reference only a stub address, as in \${stubs.NAME.url}; ${literal.en}`,
@@ -146,6 +150,10 @@ export const templateProblems = {
           'ни один вход до этого ничего не сохраняет; добавьте "save: {id: json.id}" в запрос, в ответе на который это есть',
         )
       : text(`earlier inputs save only ${names.join(', ')}`, `входы до этого сохраняют только ${names.join(', ')}`),
+  noRepeat: text(
+    'the counter needs "repeat" in the same "send" or "http", as in "repeat: 100"',
+    'счётчику нужен "repeat" в том же "send" или "http", например "repeat: 100"',
+  ),
   savedElsewhere: text(
     'only a later item of "input" can reference a saved value',
     'сохранённое значение доступно только следующим элементам "input"',

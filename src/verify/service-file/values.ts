@@ -11,7 +11,8 @@ import {
   valueNode,
 } from '../../common/yaml/reader.js';
 import { duration, type Rule, sqlValue, text } from '../../common/yaml/rules.js';
-import { parseTemplate, referencesOf, referenceText } from '../../common/yaml/template.js';
+import { parseTemplate, type Reference, referencesOf, referenceText } from '../../common/yaml/template.js';
+import { counterNames } from './counter.js';
 import { serviceLimits } from './limits.js';
 import { expected, templateProblems } from './texts.js';
 
@@ -26,15 +27,17 @@ export const anyText: Rule<Located<string>> = {
 type Text = Rule<Located<string>>;
 type TextOrNull = Rule<Located<string | null>>;
 
-/** Returns the rules for values whose templates must start with `root`. The rules leave the templates unfilled. */
+/** Returns the rules for values whose templates start with `root`, or are an input's counter. They stay unfilled. */
 export function dataRules(root: 'saved' | 'stubs') {
+  const isAllowed = ({ name, path }: Reference) =>
+    name === root || (root === 'saved' && counterNames.includes([name, ...path].join('.')));
   const data: Text = {
     ...anyText,
     read: (node, reader) => {
       const read = anyText.read(node, reader);
       if (!read) return undefined;
       const parsed = parseTemplate(read.value);
-      const others = parsed.kind === 'wrong' ? [] : referencesOf(parsed.template).filter(({ name }) => name !== root);
+      const others = parsed.kind === 'wrong' ? [] : referencesOf(parsed.template).filter((each) => !isAllowed(each));
       const found = parsed.kind === 'wrong' ? parsed.text : others.map(referenceText)[0];
       if (found === undefined) return read;
       return reader.report('wrong-template', read.span, { found, why: templateProblems.inData[root] });

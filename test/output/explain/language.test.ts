@@ -74,7 +74,7 @@ test.each([...WORLD_STEPS, ...ACTOR_STEPS, ...STEP_MODIFIERS, 'do'])('%s has a v
 });
 
 test.each([
-  ['fetch', ['step fetch', 'operation fetch', 'word consumer']],
+  ['fetch', ['step fetch', 'operation fetch', 'verify-schedule fetch', 'word consumer']],
   ['tryInbox', ['identifier TryInbox', 'operation tryInbox']],
   ['restart:', ['step restart', 'verify-schedule restart', 'word crash']],
   ['occurrence', ['key occurrence', 'key occurrence', 'key occurrence']],

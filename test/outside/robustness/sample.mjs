@@ -18,6 +18,12 @@ function busy(name, input = records('in', payments)) {
   return { name, script: `${folder}busy/run.mjs`, buggy: { shop: name }, fixed: { shop: `${name} fixed` }, settings };
 }
 
+function reader(name, input) {
+  return { ...busy(name, input), script: `${folder}reader.mjs`, fixed: { shop: 'right' } };
+}
+
+const copies = [{ send: { topic: 'in', key: 'k', value: { ...payments[0], id: 'e${n}' }, repeat: 15 } }];
+
 /** One entry for each kind of schedule. `buggy` and `fixed` map each process to the arguments of `script`. */
 export const sample = [
   { kind: 'kill', replay: '1a', ...shop('two-transactions', 'right') },
@@ -43,6 +49,9 @@ export const sample = [
     buggy: { relay: 'hand-over-relay', shop: 'hand-over' },
     fixed: { relay: 'hand-over-relay fixed', shop: 'hand-over' },
   },
+  { kind: 'fetch', replay: 'fetch-1', ...reader('never-resumes') },
+  { kind: 'retention', replay: 'retention-1', ...reader('resets-to-latest') },
+  { kind: 'long-backlog', replay: 'long-backlog', ...reader('one-batch', copies) },
   { kind: 'poison', replay: 'poison-1', ...busy('drops-batch'), fixed: { shop: 'blocks fixed' } },
   { kind: 'recovery', replay: 'outage-1+1d', ...busy('dead-letter-write') },
 ];

@@ -28,7 +28,7 @@ const folders = globSync('[0-9]*', { cwd: root, onlyDirectories: true, expandDir
 /**
  * verify does not identify these bugs, or stops with a setup error. docs/reference/verify.md lists their categories.
  */
-const missed = ['02', '04', '20', '23', '31'];
+const missed = ['02', '20'];
 
 beforeAll(() => {
   if (folders.length === 0) return;

@@ -1,6 +1,7 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
 import type { Difference, Item } from '../../../verify/compare/difference.js';
+import { isConsumerFault } from '../../../verify/model/consumer-fault.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { faultedInput, isOverlapFeed } from '../../../verify/model/schedule.js';
@@ -167,6 +168,8 @@ function findRelevantStatement(
 ): string | undefined {
   const differences = rankDifferences(finding, baselineSummary, view);
   const [fault] = schedule.faults;
+  // These schedules test how the service reads, so none of its writes is to blame.
+  if (isConsumerFault(fault) || schedule.kind === 'long-backlog') return undefined;
   const change = fault && 'site' in fault ? fault.site.change : null;
   const differing = differences.flatMap(({ place }) => (place.kind === 'table' ? place.name : []));
   const written = change?.kind === 'commit' ? change.writes.map(({ table }) => table) : differing;

@@ -4,6 +4,7 @@ import type { IgnoredItem } from '../../../verify/compare/difference.js';
 import { groupBy } from '../../../verify/compare/groups.js';
 import type { ScheduleResult } from '../../../verify/model/result.js';
 import { scheduleKinds } from '../../../verify/model/schedule.js';
+import { repeatCount } from '../../../verify/service-file/counter.js';
 import {
   hasFired,
   isUntested,
@@ -125,7 +126,7 @@ export function ignoredItemLines(setAside: readonly IgnoredItem[], view: ReportV
   return [...section(words.renamed, true), ...section(words.leftOut, false)];
 }
 
-export function coverageLines({ results, reuses }: VerificationResult, view: ReportView): string[] {
+export function coverageLines({ results, reuses, baselineSummary }: VerificationResult, view: ReportView): string[] {
   const { words, service, subject } = view;
   const fired = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
   const kinds = scheduleKinds.flatMap((kind) => {
@@ -134,10 +135,13 @@ export function coverageLines({ results, reuses }: VerificationResult, view: Rep
   });
   const suspected = new Set(results.flatMap((each) => (outcomeName(each) === 'suspected' ? each.schedule.kind : [])));
   const untried = scheduleKinds.flatMap((kind) => (fired.has(kind) || suspected.has(kind) ? [] : words.kinds[kind]));
+  const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
+  const lacksRepeat = hasQueue && service.input.every((input) => repeatCount(input) === 0);
   const hasPlainRequest = service.input.some((input) => input.kind !== 'send' && !input.idempotent);
   return [
     words.tried(kinds.join(', ')),
     words.notTried(untried.join(', ')) + (hasPlainRequest ? ` ${words.notRepeated}` : ''),
+    ...(lacksRepeat ? [words.noLongBacklog] : []),
     ...(service.helpers.length > 0 ? [words.helpers(service.helpers.map(({ name }) => name).join(', '))] : []),
     ...(reuses > 0 ? [words.reused(reuses)] : []),
     subject.hasRealKafka ? words.realBroker : words.simulatedBroker,

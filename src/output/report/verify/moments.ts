@@ -129,6 +129,9 @@ class MomentBuilder {
         return { actor: this.#instanceByRequest.get(timelineEvent.index) ?? actors.first, label: labelOf('response') };
       case 'aged':
         return { actor: actors.first, label: labelOf('aged') };
+      case 'fetch-fault':
+      case 'retention':
+        return { actor: this.#service, label: labelOf(timelineEvent.kind) };
       case 'garbage':
         return null;
       case 'backlog':

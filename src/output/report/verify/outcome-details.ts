@@ -1,6 +1,6 @@
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
-import { isOverlapFeed } from '../../../verify/model/schedule.js';
+import { type Feed, isOverlapFeed } from '../../../verify/model/schedule.js';
 import { isUntested } from '../../../verify/verdict/severity.js';
 import { collectEvidence } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
@@ -45,7 +45,7 @@ export function outcomeDetails(result: ScheduleResult, baselineSummary: Baseline
   const fix = suggestFix(result, finding, baselineSummary, subject);
   const story = summarizeTimeline(result, finding.input, view);
   const meaning = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
-  const compared = isOverlapFeed(schedule.feed) ? words.differsFromOrders : words.differs(finding.input + 1);
+  const compared = comparisonHeading(schedule.feed, finding.input, view);
   const evidence = collectEvidence(result, baselineSummary, view).filter(
     ({ key }) => key !== 'log' || finding.news.length > 0,
   );
@@ -61,4 +61,9 @@ export function outcomeDetails(result: ScheduleResult, baselineSummary: Baseline
       : []),
     ...commandsFor(fix),
   ];
+}
+
+function comparisonHeading(feed: Feed, input: number, { words }: ReportView): string {
+  if (feed.way === 'long-backlog') return words.differsFromPaced;
+  return isOverlapFeed(feed) ? words.differsFromOrders : words.differs(input + 1);
 }

@@ -55,6 +55,7 @@ export function explainDiagnosis(
   if (diagnosis.name === 'interleaved') return meanings.interleaved;
   if (diagnosis.name !== 'stuck') return null;
   if (diagnosis.how === 'crash-loop') return meanings.crashLoop(diagnosis.process);
+  if (diagnosis.how === 'not-resumed') return meanings.notResumed(diagnosis.topic);
   if (diagnosis.how === 'slot') return meanings.slotLag(diagnosis.source, diagnosis.transactions);
   return diagnosis.how === 'lag' ? meanings.lag(diagnosis.group, diagnosis.topic, diagnosis.records) : meanings.noStart;
 }

@@ -69,7 +69,7 @@ export function statementText(shape: string | null, view: ReportView): string {
 
 function isFault(each: TimelineEvent): boolean {
   if (each.kind === 'service') return each.what === 'killed';
-  return each.kind === 'fault' || each.kind === 'statement-fault' || each.kind === 'server' || each.kind === 'garbage';
+  return ['fault', 'statement-fault', 'fetch-fault', 'retention', 'server', 'garbage'].includes(each.kind);
 }
 
 export const isInputAt = (index: number, isRepeat: boolean) => (each: TimelineEvent) =>
@@ -84,6 +84,7 @@ export function splitAtFault(
   timeline: readonly TimelineEvent[],
   lastInput = Infinity,
 ) {
+  if (feed.way === 'long-backlog') return splitAtLastRelease(timeline, lastInput);
   const repeats = timeline.flatMap((each) => (each.kind === 'input' && each.isRepeat ? each.index : []));
   const feedInput = isOverlapFeed(feed) ? feed.inputs[0] : repeats.findLast((index) => index <= lastInput);
   const input = fault ? faultedInput(fault) : (feedInput ?? 0);
@@ -95,6 +96,16 @@ export function splitAtFault(
     before: timeline.slice(Math.max(0, timeline.findIndex(isInputAt(input, false))), at),
     after: timeline.slice(at + 1),
   };
+}
+
+function splitAtLastRelease(timeline: readonly TimelineEvent[], lastInput: number) {
+  const sent = timeline.filter((each) => each.kind === 'input').findLast(({ index }) => index <= lastInput);
+  const since = sent ? timeline.slice(timeline.indexOf(sent)) : [];
+  const at = Math.max(
+    0,
+    since.findIndex((each) => each.kind === 'backlog' && each.what === 'is-free'),
+  );
+  return { input: sent?.index ?? 0, before: since.slice(0, at), after: since.slice(at + 1) };
 }
 
 /** Returns the input whose unique values the commit wrote, or null unless there is exactly one. */
@@ -122,6 +133,7 @@ export function commitsOffsetInHold(after: readonly TimelineEvent[]): boolean {
 export function scheduleText(schedule: Schedule, view: ReportView, timeline: readonly TimelineEvent[] = []): string {
   const { story } = view.words;
   const { feed } = schedule;
+  if (feed.way === 'long-backlog') return longBacklogText(feed.counts, view);
   const faults = schedule.faults.map((fault, at) => faultText(fault, schedule, view, at === 0 ? timeline : []));
   const [first, second] = faults;
   const faultsText = second === undefined ? first : story.andThen(first ?? '', second);
@@ -137,6 +149,10 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
       .join(', '),
   );
   return faultsText === undefined ? backlog : story.inBacklog(backlog, faultsText);
+}
+
+function longBacklogText(counts: readonly number[], { words: { story } }: ReportView): string {
+  return story.longBacklog(counts.flatMap((count, at) => (count > 0 ? story.copies(count, at + 1) : [])).join(', '));
 }
 
 function raceText(
@@ -156,6 +172,10 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
     case 'server-restart':
       if (fault.isSilent) return story.silentStream(fault.input + 1);
       return story.serverRestart(serverNames[fault.server], fault.input + 1);
+    case 'fetch':
+      return story.fetchFault(fault.topic, fault.code);
+    case 'retention':
+      return fault.startupTopic ? story.retentionAtStartup(fault.startupTopic) : story.retention(fault.topic);
     case 'garbage':
       return story.garbage(fault.input + 1);
     case 'refusal':

@@ -2,6 +2,7 @@
 // than none.
 
 import { isSuccess } from '../../../verify/harness/reply.js';
+import { isConsumerFault } from '../../../verify/model/consumer-fault.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { firstFaultPoint, isOverlapFeed, type Schedule, type SideEffect } from '../../../verify/model/schedule.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
@@ -19,6 +20,7 @@ import {
 import type { SuggestedFix } from './fix-lessons.js';
 import { fixForHeldWork } from './held-work-fix.js';
 import { attributeToInput, commitsOffsetInHold } from './phrases.js';
+import { fixForConsumerFault, fixForLongBacklog } from './reading-fixes.js';
 import type { ReportSubject } from './view.js';
 
 /** Suggests a fix for a finding, or returns null if the timeline matches no known bug pattern. */
@@ -29,8 +31,11 @@ export function suggestFix(
   subject: ReportSubject,
 ): SuggestedFix | null {
   const { schedule, timeline, outcome } = result;
+  const [fault] = schedule.faults;
+  if (isConsumerFault(fault)) return fixForConsumerFault(fault, result, finding);
   const context = createFixContext(result, finding, fullBaseline, subject);
   if (!context) return null;
+  if (schedule.kind === 'long-backlog') return fixForLongBacklog(result, context);
   if (outcome.kind === 'needs-restart') return fixForNeededRestart(schedule);
   if (finding.replay) return fixForReplay(finding);
   if (finding.diagnosis.name !== 'interleaved' && losesWithoutAcks(context)) return 'acks-0';

@@ -23,7 +23,7 @@ export function summarizeTimeline(result: ScheduleResult, lastInput: number, vie
   if (!isOverlapFeed(feed)) {
     const read = new Set(before.flatMap((each) => (each.kind === 'fetched' ? recordName(each) : [])));
     const links = after.flatMap((each) => describeEvent(each, read, view) ?? []);
-    return `${words.at(inputText(input, view))} ${words.afterwards} ${compactChain(links, maxLinks.afterFault, view).join(' → ')}.`;
+    return `${words.at(inputText(input, view))} ${feed.way === 'long-backlog' ? words.inOrder : words.afterwards} ${compactChain(links, maxLinks.afterFault, view).join(' → ')}.`;
   }
   return `${words.inOrder} ${overlapChain(result, feed, view).join(' → ')}.`;
 }
@@ -130,6 +130,10 @@ function describeEvent(timelineEvent: TimelineEvent, read: Set<string>, view: Re
       return brief[timelineEvent.what](serverNames[timelineEvent.server]);
     case 'aged':
       return brief.aged(timelineEvent.columns.join(', '));
+    case 'fetch-fault':
+      return brief.fails('fetch');
+    case 'retention':
+      return brief.expired(timelineEvent.topic);
     case 'garbage':
       return brief.garbage;
     case 'service':

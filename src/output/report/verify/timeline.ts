@@ -46,6 +46,10 @@ export class TimelineNarrator {
       }
       case 'aged':
         return [['…', story.aged(timelineEvent.columns.join(', ')), 'warning']];
+      case 'fetch-fault':
+        return [['✗', story.fetchFault(timelineEvent.topic, timelineEvent.code), 'bad']];
+      case 'retention':
+        return [['✗', story.expired(timelineEvent.topic), 'bad']];
       case 'garbage':
         return [['>', story.garbageComes(timelineEvent.topic), 'heading']];
       case 'backlog':
@@ -84,14 +88,8 @@ export class TimelineNarrator {
         this.#fetchedRecords.add(record);
         return [['·', story.fetched(recordText(timelineEvent, view.lang), isRepeat), 'plain']];
       }
-      case 'commit': {
-        const { rows, backgroundCount } = timelineEvent;
-        const sentence = story.commits(sideEffectText(toCommitEffect(rows), view));
-        if (backgroundCount) return [['·', story.inBackground(sentence, backgroundCount), 'quiet']];
-        const texts = rows.slice(0, displayLimits.rows).map((row) => this.#rowText(row));
-        if (rows.length > displayLimits.rows) texts.push(view.words.more(rows.length - displayLimits.rows));
-        return [['✓', sentence, 'added'], ...texts.map((text): LogEntry => [' ', text, 'quiet'])];
-      }
+      case 'commit':
+        return this.#commit(timelineEvent);
       case 'call': {
         const { stub, method, path, body } = timelineEvent.call;
         return [['+', story.calls(stub, ellipsize(`${method} ${path} ${body}`.trim(), displayLimits.call)), 'added']];
@@ -110,6 +108,16 @@ export class TimelineNarrator {
       case 'exited':
         return [['✗', story.exited(timelineEvent.process, timelineEvent.status), 'bad']];
     }
+  }
+
+  #commit({ rows, backgroundCount }: TimelineEvent & { readonly kind: 'commit' }): LogEntry[] {
+    const { view } = this;
+    const { story } = view.words;
+    const sentence = story.commits(sideEffectText(toCommitEffect(rows), view));
+    if (backgroundCount) return [['·', story.inBackground(sentence, backgroundCount), 'quiet']];
+    const texts = rows.slice(0, displayLimits.rows).map((row) => this.#rowText(row));
+    if (rows.length > displayLimits.rows) texts.push(view.words.more(rows.length - displayLimits.rows));
+    return [['✓', sentence, 'added'], ...texts.map((text): LogEntry => [' ', text, 'quiet'])];
   }
 
   #fault(timelineEvent: TimelineEvent & { readonly kind: 'fault' }): LogEntry {

@@ -84,6 +84,12 @@ export const verify = {
       'PostgreSQL or Kafka closes all connections, including idle ones, and is briefly unavailable. This detects a client that never reconnects. The ids are restart-postgres and restart-kafka.',
     process:
       'One process of the service is killed after a side effect and restarted, while the others keep running. The ids are process-1, process-2 and so on.',
+    fetch:
+      'One fetch fails as it does during a leader change: with NOT_LEADER_OR_FOLLOWER, or with a broken connection. The consumer must resume by itself. The ids are fetch-1, fetch-2 and so on.',
+    retention:
+      'While the service is down, retention deletes records past its committed offset. It must then process the records that survive. Stopping with an error is a warning. The ids are retention-1, retention-2 and so on.',
+    'long-backlog':
+      'All copies of an input with "repeat" pile up and are released together. The result must match a run in which they arrive gradually. This finds bugs at batch and page boundaries.',
     poison:
       'A backlog contains a poison record: one that is malformed or that PostgreSQL always rejects. The report says whether the record blocks the partition, is dropped or is dead-lettered. Any impact on another record is a failure. The ids are poison-1, poison-2 and so on.',
     recovery:

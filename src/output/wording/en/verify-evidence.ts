@@ -19,6 +19,12 @@ export const evidence = {
         return 'The second input neither finished nor waited for the first, so they did not race. Increase --recovery-timeout, or use a less busy machine.';
       case 'no-backlog':
         return 'A request took much longer than in the baseline, so no backlog built up. Use a less busy machine, or reduce --workers.';
+      case 'copy-rejected':
+        return `Copy ${reason.copy} of input ${reason.input + 1} got ${reason.status === null ? 'no response' : `status ${reason.status}`}. Put \${n} in each value that must be unique, or reduce "repeat".`;
+      case 'copies-ignored':
+        return `Repeating input ${reason.input + 1} changed nothing. Put \${n} in its id, so that the copies are not duplicates.`;
+      case 'copies-unfinished':
+        return `The service did not finish the copies of input ${reason.input + 1} even without a backlog. Check that each value of \${n} makes a valid input, or increase --recovery-timeout.`;
       case 'no-second-instance':
         return 'The second instance exited or did not start working. If it starts slowly, increase --recovery-timeout. If you only ever run one instance, set "instances: 1".';
       case 'restart-unnoticed':
@@ -37,6 +43,7 @@ export const evidence = {
     serialized:
       'The service does not handle these inputs concurrently: it continued as soon as the first was released.',
     synchronous: 'A request waits for the relay or the consumer, so no backlog can build up.',
+    compacted: 'The topic is compacted, so retention does not delete its records.',
     standby: 'The second instance waits for a database lock before it takes any work.',
     dependent: 'The service cannot process these inputs in a different order: one waits for the other.',
   },

@@ -20,6 +20,18 @@ export const fixes = {
     'A rollback cannot undo an external call. Send an idempotency key: an Idempotency-Key header that stays the same across retries, such as the event id.',
   'starts-at-latest':
     'The group had no committed offset, so after the restart it started from the end of the log. Set auto.offset.reset=earliest.',
+  'fetch-not-retried':
+    'The consumer seems to pause or leave its poll loop after a failed fetch. Fetches fail during every leader change, and no rebalance follows. Keep polling, or exit so that the process is restarted.',
+  'offset-not-reset':
+    'The consumer does not seem to handle OFFSET_OUT_OF_RANGE. Raise an alert and continue from the earliest offset (auto.offset.reset=earliest), or exit. If it stops on purpose, set "on-retention: stops".',
+  'resets-to-latest':
+    'The committed offset was out of range, and the consumer jumped to the end of the log, past records that still exist. Set auto.offset.reset=earliest (fromBeginning: true in kafkajs).',
+  'awaits-deleted-offset':
+    'At startup, the service seems to wait for a record that no longer exists. Compare the consumer position with the end offset, and request the offsets again if reading makes no progress.',
+  'batch-boundary':
+    'Check what happens when a batch or a buffer is full. Common causes: paging with OFFSET over rows that change, an off-by-one cursor, acknowledging more than was processed, and reading only one batch per wake-up.',
+  'batch-order':
+    'The relay does not keep the order of a long outbox. Sort by a unique, increasing column, because ORDER BY with LIMIT returns equal rows in any order, and send the events of one key in sequence.',
   'auto-commit':
     'Likely cause: auto-commit commits the offset while the record is still being processed. For at-least-once delivery, disable auto-commit and commit the offset after the database transaction.',
   'offset-first':

@@ -9,8 +9,10 @@ export const policies = {
       case 'long-session':
         return `In production, the dead member of group ${warning.group} would keep its partitions for up to ${Math.round(warning.milliseconds / 1000)} s. verify skipped that wait.`;
       case 'stops-on-fetch-error':
+        if (warning.process === null) return 'The consumer stopped instead of retrying the fetch.';
         return `The process ${warning.process} exited instead of retrying the fetch.`;
       case 'stops-after-retention':
+        if (warning.process === null) return 'The consumer stopped, so the remaining records are not processed.';
         return `The process ${warning.process} exits at every start, so the remaining records are not processed.`;
     }
   },

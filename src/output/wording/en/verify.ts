@@ -96,6 +96,7 @@ export const verify = {
     interleaved:
       "Each input is processed in several transactions, and one input saw another's intermediate state. No sequential order of the inputs produces this final state. Your business rules may allow it, so this is a warning.",
     crashLoop: (process: string) => `The process ${process} is in a crash loop.`,
+    notResumed: (topic: string) => `The service keeps running, but no longer consumes ${topic}.`,
     noStart: 'The service fails to restart.',
     slotLag: (source: string, transactions: number) =>
       `Even after a restart, the relay leaves ${pluralize(transactions, 'transaction')} unconfirmed in its slot (${source}).`,
@@ -129,6 +130,7 @@ export const verify = {
   },
 
   differs: (input: number) => `After input ${input}, compared with the baseline:`,
+  differsFromPaced: 'Compared with a run in which the same copies arrived gradually:',
   differsFromOrders: 'Compared with the closest sequential, fault-free run of these inputs:',
   place: ({ kind, name }: Place) => `${kind} ${name}`,
   count: (kind: Place['kind'], found: number, expected: number) =>
@@ -184,6 +186,9 @@ export const verify = {
     rebalance: 'rebalance',
     restart: 'server restart',
     process: 'single-process kill',
+    fetch: 'fetch failure',
+    retention: 'retention',
+    'long-backlog': 'long backlog',
     poison: 'poison record',
     recovery: 'fault during recovery',
   },
@@ -193,6 +198,8 @@ export const verify = {
     `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
   helpers: (names: string) =>
     `No faults were injected into helper processes (${names}), and their data is not compared.`,
+  noLongBacklog:
+    'To test a long backlog, add "repeat: 200" to a "send" or "http" input in the service file, and put ${n} in its id.',
   notRepeated: 'Requests not marked "idempotent: true" in the service file were sent only once.',
   reused: (count: number) =>
     `The service starts slowly, so ${schedules(count)} reused a running instance. Use --fresh to start a new instance for each schedule.`,

@@ -8,8 +8,10 @@ export const policies: typeof en = {
       case 'long-session':
         return `В проде убитый участник группы ${warning.group} держал бы партиции до ${Math.round(warning.milliseconds / 1000)} с. verify это ожидание пропустил.`;
       case 'stops-on-fetch-error':
+        if (warning.process === null) return 'Консьюмер остановился, вместо того чтобы повторить fetch.';
         return `Процесс ${warning.process} завершился, вместо того чтобы повторить fetch.`;
       case 'stops-after-retention':
+        if (warning.process === null) return 'Консьюмер остановился, и оставшиеся записи не обрабатываются.';
         return `Процесс ${warning.process} падает при каждом запуске, и оставшиеся записи не обрабатываются.`;
     }
   },

@@ -99,7 +99,12 @@ export class InternalClient {
       Array.from({ length: offset }, (_, offsetDelta) => ({ ...record, offsetDelta })),
     );
     await this.produce(name, partitionIndex, { ...batch, records, lastOffsetDelta: offset - 1 });
-    await this.#atLeader(name, partitionIndex, async (leader) => {
+    await this.deleteRecords(name, partitionIndex, offset);
+  }
+
+  /** Moves the log start to `offset`. As in Kafka, -1 means the high watermark. */
+  deleteRecords(name: string, partitionIndex: number, offset = -1): Promise<void> {
+    return this.#atLeader(name, partitionIndex, async (leader) => {
       const topics = [{ name, partitions: [{ partitionIndex, offset }] }];
       return (await this.#request(leader, 'DeleteRecords', { topics, timeoutMs })).topics[0]?.partitions[0];
     });

@@ -2,6 +2,7 @@ import type { SuggestedFix } from '../../../../src/output/report/verify/fix-less
 import { cdcSketches } from './cdc-sketches.js';
 import { heldWorkSketches } from './held-work-sketches.js';
 import { overlapSketches } from './overlap-sketches.js';
+import { readingSketches } from './reading-sketches.js';
 import { changes, differs, does, rows, type Sketch } from './result-fixtures.js';
 
 const { work, marker, marked, claim, offset, order, withOutbox, mark, produce, call } = changes;
@@ -329,4 +330,5 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
   },
   ...cdcSketches,
   ...heldWorkSketches,
+  ...readingSketches,
 };

@@ -73,6 +73,9 @@ const schedules: Schedule[] = [
     'process',
     at('kill-process', work).map((fault) => ({ ...fault, process: 'api' })),
   ),
+  ...ofKind('fetch', [{ kind: 'fetch', input: 1, topic: 'orders', code: null }]),
+  ...ofKind('retention', [{ kind: 'retention', input: 1, topic: 'orders' }]),
+  { id: 'long-backlog', kind: 'long-backlog', feed: { way: 'long-backlog', counts: [0, 50, 50] }, faults: [] },
   ...ofKind('poison', [
     { kind: 'garbage', input: 0 },
     { kind: 'refusal', input: 0, shape, value: 'e1' },

@@ -16,5 +16,6 @@ input:
       idempotent: true
   - http:
       post: /applications/status
-      json: { change_id: c3, id: a1, status: approved }
+      json: { change_id: "c3-${n}", id: a1, status: approved }
+      repeat: 50
       idempotent: true

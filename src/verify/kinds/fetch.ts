@@ -1,0 +1,67 @@
+import type { FaultRule } from '../../servers/wire/kafka/faults/fault-rule.js';
+import type { FetchFault } from '../model/consumer-fault.js';
+import { tested } from '../model/evidence.js';
+import { eventsAfterConsumerFault } from '../model/resumption.js';
+import { assignIds, type PlanningContext, serialDraft } from '../plan/planning.js';
+import { ConsumerFaultDriver } from '../run/consumer-fault-driver.js';
+import { Injection, type InjectionContext } from '../run/faults/injection.js';
+import type { KindDefinition } from './definition.js';
+import { requireDelivery, requireFaults } from './requirements.js';
+
+const maxTopics = 2;
+
+/** Fails one fetch as a leader change does: with a retriable error, or by closing the connection. */
+export const fetchKind: KindDefinition<FetchFault> = {
+  plan: (planning) => assignIds('fetch', planFetchFaults(planning).map(serialDraft)),
+  inject: (fault, context) => new FetchInjection(fault, context),
+  createDriver: (harness, schedule, context) => new ConsumerFaultDriver(harness, schedule, context),
+  checkEvidence(run) {
+    const { timeline, observations } = run;
+    const stop = observations.consumerStop ?? eventsAfterConsumerFault(timeline).find((each) => each.kind === 'exited');
+    if (stop) return { kind: 'tested', warning: { name: 'stops-on-fetch-error', process: stop.process } };
+    const failedAt = timeline.findIndex(({ kind }) => kind === 'fetch-fault');
+    return requireFaults(run) ?? requireDelivery(run, failedAt) ?? tested;
+  },
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};
+
+/** Targets a topic's second record if it has one, so that the consumer has a committed offset to resume from. */
+function planFetchFaults({ service, baseline, faultPoints }: PlanningContext): FetchFault[] {
+  const topicsByInput = service.input.map((input, index) => [
+    ...(input.kind === 'send' ? [input.topic] : []),
+    ...(faultPoints.byInput[index] ?? []).flatMap(({ site: { change } }) =>
+      change.kind === 'produce' || change.kind === 'offset-commit' ? change.topic : [],
+    ),
+  ]);
+  const consumed = [...new Set(topicsByInput.flat())].filter((topic) => baseline.subscriptions.topics.includes(topic));
+  return consumed.slice(0, maxTopics).flatMap((topic) => {
+    const [first = 0, input = first] = topicsByInput.flatMap((topics, index) => (topics.includes(topic) ? index : []));
+    return (['NOT_LEADER_OR_FOLLOWER', null] as const).map((code) => ({ kind: 'fetch', input, topic, code }) as const);
+  });
+}
+
+class FetchInjection extends Injection {
+  constructor({ topic, code }: FetchFault, context: InjectionContext) {
+    super(context);
+    const { servers, journal } = context.harness;
+    const rule: FaultRule = {
+      operation: 'fetch',
+      topic,
+      fault: code === null ? { kind: 'lost-reply' } : { kind: 'error', code },
+      picks({ partitions }) {
+        // The journal already has the records of this reply, which the service will not receive.
+        for (const lost of partitions) {
+          const at = journal.timeline.findLastIndex((each) => each.kind === 'fetched' && each.topic === lost.topic);
+          if (at >= 0) journal.timeline.splice(at, 1);
+        }
+        return true;
+      },
+    };
+    servers.onFired.set(rule, () => {
+      journal.add({ kind: 'fetch-fault', topic, code });
+      this.recordHit();
+    });
+    servers.port.faults.arm(rule);
+  }
+}

@@ -1,0 +1,30 @@
+import { Bug } from '../../common/base/assert.js';
+import { notTested, tested } from '../model/evidence.js';
+import { LongBacklogDriver } from '../run/long-backlog/driver.js';
+import { repeatCount } from '../service-file/counter.js';
+import type { KindDefinition } from './definition.js';
+import { cannotApply } from './requirements.js';
+
+/** The milliseconds that one copy adds to the control run and the schedule together. */
+const usualCopyTime = 100;
+
+/** Lets all copies of each repeated input pile up, so that the service needs several batches for them. */
+export const longBacklogKind: KindDefinition = {
+  plan({ service }) {
+    const counts = service.input.map(repeatCount);
+    if (counts.every((count) => count === 0)) return [];
+    return [{ id: 'long-backlog', kind: 'long-backlog', feed: { way: 'long-backlog', counts }, faults: [] }];
+  },
+  inject() {
+    throw new Bug('a long backlog has no faults');
+  },
+  createDriver: (harness, schedule, context) => new LongBacklogDriver(harness, schedule, context),
+  checkEvidence({ observations: { backlog } }) {
+    if (backlog === 'synchronous') return cannotApply('synchronous');
+    return backlog === 'built' ? tested : notTested({ name: 'no-backlog' });
+  },
+  isPromising: () => false,
+  estimateWait: (_, { resources }) =>
+    resources.service.input.reduce((sum, each) => sum + repeatCount(each), 0) * usualCopyTime,
+  waitsBeforeRestart: false,
+};

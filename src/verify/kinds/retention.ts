@@ -1,0 +1,122 @@
+import { present } from '../../common/base/assert.js';
+import { createBatch } from '../../servers/kafka/protocol/record-text.js';
+import { KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.js';
+import type { RetentionFault } from '../model/consumer-fault.js';
+import { tested } from '../model/evidence.js';
+import { sharePartition } from '../model/inputs.js';
+import { timing } from '../model/timing.js';
+import { assignIds, type PlanningContext, serialDraft } from '../plan/planning.js';
+import { ConsumerFaultDriver } from '../run/consumer-fault-driver.js';
+import { Injection, type InjectionContext } from '../run/faults/injection.js';
+import type { KindDefinition } from './definition.js';
+import { cannotApply, requireDelivery, requireFaults } from './requirements.js';
+
+const maxTopics = 2;
+
+/** Deletes records that the service has yet to read. It must go on with the record that survives. */
+export const retentionKind: KindDefinition<RetentionFault> = {
+  plan: (planning) => assignIds('retention', planRetention(planning).map(serialDraft)),
+  inject: (fault, context) => new RetentionInjection(fault, context),
+  createDriver: (harness, schedule, context) => new ConsumerFaultDriver(harness, schedule, context),
+  checkEvidence(run) {
+    const { consumerStop, isCompacted } = run.observations;
+    const deletedAt = run.timeline.findIndex(({ kind }) => kind === 'retention');
+    if (deletedAt < 0) return requireFaults(run) ?? cannotApply(isCompacted ? 'compacted' : 'not-needed');
+    if (consumerStop) return { kind: 'tested', warning: { name: 'stops-after-retention', ...consumerStop } };
+    return requireDelivery(run, deletedAt) ?? tested;
+  },
+  isPromising: () => false,
+  waitsBeforeRestart: false,
+};
+
+function planRetention(planning: PlanningContext): RetentionFault[] {
+  const { resources, subscriptions, runs } = planning.baseline;
+  if (resources.realKafka) return [];
+  const candidates = findSurvivingRecords(planning);
+  const faults = candidates.filter((fault) => candidates.find(({ topic }) => topic === fault.topic) === fault);
+  const atStartup = runs[0].inspectedTopics
+    .filter((topic) => !subscriptions.topics.includes(topic))
+    .flatMap((startupTopic) => {
+      const fault = candidates.find(({ input }) =>
+        runs[0].checkpoints[input]?.state.records.some(({ topic }) => topic === startupTopic),
+      );
+      return fault ? { ...fault, startupTopic } : [];
+    });
+  return [...faults.slice(0, maxTopics), ...atStartup.slice(0, 1)];
+}
+
+/** Finds the input records whose partition has earlier records that the service no longer needs. */
+function findSurvivingRecords({ service, baseline: { runs, subscriptions } }: PlanningContext): RetentionFault[] {
+  return service.input.flatMap((record, input) => {
+    if (record.kind !== 'send') return [];
+    const { topic } = record;
+    const hasEarlier = service.input.slice(0, input).some((_, earlier) => sharePartition(service, earlier, input));
+    const isCommitted =
+      subscriptions.readers.some((reader) => reader.topic === topic) &&
+      runs[0].checkpoints[input]?.lagging.every(({ isSlot }) => isSlot);
+    return hasEarlier && (isCommitted || service.elsewhere.offsets) ? { kind: 'retention', input, topic } : [];
+  });
+}
+
+class RetentionInjection extends Injection {
+  constructor(
+    readonly fault: RetentionFault,
+    context: InjectionContext,
+  ) {
+    super(context);
+  }
+
+  /** Also sends the input, which must be in the log before the consumer resets its position. */
+  override async prepare(): Promise<void> {
+    const { harness } = this.context;
+    const { input, startupTopic } = this.fault;
+    await harness.instances.restart('terminated', async () => {
+      // Wait until the last fetches of the stopped service have returned empty.
+      await harness.pause(2 * timing.fetchWait);
+      this.recordHit();
+      harness.journal.faultLog.onRestart();
+      if (startupTopic === undefined) await this.#passCommittedOffset();
+      else this.#emptyAtFirstFetch(startupTopic);
+      await harness.feed(input);
+    });
+  }
+
+  /** The only unread record that expires is our own, so the baseline state is still the correct one. */
+  async #passCommittedOffset(): Promise<void> {
+    const { servers, journal, client, service } = this.context.harness;
+    const { topic, input } = this.fault;
+    const record = service.input[input];
+    const partition = client.partitionOf(present(record?.kind === 'send' ? record : null, 'input record'));
+    if (!(await this.#isDeletable(topic))) return;
+    const unread = createBatch({ key: 'expired', value: 'expired', headers: [] }, Date.now());
+    await servers.client.produce(topic, partition, unread);
+    await servers.client.deleteRecords(topic, partition);
+    journal.add({ kind: 'retention', topic });
+  }
+
+  #emptyAtFirstFetch(topic: string): void {
+    const { harness } = this.context;
+    const { servers, journal } = harness;
+    const empty = async () => {
+      if (!(await this.#isDeletable(topic))) return;
+      for (let partition = 0; partition < journal.kafka.partitionCount(topic); partition++)
+        await servers.client.deleteRecords(topic, partition);
+      journal.add({ kind: 'retention', topic });
+    };
+    let emptied: Promise<void> | undefined;
+    servers.beforeFetch.set(topic, () => (emptied ??= empty().catch((error: unknown) => harness.fail(error))));
+  }
+
+  /** Deleting up to offset 0 changes nothing, but is refused if the topic is only compacted (rule R6). */
+  async #isDeletable(topic: string): Promise<boolean> {
+    const { servers, journal } = this.context.harness;
+    try {
+      await servers.client.deleteRecords(topic, 0, 0);
+      return true;
+    } catch (error) {
+      if (!(error instanceof KafkaWriteFailed && error.message.startsWith('POLICY_VIOLATION'))) throw error;
+      journal.observations.isCompacted = true;
+      return false;
+    }
+  }
+}

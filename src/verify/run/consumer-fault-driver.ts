@@ -1,0 +1,117 @@
+import { present } from '../../common/base/assert.js';
+import { isConsumerFault } from '../model/consumer-fault.js';
+import { isIntended } from '../model/policy.js';
+import { hasResumed } from '../model/resumption.js';
+import type { State } from '../model/state.js';
+import { type ConsumerReaction, classifyReaction } from './consumer-reaction.js';
+import { Goal, type GoalResult, succeeded } from './goal.js';
+import { buildFinding, type RecoveryResult, type UnconfirmedFinding, waitForRecovery } from './recovery.js';
+import { ScheduleDriver } from './schedule-driver.js';
+import { feedInOrder } from './without-fault.js';
+
+/**
+ * Sends the inputs up to the one whose record the consumer cannot read at first. The consumer must resume by itself, so
+ * it does not get the usual restart.
+ */
+export class ConsumerFaultDriver extends ScheduleDriver {
+  readonly #fault = present(this.schedule.faults.find(isConsumerFault), 'consumer fault');
+  readonly #goal = new Goal(this.harness, this.context.baseline, this.#fault.input);
+  #requestsBeforeFault = 0;
+
+  async run(): Promise<'same' | UnconfirmedFinding> {
+    const { harness, context } = this;
+    const [fault, goal] = [this.#fault, this.#goal];
+    await feedInOrder(harness, context.baseline, [...Array(fault.input).keys()]);
+    // The service may still be busy with work that the state does not show.
+    await new Goal(harness, context.baseline, fault.input - 1).reach(context.baseline.quietTime);
+    await this.arm(goal, () => (this.#requestsBeforeFault = harness.journal.kafkaRequests));
+    if (fault.kind === 'fetch') goal.mayBeUndone = !succeeded(await harness.feed(fault.input), goal);
+    else goal.alsoAccept((state) => this.#isExplainedByRetention(state));
+    await this.#awaitReaction();
+    let end = await this.#recover(await this.reach(goal, true));
+    if (end === 'handled' || end === 'undone') end = await this.#recover((await this.watchForLateWork(goal)) ?? end);
+    if (typeof end === 'object') return end;
+    if (end === 'handled') await this.checkQuestionsAndOrder(goal, goal.after.state, false);
+    return 'same';
+  }
+
+  get #hasResumed(): boolean {
+    return hasResumed(this.harness.journal.timeline, this.#fault.topic);
+  }
+
+  /** A client may back off for seconds before it looks up the new leader. */
+  async #awaitReaction(): Promise<void> {
+    const { harness } = this;
+    const isPending = () =>
+      !this.#hasResumed && !harness.journal.kafka.isReadToEnd(this.#fault.topic) && !harness.detectCrashLoop();
+    await harness.waitWhile(() => !this.hasFired || isPending(), this.limits.evidence);
+    if (this.#hasResumed) harness.journal.markActive();
+  }
+
+  /** Whether the service processed the surviving record, and differs only because of what we deleted. */
+  #isExplainedByRetention(state: State): boolean {
+    const { checker, mayShift } = this.context.baseline;
+    const { before, after } = this.#goal;
+    if (!this.#hasResumed) return false;
+    // The service may keep its state in the emptied topic.
+    if ('startupTopic' in this.#fault) return true;
+    // The service may report the gap in a table or topic of its own.
+    const differsFrom = (other: State) => checker.compare(other, state).some(({ place }) => checker.isTouched(place));
+    // The record has a higher offset than in the baseline, which may change what the service writes.
+    return !differsFrom(after.state) || (!mayShift && differsFrom(before.state));
+  }
+
+  async #recover(result: GoalResult): Promise<RecoveryResult | 'stopped'> {
+    if (result !== 'stalled') return result;
+    const { harness, context } = this;
+    const goal = this.#goal;
+    let reaction = await this.#classify();
+    if (reaction.name !== 'continues' && !harness.detectCrashLoop()) {
+      if (reaction.name !== 'stops') this.onUnconfirmed(await this.#toFinding(reaction));
+      const recovered = await waitForRecovery(goal, context.waitingAt(goal.input));
+      if (recovered !== 'stalled') return recovered;
+      reaction = await this.#classify();
+    }
+    if (reaction.name === 'continues')
+      return this.attemptRecovery(goal, goal.before.state, goal.mayBeUndone ? [goal.input] : []);
+    if (reaction.name !== 'stops') return this.#toFinding(reaction);
+    harness.journal.observations.consumerStop = { process: reaction.process };
+    return 'stopped';
+  }
+
+  async #classify(): Promise<ConsumerReaction> {
+    const { journal, service } = this.harness;
+    const [fault, goal] = [this.#fault, this.#goal];
+    const { timeline } = journal;
+    // A service that fails to restart before it contacts Kafka knows nothing of the deleted records.
+    const mayHaveNoticed =
+      fault.kind === 'fetch'
+        ? this.hasFired
+        : timeline.some(({ kind }) => kind === 'retention') && journal.kafkaRequests > this.#requestsBeforeFault;
+    if (!mayHaveNoticed || (this.#hasResumed && (await goal.match()) !== 'stalled')) return { name: 'continues' };
+    const reaction = classifyReaction({
+      fault,
+      timeline,
+      isAtEnd: journal.kafka.isReadToEnd(fault.topic),
+      hasLag: goal.lags().some(({ topic }) => topic === fault.topic),
+      news: journal.faultLog.linesNotIn(
+        goal.baseline.runs.flatMap(({ fullLog }) => fullLog),
+        Number.POSITIVE_INFINITY,
+      ),
+    });
+    // A service may announce its stop in a way that we cannot see, such as a failing health check.
+    const isDeclared = isIntended(service, fault.kind === 'fetch' ? 'stops-on-fetch-error' : 'stops-after-retention');
+    return reaction.name === 'hangs' && isDeclared ? { name: 'stops', process: null } : reaction;
+  }
+
+  async #toFinding({ name }: ConsumerReaction): Promise<UnconfirmedFinding> {
+    const goal = this.#goal;
+    const state = await this.harness.state();
+    const diagnosis =
+      name === 'skips'
+        ? ({ name: 'lost' } as const)
+        : ({ name: 'stuck', how: 'not-resumed', topic: this.#fault.topic } as const);
+    const finding = { ...buildFinding(goal, goal.before.state, state, false), diagnosis, mayIgnore: [] };
+    return { finding, state, hasWaited: true, mayBeUndone: false };
+  }
+}

@@ -1,0 +1,34 @@
+import { present } from '../../../common/base/assert.js';
+import { NotTested } from '../../model/evidence.js';
+import { createCopy } from '../../service-file/counter.js';
+import type { Input } from '../../service-file/service.js';
+import { type Goal, succeeded } from '../goal.js';
+
+/**
+ * Returns all copies of the goal's input, or none if it does not repeat. Records share the first copy's partition, so
+ * that they have only one valid order.
+ */
+export function listCopies({ harness, input: index }: Goal): Input[] {
+  const input = present(harness.service.input[index], 'input');
+  if (input.kind === 'run' || !input.repeat) return [];
+  const { count, template } = input.repeat;
+  const placement = input.kind === 'send' && { partition: harness.client.partitionOf(input) };
+  return Array.from({ length: count }, (_, at) => ({ ...createCopy(template, at + 1), ...placement }));
+}
+
+/**
+ * Sends one of the copies. Only the first is listed in the timeline as an input.
+ * @throws NotTested if the service rejects it.
+ */
+export async function sendCopy(goal: Goal, copies: readonly Input[], at: number): Promise<void> {
+  const { harness, input } = goal;
+  const copy = present(copies[at], 'copy');
+  const reply = await (at === 0 ? harness.feed(input) : harness.client.send(copy, harness.first.instance));
+  harness.journal.markActive();
+  if (!succeeded(reply, goal))
+    throw new NotTested({ name: 'copy-rejected', input, copy: at + 1, status: reply?.status ?? null });
+}
+
+/** How long the service may keep working on this many copies, in milliseconds. */
+export const drainTimeout = ({ harness, stallTimeout }: Goal, copies: number): number =>
+  (copies + 1) * stallTimeout + harness.service.recoveryTimeout;

@@ -1,0 +1,129 @@
+import { present } from '../../../common/base/assert.js';
+import { batchingQuestions } from '../../compare/batching.js';
+import type { Question } from '../../compare/difference.js';
+import type { RecordedSideEffect } from '../../harness/journal.js';
+import { NotTested } from '../../model/evidence.js';
+import { inputValues } from '../../model/inputs.js';
+import type { Observations } from '../../model/observations.js';
+import type { State } from '../../model/state.js';
+import { interleaves } from '../../plan/footprint.js';
+import type { Input } from '../../service-file/service.js';
+import { Backlog } from '../backlog.js';
+import { Goal, type GoalResult } from '../goal.js';
+import { excuseInterleaving, hasEventStages } from '../interleaving.js';
+import type { UnconfirmedFinding } from '../recovery.js';
+import { ScheduleDriver } from '../schedule-driver.js';
+import { computeWaitLimits } from '../wait-limits.js';
+import { feedInOrder } from '../without-fault.js';
+import { drainTimeout, listCopies, sendCopy } from './copies.js';
+import type { PacedStep } from './paced-control.js';
+
+/** A table is written in batches if it gets less than this share of the commits. A few lost copies stay above it. */
+const batchedShare = 0.85;
+
+/** Sends the copies of each repeated input as a backlog. The service must reach the states of the paced control run. */
+export class LongBacklogDriver extends ScheduleDriver {
+  readonly #backlogs = new Set<Observations['backlog']>();
+  /** The side effects since the first repeated input, in this run and in the control run. */
+  readonly #changes: RecordedSideEffect[] = [];
+  readonly #pacedChanges: RecordedSideEffect[] = [];
+  readonly #sentCopies: Input[] = [];
+
+  async run(): Promise<'same' | UnconfirmedFinding> {
+    const { harness, context } = this;
+    const control = present(context.pacedControl, 'control run');
+    if ('problem' in control) throw new NotTested(control.problem);
+    const { steps } = control;
+    await feedInOrder(harness, context.baseline, [...Array(steps[0]?.input ?? 0).keys()]);
+    harness.journal.faultLog.begin(harness.first.instance);
+    harness.journal.takeChanges();
+    this.hasVariedInput = true;
+    const checksOrder = !hasEventStages(
+      context.baseline,
+      steps.map(({ input }) => input),
+    );
+    for (const { input, changes } of steps) {
+      const goal = this.#createGoal(input, steps);
+      this.#pacedChanges.push(...changes);
+      await this.#send(goal);
+      const finding = await this.#checkState(goal);
+      if (finding) return finding;
+      await this.checkQuestionsAndOrder(goal, goal.after.state, checksOrder);
+    }
+    harness.journal.observations.backlog =
+      (['timeout', 'built'] as const).find((end) => this.#backlogs.has(end)) ?? 'synchronous';
+    return this.reordered ?? 'same';
+  }
+
+  #createGoal(input: number, steps: readonly PacedStep[]): Goal {
+    const { baseline } = this.context;
+    const [first, second] = baseline.runs;
+    // The checker recognizes a baseline state by identity, and would then expect the work of a single copy.
+    const checkpoints = first.checkpoints.map((each, at) => ({
+      ...each,
+      state: steps.find((step) => step.input === at - 1)?.state ?? { ...each.state },
+    }));
+    return new Goal(this.harness, { ...baseline, runs: [{ ...first, checkpoints }, second] }, input);
+  }
+
+  async #send(goal: Goal): Promise<void> {
+    const { harness, context } = this;
+    const copies = listCopies(goal);
+    if (copies.length === 0) return void (await harness.feed(goal.input));
+    this.#sentCopies.push(...copies);
+    const backlog = new Backlog(
+      harness,
+      context.baseline,
+      computeWaitLimits([goal], harness.service, context.isExtended),
+    );
+    let sent = 0;
+    await backlog.build(
+      copies.map(() => goal.input),
+      () => sendCopy(goal, copies, sent++),
+    );
+    this.#backlogs.add(harness.journal.observations.backlog);
+    // Reading and comparing a large state is costly, so look at it rarely until the service is idle.
+    const isWorking = async () => {
+      await harness.pause(context.baseline.quietTime);
+      await harness.state();
+      return harness.journal.idleFor < goal.stallTimeout;
+    };
+    await harness.waitWhile(isWorking, drainTimeout(goal, copies.length));
+  }
+
+  async #checkState(goal: Goal): Promise<UnconfirmedFinding | null> {
+    goal.alsoAccept((state) => this.#findBatchingQuestions(goal, state) !== null);
+    const recover = (result: GoalResult) =>
+      result === 'stalled' ? this.attemptRecovery(goal, goal.before.state, []) : result;
+    let end = await recover(await this.reach(goal, true));
+    if (typeof end !== 'object') end = await recover((await this.watchForLateWork(goal)) ?? end);
+    if (typeof end === 'object') return end;
+    this.addQuestions(this.#findBatchingQuestions(goal, await this.harness.state()) ?? []);
+    return null;
+  }
+
+  #findBatchingQuestions({ after, baseline }: Goal, state: State): Question[] | null {
+    const { journal, service } = this.harness;
+    const differences = baseline.checker.compare(after.state, state);
+    if (differences.length === 0) return null;
+    this.#changes.push(...journal.takeChanges());
+    const countCommits = (changes: readonly RecordedSideEffect[], table: string) =>
+      changes.filter(({ rows }) => rows.some((row) => row.table === table)).length;
+    const isBatched = (table: string) =>
+      countCommits(this.#changes, table) < batchedShare * countCommits(this.#pacedChanges, table);
+    const tables = [...new Set(differences.map(({ place }) => place.name))];
+    const questions = batchingQuestions(differences, {
+      values: [...new Set(this.#sentCopies.flatMap(inputValues))],
+      // If nothing replaces the missing rows, a small number in them is the counter rather than a batch size.
+      inputs: differences.every(({ kind }) => kind === 'missing') ? 0 : this.#sentCopies.length,
+      rarelyWritten: new Set(tables.filter(isBatched)),
+    });
+    return questions?.some(({ entry }) => service.compare.includes(entry)) ? null : questions;
+  }
+
+  protected override refineDiagnosis(candidate: UnconfirmedFinding): UnconfirmedFinding {
+    const { baseline } = this.context;
+    const { input } = candidate.finding;
+    return interleaves(baseline, [input, input]) ? excuseInterleaving(baseline, candidate) : candidate;
+  }
+}

@@ -1,0 +1,104 @@
+// The control run of a long backlog sends the same copies, but lets the service keep up with them.
+
+import type { Baseline } from '../../baseline/baseline.js';
+import type { Harness } from '../../harness/harness.js';
+import type { RecordedSideEffect } from '../../harness/journal.js';
+import { NotTested, type NotTestedReason } from '../../model/evidence.js';
+import type { State } from '../../model/state.js';
+import { watchTimes } from '../../model/timing.js';
+import { repeatCount } from '../../service-file/counter.js';
+import type { Input } from '../../service-file/service.js';
+import { Goal } from '../goal.js';
+import { feedInOrder } from '../without-fault.js';
+import { drainTimeout, listCopies, sendCopy } from './copies.js';
+
+/** The result of each input from the first repeated one to the last, or why there is nothing to compare with. */
+export type PacedControl = { readonly steps: readonly PacedStep[] } | { readonly problem: NotTestedReason };
+
+export interface PacedStep {
+  readonly input: number;
+  readonly state: State;
+  readonly changes: readonly RecordedSideEffect[];
+}
+
+/** If single copies could take longer than `milliseconds`, they go in groups that are smaller than a usual batch. */
+const pacing = { milliseconds: 30_000, maxGroup: 8 };
+
+export async function runPacedControl(harness: Harness, baseline: Baseline): Promise<PacedControl> {
+  const repeats = harness.service.input.map((input) => repeatCount(input) > 0);
+  const steps: PacedStep[] = [];
+  await feedInOrder(harness, baseline, [...Array(repeats.indexOf(true)).keys()]);
+  try {
+    for (let input = repeats.indexOf(true); input <= repeats.lastIndexOf(true); input++)
+      steps.push(await new PacedSender(new Goal(harness, baseline, input)).run());
+    return { steps };
+  } catch (error) {
+    if (error instanceof NotTested) return { problem: error.reason };
+    throw error;
+  }
+}
+
+class PacedSender {
+  readonly #changes: RecordedSideEffect[] = [];
+  #writtenRows = 0;
+
+  constructor(readonly goal: Goal) {}
+
+  async run(): Promise<PacedStep> {
+    const { harness, baseline, input } = this.goal;
+    const copies = listCopies(this.goal);
+    harness.journal.takeChanges();
+    const workBefore = this.#countWork();
+    await harness.feed(input);
+    const afterFirst = await this.#settle(1);
+    if (copies.length === 0) return { input, state: afterFirst, changes: this.#changes };
+    await this.#sendOtherCopies(copies, this.#countWork() - workBefore);
+    const state = await this.#settle(copies.length);
+    if (baseline.checker.compare(afterFirst, state).length === 0)
+      throw new NotTested({ name: 'copies-ignored', input });
+    return { input, state, changes: this.#changes };
+  }
+
+  /** A copy is done when it has caused as much work as the earlier ones, so it needs no quiet period. */
+  async #sendOtherCopies(copies: readonly Input[], firstWork: number): Promise<void> {
+    const { harness, baseline, stallTimeout } = this.goal;
+    const groupSize = Math.min(pacing.maxGroup, Math.ceil((copies.length * baseline.quietTime) / pacing.milliseconds));
+    let workPerCopy = firstWork;
+    for (let sent = 1; sent < copies.length; ) {
+      const size = Math.min(groupSize, copies.length - sent);
+      const workBefore = this.#countWork();
+      const countPerCopy = () => (this.#countWork() - workBefore) / size;
+      for (let left = size; left > 0; left--) await sendCopy(this.goal, copies, sent++);
+      const isWorking = () => countPerCopy() < workPerCopy && harness.journal.idleFor < stallTimeout;
+      await harness.waitWhile(isWorking, drainTimeout(this.goal, size));
+      workPerCopy = Math.min(workPerCopy, countPerCopy());
+    }
+  }
+
+  /** Counts rows, records and calls, because batching changes the number of commits and produce requests. */
+  #countWork(): number {
+    const { harness, baseline } = this.goal;
+    const { journal } = harness;
+    const changes = journal.takeChanges();
+    const rows = changes.flatMap((each) => each.rows).filter(({ table }) => !baseline.idleWrites.includes(table));
+    if (rows.length > 0) journal.markActive();
+    this.#changes.push(...changes);
+    this.#writtenRows += rows.length;
+    return this.#writtenRows + journal.kafka.records.length + journal.calls.length;
+  }
+
+  async #settle(copies: number): Promise<State> {
+    const { goal } = this;
+    const { harness, stallTimeout, input } = goal;
+    const { journal, service } = harness;
+    const quietTime = Math.max(stallTimeout, watchTimes(service).schedule);
+    const isBusy = async () => {
+      await harness.state();
+      this.#countWork();
+      return journal.idleFor < quietTime + (goal.lags().length > 0 ? service.recoveryTimeout : 0);
+    };
+    const end = await harness.waitWhile(isBusy, quietTime + drainTimeout(goal, copies));
+    if (end === 'timeout' || goal.lags().length > 0) throw new NotTested({ name: 'copies-unfinished', input });
+    return harness.state();
+  }
+}
