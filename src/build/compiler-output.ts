@@ -14,14 +14,20 @@ export function removeOrphanedModules(): void {
   }
 }
 
-/** Copies the declarations that the library's entry point reaches into `dist/types`. */
+/** Copies the declarations that the library's entry points reach into `dist/types`. */
 export function copyDeclarations(): void {
-  const files = new Set(['index.d.ts']);
+  copyReachable(['index.d.ts', 'servers.d.ts'], 'esm');
+  copyReachable(['servers.d.ts'], 'cjs');
+}
+
+function copyReachable(entries: readonly string[], format: 'esm' | 'cjs'): void {
+  const files = new Set(entries);
   for (const file of files) {
     const text = readFileSync(packagePath(`out/${file}`), 'utf8');
     const target = packagePath(`dist/types/${file}`);
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, text);
+    if (format === 'esm') writeFileSync(target, text);
+    else writeFileSync(target.replace(/ts$/, 'cts'), text.replaceAll(/\.js(?=['"])/g, '.cjs'));
     for (const [, name] of text.matchAll(/\b(?:from|import\() ?['"](\.[^'"]+)\.js['"]/g))
       files.add(posix.join(posix.dirname(file), `${name}.d.ts`));
   }

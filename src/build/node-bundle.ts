@@ -1,10 +1,11 @@
 // Bundles the CLI and the library into `dist/node`. Dependencies stay imports.
 
-import { readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 import { platform } from '#platform';
 import { assert } from '../common/base/assert.js';
+import { collectLicenses } from './page-bundles.js';
 
 const { packagePath } = platform.files;
 
@@ -25,10 +26,11 @@ const common = {
 } satisfies BuildOptions;
 
 export async function writeNodeBundle(): Promise<void> {
+  const entryPoints = ['src/cli/main.ts', 'src/index.ts', 'src/servers.ts'];
   // Each `import()` becomes a chunk, so a command loads only its own code.
-  const { metafile } = await build({ ...common, entryPoints: ['src/cli/main.ts', 'src/index.ts'], splitting: true });
+  const { metafile } = await build({ ...common, entryPoints, splitting: true });
   const scripts = new Set(findScripts(metafile));
-  const names = new Set(['main.ts', 'index.ts']);
+  const names = new Set(entryPoints.map((path) => posix.basename(path)));
   for (const script of scripts) {
     const name = posix.basename(script);
     assert(!names.has(name), `two entry points of the bundle are called ${name}`);
@@ -36,6 +38,25 @@ export async function writeNodeBundle(): Promise<void> {
     const result = await build({ ...common, entryPoints: [script] });
     for (const nested of findScripts(result.metafile)) scripts.add(nested);
   }
+  await writeCommonJsServers();
+}
+
+/** By default, Jest cannot load an ES module. So this copy of `inbox-sim/servers` also embeds its ESM-only dependencies. */
+async function writeCommonJsServers(): Promise<void> {
+  const { metafile } = await build({
+    ...common,
+    entryPoints: ['src/servers.ts'],
+    format: 'cjs',
+    outExtension: { '.js': '.cjs' },
+    packages: 'bundle',
+    external: ['@electric-sql/pglite', 'fastest-levenshtein', 'lz4js', 'pg', 'string-width'],
+    charset: 'utf8',
+    sourcemap: false,
+    define: { 'import.meta': 'importMeta' },
+    banner: { js: "'use strict';\nconst importMeta = { url: require('node:url').pathToFileURL(__filename).href };" },
+  });
+  const notices = collectLicenses(metafile).map((license) => `/*! ${license}\n*/\n`);
+  appendFileSync(packagePath('dist/node/servers.cjs'), notices.join(''));
 }
 
 /**

@@ -83,7 +83,7 @@ async function bundlePlayground(entryPoints: Record<string, string>, options: Bu
 }
 
 /** The name and the license of each bundled package. */
-function collectLicenses(...bundles: Metafile[]): string[] {
+export function collectLicenses(...bundles: Metafile[]): string[] {
   const folders = bundles
     .flatMap(({ inputs }) => Object.keys(inputs))
     .flatMap((path) => /^[^(]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);

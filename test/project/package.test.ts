@@ -124,10 +124,10 @@ describe('the packed package', () => {
   test('includes the playground, but no PGlite files or code', () => {
     const lab = files.filter((path) => path.startsWith('dist/lab/'));
     expect(lab).toContain('dist/lab/assets/postgres.js');
-    expect(files.filter((path) => /\.(?:wasm|data|gz|cjs)$/.test(path))).toEqual([]);
+    expect(files.filter((path) => /\.(?:wasm|data|gz|cjs)$/.test(path))).toEqual(['dist/node/servers.cjs']);
     const hasEmscripten = (path: string) => readFileSync(join(root, path)).includes('__start_em_asm');
     const original = 'node_modules/@electric-sql/pglite/dist/index.cjs';
-    expect([...lab, original].filter(hasEmscripten)).toEqual([original]);
+    expect([...lab, 'dist/node/servers.cjs', original].filter(hasEmscripten)).toEqual([original]);
   });
 
   test('declares every package that it imports', { tags: 'slow' }, () => {
@@ -185,6 +185,18 @@ describe('in a project', { tags: ['slow', 'posix'] }, () => {
 /** Valid uses of the library, and uses that the compiler must reject. */
 const program = `
 import { runScenario, ScenarioError, type ScenarioOptions, type ScenarioResult, type TraceDocument } from 'inbox-sim';
+import { startKafka, startPostgres } from 'inbox-sim/servers';
+
+export async function useServers(): Promise<string[]> {
+  await using kafka = await startKafka({ topics: { orders: { partitions: 3 } } });
+  await using postgres = await startPostgres();
+  await kafka.inject({ operation: 'commit-offset', group: 'billing', fault: 'delay', duration: 5 }).fired();
+  // @ts-expect-error: a produce has no group.
+  kafka.inject({ operation: 'produce', group: 'billing', fault: 'delay' });
+  // @ts-expect-error: an error needs a code.
+  postgres.inject({ operation: 'commit', fault: 'error' });
+  return kafka.brokers;
+}
 
 export async function use(variant?: string): Promise<readonly string[]> {
   const options: ScenarioOptions = { variant, statementTimeout: 1, scenarioTimeout: 2, memoryLimit: 256, maxRows: 4 };
@@ -208,8 +220,9 @@ describe('the example', { tags: ['slow', 'posix'] }, () => {
   beforeAll(installed);
 
   test('requires the same versions as this repository', () => {
-    const { version, devDependencies } = manifest(root);
+    const { version, dependencies, devDependencies } = manifest(root);
     expect(manifest(example).devDependencies).toEqual({ 'inbox-sim': `^${version}`, vitest: devDependencies.vitest });
+    expect(manifest(example).dependencies).toEqual({ kafkajs: devDependencies.kafkajs, pg: dependencies.pg });
   });
 
   test('passes with the command, from the packed package', async () => {
@@ -222,7 +235,8 @@ describe('the example', { tags: ['slow', 'posix'] }, () => {
   });
 
   test('passes with vitest, from the packed package', async () => {
-    const args = ['test', '--silent', '--', '--reporter=json', '--test-timeout=60000'];
+    // test/outside/package runs the tests that need a PostgreSQL server.
+    const args = ['test', '--silent', '--', 'scenarios', '--reporter=json', '--test-timeout=60000'];
     const { code, out, err } = await run('npm', args, project);
     expect(code, out + err).toBe(0);
     const { numPassedTests, numTotalTests, snapshot } = JSON.parse(out) as Report;

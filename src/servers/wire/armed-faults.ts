@@ -23,7 +23,9 @@ const maxTimerMilliseconds = 2 ** 31 - 1;
 /** Tracks the armed fault rules and the messages that faults are currently holding. */
 export class ArmedFaults<Rule extends WireRule<Request>, Request> {
   #rules: { readonly rule: Rule; left: number }[] = [];
-  readonly #held = new Set<(isReleased: boolean) => void>();
+  readonly #held = new Map<(isReleased: boolean) => void, Rule | undefined>();
+  /** Called for each request that is checked against the armed rules. */
+  onRequest: (request: Request) => void = () => {};
 
   /** `matches` checks a rule's protocol-specific conditions. */
   constructor(private readonly matches: (rule: Rule, request: Request) => boolean) {}
@@ -42,18 +44,26 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
     this.#rules = [];
   }
 
+  disarmRule(rule: Rule): void {
+    this.#rules = this.#rules.filter((armed) => armed.rule !== rule);
+  }
+
   heldCount(): number {
     return this.#held.size;
   }
 
   /** Releases all held messages in arrival order. */
   release(): void {
-    for (const end of [...this.#held]) end(true);
+    for (const end of [...this.#held.keys()]) end(true);
+  }
+
+  releaseRule(rule: Rule): void {
+    for (const [end, holder] of [...this.#held]) if (holder === rule) end(true);
   }
 
   /** Discards all held messages. */
   drop(): void {
-    for (const end of [...this.#held]) end(false);
+    for (const end of [...this.#held.keys()]) end(false);
   }
 
   /**
@@ -62,6 +72,7 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
    */
   take(describeRequest: () => Request | null): { readonly rule: Rule; readonly request: Request } | null {
     const request = this.#rules.length > 0 ? describeRequest() : null;
+    if (request) this.onRequest(request);
     const armed =
       request && this.#rules.find(({ rule }) => this.matches(rule, request) && (rule.picks?.(request) ?? true));
     if (!request || !armed) return null;
@@ -69,8 +80,8 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
     return { rule: armed.rule, request };
   }
 
-  /** Resolves to true after the delay or on `release`, and to false on `drop`. */
-  hold(milliseconds: number | null): Promise<boolean> {
+  /** Resolves to true after the delay or on `release`, and to false on `drop`. `rule` is for `releaseRule`. */
+  hold(milliseconds: number | null, rule?: Rule): Promise<boolean> {
     return new Promise((resolve) => {
       const timer =
         milliseconds === null ? undefined : setTimeout(() => end(true), Math.min(milliseconds, maxTimerMilliseconds));
@@ -79,7 +90,7 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
         this.#held.delete(end);
         resolve(isReleased);
       };
-      this.#held.add(end);
+      this.#held.set(end, rule);
     });
   }
 }

@@ -21,7 +21,7 @@ const modulesIn = (checkout) => join(checkout, existsSync(join(checkout, 'out'))
 /** Returns a copy of the bench whose relative imports lead to `checkout`, so that the same code measures both. */
 export function benchFor(checkout) {
   const copy = temporaryFolder();
-  for (const name of ['bin', 'node_modules', 'scenarios']) symlinkSync(join(checkout, name), join(copy, name));
+  for (const name of ['bin', 'dist', 'node_modules', 'scenarios']) symlinkSync(join(checkout, name), join(copy, name));
   symlinkSync(modulesIn(checkout), join(copy, 'out'));
   for (const name of [
     relative(root, benchFolder),
@@ -44,6 +44,7 @@ export function obstaclesIn(checkout) {
   return {
     modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,
     solution: help('run').includes('--solution') ? null : 'the other checkout has no run --solution',
+    servers: existsSync(join(checkout, 'dist/node/servers.js')) ? null : 'the other checkout has no inbox-sim/servers',
     quick: help('verify').includes('--quick') ? null : 'the other checkout has an older verify, without --quick',
   };
 }

@@ -87,6 +87,13 @@ export const measurements = [
   },
   { file: 'serve.mjs', run: 'serveRecords', seconds: 15, figures: [time('serve-records', 2)] },
   {
+    file: 'servers.mjs',
+    run: 'freshBrokers',
+    needs: 'servers',
+    seconds: 10,
+    figures: [wait('broker-first', 0.02), wait('broker-start', 0.02), memory('broker-memory', 1.1)],
+  },
+  {
     file: 'verify.mjs',
     run: 'verifyGo',
     needs: 'quick',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ruleForKey } from '../../../src/cli/commands/serve/legend.js';
-import { parseRule } from '../../../src/cli/commands/serve/rule-parser.js';
+import { parseRule } from '../../../src/library/servers/rule-parser.js';
 import { ruleText } from '../../../src/output/report/serve/rule-text.js';
 import { serve } from '../../../src/output/wording/en/serve.js';
 import { maxBatchItems } from '../../../src/servers/wire/kafka/codec/batches.js';

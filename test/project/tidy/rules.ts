@@ -41,6 +41,7 @@ export const levels: Readonly<Record<string, number>> = {
   page: 19,
   'build.ts': 19,
   'index.ts': 19,
+  'servers.ts': 19,
 };
 
 function wingOf(path: string): string {

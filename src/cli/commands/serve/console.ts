@@ -4,8 +4,10 @@ import { LineReader } from '../../external-handler/line-reader.js';
 import { whileInForeground } from '../../terminal/foreground.js';
 import { detectDisplay, isInCi } from '../../terminal/terminal.js';
 import type { Controls } from './controls.js';
+import { jsonSink } from './json-sink.js';
 import type { LineSink } from './line-feed.js';
 import { pipeSink } from './pipe-sink.js';
+import type { ServeFlags } from './serve-flags.js';
 
 /** The standard streams as `serve` uses them. */
 export interface ServeConsole {
@@ -20,17 +22,18 @@ export interface ServeConsole {
  * Uses single keys and a legend on a terminal, and line commands otherwise. The text measurement code is loaded only
  * for a terminal.
  */
-export async function openConsole(isPlain: boolean, words: ServeWording): Promise<ServeConsole> {
+export async function openConsole({ plain, format }: ServeFlags, words: ServeWording): Promise<ServeConsole> {
   const { stdin, stdout, env } = process;
   // Under `nohup`, stdin cannot be read. After the terminal closes, its mode cannot be restored.
   stdin.on('error', () => {});
   const paint = createPalette(detectDisplay(stdout, env, false).color);
-  const screen = stdout.isTTY ? new (await import('./screen.js')).Screen(stdout, paint) : null;
-  const sink = screen ?? pipeSink(stdout, paint);
+  const isJson = format === 'json';
+  const screen = stdout.isTTY && !isJson ? new (await import('./screen.js')).Screen(stdout, paint) : null;
+  const sink = screen ?? (isJson ? jsonSink(stdout) : pipeSink(stdout, paint));
   if (!stdin.isTTY) return { sink, hint: words.hints.stop, listen: (controls) => lineInput(controls)() };
   // The terminal belongs to the program that reads the output, such as a test or a pager.
-  if (!screen) return { sink, hint: words.hints.stop, listen: () => () => {} };
-  if (isPlain || env.TERM === 'dumb' || isInCi(env))
+  if (!stdout.isTTY) return { sink, hint: words.hints.stop, listen: () => () => {} };
+  if (!screen || plain || env.TERM === 'dumb' || isInCi(env))
     return { sink, hint: words.hints.lines, listen: (controls) => whileInForeground(lineInput(controls)).end };
   const { Keyboard } = await import('./keyboard.js');
   const { Legend } = await import('./legend.js');

@@ -1,12 +1,12 @@
 import { UsageError } from '../../../app/errors.js';
+import type { PortFaults } from '../../../library/servers/port-faults.js';
+import { OPERATIONS, parseRule, tokenize, unquote } from '../../../library/servers/rule-parser.js';
 import type { PortNarrator } from '../../../output/report/serve/port-narrator.js';
 import { ruleText, type ServeRule } from '../../../output/report/serve/rule-text.js';
 import type { ServeLine, Tone } from '../../../output/report/serve/serve-line.js';
 import type { NodeState } from '../../../servers/kafka/broker/replicas/replica-set.js';
 import type { Cluster, GroupMember } from '../../../servers/wire/kafka/cluster.js';
 import type { LineFeed } from './line-feed.js';
-import type { PortFaults } from './port-faults.js';
-import { OPERATIONS, parseRule, tokenize, unquote } from './rule-parser.js';
 
 /** Limits the number of rules, because every request is checked against all of them. */
 const maxArmedRules = 1000;
@@ -26,6 +26,8 @@ export interface NamedMember extends GroupMember {
 export class Controls {
   /** `faults.armed()` returns the same object until a rule fires for the first time. */
   readonly #unfiredRules = new WeakSet<ServeRule>();
+  /** The stdin command that is running and has no confirmation yet. In JSON, each gets exactly one. */
+  #unconfirmed: string | null = null;
 
   constructor(
     readonly faults: PortFaults,
@@ -40,6 +42,7 @@ export class Controls {
     const [first, ...rest] = tokenize(line);
     const [name] = rest;
     if (first === undefined || first.startsWith('#')) return;
+    this.#unconfirmed = line.trim();
     try {
       if (first === 'release' && name === undefined) this.release();
       else if (first === 'disarm' && name === undefined) this.disarm();
@@ -61,7 +64,7 @@ export class Controls {
     else {
       this.faults.arm(rule);
       this.#unfiredRules.add(rule);
-      this.#print(words.armed(ruleText(rule)));
+      this.#print(words.armed(ruleText(rule)), 'code', { rule: ruleText(rule) });
     }
   }
 
@@ -78,10 +81,11 @@ export class Controls {
   /** Lists the rules that are still armed, for printing at shutdown. */
   unfiredLines(): ServeLine[] {
     const { neverFired, firedInPart } = this.narrator.words;
-    return this.faults.armed().map((rule) => ({
-      text: this.#unfiredRules.has(rule) ? neverFired(ruleText(rule)) : firedInPart(ruleText(rule)),
-      tone: 'warning',
-    }));
+    return this.faults.armed().map((armed) => {
+      const rule = ruleText(armed);
+      const text = this.#unfiredRules.has(armed) ? neverFired(rule) : firedInPart(rule);
+      return { text, tone: 'warning', json: () => [{ type: 'unfired', rule, message: text }] };
+    });
   }
 
   members(): NamedMember[] {
@@ -122,7 +126,6 @@ export class Controls {
     }
   }
 
-  /** Changes a broker's state. The resulting broker event prints the confirmation. */
   #setNode(command: string, name: string): void {
     const { replicas: words } = this.narrator.words;
     const { nodes } = this.cluster;
@@ -131,10 +134,17 @@ export class Controls {
     if (nodes.count() === 1) throw new UsageError(words.none);
     if (node < 1 || node > nodes.count()) throw new UsageError(words.noSuchNode(nodes.count()));
     if (!change.from.includes(nodes.state(node))) throw new UsageError(words.wrongState[nodes.state(node)](node));
+    this.#print(words.node[change.to](node));
     nodes.set(node, change.to);
   }
 
-  #print(text: string, tone: Tone = 'code'): void {
-    this.feed.add(() => [this.narrator.line(tone === 'bad' ? '✗' : '»', text, tone)]);
+  #print(text: string, tone: Tone = 'code', details: { readonly rule?: string } = {}): void {
+    const [command, ok] = [this.#unconfirmed, tone !== 'bad'];
+    this.#unconfirmed = null;
+    const head =
+      command === null ? { type: ok ? 'log' : 'warning' } : { type: 'confirmation', command, ok, ...details };
+    this.feed.add(() => [
+      { ...this.narrator.line(ok ? '»' : '✗', text, tone), json: () => [{ ...head, message: text }] },
+    ]);
   }
 }

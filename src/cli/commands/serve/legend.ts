@@ -3,11 +3,11 @@ import type { KafkaOperation } from '../../../common/model/names.js';
 import { splitGraphemes, widthOf } from '../../../common/text/layout.js';
 import type { Palette } from '../../../common/text/paint.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
+import { LINK_FAULTS } from '../../../library/servers/rule-parser.js';
 import { ruleText, type ServeRule } from '../../../output/report/serve/rule-text.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import type { WireFault } from '../../../servers/wire/armed-faults.js';
 import type { NamedMember } from './controls.js';
-import { LINK_FAULTS } from './rule-parser.js';
 import type { LegendRow } from './screen.js';
 
 /** One keyboard row per operation, with one key for each of `LINK_FAULTS`. All of these errors are retriable. */

@@ -8,6 +8,8 @@ export interface LineSink {
   readonly linesPerSecond: number;
   /** The bytes that are written but not yet read. */
   readonly backlog: number;
+  /** The backlog at which records and commits (`flood`) and other lines are dropped. See {@link backlogBytes}. */
+  readonly maxBacklog?: { readonly flood: number; readonly other: number };
   write(lines: readonly ServeLine[]): void;
 }
 
@@ -29,7 +31,7 @@ export function categorizeEvent(portEvent: PortEvent): LineCategory {
     : otherCategory;
 }
 
-/** Record and commit lines are dropped once this much output is unread. Other lines are dropped at twice this size. */
+/** By default, record and commit lines are dropped once this much is unread, and other lines at twice this size. */
 export const backlogBytes = 1024 * 1024;
 
 /**
@@ -76,7 +78,8 @@ export class LineFeed {
   }
 
   #isBlocked(allowance: 'flood' | 'other'): boolean {
-    return this.sink.backlog >= (allowance === 'flood' ? backlogBytes : 2 * backlogBytes);
+    const { backlog, maxBacklog = { flood: backlogBytes, other: 2 * backlogBytes } } = this.sink;
+    return backlog >= maxBacklog[allowance];
   }
 
   /** Batches output into one write per event loop iteration, after the replies to clients. */

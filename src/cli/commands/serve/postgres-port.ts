@@ -1,24 +1,21 @@
-import { cliMessages as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/cli-messages.js';
-import { UsageError } from '../../../app/errors.js';
+import { currentLanguage } from '../../../app/cli-messages.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { openServiceDatabases } from '../../../library/local-postgres/service-databases.js';
+import { openProxiedDatabase } from '../../../library/servers/proxied-database.js';
 import {
   describeCommit,
   describeCommitFault,
   describeConfirm,
   proxyRefusalText,
 } from '../../../output/report/serve/commit-lines.js';
+import { postgresEventToJson, withJson } from '../../../output/report/serve/json-events.js';
 import type { PortNarrator } from '../../../output/report/serve/port-narrator.js';
-import type { ServeWording } from '../../../output/wording/en/serve.js';
+import type { LogEntry } from '../../../output/report/serve/serve-line.js';
 import { safetyWordings } from '../../../output/wording/safety-wordings.js';
-import { ServerUnavailable } from '../../../servers/postgres/server/unavailable.js';
 import { identifier } from '../../../servers/postgres/sql/quote.js';
 import type { CommitFaults } from '../../../servers/wire/postgres-proxy/commit-rule.js';
-import { openPostgresProxy } from '../../../servers/wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { Database } from '../../../verify/database/database.js';
-import { CannotVerify } from '../../../verify/model/setup-error.js';
+import type { SqlFile } from '../../../verify/database/run-file.js';
 import { withStartupStatus } from '../../startup-status.js';
 import { writeStderr } from '../../stderr.js';
 import type { LineFeed } from './line-feed.js';
@@ -43,88 +40,64 @@ interface PortOptions {
 }
 
 /**
- * Creates a database and opens a proxy to it.
+ * Opens a database with the scenario's tables, and logs its events.
  * @throws UsageError
  */
 export async function openPostgresPort(options: PortOptions): Promise<PostgresPort> {
-  const { words } = options.narrator;
-  const databases = await withStartupStatus(options.postgres, openServiceDatabases(options.postgres)).catch(
-    (error: unknown) => {
-      throw asUsageError(error, options);
+  const { postgres: server, port, scenario, narrator, feed } = options;
+  const { words } = narrator;
+  const files = scenario ? await buildSetupFiles(scenario) : [];
+  const opening = openProxiedDatabase({
+    server,
+    port,
+    portOption: '--postgres-port',
+    words,
+    files,
+    onEvent: (event) => reportEvent(event, options),
+    onRewrite({ kind, statement }) {
+      const text = `${safetyWordings[currentLanguage()].rewrites.kinds[kind]}: ${escapeControlChars(statement)}`;
+      feed.add(() => [narrator.line('·', text, 'quiet')]);
     },
-  );
-  databases.rewrites.onNew = ({ kind, statement }) => {
-    const text = `${safetyWordings[currentLanguage()].rewrites.kinds[kind]}: ${escapeControlChars(statement)}`;
-    options.feed.add(() => [options.narrator.line('·', text, 'quiet')]);
+  });
+  const database = await withStartupStatus(server, opening);
+  const schemas = files.map(({ path }, index) => words.postgres.inSchema(path, index === 0 ? 'public' : path));
+  return {
+    ...database,
+    about: schemas.length === 0 ? database.about : `${database.about} ${words.postgres.tables(schemas.join(', '))}`,
+    async close() {
+      try {
+        await database.close();
+        return true;
+      } catch (error) {
+        writeStderr(`inbox-sim: ${(error as Error).message}\n`);
+        return false;
+      }
+    },
   };
-  try {
-    const database = await databases.create(null);
-    const sentences = options.scenario ? await createTables(options.scenario, database, words) : [];
-    await database.watch();
-    const { upstream } = database;
-    const proxy = await openPostgresProxy({
-      port: options.port,
-      upstream,
-      onEvent: (event) => reportEvent(event, options),
-    });
-    const where = upstream.ownsServer ? words.postgres.local : words.postgres.onServer(upstream.address.place);
-    return {
-      url: `postgres://app:app@${proxy.address.host}:${proxy.address.port}/app?sslmode=disable`,
-      about: [where, ...sentences].join(' '),
-      faults: proxy.faults,
-      async close() {
-        await proxy.close();
-        const isDropped = await databases.close().then(
-          () => true,
-          () => false,
-        );
-        if (!isDropped) writeStderr(`inbox-sim: ${escapeControlChars(words.postgres.left(upstream.address.place))}\n`);
-        return isDropped;
-      },
-    };
-  } catch (error) {
-    await databases.close().catch(() => {});
-    throw asUsageError(error, options);
-  }
 }
 
 /** The scenario's first database maps to the `public` schema. Each other database maps to a schema with its name. */
-async function createTables(scenario: Scenario, database: Database, words: ServeWording): Promise<string[]> {
+async function buildSetupFiles(scenario: Scenario): Promise<SqlFile[]> {
   const { buildDefinitions } = await import('../../../simulator/engine/world/databases.js');
   const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };
-  const files = (buildDefinitions(primaries, undefined) ?? []).map(([name, sql], index) => {
+  return (buildDefinitions(primaries, undefined) ?? []).map(([name, sql], index) => {
     const own = `CREATE SCHEMA ${identifier(name)}; SET search_path = ${identifier(name)}, public; `;
     return { path: name, text: index === 0 ? sql : own + sql };
   });
-  await database.runFiles(files);
-  const schemas = files.map(({ path }, index) => words.postgres.inSchema(path, index === 0 ? 'public' : path));
-  return schemas.length === 0 ? [] : [words.postgres.tables(schemas.join(', '))];
 }
 
 function reportEvent(event: ProxyEvent, { narrator, feed, reportBug }: PortOptions): void {
   const { words } = narrator;
+  const toLines = (entries: readonly LogEntry[]) =>
+    withJson(narrator.lines(entries), (text) => postgresEventToJson(event, text));
   if (event.kind === 'committed') {
-    feed.add(() => narrator.lines(describeCommit(event.rows, words)), { kind: 'transactions', count: 1 });
+    feed.add(() => toLines(describeCommit(event.rows, words)), { kind: 'transactions', count: 1 });
   } else if (event.kind === 'fault' || event.kind === 'released') {
-    feed.add(() => narrator.lines(describeCommitFault(event, words, currentLanguage())));
+    feed.add(() => toLines(describeCommitFault(event, words, currentLanguage())));
   } else if (event.kind === 'slot' && event.what === 'confirmed') {
-    feed.add(() => narrator.lines(describeConfirm(event.slot, words)));
+    feed.add(() => toLines(describeConfirm(event.slot, words)));
   } else if (event.kind === 'refused') {
     const reported = narrator.warn(words.postgres.refused(proxyRefusalText(event.refusal, words)));
-    if (reported) feed.add(() => narrator.lines(reported()));
+    if (reported) feed.add(() => toLines(reported()));
   } else if (event.kind === 'bug') reportBug(event.error);
-}
-
-function asUsageError(error: unknown, { port, narrator: { words } }: PortOptions): unknown {
-  if (error instanceof ServerUnavailable) return new UsageError(serverErrorText(error));
-  if (error instanceof CannotVerify && error.setupError.kind === 'setup-failed') {
-    const { step, detail } = error.setupError;
-    return new UsageError(
-      escapeControlChars(words.postgres.noTables(step.replace(/:\d+$/, ''), detail.replaceAll('\n', ' '))),
-    );
-  }
-  const { code, syscall } = error as NodeJS.ErrnoException;
-  if (syscall !== 'listen') return error;
-  const reason = code === 'EADDRINUSE' ? cliWords().pages.portInUse : fileErrorText(error);
-  return new UsageError(words.cannotListen(port, reason, '--postgres-port'));
 }

@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { limits } from '../../../common/base/limits.js';
 import { quoteArgument } from '../../../common/text/shell.js';
@@ -24,6 +24,7 @@ export interface ServeFlags {
   readonly postgresPort?: number;
   readonly branch?: string;
   readonly plain?: boolean;
+  readonly format?: 'text' | 'json';
   readonly lang?: string;
 }
 
@@ -52,6 +53,9 @@ export function defineServe(program: Command): Command {
     .option('--postgres-port <n>', help.port, (text) => parseInteger(text, [0, 65_535]))
     .option('--branch <branch>', help.branch)
     .option('--plain', help.plain)
+    .addOption(
+      new Option('--format <format>', cliMessages().help.shared.format).choices(['text', 'json']).default('text'),
+    )
     .addOption(languageOption())
     .addHelpText('after', () => ['', help.examples, ...examples(), '', help.input].join('\n'))
     .addHelpText('after', exitCodesHelp('serve'));

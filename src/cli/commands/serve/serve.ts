@@ -1,24 +1,26 @@
 import { cliMessages as cliWords, currentLanguage, fileErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { unlessAborted } from '../../../library/abort.js';
+import type { Backend } from '../../../library/servers/backend.js';
+import { openBackendPort } from '../../../library/servers/listen.js';
+import { PortFaults } from '../../../library/servers/port-faults.js';
+import { parseRule } from '../../../library/servers/rule-parser.js';
+import { kafkaEventToJson, withJson } from '../../../output/report/serve/json-events.js';
 import { PortNarrator } from '../../../output/report/serve/port-narrator.js';
 import type { ServeRule } from '../../../output/report/serve/rule-text.js';
 import type { ServeLine } from '../../../output/report/serve/serve-line.js';
-import type { ServeWording } from '../../../output/wording/en/serve.js';
-import { type KafkaPort, openKafkaPort } from '../../../servers/wire/kafka/port.js';
+import type { OmittedCounts, ServeWording } from '../../../output/wording/en/serve.js';
+import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal } from '../../interrupt.js';
 import { writeStderr } from '../../stderr.js';
 import { bugText } from '../../version.js';
-import type { Backend } from './backend.js';
 import { openConsole } from './console.js';
 import { Controls } from './controls.js';
 import { categorizeEvent, LineFeed } from './line-feed.js';
-import { PortFaults } from './port-faults.js';
 import type { PostgresPort } from './postgres-port.js';
-import { parseRule } from './rule-parser.js';
 import type { ServeFlags } from './serve-flags.js';
 import { closePort, exitIfOutputUnread } from './shutdown.js';
 
@@ -33,24 +35,26 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   )
     throw new UsageError(words.postgres.needed);
   const { scenario, contents, sentences } = await readContents(target, flags, words);
-  const { sink, hint, listen } = await openConsole(flags.plain ?? false, words);
-  const feed = new LineFeed(sink, (leftOut) => narrator.line('…', words.leftOut(leftOut), 'quiet'));
+  const { sink, hint, listen } = await openConsole(flags, words);
+  const feed = new LineFeed(sink, (counts) => describeOmitted(counts, narrator));
   let hasMetBug = false;
   const report = (event: PortEvent) => {
     hasMetBug ||= event.kind === 'bug';
     const lines = narrator.describe(event);
-    if (lines) feed.add(lines, categorizeEvent(event));
+    if (lines) feed.add(() => withJson(lines(), (text) => kafkaEventToJson(event, text)), categorizeEvent(event));
   };
   const signal = interruptSignal();
-  const backend = flags.kafka
-    ? await unlessAborted((await import('./real-backend.js')).realBackend(flags.kafka, contents, words, signal), signal)
-    : (await import('./simulated-backend.js')).simulatedBackend(contents, words, report);
+  const backend = await unlessAborted(createBackend(flags, contents, words, report, signal), signal);
   if (!backend) return signal.reason as number;
-  const port = await openPort(flags.kafkaPort ?? 0, backend, report, words);
+  const port = await openBackendPort(
+    backend,
+    { port: flags.kafkaPort ?? 0, portOption: '--kafka-port', words },
+    report,
+  );
   const ending = { port, backend, feed, words, signal };
   let postgres: PostgresPort | null = null;
   try {
-    await backend.fill(port.address);
+    if (flags.kafka) await fillWithStatus(backend, port.address, contents, words);
     if (flags.postgres !== undefined) {
       const { openPostgresPort } = await import('./postgres-port.js');
       const reportBug = (error: unknown) => report({ kind: 'bug', error });
@@ -74,9 +78,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
     (parts) => parts.filter((part) => part !== null).join(' '),
   );
   const code = await untilStopped(signal, (stop) => {
-    // Scripts parse these lines, so they are never wrapped or colored.
-    const databaseLine = postgres ? `DATABASE_URL=${postgres.url}\n` : '';
-    process.stdout.write(`KAFKA_BROKERS=${port.address.host}:${port.address.port}\n${databaseLine}`);
+    process.stdout.write(formatAddresses(port.address, postgres?.url ?? null, flags));
     feed.start(paragraphs.flatMap((text): ServeLine[] => (text === '' ? [] : [{ text, tone: 'quiet' }])));
     return listen(controls, stop);
   });
@@ -109,30 +111,37 @@ async function readContents(target: string | undefined, { topic = [], branch }: 
   return { scenario, contents: { ...contents, topics }, sentences };
 }
 
-async function openPort(
-  port: number,
-  backend: Backend,
-  report: (event: PortEvent) => void,
+async function createBackend(
+  { kafka }: ServeFlags,
+  contents: KafkaContents,
   words: ServeWording,
-): Promise<KafkaPort> {
-  const onEvent = (event: PortEvent) => {
-    backend.observe(event);
-    report(event);
+  report: (event: PortEvent) => void,
+  signal: AbortSignal,
+): Promise<Backend> {
+  return kafka
+    ? (await import('../../../library/servers/real-backend.js')).realBackend(kafka, contents, words, signal)
+    : (await import('../../../library/servers/simulated-backend.js')).simulatedBackend(contents, words, report);
+}
+
+async function fillWithStatus(backend: Backend, address: Address, { records }: KafkaContents, words: ServeWording) {
+  const { StatusLine } = await import('../../terminal/status-line.js');
+  let sent = 0;
+  const status = new StatusLine().autoRefresh(() => words.loading(sent, records.length));
+  const onProgress = (count: number) => {
+    sent = count;
   };
-  try {
-    return await openKafkaPort({ port, cluster: backend.cluster, onEvent });
-  } catch (error) {
-    await backend.cluster.close();
-    const { code, syscall } = error as NodeJS.ErrnoException;
-    if (syscall !== 'listen') throw error;
-    throw new UsageError(
-      words.cannotListen(
-        port,
-        code === 'EADDRINUSE' ? cliWords().pages.portInUse : fileErrorText(error),
-        '--kafka-port',
-      ),
-    );
-  }
+  await backend.fill(address, onProgress).finally(() => status.end());
+}
+
+/** Scripts parse these lines, so they are never wrapped or colored. */
+function formatAddresses({ host, port }: Address, databaseUrl: string | null, { format }: ServeFlags): string {
+  if (format === 'json') return `${JSON.stringify({ type: 'ready', brokers: [`${host}:${port}`], databaseUrl })}\n`;
+  return `KAFKA_BROKERS=${host}:${port}\n${databaseUrl === null ? '' : `DATABASE_URL=${databaseUrl}\n`}`;
+}
+
+function describeOmitted(counts: OmittedCounts, narrator: PortNarrator): ServeLine {
+  const message = narrator.words.leftOut(counts);
+  return { ...narrator.line('…', message, 'quiet'), json: () => [{ type: 'omitted', message }] };
 }
 
 /**

@@ -1,11 +1,11 @@
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { unlessAborted } from '../../../library/abort.js';
+import type { Backend } from '../../../library/servers/backend.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import type { CleanupResult } from '../../../servers/wire/kafka/cluster.js';
 import type { KafkaPort } from '../../../servers/wire/kafka/port.js';
 import { onInterrupt } from '../../interrupt.js';
 import { writeStderr } from '../../stderr.js';
-import type { Backend } from './backend.js';
 import type { LineFeed } from './line-feed.js';
 
 interface ShutdownContext {

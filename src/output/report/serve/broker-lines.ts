@@ -83,7 +83,8 @@ export function describeBrokerEvent(
     case 'log-compacted':
       return one('-', 'removed', () => words.compacted(formatPartition(event), countByCause(event.removed)));
     case 'node-changed':
-      return one('»', 'code', () => words.replicas.node[event.state](event.node));
+      // The command that changed it prints a confirmation.
+      return null;
     case 'replicas-changed': {
       const line = replicaLine(event, words);
       return line && (() => [line]);

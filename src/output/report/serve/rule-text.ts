@@ -11,7 +11,7 @@ export function ruleText(rule: ServeRule): string {
   const conditions = listConditions(rule).flatMap(([word, value]) =>
     value === undefined ? [] : ` ${word} ${quoteName(String(value))}`,
   );
-  return `${operation}${conditions.join('')}: ${faultText(fault)}${times > 1 ? ` ${times} times` : ''}`;
+  return `${operation}${conditions.join('')}: ${faultText(fault)}${times > 1 && times < Infinity ? ` ${times} times` : ''}`;
 }
 
 function listConditions(rule: ServeRule): [word: string, value: string | number | undefined][] {

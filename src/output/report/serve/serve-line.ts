@@ -10,6 +10,13 @@ export interface ServeLine {
   /** May contain untrusted client input, so print it only through {@link renderServeLine}. */
   readonly text: string;
   readonly tone: Tone;
+  /** What `--format json` prints instead. By default, the text becomes a `log` object. */
+  json?(): readonly JsonEvent[];
+}
+
+export interface JsonEvent {
+  readonly type: string;
+  readonly [key: string]: unknown;
 }
 
 const maxLineLength = 2000;

@@ -101,7 +101,8 @@ export class CommitInterceptor {
     if (rule && rule.fault.kind !== 'lost-reply' && rule.fault.kind !== 'late-reply') {
       const { fault } = rule;
       // Start the hold before reporting it, so that a listener can count or release it.
-      const shouldContinue = fault.kind === 'delay' ? faults.hold(fault.milliseconds) : error?.severity === 'ERROR';
+      const shouldContinue =
+        fault.kind === 'delay' ? faults.hold(fault.milliseconds, rule) : error?.severity === 'ERROR';
       report({ kind: 'fault', rule, rows, committed: false, ...(error && { code: error.code }) });
       if (!(await shouldContinue)) {
         this.#open = null;
@@ -134,7 +135,7 @@ export class CommitInterceptor {
     if (!rule) return;
     const { fault } = rule;
     if (fault.kind === 'lost-reply' || fault.kind === 'late-reply') {
-      const shouldContinue = fault.kind === 'late-reply' && faults.hold(fault.milliseconds);
+      const shouldContinue = fault.kind === 'late-reply' && faults.hold(fault.milliseconds, rule);
       report({ kind: 'fault', rule, rows, committed });
       if (!(await shouldContinue)) return this.session.cut();
     }

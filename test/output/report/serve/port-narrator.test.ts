@@ -147,7 +147,7 @@ const everyEvent: readonly PortEvent[] = [
       cause,
     })),
   }),
-  ...(['stalled', 'stopped', 'running'] as const).map((state) => broker({ kind: 'node-changed', node: 2, state })),
+  broker({ kind: 'node-changed', node: 2, state: 'stalled' }),
   replicas(1, [1, 2, 3]),
   replicas(1, [1, 3]),
   replicas(2, [2, 3], 'clean'),

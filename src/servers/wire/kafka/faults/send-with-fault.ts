@@ -56,7 +56,7 @@ async function inject(
       return errorReply(request, fault.code, injectedMessage);
     case 'delay': {
       // Start the hold before reporting it, so that a listener can count or release it.
-      const held = faults.hold(fault.milliseconds);
+      const held = faults.hold(fault.milliseconds, hit.rule);
       fired(nothing);
       if (!(await held)) throw new ConnectionLost();
       const reply = await send();
@@ -65,7 +65,7 @@ async function inject(
     }
     case 'late-reply': {
       const reply = await send();
-      const held = faults.hold(fault.milliseconds);
+      const held = faults.hold(fault.milliseconds, hit.rule);
       fired(classifyBrokerReply(reply));
       if (!(await held)) throw new ConnectionLost();
       released(classifyBrokerReply(reply));

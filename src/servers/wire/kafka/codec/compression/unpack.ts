@@ -9,7 +9,7 @@ const formats: Readonly<Record<number, { readonly name: string; load(): Promise<
   1: { name: 'gzip', load: () => import('./gzip.js') },
   2: { name: 'snappy', load: () => import('./snappy.js') },
   3: { name: 'lz4', load: () => import('./lz4.js') },
-  4: { name: 'zstd', load: () => import('./zstd.js') },
+  4: { name: 'zstd', load: async () => (await import('./zstd.js')).initialize() },
 };
 const loaded = new Map<number, Unpacker>();
 

@@ -4,14 +4,19 @@ import { BrokenMessage } from '../codec-errors.js';
 import { checkSize } from './size-limit.js';
 
 const decoder = new ZSTDDecoder();
-await decoder.init();
 
 const magic = 0xfd2fb528;
 const flags = { singleSegment: 0x20, checksum: 0x04, dictionaryId: 0x03 };
 const blockTypes = { repeatedByte: 1, compressed: 2 };
 const maxBlockBytes = 128 * 1024;
 
-export function unpack(packed: Uint8Array, limit: number): Uint8Array {
+/** A top-level `await` would not work in the CommonJS bundle. */
+export async function initialize(): Promise<{ unpack: typeof unpack }> {
+  await decoder.init();
+  return { unpack };
+}
+
+function unpack(packed: Uint8Array, limit: number): Uint8Array {
   const reader = new ByteReader(packed);
   let bound = 0;
   while (reader.remaining > 0) bound += frameBound(reader);

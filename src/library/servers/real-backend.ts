@@ -1,12 +1,12 @@
-import { UsageError } from '../../../app/errors.js';
-import type { ServeWording } from '../../../output/wording/en/serve.js';
-import type { Address } from '../../../servers/wire/kafka/cluster.js';
-import { addressText } from '../../../servers/wire/kafka/forward/broker-socket.js';
-import { ClusterUnavailable } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
-import { forwardedCluster } from '../../../servers/wire/kafka/forward/forwarded-cluster.js';
-import { InternalClient } from '../../../servers/wire/kafka/internal-client.js';
-import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
-import { type Backend, settingsText } from './backend.js';
+import { UsageError } from '../../app/errors.js';
+import { type Backend, settingsText } from '../../library/servers/backend.js';
+import type { ServeWording } from '../../output/wording/en/serve.js';
+import type { Address } from '../../servers/wire/kafka/cluster.js';
+import { addressText } from '../../servers/wire/kafka/forward/broker-socket.js';
+import { ClusterUnavailable } from '../../servers/wire/kafka/forward/cluster-unavailable.js';
+import { forwardedCluster } from '../../servers/wire/kafka/forward/forwarded-cluster.js';
+import { InternalClient } from '../../servers/wire/kafka/internal-client.js';
+import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
 import { fillCluster } from './fill-cluster.js';
 
 /** Kafka 4 rejects smaller segments, which lessons use to demonstrate retention. */
@@ -41,10 +41,12 @@ export async function realBackend(
       if (event.kind === 'topic-created') topics.add(event.topic);
       if (event.kind === 'topic-deleted') topics.delete(event.topic);
     },
-    fill: (port) =>
-      fillCluster(applicable, new InternalClient(port, cluster.versions, signal, ''), words).catch((error: unknown) => {
-        throw conflict === null ? error : new UsageError(conflict);
-      }),
+    fill: (port, onProgress) =>
+      fillCluster(applicable, new InternalClient(port, cluster.versions, signal, ''), words, onProgress).catch(
+        (error: unknown) => {
+          throw conflict === null ? error : new UsageError(conflict);
+        },
+      ),
     created: () => ({ topics: [...topics], groups: [...groups] }),
   };
 }

@@ -1,19 +1,19 @@
-import type { ServeWording } from '../../../output/wording/en/serve.js';
-import { Broker } from '../../../servers/kafka/broker/broker.js';
-import { Admin } from '../../../servers/kafka/client/admin.js';
-import { Network } from '../../../servers/kafka/network.js';
-import { createBatch } from '../../../servers/kafka/protocol/record-text.js';
-import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
-import { simulatedCluster } from '../../../servers/wire/kafka/simulated/simulated-cluster.js';
-import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
-import { type Backend, settingsText } from './backend.js';
+import { type Backend, settingsText } from '../../library/servers/backend.js';
+import type { ServeWording } from '../../output/wording/en/serve.js';
+import { Broker } from '../../servers/kafka/broker/broker.js';
+import { Admin } from '../../servers/kafka/client/admin.js';
+import { Network } from '../../servers/kafka/network.js';
+import { createBatch } from '../../servers/kafka/protocol/record-text.js';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
+import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-cluster.js';
+import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
 
 /** Populates the broker before the port opens, so that no client can create one of the scenario's topics first. */
 export function simulatedBackend(
   { settings, topics, records, offsets }: KafkaContents,
   words: ServeWording,
   report: (event: PortEvent) => void,
-): Backend {
+): Backend & { readonly broker: Broker } {
   const now = Date.now();
   const broker = new Broker(settings, now);
   for (const { name: topic, partitions, replicas, config } of topics) {
@@ -26,6 +26,7 @@ export function simulatedBackend(
   for (const { group, topic, partition, offset } of offsets) admin.commitOffset(group, topic, partition, offset, now);
   const applied = settingsText(settings);
   return {
+    broker,
     cluster: simulatedCluster(broker),
     about: words.simulated,
     settingsNote: applied === '' ? null : words.settings(applied),

@@ -1,6 +1,6 @@
-import type { ServeRule } from '../../../output/report/serve/rule-text.js';
-import type { KafkaFaults } from '../../../servers/wire/kafka/faults/fault-rule.js';
-import type { CommitFaults } from '../../../servers/wire/postgres-proxy/commit-rule.js';
+import type { ServeRule } from '../../output/report/serve/rule-text.js';
+import type { KafkaFaults } from '../../servers/wire/kafka/faults/fault-rule.js';
+import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.js';
 
 /** A single interface to the faults of the Kafka and PostgreSQL ports. */
 export class PortFaults {

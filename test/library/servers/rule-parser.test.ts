@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseRule } from '../../../../src/cli/commands/serve/rule-parser.js';
-import { ruleText, type ServeRule } from '../../../../src/output/report/serve/rule-text.js';
-import { serve } from '../../../../src/output/wording/en/serve.js';
-import type { FaultRule } from '../../../../src/servers/wire/kafka/faults/fault-rule.js';
+import { parseRule } from '../../../src/library/servers/rule-parser.js';
+import { ruleText, type ServeRule } from '../../../src/output/report/serve/rule-text.js';
+import { serve } from '../../../src/output/wording/en/serve.js';
+import type { FaultRule } from '../../../src/servers/wire/kafka/faults/fault-rule.js';
 
 const parse = (text: string) => parseRule(text, serve.wrongRule);
 

@@ -1,13 +1,13 @@
 // Reads `OPERATION [CONDITION ...]: FAULT [N times]`. `ruleText` in src/output/report/serve writes the same form.
 
-import { UsageError } from '../../../app/errors.js';
-import { formatDuration, parseDuration } from '../../../common/base/time.js';
-import { KAFKA_OPERATIONS, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
-import type { ServeRule } from '../../../output/report/serve/rule-text.js';
-import type { ServeWording } from '../../../output/wording/en/serve.js';
-import { injectableErrors } from '../../../servers/kafka/errors.js';
-import type { WireFault } from '../../../servers/wire/armed-faults.js';
-import type { FaultRule, PortOperation } from '../../../servers/wire/kafka/faults/fault-rule.js';
+import { UsageError } from '../../app/errors.js';
+import { formatDuration, parseDuration } from '../../common/base/time.js';
+import { KAFKA_OPERATIONS, TRANSACTION_OPERATIONS } from '../../common/model/names.js';
+import type { ServeRule } from '../../output/report/serve/rule-text.js';
+import type { ServeWording } from '../../output/wording/en/serve.js';
+import { injectableErrors } from '../../servers/kafka/errors.js';
+import type { WireFault } from '../../servers/wire/armed-faults.js';
+import type { FaultRule, PortOperation } from '../../servers/wire/kafka/faults/fault-rule.js';
 
 type RuleMessages = ServeWording['wrongRule'];
 type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'picks'>;
@@ -16,7 +16,10 @@ export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'lat
 
 export const OPERATIONS = [...KAFKA_OPERATIONS, ...TRANSACTION_OPERATIONS, 'commit'] as const;
 
-const maxHoldMilliseconds = 3_600_000;
+export const maxHoldMilliseconds = 3_600_000;
+
+/** Classes 00 to 02 are not errors. */
+export const errorSqlState = /^(?!0[0-2])[0-9A-Z]{5}$/;
 
 const conditionsByWord = new Map<string, Condition>([
   ['to', 'topic'],
@@ -38,7 +41,7 @@ const offsetConditions = {
 };
 
 /** The conditions that each operation supports, with their syntax. */
-const conditionForms: Readonly<Record<PortOperation, Partial<Record<Condition, string>>>> = {
+export const conditionForms: Readonly<Record<PortOperation, Partial<Record<Condition, string>>>> = {
   produce: { topic: 'to TOPIC', partition: 'partition N', clientId: 'client ID' },
   fetch: { topic: 'from TOPIC', partition: 'partition N', pastOffset: 'past OFFSET', clientId: 'client ID' },
   'commit-offset': offsetConditions,
@@ -110,13 +113,16 @@ function parseTable([word, name, extra]: readonly string[], words: RuleMessages)
   if (word === undefined) return {};
   if (word !== 'to') throw new UsageError(words.condition('commit', word, form));
   if (name === undefined) throw new UsageError(words.needsName(word, form));
-  if (extra === undefined) return { table: unquote(name).replace(/^public\./, '') };
+  if (extra === undefined) return { table: normalizeTable(unquote(name)) };
   throw new UsageError(extra === word ? words.twice(word, form) : words.condition('commit', extra, form));
 }
 
-/** Validates an SQLSTATE. Classes 00 to 02 are rejected, because they are not errors. */
+export function normalizeTable(name: string): string {
+  return name.replace(/^public\./, '');
+}
+
 function parseSqlState(code: string | undefined, words: RuleMessages): string {
-  if (code !== undefined && /^(?!0[0-2])[0-9A-Z]{5}$/.test(code)) return code;
+  if (code !== undefined && errorSqlState.test(code)) return code;
   throw new UsageError(words.sqlState);
 }
 

@@ -1,14 +1,13 @@
 // Loads a scenario's topics, records and offsets into a real cluster. They go through our port, so that it can remove
 // them at shutdown.
 
-import { UsageError } from '../../../app/errors.js';
-import type { LogRecord } from '../../../common/model/record.js';
-import type { ServeWording } from '../../../output/wording/en/serve.js';
-import type { RecordBatch } from '../../../servers/kafka/protocol/record-batch.js';
-import { createBatch } from '../../../servers/kafka/protocol/record-text.js';
-import { type InternalClient, KafkaWriteFailed } from '../../../servers/wire/kafka/internal-client.js';
-import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
-import { StatusLine } from '../../terminal/status-line.js';
+import { UsageError } from '../../app/errors.js';
+import type { LogRecord } from '../../common/model/record.js';
+import type { ServeWording } from '../../output/wording/en/serve.js';
+import type { RecordBatch } from '../../servers/kafka/protocol/record-batch.js';
+import { createBatch } from '../../servers/kafka/protocol/record-text.js';
+import { type InternalClient, KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.js';
+import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
 
 /** A character may take up to three bytes in UTF-8, and Kafka accepts batches of up to 1 MB. */
 const batchCharacters = 256 * 1024;
@@ -18,21 +17,20 @@ export async function fillCluster(
   { topics, records, offsets }: KafkaContents,
   client: InternalClient,
   words: ServeWording,
+  onProgress: (sentRecords: number) => void,
 ): Promise<void> {
   let sent = 0;
-  const status = new StatusLine().autoRefresh(() => words.loading(sent, records.length));
   try {
     for (const topic of topics) await client.createTopic(topic);
     for (const { topic, partition, batch } of groupIntoBatches(records)) {
       await client.produce(topic, partition, batch);
       sent += batch.records.length;
+      onProgress(sent);
     }
     for (const { group, topic, partition, offset } of offsets)
       await client.commitOffset(group, topic, partition, offset);
   } catch (error) {
     throw error instanceof KafkaWriteFailed ? new UsageError(words.notLoaded(error.topic, error.message)) : error;
-  } finally {
-    status.end();
   }
 }
 

@@ -1,5 +1,5 @@
-import type { Address, CleanupResult, Cluster } from '../../../servers/wire/kafka/cluster.js';
-import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
+import type { Address, CleanupResult, Cluster } from '../../servers/wire/kafka/cluster.js';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 
 /** The Kafka cluster behind the port. This interface hides the differences between a simulated and a real one. */
 export interface Backend {
@@ -14,7 +14,7 @@ export interface Backend {
    * Completes the setup once the port is open.
    * @throws UsageError
    */
-  fill(port: Address): Promise<void>;
+  fill(port: Address, onProgress: (sentRecords: number) => void): Promise<void>;
   /** Returns the topics and groups to remove at shutdown, or null if no cleanup is needed. */
   created(): CleanupResult['left'] | null;
 }

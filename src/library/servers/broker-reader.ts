@@ -1,0 +1,148 @@
+import { pluralize } from '../../output/wording/en/pluralize.js';
+import type { Broker } from '../../servers/kafka/broker/broker.js';
+import type { BrokerEvent, GroupView } from '../../servers/kafka/broker/broker-event.js';
+import type { PartitionLog } from '../../servers/kafka/broker/partition-log.js';
+import { decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
+import type { BatchRecord } from '../../servers/kafka/protocol/record-batch.js';
+import type { KafkaRecord } from '../types/servers.js';
+import { checkTopicName } from './kafka-options.js';
+
+const shownPartitions = 8;
+
+/** Reads the broker's state for a test, and describes it when a wait times out. */
+export class BrokerReader {
+  readonly #topics: Set<string>;
+
+  constructor(
+    private readonly broker: Broker,
+    topics: readonly string[],
+  ) {
+    this.#topics = new Set(topics);
+  }
+
+  observe(event: BrokerEvent): void {
+    if (event.kind === 'topic-created') this.#topics.add(event.topic);
+    if (event.kind === 'topic-deleted') this.#topics.delete(event.topic);
+  }
+
+  /** @throws RangeError if the topic does not exist, so that a typo cannot pass for an empty topic. */
+  logs(topic: string): readonly PartitionLog[] {
+    const [missing] = this.describeMissingTopic(checkTopicName('topic', topic));
+    if (missing) throw new RangeError(missing);
+    return this.broker.partitions(topic);
+  }
+
+  records(topic: string, encoding: BufferEncoding): KafkaRecord[] {
+    const decode = (bytes: Uint8Array | null) => bytes && Buffer.from(bytes).toString(encoding);
+    return this.logs(topic).flatMap((log) =>
+      readStable(log).map(({ offset, key, value, headers }) => ({
+        partition: log.partition,
+        offset,
+        key: decode(key),
+        value: decode(value),
+        headers: Object.fromEntries(headers.map((header) => [header.key, decode(header.value)])),
+      })),
+    );
+  }
+
+  hasRecords(topic: string, count: number): boolean {
+    // Offsets give an upper bound without decoding any batch.
+    const most = this.broker.partitions(topic).reduce((sum, log) => sum + log.lastStableOffset - log.start, 0);
+    return most >= count && this.logs(topic).flatMap(readStable).length >= count;
+  }
+
+  committedOffsets(group: string, topic: string): (number | null)[] {
+    return this.logs(topic).map((log) => this.#committed(group, log));
+  }
+
+  /** A missing topic or group is not caught up, because its name may be a typo. */
+  isCaughtUp(group: string, topic: string): boolean {
+    if (!this.#topics.has(topic) || !this.#group(group)) return false;
+    return !this.logs(topic).some((log) => this.#isBehind(group, log));
+  }
+
+  describeMissingTopic(topic: string): string[] {
+    return this.#topics.has(topic) ? [] : [describeMissing('topic', topic, [...this.#topics])];
+  }
+
+  describeRecords(topic: string): string[] {
+    if (!this.#topics.has(topic)) return this.describeMissingTopic(topic);
+    const logs = this.logs(topic);
+    return [
+      `It has ${pluralize(logs.flatMap(readStable).length, 'record')}.`,
+      ...(logs.some((log) => log.firstUnstable !== null) ? ['An open transaction hides further records.'] : []),
+    ];
+  }
+
+  /** Describes the members and the lag of a group. By default, covers all groups and their assigned topics. */
+  describeGroups(group?: string, topic?: string): string[] {
+    const names = this.broker.groups().map((each) => each.group);
+    if (group === undefined)
+      return names.length === 0
+        ? ['No consumer has joined a group.']
+        : names.flatMap((name) => this.describeGroups(name, topic));
+    const view = this.#group(group);
+    if (!view) return [describeMissing('group', group, names)];
+    const assigned = new Set(view.members.flatMap(({ assignment }) => [...decodeAssignment(assignment).keys()]));
+    const behind = (topic === undefined ? [...assigned] : [topic])
+      .flatMap((name) => this.broker.partitions(name))
+      .filter((log) => this.#isBehind(group, log));
+    const mayHaveSkipped = behind.some((log) => assigned.has(log.topic) && this.#committed(group, log) === null);
+    return [
+      describeMembers(view, [...assigned]),
+      ...behind.slice(0, shownPartitions).map((log) => {
+        const committed = this.#committed(group, log) ?? 'none';
+        return `  ${log.topic} partition ${log.partition}: committed offset ${committed}, end offset ${log.end}`;
+      }),
+      ...(behind.length > shownPartitions ? [`  and ${behind.length - shownPartitions} more`] : []),
+      ...(mayHaveSkipped
+        ? ['A new group skips earlier records unless it sets fromBeginning: true or auto.offset.reset=earliest.']
+        : []),
+    ];
+  }
+
+  #group(name: string): GroupView | undefined {
+    return this.broker.groups().find(({ group }) => group === name);
+  }
+
+  #committed(group: string, { topic, partition }: PartitionLog): number | null {
+    return this.broker.committed(group, topic, partition)?.offset ?? null;
+  }
+
+  /** The end offset cannot decide this, because a consumer need not commit past markers and aborted records. */
+  #isBehind(group: string, log: PartitionLog): boolean {
+    return !readBackward(log, Math.max(log.start, this.#committed(group, log) ?? 0)).next().done;
+  }
+}
+
+type StoredRecord = BatchRecord & { readonly offset: number };
+
+function readStable(log: PartitionLog): StoredRecord[] {
+  const end = log.lastStableOffset;
+  return [...readBackward(log, log.start)].filter(({ offset }) => offset < end).reverse();
+}
+
+/** Yields the records that were not aborted, newest first, so that a transaction's marker precedes its records. */
+function* readBackward(log: PartitionLog, from: number): Generator<StoredRecord> {
+  const outcomes = new Map<number, string>();
+  for (const { batch } of log.between(from).toReversed()) {
+    if (batch.marker) outcomes.set(batch.producerId, batch.marker.outcome);
+    if (batch.isTransactional && outcomes.get(batch.producerId) === 'abort') continue;
+    for (const record of batch.records.toReversed()) {
+      const offset = batch.baseOffset + record.offsetDelta;
+      if (offset >= from) yield { ...record, offset };
+    }
+  }
+}
+
+function describeMissing(kind: 'topic' | 'group', name: string, known: readonly string[]): string {
+  const choices = known.length === 0 ? `There are no ${kind}s.` : `The ${kind}s are: ${known.join(', ')}.`;
+  return `The ${kind} "${name}" does not exist. ${choices}`;
+}
+
+function describeMembers({ group, state, members }: GroupView, topics: readonly string[]): string {
+  if (members.length === 0) return `The group "${group}" has no members.`;
+  const clients = members.map(({ clientId }) => clientId).join(', ');
+  const activity = state === 'Stable' ? `reads ${topics.join(', ') || 'no topic'}` : 'is rebalancing';
+  return `The group "${group}" has ${pluralize(members.length, 'member')} (${clients}) and ${activity}.`;
+}

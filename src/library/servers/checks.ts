@@ -1,0 +1,43 @@
+// Argument checks that return the value with its type, for arguments that are converted while they are checked.
+
+import { escapeControlChars } from '../../common/text/visible.js';
+import { checkOptions, choiceCheck, integerCheck, isObject, wrongType } from '../arguments.js';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export function checkObject(name: string, value: unknown, expected = 'an object'): Fields {
+  if (!isObject(value)) throw wrongType(name, expected, value);
+  return value;
+}
+
+/** Accepts an object that has no keys other than `known`. */
+export function checkFields(name: string, value: unknown, known: readonly string[]): Fields {
+  const fields = checkObject(name, value, known.length > 4 ? 'an object' : `an object with { ${known.join(', ')} }`);
+  checkOptions(fields, Object.fromEntries(known.map((key) => [key, () => {}])));
+  return fields;
+}
+
+export function checkString(name: string, value: unknown): string {
+  if (typeof value !== 'string') throw wrongType(name, 'a string', value);
+  return value;
+}
+
+export function checkInteger(name: string, value: unknown, min: number, max = 2 ** 31 - 1): number {
+  integerCheck(min, max)(value, name);
+  return value as number;
+}
+
+export function checkPort(port: unknown = 0): number {
+  return checkInteger('port', port, 0, 65_535);
+}
+
+export function checkChoice<Choice extends string>(name: string, value: unknown, choices: readonly Choice[]): Choice {
+  choiceCheck(choices)(value, name);
+  return value as Choice;
+}
+
+/** Returns a RangeError if the value has the expected `type`, and a TypeError otherwise. */
+export function invalidArgument(name: string, value: unknown, expected: string, type?: string): Error {
+  if (typeof value !== type) return wrongType(name, expected, value);
+  return new RangeError(`${name} must be ${expected}, but it is ${escapeControlChars(JSON.stringify(value))}`);
+}

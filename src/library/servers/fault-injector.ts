@@ -1,0 +1,98 @@
+import { isDelay } from '../../common/model/fault.js';
+import { ruleText, type ServeRule } from '../../output/report/serve/rule-text.js';
+import { pluralize } from '../../output/wording/en/pluralize.js';
+import type { ArmedFaults, WireRule } from '../../servers/wire/armed-faults.js';
+import type { Fault } from '../types/servers.js';
+import { checkFields, checkInteger } from './checks.js';
+import type { Monitor } from './monitor.js';
+
+const shownRequests = 8;
+
+interface FaultState {
+  count: number;
+  isRemoved: boolean;
+  /** The latest distinct requests since the fault was injected, oldest first. */
+  readonly seen: Set<string>;
+}
+
+interface Diagnostics<Rule, Request> {
+  describeRequest(request: Request): string;
+  /** The parts of the server's state that may explain why the rule did not fire. */
+  describeServer(rule: Rule): readonly string[];
+}
+
+/** Arms rules on one server, and gives each a {@link Fault} handle. */
+export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> {
+  readonly #states = new WeakMap<Rule, FaultState>();
+  readonly #armed = new Set<FaultState>();
+
+  constructor(
+    private readonly faults: ArmedFaults<Rule, Request>,
+    private readonly monitor: Monitor,
+    private readonly diagnostics: Diagnostics<Rule, Request>,
+  ) {
+    faults.onRequest = (request) => this.#recordRequest(diagnostics.describeRequest(request));
+  }
+
+  inject(rule: Rule): Fault {
+    this.monitor.assertOpen('inject');
+    const state: FaultState = { count: 0, isRemoved: false, seen: new Set() };
+    this.#states.set(rule, state);
+    this.#armed.add(state);
+    this.faults.arm(rule);
+    return {
+      get count() {
+        return state.count;
+      },
+      fired: (options = {}) => this.#waitUntilFired(rule, state, options),
+      release: () => {
+        const cannot = `Cannot release "${ruleText(rule)}"`;
+        if (!isDelay(rule.fault.kind)) throw new Error(`${cannot}: only delay and late-reply hold a message.`);
+        if (state.count === 0) throw new Error(`${cannot} before it fires. Await fired() first, or call remove().`);
+        this.faults.releaseRule(rule);
+      },
+      remove: () => {
+        state.isRemoved = true;
+        this.#armed.delete(state);
+        this.faults.disarmRule(rule);
+        this.faults.releaseRule(rule);
+      },
+    };
+  }
+
+  /** Must be called for each fault event of the server. */
+  recordFiring(rule: Rule): void {
+    const state = this.#states.get(rule);
+    if (!state) return;
+    if (++state.count === (rule.times ?? 1)) this.#armed.delete(state);
+    // The fault was removed while the server executed the request whose reply it now holds.
+    if (state.isRemoved) this.faults.releaseRule(rule);
+  }
+
+  #recordRequest(text: string): void {
+    for (const { seen } of this.#armed) {
+      seen.delete(text);
+      const [oldest = ''] = seen.add(text);
+      if (seen.size > shownRequests) seen.delete(oldest);
+    }
+  }
+
+  async #waitUntilFired(rule: Rule, state: FaultState, options: unknown): Promise<void> {
+    const { times: given = 1, timeout } = checkFields('options', options, ['times', 'timeout']);
+    const times = checkInteger('times', given, 1, rule.times ?? 1);
+    await this.monitor.wait({
+      goal: `"${ruleText(rule)}" to fire${times > 1 ? ` ${times} times` : ''}`,
+      timeout,
+      isDone: () => state.count >= times,
+      describe: () => [
+        ...(state.count > 0 ? [`It fired ${pluralize(state.count, 'time')}.`] : []),
+        ...(state.isRemoved ? ['It was removed.'] : []),
+        state.seen.size === 0
+          ? 'Since it was injected, no client has sent a request that a fault can affect.'
+          : 'The latest requests since it was injected:',
+        ...[...state.seen].map((text) => `  ${text}`),
+        ...this.diagnostics.describeServer(rule),
+      ],
+    });
+  }
+}

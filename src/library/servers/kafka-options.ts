@@ -1,0 +1,57 @@
+import { present } from '../../common/base/assert.js';
+import { limits } from '../../common/base/limits.js';
+import { brokerSettings, topicSettings } from '../../servers/kafka/config/broker-config.js';
+import { type Setting, type Settings, validateSetting } from '../../servers/kafka/config/settings.js';
+import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
+import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
+import type { ConfigValues } from '../../simulator/scenario/setup.js';
+import { checkFields, checkInteger, checkObject, invalidArgument } from './checks.js';
+
+/** Converts the `topics` and `config` options of `startKafka()`. */
+export function readKafkaContents(topics: unknown = {}, config: unknown = {}): KafkaContents {
+  const named = checkObject('topics', topics, 'an object such as { orders: { partitions: 3 } }');
+  return {
+    settings: { 'group.initial.rebalance.delay.ms': 0, ...readConfig('config', config, brokerSettings) },
+    topics: Object.entries(named).map(([name, options]) => readTopic(name, options)),
+    records: [],
+    offsets: [],
+  };
+}
+
+export function checkTopicName(name: string, value: unknown): string {
+  if (typeof value === 'string' && topicNamePattern.test(value)) return value;
+  throw invalidArgument(name, value, 'a name of 1 to 249 ASCII letters, digits, ".", "_" or "-"', 'string');
+}
+
+function readTopic(name: string, options: unknown): KafkaContents['topics'][number] {
+  const path = `topics.${checkTopicName('each key of topics', name)}`;
+  const { partitions = 1, config = {} } = checkFields(path, options, ['partitions', 'config']);
+  return {
+    name,
+    partitions: checkInteger(`${path}.partitions`, partitions, 1, limits.partitions),
+    config: readConfig(`${path}.config`, config, topicSettings),
+  };
+}
+
+function readConfig(path: string, given: unknown, settings: Settings): ConfigValues {
+  const entries = Object.entries(checkFields(path, given, Object.keys(settings.known))).map(([name, raw]) => {
+    const setting = present(settings.known[name], 'setting');
+    const value = parseScalar(raw);
+    if (validateSetting(settings, name, value) === null) return [name, value];
+    throw invalidArgument(`${path}['${name}']`, raw, describeSetting(setting), typeof setting.default);
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Kafka's admin clients pass every value as a string. */
+function parseScalar(value: unknown): unknown {
+  if (value === 'true' || value === 'false') return value === 'true';
+  return typeof value === 'string' && /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : value;
+}
+
+function describeSetting(setting: Setting): string {
+  if (setting.type === 'bool') return 'true or false';
+  if (setting.type === 'text') return 'a string';
+  if (setting.type === 'enum') return `one of ${setting.values.map((value) => `'${value}'`).join(', ')}`;
+  return `${setting.type === 'ratio' ? 'a number' : 'an integer'} from ${setting.min} to ${setting.max}`;
+}

@@ -1,0 +1,109 @@
+import { refusalText } from '../../output/report/serve/port-narrator.js';
+import { pluralize } from '../../output/wording/en/pluralize.js';
+import { serve as words } from '../../output/wording/en/serve.js';
+import type { FaultRule, RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.js';
+import type { KafkaOptions, KafkaServer } from '../types/servers.js';
+import { BrokerReader } from './broker-reader.js';
+import { checkChoice, checkFields, checkInteger, checkPort, checkString } from './checks.js';
+import { DirectProducer } from './direct-producer.js';
+import { FaultInjector } from './fault-injector.js';
+import { checkTopicName, readKafkaContents } from './kafka-options.js';
+import { openBackendPort, portOption } from './listen.js';
+import { Monitor } from './monitor.js';
+import { readKafkaRule } from './rule-argument.js';
+import { simulatedBackend } from './simulated-backend.js';
+
+export async function createKafkaServer(options: KafkaOptions): Promise<KafkaServer> {
+  checkFields('options', options, ['topics', 'config', 'port', 'waitTimeout']);
+  const contents = readKafkaContents(options.topics, options.config);
+  const monitor = new Monitor(options.waitTimeout);
+  const backend = simulatedBackend(contents, words, () => {});
+  const { broker, cluster } = backend;
+  const reader = new BrokerReader(broker, Object.keys(options.topics ?? {}));
+  const port = await openBackendPort(backend, { port: checkPort(options.port), portOption, words }, (event) => {
+    if (event.kind === 'broker') reader.observe(event.event);
+    else if (event.kind === 'fault') injector.recordFiring(event.rule);
+    else if (event.kind === 'bug') monitor.addBug(event.error);
+    else if (event.kind === 'refused')
+      monitor.addProblem(`A client was rejected: ${refusalText(event.refusal, words)}`);
+  });
+  const injector: FaultInjector<FaultRule, RequestSummary> = new FaultInjector(port.faults, monitor, {
+    describeRequest,
+    describeServer: ({ operation, group, topic }) => [
+      ...(topic === undefined ? [] : reader.describeMissingTopic(topic)),
+      ...(['fetch', 'commit-offset', 'join', 'leave'].includes(operation) ? reader.describeGroups(group, topic) : []),
+    ],
+  });
+  const producer = new DirectProducer(cluster, reader);
+
+  async function close(): Promise<void> {
+    monitor.close();
+    await port.close();
+  }
+
+  return {
+    brokers: [`${port.address.host}:${port.address.port}`],
+    inject: (rule) => injector.inject(readKafkaRule(rule)),
+    async produce(topic, record) {
+      monitor.assertOpen('produce');
+      return producer.produce(topic, record);
+    },
+    ...createQueries(reader, monitor),
+    async expireMembers(group, filter = {}) {
+      monitor.assertOpen('expireMembers');
+      checkString('group', group);
+      const { clientId } = checkFields('options', filter, ['clientId']);
+      const members = cluster.members().filter((member) => member.group === group);
+      if (members.length === 0) throw new RangeError(reader.describeGroups(group).join('\n'));
+      if (clientId !== undefined) checkChoice('clientId', clientId, [...new Set(members.map((each) => each.clientId))]);
+      for (const member of members)
+        if (clientId === undefined || member.clientId === clientId) await cluster.expire(member);
+    },
+    close,
+    [Symbol.asyncDispose]: close,
+  };
+}
+
+type Queries = Pick<KafkaServer, 'records' | 'committedOffsets' | 'waitForRecords' | 'waitUntilCaughtUp'>;
+
+function createQueries(reader: BrokerReader, monitor: Monitor): Queries {
+  return {
+    records: (topic, options = {}) =>
+      reader.records(topic, checkEncoding(checkFields('options', options, ['encoding']).encoding)),
+    committedOffsets: (group, topic) => reader.committedOffsets(checkString('group', group), topic),
+    async waitForRecords(topic, count, options = {}) {
+      checkTopicName('topic', topic);
+      checkInteger('count', count, 1);
+      const { timeout } = checkFields('options', options, ['encoding', 'timeout']);
+      const encoding = checkEncoding(options.encoding);
+      await monitor.wait({
+        goal: `${pluralize(count, 'record')} in the topic "${topic}"`,
+        timeout,
+        isDone: () => reader.hasRecords(topic, count),
+        describe: () => reader.describeRecords(topic),
+      });
+      return reader.records(topic, encoding);
+    },
+    async waitUntilCaughtUp(group, topic, options = {}) {
+      checkString('group', group);
+      checkTopicName('topic', topic);
+      await monitor.wait({
+        goal: `the group "${group}" to catch up on the topic "${topic}"`,
+        timeout: checkFields('options', options, ['timeout']).timeout,
+        isDone: () => reader.isCaughtUp(group, topic),
+        describe: () => [...reader.describeMissingTopic(topic), ...reader.describeGroups(group, topic)],
+      });
+    },
+  };
+}
+
+function checkEncoding(encoding: unknown = 'utf8'): BufferEncoding {
+  return checkChoice('encoding', encoding, ['utf8', 'base64', 'hex'] as const);
+}
+
+function describeRequest({ operation, clientId, group, partitions }: RequestSummary): string {
+  const places = partitions.map(
+    ({ topic, partition, offset }) => `${offset === null ? '' : `offset ${offset} of `}${topic} partition ${partition}`,
+  );
+  return words.request(operation, clientId, [...(group === null ? [] : [words.ofGroup(group)]), ...places].join(', '));
+}

@@ -1,0 +1,74 @@
+import { serverErrorText } from '../../app/cli-messages.js';
+import { UsageError } from '../../app/errors.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.js';
+import { openPostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import type { Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
+import type { SqlFile } from '../../verify/database/run-file.js';
+import { CannotVerify } from '../../verify/model/setup-error.js';
+import { openServiceDatabases } from '../local-postgres/service-databases.js';
+import { explainListenError, type ListenOptions } from './listen.js';
+
+export interface ProxiedDatabase {
+  readonly url: string;
+  /** Where the database is, for the startup banner. */
+  readonly about: string;
+  readonly faults: CommitFaults;
+  /** Rejects if the database could not be removed from the user's server. */
+  close(): Promise<void>;
+}
+
+interface DatabaseOptions extends ListenOptions {
+  /** `local` or a URL. */
+  readonly server: string;
+  /** They run before the port opens. */
+  readonly files: readonly SqlFile[];
+  onEvent(event: ProxyEvent): void;
+  readonly onRewrite?: Rewrites['onNew'];
+}
+
+/**
+ * Creates a database and opens a proxy to it.
+ * @throws UsageError
+ */
+export async function openProxiedDatabase(options: DatabaseOptions): Promise<ProxiedDatabase> {
+  const { server, port, files, words, onEvent, onRewrite } = options;
+  const databases = await openServiceDatabases(server).catch(async (error: unknown) => {
+    throw await explainError(error, options);
+  });
+  if (onRewrite) databases.rewrites.onNew = onRewrite;
+  try {
+    const database = await databases.create(null);
+    await database.runFiles(files);
+    await database.watch();
+    const { upstream } = database;
+    const { place } = upstream.address;
+    const proxy = await openPostgresProxy({ port, upstream, onEvent });
+    return {
+      url: `postgres://app:app@${proxy.address.host}:${proxy.address.port}/app?sslmode=disable`,
+      about: upstream.ownsServer ? words.postgres.local : words.postgres.onServer(place),
+      faults: proxy.faults,
+      async close() {
+        await proxy.close();
+        await databases.close().catch((cause: unknown) => {
+          throw new Error(escapeControlChars(words.postgres.left(place)), { cause });
+        });
+      },
+    };
+  } catch (error) {
+    await databases.close().catch(() => {});
+    throw await explainError(error, options);
+  }
+}
+
+async function explainError(error: unknown, options: ListenOptions): Promise<unknown> {
+  if (error instanceof ServerUnavailable) return new UsageError(serverErrorText(error));
+  if (error instanceof CannotVerify && error.setupError.kind === 'setup-failed') {
+    const { step, detail } = error.setupError;
+    const text = options.words.postgres.noTables(step.replace(/:\d+$/, ''), detail.replaceAll('\n', ' '));
+    return new UsageError(escapeControlChars(text));
+  }
+  return explainListenError(error, options);
+}

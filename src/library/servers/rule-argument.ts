@@ -1,0 +1,91 @@
+// Reads the argument of `inject()`: a rule string, as in `serve`, or a rule object.
+
+import { UsageError } from '../../app/errors.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import type { ServeRule } from '../../output/report/serve/rule-text.js';
+import { serve as words } from '../../output/wording/en/serve.js';
+import { injectableErrors } from '../../servers/kafka/errors.js';
+import type { WireFault } from '../../servers/wire/armed-faults.js';
+import type { FaultRule } from '../../servers/wire/kafka/faults/fault-rule.js';
+import type { CommitRule } from '../../servers/wire/postgres-proxy/commit-rule.js';
+import { checkChoice, checkFields, checkInteger, checkObject, checkString, invalidArgument } from './checks.js';
+import {
+  conditionForms,
+  errorSqlState,
+  LINK_FAULTS,
+  maxHoldMilliseconds,
+  normalizeTable,
+  OPERATIONS,
+  parseRule,
+  tokenize,
+} from './rule-parser.js';
+
+type Operation = ServeRule['operation'];
+
+const faultOptions = {
+  'lost-request': [],
+  'lost-reply': [],
+  error: ['code'],
+  delay: ['duration'],
+  'late-reply': ['duration'],
+};
+
+export function readKafkaRule(given: unknown): FaultRule {
+  const operations = OPERATIONS.filter((each) => each !== 'commit');
+  return readRule(given, operations) as FaultRule;
+}
+
+export function readPostgresRule(given: unknown): CommitRule {
+  return readRule(given, ['commit']) as CommitRule;
+}
+
+function readRule(given: unknown, operations: readonly Operation[]): ServeRule {
+  if (typeof given !== 'string')
+    return readRuleObject(checkObject('rule', given, 'a rule string or an object'), operations);
+  checkChoice("the rule's operation", tokenize(given)[0] ?? '', operations);
+  try {
+    return parseRule(given, words.wrongRule);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new RangeError(escapeControlChars(`the rule "${given}" is invalid. ${error.message}`));
+  }
+}
+
+function readRuleObject(given: Readonly<Record<string, unknown>>, operations: readonly Operation[]): ServeRule {
+  const operation = checkChoice('rule.operation', given.operation, operations);
+  const kind = checkChoice('rule.fault', given.fault, LINK_FAULTS);
+  const names = operation === 'commit' ? ['table'] : Object.keys(conditionForms[operation]);
+  checkFields('rule', given, ['operation', ...names, 'fault', ...faultOptions[kind], 'times']);
+  const conditions = names
+    .filter((name) => given[name] !== undefined)
+    .map((name) => [name, readCondition(name, given[name])]);
+  const { times = 1 } = given;
+  return {
+    operation,
+    ...Object.fromEntries(conditions),
+    fault: readFault(operation, kind, given),
+    times: times === Infinity ? times : checkInteger('rule.times', times, 1),
+  };
+}
+
+function readCondition(name: string, value: unknown): string | number {
+  if (name === 'partition' || name === 'pastOffset') return checkInteger(`rule.${name}`, value, 0);
+  const text = checkString(`rule.${name}`, value);
+  return name === 'table' ? normalizeTable(text) : text;
+}
+
+function readFault(
+  operation: Operation,
+  kind: WireFault<string>['kind'],
+  { code, duration }: Readonly<Record<string, unknown>>,
+): WireFault<string> {
+  if (kind === 'delay' || kind === 'late-reply') {
+    const milliseconds =
+      duration === undefined ? null : checkInteger('rule.duration', duration, 1, maxHoldMilliseconds);
+    return { kind, milliseconds };
+  }
+  if (kind !== 'error') return { kind };
+  if (operation !== 'commit') return { kind, code: checkChoice('rule.code', code, injectableErrors[operation]) };
+  if (typeof code === 'string' && errorSqlState.test(code)) return { kind, code };
+  throw invalidArgument('rule.code', code, "the SQLSTATE of an error, such as '40001'", 'string');
+}

@@ -1,0 +1,151 @@
+/// <reference lib="esnext.disposable" preserve="true" />
+// The public types of `inbox-sim/servers`. This file has no imports, so that no internal type can become public.
+
+export interface WaitOptions {
+  /**
+   * In milliseconds. After this time, the wait rejects with an error named `TimeoutError` that says what happened
+   * instead. Default: the server's `waitTimeout`.
+   */
+  readonly timeout?: number | undefined;
+}
+
+/** An injected fault. */
+export interface Fault {
+  /** How many requests it has affected so far. */
+  readonly count: number;
+  /** Waits until it has affected `times` requests (default: 1). Resolves immediately if it already has. */
+  fired(options?: WaitOptions & { readonly times?: number | undefined }): Promise<void>;
+  /** Releases the requests or replies that this `delay` or `late-reply` fault holds. Await `fired()` first. */
+  release(): void;
+  /** Stops affecting further requests, and releases anything that it holds. Safe to call at any time. */
+  remove(): void;
+}
+
+type FaultEffect = {
+  /** How many matching requests get the fault. Default: 1. With `Infinity`, all of them until `remove()`. */
+  readonly times?: number | undefined;
+} & (
+  | {
+      /** The connection closes before (`lost-request`) or after (`lost-reply`) the server executes the request. */
+      readonly fault: 'lost-request' | 'lost-reply';
+    }
+  | {
+      readonly fault: 'error';
+      /** A Kafka error such as `NOT_ENOUGH_REPLICAS`, or a SQLSTATE such as `40001`. The request has no effect. */
+      readonly code: string;
+    }
+  | {
+      /** `delay` holds the request, and `late-reply` holds the reply. */
+      readonly fault: 'delay' | 'late-reply';
+      /** In milliseconds. Default: until `release()`. */
+      readonly duration?: number | undefined;
+    }
+);
+
+interface PartitionCondition {
+  readonly topic?: string | undefined;
+  readonly partition?: number | undefined;
+}
+
+interface OffsetCondition extends PartitionCondition {
+  /** Matches a commit of a greater offset, or a fetch that returns a record with a greater offset. */
+  readonly pastOffset?: number | undefined;
+}
+
+/** Applies to the next request that matches the operation and all the given conditions. */
+export type KafkaFaultRule = FaultEffect & { readonly clientId?: string | undefined } & (
+    | ({ readonly operation: 'produce' } & PartitionCondition)
+    | ({ readonly operation: 'fetch' } & OffsetCondition)
+    | ({ readonly operation: 'commit-offset' | 'send-offsets'; readonly group?: string | undefined } & OffsetCondition)
+    | { readonly operation: 'join' | 'leave'; readonly group?: string | undefined }
+    | { readonly operation: 'init-transactions' | 'commit-transaction' | 'abort-transaction' }
+  );
+
+/** Applies to the next commit that changed rows, including that of an autocommit statement. */
+export type PostgresFaultRule = FaultEffect & {
+  readonly operation: 'commit';
+  /** A table that the transaction must have changed. Add the schema unless it is `public`. */
+  readonly table?: string | undefined;
+};
+
+interface ServerOptions {
+  /** The port on 127.0.0.1. Default: any free port. */
+  readonly port?: number | undefined;
+  /** The default timeout of every wait, in milliseconds. Default: 10,000. */
+  readonly waitTimeout?: number | undefined;
+}
+
+export interface TopicOptions {
+  /** Default: 1. */
+  readonly partitions?: number | undefined;
+  /** Topic settings, such as `{ 'cleanup.policy': 'compact' }`. */
+  readonly config?: Readonly<Record<string, string | number | boolean>> | undefined;
+}
+
+export interface KafkaOptions extends ServerOptions {
+  /** The topics to create, by name. */
+  readonly topics?: Readonly<Record<string, TopicOptions>> | undefined;
+  /** Broker settings. The defaults are Kafka's, except that `group.initial.rebalance.delay.ms` is 0. */
+  readonly config?: Readonly<Record<string, string | number | boolean>> | undefined;
+}
+
+export interface NewKafkaRecord {
+  readonly key?: string | Uint8Array | null | undefined;
+  /** Null for a tombstone. */
+  readonly value: string | Uint8Array | null;
+  readonly headers?: Readonly<Record<string, string | Uint8Array | null>> | undefined;
+  /** Default: the key's murmur2 hash, as in the Java client and kafkajs; round-robin without a key. */
+  readonly partition?: number | undefined;
+}
+
+export interface KafkaRecord {
+  readonly partition: number;
+  readonly offset: number;
+  readonly key: string | null;
+  readonly value: string | null;
+  /** If a name is repeated, its last value. */
+  readonly headers: Readonly<Record<string, string | null>>;
+}
+
+export interface ReadOptions {
+  /** How to convert keys, values and header values to strings. Default: `utf8`. */
+  readonly encoding?: 'utf8' | 'base64' | 'hex' | undefined;
+}
+
+export interface KafkaServer extends AsyncDisposable {
+  /** The bootstrap servers, such as `['127.0.0.1:41234']`. */
+  readonly brokers: string[];
+  /** Arms a fault, such as `'commit-offset: lost-reply'`. It takes effect immediately. */
+  inject(rule: string | KafkaFaultRule): Fault;
+  /** Appends a record, and creates a missing topic as a producer would. Faults never affect this call. */
+  produce(topic: string, record: NewKafkaRecord): Promise<{ readonly partition: number; readonly offset: number }>;
+  /** Returns what a `read_committed` consumer can read, ordered by partition and then by offset. */
+  records(topic: string, options?: ReadOptions): KafkaRecord[];
+  /** Returns the group's committed offsets, indexed by partition; null where it has none. */
+  committedOffsets(group: string, topic: string): (number | null)[];
+  /** Waits until `records(topic)` has at least `count` records, and returns them all. */
+  waitForRecords(topic: string, count: number, options?: ReadOptions & WaitOptions): Promise<KafkaRecord[]>;
+  /** Waits until the group has committed past every record in the topic, except those of aborted transactions. */
+  waitUntilCaughtUp(group: string, topic: string, options?: WaitOptions): Promise<void>;
+  /** Removes the group's members, or only those with `clientId`, as if their sessions had timed out. */
+  expireMembers(group: string, options?: { readonly clientId?: string | undefined }): Promise<void>;
+  /** Closes all connections, discards held requests and rejects pending waits. Safe to call again. */
+  close(): Promise<void>;
+}
+
+export interface PostgresOptions extends ServerOptions {
+  /**
+   * `local` (the default) starts a temporary server. A URL creates the database on that server, where the user needs
+   * CREATEDB.
+   */
+  readonly server?: string | undefined;
+}
+
+export interface PostgresServer extends AsyncDisposable {
+  /** The connection string of the new database, through the proxy. */
+  readonly url: string;
+  /** Arms a fault, such as `'commit to payments: lost-reply'`. It takes effect immediately. */
+  inject(rule: string | PostgresFaultRule): Fault;
+  /** Closes all connections, rejects pending waits and removes the database. Safe to call again. */
+  close(): Promise<void>;
+}

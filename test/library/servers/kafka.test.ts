@@ -1,0 +1,176 @@
+import { Kafka, logLevel, Partitioners } from 'kafkajs';
+import { expect, onTestFinished, test } from 'vitest';
+import { type KafkaOptions, type KafkaServer, startKafka } from '../../../src/servers.js';
+import { clientOf } from '../../cli/commands/serve/served.js';
+
+async function start(options: KafkaOptions = { topics: { orders: {} } }) {
+  const kafka = await startKafka({ waitTimeout: 60_000, ...options });
+  onTestFinished(kafka.close);
+  const port = Number(kafka.brokers[0]!.split(':')[1]);
+  return { kafka, port, client: clientOf({ host: '127.0.0.1', port }) };
+}
+
+const connect = ({ brokers }: KafkaServer) => new Kafka({ brokers, logLevel: logLevel.NOTHING });
+const readValues = (kafka: KafkaServer) => kafka.records('orders').map(({ value }) => value);
+const now = { timeout: 1 };
+
+async function startConsumer(kafka: KafkaServer, fromBeginning: boolean): Promise<string[]> {
+  const consumer = connect(kafka).consumer({ groupId: 'billing', maxWaitTimeInMs: 20 });
+  onTestFinished(() => consumer.disconnect());
+  const values: string[] = [];
+  await consumer.subscribe({ topic: 'orders', fromBeginning });
+  await consumer.run({ eachMessage: async ({ message }) => void values.push(String(message.value)) });
+  return values;
+}
+
+test('a lost reply to an offset commit leaves the offset committed', async () => {
+  const { kafka } = await start({ topics: { orders: { partitions: 3 } } });
+  const fault = kafka.inject('commit-offset: lost-reply');
+  const values = await startConsumer(kafka, true);
+  await kafka.produce('orders', { value: 'e1', partition: 1 });
+  await fault.fired();
+  await kafka.waitUntilCaughtUp('billing', 'orders');
+  expect([values, fault.count, kafka.committedOffsets('billing', 'orders')]).toEqual([['e1'], 1, [null, 1, null]]);
+});
+
+test('an expired member cannot commit, so it gets the record again', async () => {
+  const { kafka } = await start();
+  const fault = kafka.inject('commit-offset: delay');
+  const values = await startConsumer(kafka, true);
+  await kafka.produce('orders', { value: 'e1' });
+  await fault.fired();
+  await kafka.expireMembers('billing', { clientId: 'kafkajs' });
+  fault.release();
+  await kafka.waitUntilCaughtUp('billing', 'orders');
+  expect(values).toEqual(['e1', 'e1']);
+});
+
+test('each fault releases only its own requests', async () => {
+  const { kafka, client } = await start();
+  const [first, second] = [kafka.inject('produce: delay'), kafka.inject({ operation: 'produce', fault: 'delay' })];
+  const a = client.produce('orders', 'a');
+  await first.fired();
+  const b = client.produce('orders', 'b');
+  await second.fired();
+  second.release();
+  expect([await b, readValues(kafka)]).toEqual([null, ['b']]);
+  first.remove();
+  expect([await a, readValues(kafka)]).toEqual([null, ['b', 'a']]);
+});
+
+test('an endless fault lasts until it is removed, and affects neither produce() nor another broker', async () => {
+  const [{ kafka, client }, other] = [await start(), await start()];
+  const code = 'NOT_ENOUGH_REPLICAS';
+  const fault = kafka.inject({ operation: 'produce', topic: 'orders', fault: 'error', code, times: Infinity });
+  expect([await client.produce('orders', 'a'), await client.produce('orders', 'b')]).toEqual([code, code]);
+  await kafka.produce('orders', { value: 'c' });
+  await other.client.produce('orders', 'd');
+  await fault.fired({ times: 2 });
+  fault.remove();
+  await client.produce('orders', 'e');
+  expect([fault.count, readValues(kafka), readValues(other.kafka)]).toEqual([2, ['c', 'e'], ['d']]);
+});
+
+test('produce() creates the topic, keeps the call order and accepts bytes', async () => {
+  const { kafka } = await start({ config: { 'num.partitions': '2' } });
+  const records = kafka.waitForRecords('new', 3, { encoding: 'hex' });
+  const given = [{ value: Uint8Array.of(255), headers: { h: 'a' } }, { value: null }, { value: '' }];
+  await Promise.all(given.map((record) => kafka.produce('new', record)));
+  expect(await records).toEqual([
+    { partition: 0, offset: 0, key: null, value: 'ff', headers: { h: '61' } },
+    { partition: 0, offset: 1, key: null, value: '', headers: {} },
+    { partition: 1, offset: 0, key: null, value: null, headers: {} },
+  ]);
+});
+
+test('a key gets the same partition as from kafkajs', async () => {
+  const { kafka } = await start({ topics: { orders: { partitions: 100 } } });
+  const producer = connect(kafka).producer({ createPartitioner: Partitioners.DefaultPartitioner });
+  onTestFinished(() => producer.disconnect());
+  await producer.connect();
+  const record = { key: 'anna', value: 'a' };
+  const [sent] = await producer.send({ topic: 'orders', messages: [record] });
+  expect(await kafka.produce('orders', record)).toEqual({ partition: sent!.partition, offset: 1 });
+});
+
+test('markers and aborted records are neither read nor waited for', async () => {
+  const { kafka, client } = await start();
+  const producer = connect(kafka).producer({
+    transactionalId: 't',
+    createPartitioner: Partitioners.DefaultPartitioner,
+  });
+  onTestFinished(() => producer.disconnect());
+  await producer.connect();
+  async function begin(value: string) {
+    const transaction = await producer.transaction();
+    await transaction.send({ topic: 'orders', messages: [{ value }] });
+    return transaction;
+  }
+  await (await begin('kept')).commit();
+  await client.commit('billing', 'orders', 1);
+  const open = await begin('dropped');
+  await expect(kafka.waitForRecords('orders', 2, now)).rejects.toThrow('It has 1 record.\nAn open transaction');
+  await expect(kafka.waitUntilCaughtUp('billing', 'orders', now)).rejects.toThrow('committed offset 1, end offset 3');
+  await open.abort();
+  await kafka.waitUntilCaughtUp('billing', 'orders');
+  await (await begin('later')).commit();
+  expect(readValues(kafka)).toEqual(['kept', 'later']);
+});
+
+test('a timeout says what happened instead', async () => {
+  const { kafka, client } = await start();
+  const fault = kafka.inject('produce to order: lost-reply');
+  await client.produce('orders', 'a');
+  const errors = [await fault.fired(now).catch(String)];
+  await startConsumer(kafka, false);
+  errors.push(await kafka.waitUntilCaughtUp('billing', 'orders', now).catch(String));
+  errors.push(await kafka.waitUntilCaughtUp('biling', 'orders', now).catch(String));
+  await expect(`${errors.join('\n\n')}\n`).toMatchFileSnapshot('timeouts.txt');
+});
+
+test('close() rejects waits, discards held requests and frees the port', async () => {
+  const { kafka, client, port } = await start();
+  await expect(startKafka({ port })).rejects.toThrow(
+    `cannot use port ${port}: it is in use; choose another with "port"`,
+  );
+  const fault = kafka.inject('produce: delay');
+  const held = client.produce('orders', 'a');
+  await fault.fired();
+  const waiting = kafka.waitForRecords('orders', 1).catch(String);
+  await kafka.close();
+  await start({ port });
+  expect([await held, await waiting]).toEqual([
+    'lost',
+    'Error: The server was closed while waiting for 1 record in the topic "orders".\nIt has 0 records.',
+  ]);
+  expect(() => kafka.inject('produce: delay')).toThrow('Cannot call inject() after the server was closed.');
+});
+
+test('a bad argument is named, with the valid choices', async () => {
+  const topics = { orders: { config: { 'cleanup.policy': 'compact' } } };
+  const { kafka } = await start({ topics, config: { 'auto.create.topics.enable': false } });
+  const each = (call: (value: never) => unknown, values: unknown[]) =>
+    values.map((value) => () => call(value as never));
+  const calls = [
+    ...each(startKafka, [null, { topic: {} }, { topics: ['a'] }, { topics: { a: 3 } }, { topics: { 'a b': {} } }]),
+    ...each(startKafka, [{ topics: { a: { partitions: 0 } } }, { config: { 'num.partitions': 0 } }]),
+    ...each(startKafka, [{ port: '9092' }, { waitTimeout: 0 }]),
+    ...each(kafka.inject, [undefined, 'commit: delay', 'produce: lost', { operation: 'join' }]),
+    () => kafka.inject({ operation: 'join', fault: 'delay', topic: 'a' } as never),
+    () => kafka.inject({ operation: 'leave', fault: 'error', code: 'X' }),
+    () => kafka.inject('join: delay 2 times').fired({ times: 3 }),
+    () => kafka.inject('join: delay').release(),
+    () => kafka.inject('join: lost-reply').release(),
+    ...each(
+      (record) => kafka.produce('orders', record),
+      ['a', { value: { id: 1 } }, { value: 'a', partition: 1 }, { value: 'a' }],
+    ),
+    () => kafka.produce('order', { value: 'a' }),
+    () => kafka.records('order'),
+    () => kafka.records('orders', { encoding: 'json' as never }),
+    () => kafka.waitUntilCaughtUp('billing', undefined as never),
+    () => kafka.expireMembers('billing'),
+  ];
+  const errors = await Promise.all(calls.map((call) => Promise.resolve().then(call).catch(String)));
+  await expect(`${errors.join('\n')}\n`).toMatchFileSnapshot('argument-errors.txt');
+});
