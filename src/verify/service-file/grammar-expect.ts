@@ -1,8 +1,16 @@
+import { isScalar } from 'yaml';
 import { list, mapping, withSpan } from '../../common/yaml/collections.js';
 import { expectedRow } from '../../common/yaml/expected-row.js';
 import { integer, type Read, text } from '../../common/yaml/rules.js';
 import { topicName } from './grammar-input.js';
 import { key } from './grammar-keys.js';
+import { expectationProblems } from './texts.js';
+
+const row: typeof expectedRow = {
+  ...expectedRow,
+  read: (node, reader) =>
+    isScalar(node) ? reader.wrongType(node, expectationProblems.row) : expectedRow.read(node, reader),
+};
 
 export const expectation = mapping({
   topic: key(
@@ -14,7 +22,7 @@ export const expectation = mapping({
   count: key('The number of events in the topic, or of rows that the query must return.', integer(0, 1_000_000)),
   rows: key(
     'The rows that the query must return, in order. Write values as PostgreSQL prints them, and NULL as "~".',
-    withSpan(list(expectedRow)),
+    withSpan(list(row)),
   ),
 });
 

@@ -237,6 +237,10 @@ export const expectationProblems = {
     'a query that starts with SELECT, WITH, VALUES or TABLE',
     'запрос, который начинается с SELECT, WITH, VALUES или TABLE',
   ),
+  row: expect(
+    'a list or a mapping for each row, as in rows: [[1]]',
+    'список или словарь для каждой строки, например rows: [[1]]',
+  ),
   noTemplate: expect(
     'a literal value, because templates do not work in "expect"',
     'само значение: шаблоны в "expect" не работают',
