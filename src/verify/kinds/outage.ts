@@ -66,10 +66,17 @@ export function estimateNextBackoff(attemptTimes: readonly number[]): number {
   return 1.5 * growth * longest;
 }
 
+/** Returns how long an outage must last to fail all these attempts. A poller makes the first up to one interval late. */
+export function measureRetryPeriod(attemptTimes: readonly number[]): number {
+  const [first = 0, second = first] = attemptTimes;
+  return (attemptTimes.at(-1) ?? first) - first + (second - first);
+}
+
 class OutageInjection extends SideEffectInjection {
   /** When each attempt failed, in the journal's observed time. */
   readonly #attemptTimes: number[] = [];
-  #lastAttemptAt = 0;
+  /** The same moments on the service's clock, which its retry timers follow. */
+  readonly #attemptClockTimes: number[] = [];
   #hasEnded = false;
 
   constructor(fault: SideEffectFault, context: InjectionContext) {
@@ -87,7 +94,7 @@ class OutageInjection extends SideEffectInjection {
     const { journal, sessionExpiry } = this.context.harness;
     if (this.isTarget(change)) {
       this.#attemptTimes.push(journal.observedTime);
-      this.#lastAttemptAt = this.context.harness.now;
+      this.#attemptClockTimes.push(this.context.harness.now);
     }
     if (this.#attemptTimes.length >= outageAttempts) this.#hasEnded = true;
     if (this.recordHit()) this.runInBackground(sessionExpiry.disableDuring(() => this.#sustain()));
@@ -134,7 +141,7 @@ class OutageInjection extends SideEffectInjection {
       end: describeEnd(),
       attempts: this.#attemptTimes.length,
       milliseconds: harness.now - startedAt,
-      retryMilliseconds: this.#lastAttemptAt - startedAt,
+      retryMilliseconds: measureRetryPeriod(this.#attemptClockTimes),
       eventCount: journal.timeline.length,
     };
     this.#hasEnded = true;

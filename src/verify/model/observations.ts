@@ -12,7 +12,7 @@ export interface Observations {
     readonly end: 'attempts-used' | 'gave-up' | 'silence' | 'timeout';
     readonly attempts: number;
     readonly milliseconds: number;
-    /** The time from the first failed attempt to the last. */
+    /** How long an outage must last to fail all these attempts. */
     readonly retryMilliseconds?: number;
     /** The length of the timeline when the outage ended. */
     readonly eventCount: number;

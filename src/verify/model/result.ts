@@ -32,7 +32,7 @@ export interface Finding {
   readonly differences: readonly Difference[];
   /** The inbox, outbox or queue tables that still hold the missing work. */
   readonly pending?: readonly string[];
-  /** For parked work, the time from the first to the last failed attempt of the outage that preceded it. */
+  /** For parked work, the length of an outage that is enough to use up its retries. */
   readonly outageMilliseconds?: number;
   /** Set if the work was parked, and the state differs after `input` replayed it. */
   readonly replay?: { readonly isReordered: boolean };

@@ -3,6 +3,7 @@ import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { explainDiagnosis } from '../../../../src/output/report/verify/outcome.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
 import { ReportView } from '../../../../src/output/report/verify/view.js';
+import { measureRetryPeriod } from '../../../../src/verify/kinds/outage.js';
 import type { InputEffects } from '../../../../src/verify/model/input-effects.js';
 import type { KeyWarning } from '../../../../src/verify/model/result.js';
 import type { Input } from '../../../../src/verify/service-file/service.js';
@@ -39,7 +40,8 @@ test.each(LANGUAGES)('the summary of many inputs is short and keeps those withou
 });
 
 test('a warning about parked work states how long an outage it takes', () => {
-  expect(explainDiagnosis({ ...finding, outageMilliseconds: 49_200 }, new ReportView(ofFile, 'en'))).toContain(
+  const outageMilliseconds = measureRetryPeriod([3, 8, 13, 18, 28, 38, 48].map((seconds) => seconds * 1000));
+  expect(explainDiagnosis({ ...finding, outageMilliseconds }, new ReportView(ofFile, 'en'))).toContain(
     'An outage of 50 seconds is enough to park every event',
   );
 });
