@@ -17,7 +17,8 @@ export const effects = {
 };
 
 export const expectations = {
-  met: (count: number) => `The baseline meets ${count === 1 ? 'the expectation' : `all ${count} expectations`}.`,
+  met: (count: number) =>
+    `The baseline meets ${count === 1 ? 'the expectation' : count === 2 ? 'both expectations' : `all ${count} expectations`}.`,
   violated: (count: number) => `The baseline fails ${pluralize(count, 'expectation')}, so no faults were injected.`,
   invalid: 'an item in "expect" is invalid.',
   topic: (topic: string) => `events in ${topic}`,
