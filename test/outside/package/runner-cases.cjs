@@ -30,9 +30,10 @@ async function useKafka(kafka, { consumer, subscription, codecs, createProducer,
   for (const codec of codecs) {
     const producer = createProducer(codec);
     await producer.connect();
-    await producer.send({ topic: 'orders', messages: [{ key: codec, value }], ...sendOptions });
+    await producer.send({ topic: 'packed', messages: [{ key: codec, value }], ...sendOptions });
     await producer.disconnect();
   }
+  // Only one record, because librdkafka may retry the lost commit after a later one, which moves the offset back.
   await kafka.produce('orders', { key: 'direct', value });
   await consumer.connect();
   try {
@@ -43,11 +44,8 @@ async function useKafka(kafka, { consumer, subscription, codecs, createProducer,
   } finally {
     await consumer.disconnect();
   }
-  const expected = [...codecs, 'direct'].map((key, offset) => ({ partition: 0, offset, key, value, headers: {} }));
-  assert.deepEqual(
-    [kafka.records('orders'), kafka.committedOffsets('billing', 'orders')],
-    [expected, [expected.length]],
-  );
+  const expected = codecs.map((key, offset) => ({ partition: 0, offset, key, value, headers: {} }));
+  assert.deepEqual([kafka.records('packed'), kafka.committedOffsets('billing', 'orders')], [expected, [1]]);
 }
 
 async function usePostgres(postgres) {
@@ -62,7 +60,7 @@ async function usePostgres(postgres) {
 module.exports = (test, { startKafka, startPostgres }) => {
   for (const name of process.env.INBOX_SIM_CONFLUENT ? ['kafkajs', 'confluent'] : ['kafkajs'])
     test(name, async () => {
-      const kafka = await startKafka({ topics: { orders: {} }, waitTimeout: 60_000 });
+      const kafka = await startKafka({ topics: { orders: {}, packed: {} }, waitTimeout: 60_000 });
       await useKafka(kafka, clients[name](kafka.brokers)).finally(kafka.close);
     });
 
