@@ -13,7 +13,11 @@ describe.concurrent('a claim that lasts an hour', { tags: 'slow', timeout }, () 
   test.each([
     { options: 'lease', replay: ['2a', '2c'], outcome: { kind: 'same' } },
     { options: 'lease new-id', replay: ['4a'], outcome: { name: 'doubled' } },
-    { options: 'never-reclaimed', replay: ['2a'], outcome: { name: 'half-done', event: 'lost', pending: ['outbox'] } },
+    {
+      options: 'never-reclaimed',
+      replay: ['2a'],
+      outcome: { name: 'half-done', event: 'lost', pending: ['outbox'], unreclaimed: columns },
+    },
     {
       options: 'rare-sweeper',
       replay: ['2a'],
@@ -33,7 +37,9 @@ describe.concurrent('a claim that lasts an hour', { tags: 'slow', timeout }, () 
     const { results } = await verify({ ...service, processes }, { replay });
     const found = results.map(({ outcome, timeline }) => ({
       outcome:
-        outcome.kind === 'finding' ? { ...outcome.finding.diagnosis, pending: outcome.finding.pending } : outcome,
+        outcome.kind === 'finding'
+          ? { ...outcome.finding.diagnosis, pending: outcome.finding.pending, unreclaimed: outcome.finding.unreclaimed }
+          : outcome,
       aged: [...new Set(timeline.flatMap((event) => (event.kind === 'aged' ? event.columns : [])))],
     }));
     expect(found).toEqual(replay.map(() => ({ outcome, aged: columns })));

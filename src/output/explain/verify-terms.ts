@@ -1,4 +1,6 @@
+import type { Schedule } from '../../verify/model/schedule.js';
 import { outcomeAliases } from '../../verify/service-file/service.js';
+import type { OutcomeName } from '../../verify/verdict/severity.js';
 import type { ExplainWording } from '../wording/en/explain.js';
 import { verify as en } from '../wording/en/verify.js';
 import { verify as ru } from '../wording/ru/verify.js';
@@ -44,6 +46,8 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
  * The terms for `verify` outcomes and schedule kinds. They can also be found by their report labels, in both languages.
  */
 export function verifyTerms({ verify }: ExplainWording): Term[] {
+  const outcomes: Record<Exclude<OutcomeName, 'same'>, string> = verify.outcomes;
+  const schedules: Record<Schedule['kind'], string> = verify.schedules;
   const buildTerms = (kind: TermKind, texts: Texts, inReports: readonly Texts[]) =>
     Object.entries(texts).map(([name, text]) => ({
       ...plainTerm(kind, outcomeAliases.get(name) ?? name, [text]),
@@ -52,8 +56,8 @@ export function verifyTerms({ verify }: ExplainWording): Term[] {
     }));
   return [
     ...buildTerms('word', verify.concepts, []),
-    ...buildTerms('verify-outcome', verify.outcomes, [en.names, ru.names]),
-    ...buildTerms('verify-schedule', verify.schedules, [en.kinds, ru.kinds]),
+    ...buildTerms('verify-outcome', outcomes, [en.names, ru.names]),
+    ...buildTerms('verify-schedule', schedules, [en.kinds, ru.kinds]),
   ];
 }
 

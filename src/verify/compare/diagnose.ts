@@ -34,7 +34,7 @@ const holdsMessages = (place: Place, evidence: DiagnosisInput): boolean =>
 
 /** Classifies a difference. Duplicated work is checked first, so that a mere warning cannot hide it. */
 export function diagnose(evidence: DiagnosisInput): Diagnosis {
-  const { mismatches, touched } = evidence;
+  const { mismatches } = evidence;
   const deviations = mismatches
     .filter(({ kind }) => kind === 'changed')
     .slice(0, MAX_CHANGED_ROWS)
@@ -48,8 +48,6 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(phantomEventFilter(evidence)));
   const [lacking, surplus] = [groupBy(missing, placeOf), groupBy(extra, placeOf)];
-  const touchedKeys = new Set(touched.map(placeKey));
-  const isTouched = (each: Mismatch) => touchedKeys.has(placeOf(each));
   const isSurplus = (each: Mismatch) =>
     (surplus.get(placeOf(each))?.length ?? 0) > (lacking.get(placeOf(each))?.length ?? 0);
   const duplicates = extra.filter(
@@ -66,8 +64,25 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   );
   if (parking !== undefined) return { name: 'parked', place: parking };
   if (mismatches.some((each) => isRejectedStatus(each, evidence))) return { name: 'different' };
-  if (isPublishedWithoutWrites(evidence)) return { name: 'half-done', event: 'phantom' };
+  const diagnosis = diagnoseByCounts(evidence, { missing, extra, has, isSurplus });
+  if (!isPublishedWithoutWrites(evidence)) return diagnosis;
+  // Earlier releases offered `known` entries with the less specific name.
+  return { name: 'half-done', event: 'phantom', ...(diagnosis.name !== 'half-done' && { alias: diagnosis.name }) };
+}
 
+interface MismatchCounts {
+  readonly missing: readonly Mismatch[];
+  readonly extra: readonly Mismatch[];
+  has(direction: ValueDeviation['direction'], isCertain: boolean): boolean;
+  isSurplus(mismatch: Mismatch): boolean;
+}
+
+/** Classifies a difference by which places have too little or too much. */
+function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, has, isSurplus }: MismatchCounts): Diagnosis {
+  const { mismatches, touched } = evidence;
+  const lacking = new Set(missing.map(placeOf));
+  const touchedKeys = new Set(touched.map(placeKey));
+  const isTouched = (each: Mismatch) => touchedKeys.has(placeOf(each));
   const lacksWork =
     missing.some((each) => isRow(each) && !isOutbox(each.fact.entry.place, evidence)) || has('short', true);
   if (missing.some((each) => !isRow(each))) {

@@ -42,7 +42,8 @@ export type Difference = { readonly place: Place } & (
  */
 export type Diagnosis =
   | { readonly name: 'lost' | 'doubled' | 'different' | 'interleaved' }
-  | { readonly name: 'half-done'; readonly event: 'lost' | 'phantom' }
+  /** `alias` is another name under which a `known` entry accepts the finding. */
+  | { readonly name: 'half-done'; readonly event: 'lost' | 'phantom'; readonly alias?: Diagnosis['name'] }
   | { readonly name: 'reordered'; readonly isForbidden: boolean }
   | { readonly name: 'parked'; readonly place: Place };
 

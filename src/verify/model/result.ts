@@ -36,6 +36,8 @@ export interface Finding {
   readonly outageMilliseconds?: number;
   /** Set if the work was parked, and the state differs after `input` replayed it. */
   readonly replay?: { readonly isReordered: boolean };
+  /** The `table.column` timestamps of the pending work that were aged without any effect. */
+  readonly unreclaimed?: readonly string[];
   /** Whether the consumer had no committed offset, and started at the end of the log after its restart. */
   readonly startsAtLatest: boolean;
   /** Whether a consumer received a record from an aborted Kafka transaction. */

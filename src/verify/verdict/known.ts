@@ -3,11 +3,40 @@
 import type { ScheduleResult } from '../model/result.js';
 import { scheduleTrigger } from '../model/schedule.js';
 import { type KnownBug, knownOutcomes, triggers } from '../service-file/service.js';
+import type { OutcomeName } from './severity.js';
 import { differingPlaces, findingIn, impactName } from './symptoms.js';
+
+/** The `is` value that accepts each outcome, or null if `known` does not apply to it. */
+const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | null>> = {
+  lost: 'lost',
+  doubled: 'doubled',
+  'half-done': 'half-done',
+  stuck: 'stuck',
+  different: 'different',
+  reordered: 'reordered',
+  parked: 'parked',
+  interleaved: 'interleaved',
+  'needs-restart': 'needs-restart',
+  blocked: null,
+  dropped: null,
+  'head-of-line': null,
+  'stops-on-fetch-error': null,
+  'stops-after-retention': null,
+  kept: null,
+  question: null,
+  'not-confirmed': null,
+  impossible: null,
+  suspected: null,
+  'not-fired': null,
+  'not-tested': null,
+  'out-of-time': null,
+  'no-occasion': null,
+  same: null,
+};
 
 /** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */
 export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null {
-  const is = knownOutcomes.filter((name) => results.some((each) => impactName(each) === name));
+  const is = knownOutcomes.filter((name) => results.some((each) => knownNameByOutcome[impactName(each)] === name));
   const after = triggers.filter((name) => results.some(({ schedule }) => scheduleTrigger(schedule) === name));
   if (is.length === 0) return null;
   const places = [...new Set(results.flatMap(differingPlaces))].sort();
@@ -43,4 +72,14 @@ export function matchKnownBugs(
   for (const { line, at, fit } of pairs.sort((one, other) => other.fit - one.fit))
     if (fit > 0 && accepted[at] === null && !accepted.includes(line)) accepted[at] = line;
   return accepted;
+}
+
+/** Returns an entry that accepts the schedule under the alias of its diagnosis. */
+export function matchByAlias(lines: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
+  const diagnosis = findingIn(result)?.diagnosis;
+  if (diagnosis?.name !== 'half-done' || !diagnosis.alias) return null;
+  const alias = knownNameByOutcome[diagnosis.alias];
+  const accepts = (line: KnownBug) =>
+    line.is.some((name) => name === alias) && matchScore({ ...line, is: [diagnosis.name] }, [result]) > 0;
+  return lines.find(accepts) ?? null;
 }

@@ -213,7 +213,7 @@ describe('a request that writes a row and sends two events', () => {
   const given = ['{"id":"r1"}'];
 
   it.each([
-    ['one event without the row', runs('r1'), state(runs(), done), [], 'half-done phantom'],
+    ['one event without the row, with its alias', runs('r1'), state(runs(), done), [], 'half-done phantom lost'],
     ['no event and no row', runs('r1'), state(runs()), [], 'lost'],
     ['one event with the row', runs('r1'), state(runs('r1'), done), [], 'half-done lost'],
     ['one event with one of two rows', runs('r1', 'r2'), state(runs('r1'), done), [], 'lost'],

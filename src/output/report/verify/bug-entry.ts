@@ -2,12 +2,13 @@
 
 import type { Difference, Item } from '../../../verify/compare/difference.js';
 import { isConsumerFault } from '../../../verify/model/consumer-fault.js';
+import type { UntestedOutcome } from '../../../verify/model/evidence.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { faultedInput, isOverlapFeed } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import { toKnownBug } from '../../../verify/verdict/known.js';
-import { isUntested } from '../../../verify/verdict/severity.js';
+import { isUntested, type OutcomeName } from '../../../verify/verdict/severity.js';
 import { findingIn, impactName } from '../../../verify/verdict/symptoms.js';
 import { type FoundBug, wouldFail } from './bugs.js';
 import { listLine } from './config-suggestion.js';
@@ -34,8 +35,31 @@ export interface BugFact {
   readonly lines: readonly string[];
 }
 
-/** Outcomes that concern a specific table, topic or stub. The others concern the whole service. */
-const placeSpecificOutcomes = ['lost', 'doubled', 'half-done', 'different', 'reordered'];
+/** The outcomes that get an entry. A new outcome is included unless it is listed here. */
+type BugOutcome = Exclude<
+  OutcomeName,
+  UntestedOutcome['kind'] | 'same' | 'kept' | 'question' | 'suspected' | 'not-fired' | 'out-of-time'
+>;
+
+/** Whether an outcome concerns a specific table, topic or stub, rather than the whole service. */
+const isPlaceSpecific: Readonly<Record<BugOutcome, boolean>> = {
+  lost: true,
+  doubled: true,
+  'half-done': true,
+  different: true,
+  reordered: true,
+  stuck: false,
+  parked: false,
+  interleaved: false,
+  blocked: false,
+  dropped: false,
+  'head-of-line': false,
+  'stops-on-fetch-error': false,
+  'stops-after-retention': false,
+  'needs-restart': false,
+  'not-confirmed': false,
+};
+
 const displayLimits = { places: 4, ids: 14, statement: 200, body: 80, log: 200, lastLines: 3 };
 
 export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, view: ReportView): BugEntry {
@@ -46,7 +70,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const origin = finding && findDifferenceOrigin(finding, baselineSummary, view.service);
   const differences = finding ? rankDifferences(finding, baselineSummary, view) : [];
   const [place] = differences.map((each) => each.place.name);
-  const impact = impactName(representative) as keyof typeof words.bug.harms;
+  const impact = impactName(representative) as BugOutcome;
   const when = scheduleText(schedule, view, timeline);
   const fact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
     const texts = lines.filter((line) => typeof line === 'string');
@@ -56,7 +80,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const ids = bug.shown.map((each) => each.schedule.id);
   return {
     name:
-      place === undefined || !placeSpecificOutcomes.includes(impact)
+      place === undefined || !isPlaceSpecific[impact]
         ? words.names[impact]
         : words.bug.name(words.names[impact], place),
     sentence: [
@@ -103,7 +127,9 @@ function outcomeRemark(result: ScheduleResult, view: ReportView): string | null 
   const { outcome } = result;
   if (outcome.kind === 'policy') return view.words.policies.observed(outcome.warning);
   if (outcome.kind === 'finding')
-    return outcome.finding.diagnosis.name === 'half-done' ? null : explainDiagnosis(outcome.finding, view);
+    return outcome.finding.diagnosis.name === 'half-done' && !outcome.finding.unreclaimed
+      ? null
+      : explainDiagnosis(outcome.finding, view);
   return outcome.kind === 'same' || outcome.kind === 'poison' || isUntested(outcome)
     ? null
     : view.words.warnings[outcome.kind];

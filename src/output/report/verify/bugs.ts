@@ -6,13 +6,14 @@ import type { BaselineSummary, ScheduleResult } from '../../../verify/model/resu
 import { isDelay, isOverlapFeed, type Schedule, scheduleTrigger } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
-import { matchKnownBugs } from '../../../verify/verdict/known.js';
+import { matchByAlias, matchKnownBugs, matchScore } from '../../../verify/verdict/known.js';
 import { type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { differingPlaces, findingIn, impactName } from '../../../verify/verdict/symptoms.js';
 import { reportedSeverity } from '../../../verify/verdict/verdict.js';
+import { isSameDualWrite } from './dual-writes.js';
 import type { SuggestedFix } from './fix-lessons.js';
 import { isExplainedBySkipping } from './skipped-records.js';
-import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
+import { fixForNeededRestart, suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import type { ReportSubject } from './view.js';
 
 /** One report entry: a failure, a warning about a difference, a suspected bug or a known bug. */
@@ -47,30 +48,59 @@ export function groupIntoBugs(
 ): FoundBug[] {
   if (!baselineSummary) return [];
   const symptoms = results.flatMap((each) => toSymptom(each, baselineSummary, subject) ?? []);
+  const { known: lines } = subject.service;
+  const byAlias = groupBy(symptoms, ({ result }) => matchByAlias(lines, result));
   // Warnings and failures are grouped separately, because a `known` entry accepts only one or the other.
   const groups = [
-    ...groupBy(symptoms, ({ result: each, impact }) => (wouldFail(each) ? 'failed' : impact)).values(),
+    ...groupBy(byAlias.get(null) ?? [], ({ result: each, impact }) => (wouldFail(each) ? 'failed' : impact)).values(),
   ].flatMap(groupSymptoms);
-  const shown = groups.map((group) => results.filter((each) => group.some((symptom) => symptom.result === each)));
-  const accepted = matchKnownBugs(subject.service.known, shown);
-  const bugs = groups.map((group, at): FoundBug => {
-    const [own, known] = [shown[at] ?? [], accepted[at] ?? null];
+  const resultsIn = (group: readonly Symptom[]) =>
+    results.filter((each) => group.some(({ result }) => result === each));
+  const toBug = (group: readonly Symptom[], known: KnownBug | null): FoundBug => {
+    const shown = resultsIn(group);
     const { result: representative, fix } = pickRepresentative(group);
-    return { shown: own, representative, fix, severity: known ? 'known' : worstSeverity(own), known };
-  });
-  const merged = mergeExplainedWarnings(bugs, results);
+    return { shown, representative, fix, severity: known ? 'known' : worstSeverity(shown), known };
+  };
+  const accepted = matchKnownBugs(lines, groups.map(resultsIn));
+  const bugs = [
+    ...groups.map((group, at) => toBug(group, accepted[at] ?? null)),
+    ...[...byAlias].flatMap(([line, group]) => (line ? toBug(group, line) : [])),
+  ];
+  const merged = mergeRelatedBugs(bugs, results, baselineSummary);
   return severityOrder.flatMap((severity) => merged.filter((bug) => bug.severity === severity));
 }
 
-/** Moves the schedules of each warning into the failure that explains all of them. */
-function mergeExplainedWarnings(bugs: readonly FoundBug[], results: readonly ScheduleResult[]): FoundBug[] {
-  const causes = bugs.filter(({ severity, fix }) => severity === 'failed' && fix === 'skipped');
-  const findCause = ({ severity, shown }: FoundBug) =>
-    causes.find((cause) => severity === 'warning' && shown.every((each) => isExplainedBySkipping(each, cause.shown)));
-  return [...groupBy(bugs, (bug) => findCause(bug) ?? bug)].map(([bug, parts]) => ({
-    ...bug,
-    shown: results.filter((each) => parts.some(({ shown }) => shown.includes(each))),
-  }));
+/**
+ * Moves the schedules of a bug into another one that explains them. This follows the matching of `known` entries, so
+ * that an entry for either part still accepts exactly that part.
+ */
+function mergeRelatedBugs(
+  bugs: readonly FoundBug[],
+  results: readonly ScheduleResult[],
+  baselineSummary: BaselineSummary,
+): FoundBug[] {
+  const merged: FoundBug[] = [];
+  const rank = ({ known, severity }: FoundBug) => (known ? -1 : severityOrder.indexOf(severity));
+  for (const bug of bugs.toSorted((one, other) => rank(one) - rank(other))) {
+    const cause = merged.find((each) => explains(each, bug, baselineSummary));
+    const shown = results.filter((each) => bug.shown.includes(each) || cause?.shown.includes(each));
+    if (cause) merged[merged.indexOf(cause)] = { ...cause, shown };
+    else merged.push(bug);
+  }
+  return merged;
+}
+
+function explains(
+  cause: FoundBug,
+  { known, severity, shown, fix }: FoundBug,
+  baselineSummary: BaselineSummary,
+): boolean {
+  if (known) return known === cause.known;
+  if (worstSeverity(cause.shown) !== 'failed') return false;
+  if (severity === 'warning')
+    return cause.fix === 'skipped' && shown.every((each) => isExplainedBySkipping(each, cause.shown));
+  if (fix !== 'dual-write' || cause.fix !== fix || (cause.known && matchScore(cause.known, shown) === 0)) return false;
+  return isSameDualWrite(cause.shown, shown, baselineSummary) || isSameDualWrite(shown, cause.shown, baselineSummary);
 }
 
 /** Returns the schedule's severity, or `known` if the service file accepts its bug. */
@@ -121,6 +151,9 @@ const countShared = (one: readonly string[], other: readonly string[]) =>
 const differInSamePlaces = (one: Symptom, other: Symptom): boolean =>
   countShared(one.places, other.places) > 0 || one.places.length === 0 || other.places.length === 0;
 
+/** `not-retried` leaves the cause open, so it is grouped with the other stalls after the same kind of fault. */
+const groupingFix = ({ fix, result }: Symptom) => (fix === 'not-retried' ? fixForNeededRestart(result.schedule) : fix);
+
 /**
  * Whether two findings are the same bug. If both have differences, they must share a differing table, topic or stub.
  * One of these must also hold:
@@ -130,7 +163,7 @@ const differInSamePlaces = (one: Symptom, other: Symptom): boolean =>
  */
 function isSameBug(one: Symptom, other: Symptom): boolean {
   if (!differInSamePlaces(one, other)) return false;
-  if (one.fix !== null && one.fix === other.fix) return true;
+  if (one.fix !== null && groupingFix(one) === groupingFix(other)) return true;
   if (one.impact !== other.impact) return false;
   if (one.impact === 'doubled' && [one.trigger, other.trigger].includes('repeat')) return true;
   return one.trigger === other.trigger && countShared(one.faultedPlaces, other.faultedPlaces) > 0;

@@ -44,6 +44,7 @@ export const lessonByFix: Readonly<Record<SuggestedFix, string>> = {
   'not-repeatable': 'commit-without-answer',
   overtakes: 'two-relays-skip-locked',
   'stops-trying': 'storage-unavailable',
+  'not-retried': 'unknown-holds-checkpoint',
   'no-reconnect': 'storage-unavailable',
   'silent-stream': 'cdc-relay',
   'missed-wake-up': 'lag-on-a-quiet-topic',

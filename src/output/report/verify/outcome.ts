@@ -40,10 +40,11 @@ export function explainOutcome(outcome: Exclude<Outcome, { kind: 'same' | 'findi
 
 /** Explains a diagnosis whose name alone is not enough. */
 export function explainDiagnosis(
-  { diagnosis, hasReadAborted, outageMilliseconds }: Finding,
+  { diagnosis, hasReadAborted, outageMilliseconds, unreclaimed }: Finding,
   { words }: ReportView,
 ): string | null {
   const { meanings } = words;
+  if (unreclaimed) return meanings.unreclaimed(unreclaimed.join(', '));
   if (diagnosis.name === 'half-done')
     return diagnosis.event === 'lost' ? meanings.lostEvent : hasReadAborted ? meanings.aborted : meanings.phantom;
   if (diagnosis.name === 'parked') {

@@ -13,9 +13,8 @@ export function isExplainedBySkipping(warning: ScheduleResult, losses: readonly 
   const lostIn = losses.flatMap(differingPlaces);
   return (
     outcome.kind === 'needs-restart' &&
-    scheduleTrigger(schedule) === 'error' &&
     differingPlaces(warning).some((place) => lostIn.includes(place)) &&
-    isFailedRecordLast(warning)
+    mayHaveSkippedRecord(warning)
   );
 }
 
@@ -23,9 +22,14 @@ export function isExplainedBySkipping(warning: ScheduleResult, losses: readonly 
  * Whether no input followed the last error, and our restart redelivered a record. A consumer that also ignores later
  * input has stopped, which is another bug.
  */
-function isFailedRecordLast({ timeline }: ScheduleResult): boolean {
+export function mayHaveSkippedRecord({ schedule, timeline }: ScheduleResult): boolean {
+  if (scheduleTrigger(schedule) !== 'error') return false;
   const restart = timeline.findLastIndex((each) => each.kind === 'service' && each.what === 'stopped');
   const kinds = timeline.map(({ kind }) => kind);
   const error = kinds.findLastIndex((kind) => kind === 'fault' || kind === 'statement-fault' || kind === 'server');
-  return restart > error && !kinds.slice(error, restart).includes('input') && kinds.includes('fetched', restart);
+  const positions = timeline.map((each) =>
+    each.kind === 'fetched' ? `${each.topic} ${each.partition} ${each.offset}` : null,
+  );
+  const isRedelivered = positions.slice(restart).some((each) => each !== null && positions.indexOf(each) < restart);
+  return restart > error && !kinds.slice(error, restart).includes('input') && isRedelivered;
 }

@@ -21,6 +21,7 @@ import type { SuggestedFix } from './fix-lessons.js';
 import { fixForHeldWork } from './held-work-fix.js';
 import { attributeToInput, commitsOffsetInHold } from './phrases.js';
 import { fixForConsumerFault, fixForLongBacklog } from './reading-fixes.js';
+import { mayHaveSkippedRecord } from './skipped-records.js';
 import type { ReportSubject } from './view.js';
 
 /** Suggests a fix for a finding, or returns null if the timeline matches no known bug pattern. */
@@ -36,7 +37,8 @@ export function suggestFix(
   const context = createFixContext(result, finding, fullBaseline, subject);
   if (!context) return null;
   if (schedule.kind === 'long-backlog') return fixForLongBacklog(result, context);
-  if (outcome.kind === 'needs-restart') return fixForNeededRestart(schedule);
+  if (outcome.kind === 'needs-restart')
+    return mayHaveSkippedRecord(result) ? 'not-retried' : fixForNeededRestart(schedule);
   if (finding.replay) return fixForReplay(finding);
   if (finding.diagnosis.name !== 'interleaved' && losesWithoutAcks(context)) return 'acks-0';
   return fixForHeldWork(context) ?? fixForFault(context, timeline, subject);
@@ -153,7 +155,7 @@ function holdsWorker({ schedule, faultKind, baselineSummary }: FixContext): bool
   );
 }
 
-function fixForNeededRestart({ kind, faults: [first] }: Schedule): SuggestedFix | null {
+export function fixForNeededRestart({ kind, faults: [first] }: Schedule): SuggestedFix | null {
   if (first?.kind === 'server-restart' && first.isSilent) return 'silent-stream';
   if (kind === 'restart') return 'no-reconnect';
   if (kind === 'race' || (kind === 'backlog' && !first)) return 'missed-wake-up';

@@ -80,6 +80,8 @@ export const fixes = {
     'Likely cause: the relay publishes the next row while a failed row waits for a retry. To preserve per-key ordering, do not publish a row until all earlier rows with the same key are published.',
   'stops-trying':
     'Likely cause: a processing loop exits or hangs after an error, so nothing is retried. Retry the operation, or exit the process so that it is restarted.',
+  'not-retried':
+    'The failed record was processed only when the restart redelivered it. Either the consumer moves on after an error, so its next offset commit would lose the record, or it hangs or keeps a broken connection. After an error, seek back to the record and retry it, or exit the process.',
   'silent-stream':
     'Likely cause: a half-open connection. The relay only reads from its replication connection, so it never detects that the server is gone. Send a status update every few seconds, or reconnect when keepalives stop arriving.',
   'no-reconnect':

@@ -86,6 +86,8 @@ export const verify = {
   meanings: {
     lostEvent: 'The input was only partly processed: an event or an external call is missing.',
     phantom: 'An event or an external call was sent, but the matching database write is missing.',
+    unreclaimed: (columns: string) =>
+      `The work is still stored, but nothing reclaimed it after verify moved ${columns} back. verify cannot tell this from a sweeper that has not run yet. If you have one, run it more often in tests, or set --recovery-timeout above its interval.`,
     aborted: 'A consumer processed a record from an aborted Kafka transaction.',
     parked: (place: string) => `The service stopped retrying and saved the message in ${place}. This is a warning.`,
     reordered:

@@ -24,8 +24,10 @@ export async function reviewAgedFinding(
   await aging.restore();
   const state = await harness.state();
   const finding = buildFinding(goal, before, state, (await harness.readinessProblem()) !== null);
-  if (JSON.stringify(finding.differences) === JSON.stringify(stalled.differences))
-    return { ...candidate, finding, state };
+  if (JSON.stringify(finding.differences) === JSON.stringify(stalled.differences)) {
+    const unreclaimed = columnNames(aging.aged.filter(({ table }) => finding.pending?.includes(table)));
+    return { ...candidate, finding: { ...finding, ...(unreclaimed.length > 0 && { unreclaimed }) }, state };
+  }
   // A deadline may apply only to unfinished work, which a control run does not have. It never justifies a duplicate.
   const deadlines = isDuplicatedWork(goal, finding) ? [] : aging.aged.filter(({ isLease }) => !isLease);
   const suspects = aging.hasLeakedInto(finding.differences) ? aging.aged : deadlines;

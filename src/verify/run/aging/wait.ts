@@ -24,7 +24,9 @@ export async function ageAndWaitForRecovery(
 ): Promise<GoalResult | UnconfirmedFinding> {
   const { harness, baseline } = goal;
   const { journal, service } = harness;
-  const earliest = journal.observedTime + sweeperTimeouts * service.recoveryTimeout;
+  const sweeperDeadline = () => journal.observedTime + sweeperTimeouts * service.recoveryTimeout;
+  const lastRestart = () => journal.timeline.findLast((each) => each.kind === 'service' && each.what === 'restarted');
+  let [earliest, restart] = [sweeperDeadline(), lastRestart()];
   const quietLimit = Math.max(service.recoveryTimeout, goal.stallTimeout);
   const latest = earliest + maxRecoveryTimeouts * quietLimit;
   const timeLeft = () => {
@@ -33,6 +35,8 @@ export async function ageAndWaitForRecovery(
   };
   waiting.onWaitStart(() => harness.now + timeLeft());
   for (; timeLeft() > 0; await harness.pause(recoveryPoll)) {
+    // A kill that fires during this wait resets the sweeper's timer.
+    if (lastRestart() !== restart) [earliest, restart] = [sweeperDeadline(), lastRestart()];
     await aging.advance();
     if ((await goal.match()) !== 'stalled') return goal.reach(baseline.quietTime);
     const isDone = !aging.hasWaitingWork && journal.idleFor >= goal.stallTimeout;

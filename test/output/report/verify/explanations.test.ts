@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RowChange } from '../../../../src/common/model/sql.js';
-import { collectEvidence } from '../../../../src/output/report/verify/bug-entry.js';
+import { buildBugEntry, collectEvidence } from '../../../../src/output/report/verify/bug-entry.js';
 import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
 import { listLines } from '../../../../src/output/report/verify/opening.js';
 import { buildMapRows } from '../../../../src/output/report/verify/page/map-rows.js';
@@ -8,6 +8,7 @@ import { suggestFix } from '../../../../src/output/report/verify/suggested-fix.j
 import { timelineLines } from '../../../../src/output/report/verify/timeline.js';
 import { briefTimeline } from '../../../../src/output/report/verify/timeline-summary.js';
 import { ReportView } from '../../../../src/output/report/verify/view.js';
+import { questionDetails } from '../../../../src/output/report/verify/warnings.js';
 import { collapseBackgroundCommits } from '../../../../src/verify/run/background-commits.js';
 import { changes, does, made, ofFile } from './result-fixtures.js';
 import { sketches } from './sketches.js';
@@ -55,8 +56,7 @@ test('heartbeats take one entry in the timeline, and none in its summary', () =>
 
 test('a consumer that skips failed records is one entry, unless it also stops consuming', () => {
   const { result: lost, baselineSummary } = made(sketches.skipped);
-  const last = sketches['stops-trying'];
-  const stopped = { ...last, steps: last.steps.toSpliced(2, 0, does.record(1)) };
+  const { 'not-retried': last, 'stops-trying': stopped } = sketches;
   const group = (sketch: typeof last) =>
     groupIntoBugs([lost, made(sketch).result], baselineSummary, ofFile).map(
       ({ fix, shown }) => `${fix} ×${shown.length}`,
@@ -65,4 +65,20 @@ test('a consumer that skips failed records is one entry, unless it also stops co
     last: ['skipped ×2'],
     stopped: ['skipped ×1', 'stops-trying ×1'],
   });
+});
+
+test('an unreclaimed lease names its column, and says that a rare sweeper looks the same', () => {
+  const { result, baselineSummary } = made({
+    ...sketches['claim-stays'],
+    more: { unreclaimed: ['outbox.claimed_at'] },
+  });
+  const [bug] = groupIntoBugs([result], baselineSummary, ofFile);
+  expect(buildBugEntry(bug!, baselineSummary, view).sentence).toContain(
+    view.words.meanings.unreclaimed('outbox.claimed_at'),
+  );
+});
+
+test('the question about a Protobuf map offers a line for each answer', () => {
+  const question = { entry: 'order of orders.value.4', isByName: false, differences: [] };
+  expect(questionDetails(question, view)).toMatchInlineSnapshot();
 });

@@ -284,6 +284,21 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     id: '1b',
     kind: 'lost-request',
     outcome: 'needs-restart',
+    steps: [
+      does.record(),
+      does.fault(work, 'lost-request'),
+      does.record(1),
+      restart,
+      does.fetch(),
+      does.commit(rows.work),
+    ],
+  },
+  'not-retried': {
+    ...consumer,
+    ...lost,
+    id: '1b',
+    kind: 'lost-request',
+    outcome: 'needs-restart',
     steps: [does.record(), does.fault(work, 'lost-request'), restart, does.fetch(), does.commit(rows.work)],
   },
   'not-repeatable': {

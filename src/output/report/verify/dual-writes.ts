@@ -1,0 +1,26 @@
+// One dual write can both lose an event and publish a phantom, although the two findings differ in different places.
+
+import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
+import { findingIn } from '../../../verify/verdict/symptoms.js';
+
+const halfDone = (results: readonly ScheduleResult[], event: 'lost' | 'phantom'): Finding[] =>
+  results
+    .flatMap((each) => findingIn(each) ?? [])
+    .filter(({ diagnosis }) => diagnosis.name === 'half-done' && diagnosis.event === event);
+
+const lacksEvent = ({ differences }: Finding, topic: string): boolean =>
+  differences.some(({ kind, place }) => kind === 'missing' && place.kind === 'topic' && place.name === topic);
+
+/** Whether an input's event that is missing in `losses` is published without its writes in `phantoms`. */
+export function isSameDualWrite(
+  losses: readonly ScheduleResult[],
+  phantoms: readonly ScheduleResult[],
+  { sites }: BaselineSummary,
+): boolean {
+  return sites.some(
+    ({ input, change }) =>
+      change.kind === 'produce' &&
+      halfDone(losses, 'lost').some((each) => each.input === input && lacksEvent(each, change.topic)) &&
+      halfDone(phantoms, 'phantom').some((each) => each.input === input && !lacksEvent(each, change.topic)),
+  );
+}
