@@ -23,6 +23,8 @@ export interface Baseline {
   /** The idle time after which the service is assumed to have finished its work. */
   readonly quietTime: number;
   readonly idleWrites: readonly string[];
+  /** The `idleWrites` that are too rare to be recognized by their frequency, such as the lease of a leader. */
+  readonly heartbeats: readonly string[];
   /** Whether a run with shifted sequences and offsets matched the unshifted run. */
   readonly mayShift: boolean;
   /** The entries that raise questions even between the baseline runs. Such questions are not caused by a fault. */
@@ -71,6 +73,7 @@ class BaselineRecorder {
     shifted: null,
   };
   #idleWrites: readonly string[] = [];
+  #heartbeats: readonly string[] = [];
   #guesses: readonly string[] | null = null;
 
   constructor(
@@ -118,6 +121,7 @@ class BaselineRecorder {
     } catch (error) {
       if (error instanceof BackgroundWritesError) {
         const { background, idleCommits } = this.#observations;
+        this.#idleWrites = union(this.#idleWrites, error.tables);
         this.#observations = {
           ...this.#observations,
           background: union(background, error.tables),
@@ -189,7 +193,8 @@ class BaselineRecorder {
 
   #recordObservations([first, second]: readonly [BaselineRun, BaselineRun]): void {
     const seen = this.#observations;
-    const background = union(seen.background, second.startWrites, findHeartbeatTables(first, second));
+    this.#heartbeats = union(this.#heartbeats, findHeartbeatTables(first, second));
+    const background = union(seen.background, second.startWrites, this.#heartbeats);
     const run = second.checkpoints.map(({ state }) => state);
     this.#observations = {
       background,
@@ -200,7 +205,7 @@ class BaselineRecorder {
     const [one, other] = [first.subscriptions, second.subscriptions];
     const { slots } = other.slots.length > one.slots.length ? other : one;
     this.#subscriptions = { ...(other.topics.length > one.topics.length ? other : one), slots };
-    this.#idleWrites = union(this.#idleWrites, background, first.idleWrites);
+    this.#idleWrites = union(this.#idleWrites, second.startWrites, first.idleWrites);
   }
 
   #createChecker(runs: readonly BaselineRun[]): StateChecker {
@@ -268,7 +273,8 @@ class BaselineRecorder {
       checker,
       subscriptions: this.#subscriptions,
       quietTime: this.#quietTimes[0] ?? 0,
-      idleWrites: this.#idleWrites,
+      idleWrites: union(this.#idleWrites, this.#heartbeats),
+      heartbeats: this.#heartbeats.filter((table) => !this.#idleWrites.includes(table)),
       mayShift: this.#shifts,
       unstableEntries,
     };

@@ -89,8 +89,8 @@ export interface BaselineSummary {
   /** All fault points in order, including those skipped because an equivalent one is tested. */
   readonly sites: readonly FaultPoint[];
   readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
-  /** The fault points that get schedules. Schedule ids number them from 1. */
-  readonly numbered: readonly FaultPoint[];
+  /** The fault points that get schedules. Schedule ids number them from 1. Null marks an unused number. */
+  readonly numbered: readonly (FaultPoint | null)[];
   /** For each input, its response status and the normalized write statements that it caused. */
   readonly inputs: readonly { readonly status: number | null; readonly writes: readonly string[] }[];
   /** What each input did. */

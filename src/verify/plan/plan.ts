@@ -12,6 +12,7 @@ import { findFaultPoints } from './fault-points.js';
 import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
 import type { PlanningContext } from './planning.js';
 import { unracedOutboxes } from './races.js';
+import { applyReservedIds, applyReservedNumbers, withHeartbeatsAsWork } from './reserved-ids.js';
 
 /**
  * Summarizes the baseline's side effects and plans the schedules.
@@ -21,25 +22,40 @@ export function planSchedules(
   service: Service,
   baseline: Baseline,
 ): { baselineSummary: BaselineSummary; schedules: Schedule[] } {
-  const sites = findFaultPoints(service, baseline);
+  const planning = createPlanningContext(service, baseline);
+  const [baselineSummary, schedules] = [summarizeBaseline(planning), planAllKinds(planning)];
+  if (baseline.heartbeats.length === 0) return { baselineSummary, schedules };
+  const reserved = createPlanningContext(service, withHeartbeatsAsWork(baseline));
+  const numbered = applyReservedNumbers(selectedSites(planning), selectedSites(reserved));
+  return {
+    baselineSummary: { ...baselineSummary, numbered },
+    schedules: applyReservedIds(schedules, planAllKinds(reserved)),
+  };
+}
+
+const selectedSites = ({ faultPoints }: PlanningContext) => faultPoints.selected.map(({ site }) => site);
+
+function createPlanningContext(service: Service, baseline: Baseline): PlanningContext {
   const allowsSecondInstance = service.allowsMultipleInstances && baseline.subscriptions.slots.length === 0;
-  const planning: PlanningContext = {
+  return {
     service,
     baseline,
-    faultPoints: sites,
+    faultPoints: findFaultPoints(service, baseline),
     allowsSecondInstance,
     canAddInstance: allowsSecondInstance && !instancesSharePort(service),
   };
-  const baselineSummary = summarizeBaseline(planning);
+}
+
+function planAllKinds(planning: PlanningContext): Schedule[] {
   // Ids such as `3a` come first, ordered by fault point.
-  const rank = ({ id }: Schedule) => Number.parseInt(id, 10) || sites.selected.length + 1;
+  const rank = ({ id }: Schedule) => Number.parseInt(id, 10) || planning.faultPoints.selected.length + 1;
   const schedules = scheduleKinds.flatMap((kind) => kindDefinitions[kind].plan(planning));
-  return { baselineSummary, schedules: schedules.sort((one, other) => rank(one) - rank(other)) };
+  return schedules.sort((one, other) => rank(one) - rank(other));
 }
 
 function summarizeBaseline(planning: PlanningContext): BaselineSummary {
   const { service, baseline } = planning;
-  const { byInput, selected } = planning.faultPoints;
+  const { byInput } = planning.faultPoints;
   const { readers } = baseline.subscriptions;
   const groups = [...new Set(readers.map(({ group }) => group))].sort().map((group) => ({
     group,
@@ -52,7 +68,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     ({ name }) => !service.topics.some((own) => own.name === name),
   );
   return {
-    ...{ sites, groups, numbered: selected.map(({ site }) => site) },
+    ...{ sites, groups, numbered: selectedSites(planning) },
     inputs: baseline.runs[0].checkpoints.slice(1).map(({ status, statements }) => ({
       status,
       writes: statements.flatMap(({ kind, shape }) => (kind === 'write' ? shape : [])),

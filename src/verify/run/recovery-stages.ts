@@ -31,7 +31,7 @@ interface RecoveryOptions {
  * @throws NotTested if the result depends on a timer that we could not skip, or on the aging itself.
  */
 export async function runRecoveryStages(goal: Goal, before: State, options: RecoveryOptions): Promise<RecoveryResult> {
-  const { waiting, hasFired, onRecoveryWait } = options;
+  const { waiting, hasFired } = options;
   const duplicated = hasFired() ? await detectDuplicatedWork(goal, before) : null;
   if (duplicated) return duplicated;
 
@@ -55,6 +55,8 @@ export async function runRecoveryStages(goal: Goal, before: State, options: Reco
 
   const beforeRestart = hasFired() && (await goal.match()) === 'stalled' ? await currentFinding() : null;
   const problem = aging.findProblem();
+  // Work that only waits for a known sweeper is not a suspected bug.
+  const onRecoveryWait = problem ? () => {} : options.onRecoveryWait;
   const result = await restartAndWaitForRecovery(goal, before, waiting, { onRecoveryWait, onPoll: advanceAging });
   if (typeof result !== 'object' && beforeRestart) {
     // The restart may only have made the sweeper run sooner.

@@ -1,4 +1,4 @@
-// One model-written service on three PostgreSQL job queues: correct, and with a job that swallows its send error.
+// One model-written service on four PostgreSQL job queues: correct, and with a job that swallows its send error.
 
 import type { TestedService } from './services.js';
 
@@ -10,6 +10,18 @@ const river: TestedService = {
   build: 'go build -o bin/river',
   findings: [],
 };
+
+const gue = (...edits: NonNullable<TestedService['edits']>): TestedService => ({
+  source,
+  files: ['go.mod', 'go.sum', 'gue/main.go', 'gue/jobs.sql', 'schema.sql', 'service.yaml'],
+  edits: [
+    { file: 'service.yaml', from: './bin/river', to: './bin/gue' },
+    { file: 'service.yaml', from: './schema.sql', to: './schema.sql, ./gue/jobs.sql' },
+    ...edits,
+  ],
+  build: 'go build -o bin/gue ./gue',
+  findings: [],
+});
 
 const onNode = (queue: string, ...edits: NonNullable<TestedService['edits']>): TestedService => ({
   source,
@@ -24,15 +36,15 @@ const withSetting = (queue: string, setting: string) =>
 
 const swallow = { file: 'shop.mjs', from: 'messages });', to: 'messages }).catch(console.error);' };
 const send = 'writer.WriteMessages(ctx, message)';
+const swallowInGo = (file: string) => ({ file, from: `return ${send}`, to: `log.Print(${send})\n\t\treturn nil` });
 const losesEvent = { flags: ['--replay', '4d'], findings: ['Half done'] };
 
 export const jobQueues: Readonly<Record<string, TestedService>> = {
   river,
-  'river-swallows': {
-    ...river,
-    ...losesEvent,
-    edits: [{ file: 'river.go', from: `return ${send}`, to: `log.Print(${send})\n\t\treturn nil` }],
-  },
+  // The id of the produce depends on how many of the leader's heartbeats reserve a number.
+  'river-swallows': { ...river, ...losesEvent, flags: ['--replay', 'error'], edits: [swallowInGo('river.go')] },
+  gue: gue(),
+  'gue-swallows': { ...gue(swallowInGo('gue/main.go')), ...losesEvent, flags: ['--replay', '3d'] },
   'pg-boss': withSetting('pg-boss', 'maintenanceIntervalSeconds: 2'),
   // Each abandoned job waits two minutes for the sweeper.
   'pg-boss-defaults': { ...onNode('pg-boss'), flags: ['--replay', '2a,2c,4d'] },

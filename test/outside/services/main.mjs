@@ -9,7 +9,8 @@ const usage = `Usage: npm run services -- [name...] [option...] [flag of verify.
   names       go, spring, default-error-handler, auto-commit, read-message,
               debezium, watermill, modulith, modulith-on-restart,
               modulith-defaults, river, river-swallows, pg-boss,
-              pg-boss-defaults, pg-boss-swallows, graphile, graphile-swallows
+              pg-boss-defaults, pg-boss-swallows, graphile, graphile-swallows,
+              gue, gue-swallows
               (default: all these); labelled or reported, or a part such
               as labelled/2/right or reported/07
   --repeat N  verify each service N times

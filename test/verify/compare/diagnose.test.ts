@@ -212,8 +212,17 @@ describe('a request that writes a row and sends two events', () => {
   const [child, done] = [event('children', 'r1', { id: 'r1-child' }), event('done', 'r1', { id: 'r1-done' })];
   const given = ['{"id":"r1"}'];
 
+  it('keeps "lost" as the alias of a phantom', () => {
+    const { checker, before, expected } = trainChecker(() => state(runs('r1'), child, done), { given });
+    expect(checker.diagnose({ before, expected, found: state(runs(), done) })).toEqual({
+      name: 'half-done',
+      event: 'phantom',
+      alias: 'lost',
+    });
+  });
+
   it.each([
-    ['one event without the row, with its alias', runs('r1'), state(runs(), done), [], 'half-done phantom lost'],
+    ['one event without the row', runs('r1'), state(runs(), done), [], 'half-done phantom'],
     ['no event and no row', runs('r1'), state(runs()), [], 'lost'],
     ['one event with the row', runs('r1'), state(runs('r1'), done), [], 'half-done lost'],
     ['one event with one of two rows', runs('r1', 'r2'), state(runs('r1'), done), [], 'lost'],

@@ -34,3 +34,21 @@ it('finds the topics that bypass the outbox', () => {
     'direct',
   ]);
 });
+
+it('a job is parked by its attempts, not by their limit', () => {
+  const payload = { item: 'tea', amount: 30 };
+  const jobs = (...attempts: number[]) =>
+    table(
+      'outbox: id key, payload jsonb, attempts int4, max_attempts int4',
+      ...attempts.map((n) => ['a', payload, n, 25]),
+    );
+  const { name } = trainChecker(() => state(table('orders: item key', ['tea']), jobs(), event('out', null, payload)), {
+    given,
+    polled: ['outbox'],
+    commits: [commit([], [jobs(0)]), commit([jobs(0)], [jobs(1)]), commit([jobs(1)], [jobs()])],
+  });
+  expect([1, 25].map((n) => name(state(table('orders: item key', ['tea']), jobs(n))))).toEqual([
+    'half-done lost',
+    'parked outbox',
+  ]);
+});

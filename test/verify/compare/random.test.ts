@@ -52,7 +52,7 @@ withSlowRows(describe, { only: ['more'] }).each([
       const [before, expected] = [runs[0]![at]!, runs[0]![count]!];
       const found = play(5, count, true, { kind, at });
       const lines = checker.compare(expected, found).map(lineOf);
-      const name = Object.values(checker.diagnose({ before, expected, found })).join(' ');
+      const name = Object.values(checker.diagnose({ before, expected, found })).slice(0, 2).join(' ');
       // One input writes at most eight rows, events and calls.
       const isRight = lines.length >= 1 && lines.length <= 8 && NAMES[kind].includes(name);
       return isRight ? [] : [JSON.stringify({ seed, at, count, name, lines, design })];

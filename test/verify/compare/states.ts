@@ -133,6 +133,7 @@ export function trainChecker(end: (run: number) => State, options: Options & { s
     },
     name: (found: State) =>
       Object.values(checker.diagnose({ before, expected, found }))
+        .slice(0, 2)
         .map((each) => each.name ?? each)
         .join(' '),
     setAside: () =>

@@ -80,7 +80,9 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
   const { words, service } = view;
   const width = String(numbered.length).length;
   const compare = byBaselineOrder(baselineSummary);
-  const ordered = [...numbered.entries()].sort(([, one], [, other]) => compare(one, other));
+  const ordered = numbered
+    .flatMap((site, at) => (site ? [[at, site] as const] : []))
+    .sort(([, one], [, other]) => compare(one, other));
   const byInput = groupBy(ordered, ([, { input }]) => input);
   const heading = (inputs: readonly number[]) => {
     const numbers = view.truncateList(

@@ -29,11 +29,17 @@ export function holdsDeadLetter(entry: Entry, isWaiting: boolean, evidence: Role
   const isNew = (leaf: Leaf) => !observed.fieldValues(entry, leaf).some(({ text }) => text === leaf.text);
   const isStatus = (leaf: Leaf) => observed.fieldValues(entry, leaf).some(({ text }) => text !== null && text !== '');
   const saysFailed = (leaf: Leaf) => isStatus(leaf) && isFailureText(leaf.text === 't' ? leaf.name : (leaf.text ?? ''));
+  // A setting such as `max_attempts` is there from the start, also in the baseline rows that were deleted.
+  const isInitial = (leaf: Leaf) =>
+    observed.newRows
+      .get(entry.place.name)
+      ?.some(({ first }) => first.leaves.some(({ path, text }) => path === leaf.path && text === leaf.text));
   // A relay that selects `WHERE attempts < 5` abandons the row without changing its status.
   const isExhausted = (leaf: Leaf) =>
     leaf.type === 'number' &&
     roles.field(leaf) === 'bookkeeping' &&
     Number(leaf.text) >= MANY_ATTEMPTS &&
+    !isInitial(leaf) &&
     observed.fieldValues(entry, leaf).every(({ text }) => isTrivialValue(text));
   return columns.some((leaf) => isNew(leaf) && (saysFailed(leaf) || (isWaiting && isExhausted(leaf))));
 }

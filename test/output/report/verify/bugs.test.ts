@@ -33,8 +33,8 @@ const endingOf = (results: ScheduleResult[]): VerificationResult => ({
   ...{ baselineSummary, results, schedules: results.map(({ schedule }) => schedule), stoppedBy: null },
   ...emptyComparisonSummary,
 });
-const groupsOf = (results: ScheduleResult[], subject = ofFile) =>
-  groupIntoBugs(results, baselineSummary, subject).map(
+const groupsOf = (results: ScheduleResult[], subject = ofFile, summary = baselineSummary) =>
+  groupIntoBugs(results, summary, subject).map(
     (bug) => `${bug.severity}: ${bug.shown.map(({ schedule }) => schedule.id).join(' ')}`,
   );
 
@@ -138,6 +138,39 @@ test('live output reports each bug once as suspected and once as found', () => {
   ]);
 });
 
+describe('a dual write that loses an event and publishes a phantom', () => {
+  const phantom = shown('2b', 'dual-write', {
+    kind: 'lost-request',
+    at: 1,
+    diagnosis: { name: 'half-done', event: 'phantom', alias: 'lost' },
+    steps: [does.request, does.produce(), does.fault(changes.order, 'lost-request')],
+  });
+  const loss = (topic: string) =>
+    shown('2a', 'dual-write', {
+      diagnosis: { name: 'half-done', event: 'lost' },
+      differences: [differs.missing('topic', topic)],
+    });
+  const both = [loss('order-events'), phantom];
+  const [forLoss, forPhantom] = both.map((each) => toKnownBug([each])!) as [KnownBug, KnownBug];
+  const asLost: KnownBug = { ...forPhantom, is: ['lost'] };
+  const summary = made(sketches['dual-write']).baselineSummary;
+
+  test.each<[string, KnownBug[], string[]]>([
+    ['no entry', [], ['failed: 2a 2b']],
+    ['the offered entry', [toKnownBug(both)!], ['known: 2a 2b']],
+    ['an entry for one half', [forLoss], ['failed: 2b', 'known: 2a']],
+    ['an entry for each half', [forLoss, forPhantom], ['known: 2a', 'known: 2b']],
+    ['an entry that calls the phantom lost', [forLoss, asLost], ['known: 2a', 'known: 2b']],
+    ['such an entry for another table', [{ ...asLost, in: ['refunds'] }], ['failed: 2a 2b']],
+  ])('with %s', (_, lines, groups) => {
+    expect(groupsOf(both, knowing(...lines), summary)).toEqual(groups);
+  });
+
+  test('is two bugs if the events differ', () => {
+    expect(groupsOf([loss('audit'), phantom], ofFile, summary)).toEqual(['failed: 2a', 'failed: 2b']);
+  });
+});
+
 describe('a known bug', () => {
   const line = toKnownBug([lost, shown('outage-1', 'gives-up')])!;
 
@@ -181,6 +214,10 @@ describe('a known bug', () => {
       lost: ['failed: 1d'],
       withoutPending: ['known: 1d', 'known: 1d'],
     });
+  });
+
+  test('keeps the warnings that it explains', () => {
+    expect(groupsOf([lost, shown('3b', 'not-retried')], knowing(line))).toEqual(['known: 1d 3b']);
   });
 
   test('covers only one bug, even if its entry matches two', () => {

@@ -21,8 +21,8 @@ export function buildMapRows(
   baselineSummary: BaselineSummary,
   schedules: readonly Schedule[],
 ): Map<number | null, MapRow[]> {
-  const rows = baselineSummary.numbered.map(
-    (site, at): MapRow => ({ input: site.input, site, number: at + 1, schedules: [] }),
+  const rows = baselineSummary.numbered.flatMap((site, at): MapRow[] =>
+    site ? [{ input: site.input, site, number: at + 1, schedules: [] }] : [],
   );
   for (const schedule of schedules) {
     const [fault] = schedule.faults;

@@ -1,0 +1,40 @@
+// A heartbeat gets no faults, but it had schedules in earlier releases. Their ids stay reserved, so that the other
+// schedules keep theirs.
+
+import type { Baseline } from '../baseline/baseline.js';
+import type { FaultPoint, Schedule } from '../model/schedule.js';
+
+/** Leaves out the properties that a neighboring heartbeat changes. */
+const contentKey = (content: FaultPoint | Schedule): string =>
+  JSON.stringify(content, (key, value: unknown) => (['id', 'next', 'interleaves'].includes(key) ? undefined : value));
+
+export function withHeartbeatsAsWork(baseline: Baseline): Baseline {
+  return { ...baseline, idleWrites: baseline.idleWrites.filter((table) => !baseline.heartbeats.includes(table)) };
+}
+
+/** Puts each fault point at its position in `reserved`, and null at the other positions. */
+export function applyReservedNumbers(
+  sites: readonly FaultPoint[],
+  reserved: readonly FaultPoint[],
+): (FaultPoint | null)[] {
+  const byContent = new Map(sites.map((site) => [contentKey(site), site]));
+  return reserved.map((site) => byContent.get(contentKey(site)) ?? null);
+}
+
+/** Gives each schedule the id of its equal in `reserved`, or else the next free number of its kind. */
+export function applyReservedIds(schedules: readonly Schedule[], reserved: readonly Schedule[]): Schedule[] {
+  const unclaimed = new Map(reserved.map((each) => [each.id, contentKey(each)]));
+  const taken = new Set(unclaimed.keys());
+  const findFreeId = ({ id, kind }: Schedule) => {
+    let free = id;
+    for (let number = 1; taken.has(free); number++) free = `${kind}-${number}`;
+    return free;
+  };
+  return schedules.map((schedule) => {
+    const key = contentKey(schedule);
+    const id = [...unclaimed].find(([, content]) => content === key)?.[0] ?? findFreeId(schedule);
+    unclaimed.delete(id);
+    taken.add(id);
+    return { ...schedule, id };
+  });
+}

@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import type { RowChange } from '../../src/common/model/sql.js';
+import type { Baseline } from '../../src/verify/baseline/baseline.js';
+import { firstFaultPoint, type Schedule } from '../../src/verify/model/schedule.js';
+import { toCommitEffect } from '../../src/verify/model/side-effect.js';
+import { planBacklogs } from '../../src/verify/plan/backlogs.js';
+import { findFaultPoints } from '../../src/verify/plan/fault-points.js';
+import { assignIds, type PlanningContext, planAtEveryFaultPoint } from '../../src/verify/plan/planning.js';
+import { planRaces } from '../../src/verify/plan/races.js';
+import { applyReservedIds, withHeartbeatsAsWork } from '../../src/verify/plan/reserved-ids.js';
+import { planStatementFaults } from '../../src/verify/plan/statements.js';
+import { commit, event, state, table, trainChecker } from './compare/states.js';
+import { request, shop } from './shop.js';
+
+// Each request fills an outbox whose event has only one of its columns, under another name. A leader renews its lease.
+const service = shop('outbox', { input: [request('anna'), request('boris')] });
+const outbox = (sent: string) => table('pending: customer key, amount int4, sent bool', ['anna', 30, sent]);
+const [insert, mark] = [commit([], [outbox('f')]), commit([outbox('f')], [outbox('t')])];
+const end = state(outbox('t'), event('out', null, { who: 'anna' }));
+const committed = (rows: RowChange[]) => ({ change: toCommitEffect(rows), rows });
+const checkpoint = {
+  state: end,
+  changes: [
+    committed(insert),
+    { change: { kind: 'produce', topic: 'out' }, rows: [] },
+    committed(mark),
+    committed([{ table: 'leader', kind: 'update', before: ['1'], after: ['2'] }]),
+  ],
+  statements: ['INSERT INTO pending', 'UPDATE pending'].map((text, writesBefore) => ({
+    kind: 'write',
+    text,
+    shape: text,
+    writesBefore,
+  })),
+};
+const run = { end, checkpoints: [checkpoint, checkpoint, checkpoint] };
+const { checker } = trainChecker(() => end, {
+  input: service.input,
+  producedBefore: [0, 1],
+  polled: ['pending'],
+  commits: [insert, mark],
+});
+const baseline = {
+  checker,
+  runs: [run, run],
+  resources: { service },
+  subscriptions: { readers: [], topics: [], slots: [] },
+  idleWrites: ['leader'],
+  heartbeats: ['leader'],
+} as unknown as Baseline;
+
+const planningFor = (baseline: Baseline): PlanningContext => ({
+  service,
+  baseline,
+  faultPoints: findFaultPoints(service, baseline),
+  allowsSecondInstance: false,
+  canAddInstance: false,
+});
+
+function describeSchedule(schedule: Schedule): string {
+  const change = firstFaultPoint(schedule)?.change;
+  const target = change?.kind === 'commit' ? change.writes[0]?.kind : change?.kind;
+  return [schedule.id, schedule.faults[0]?.kind, target].join(' ').trim();
+}
+
+test('an outbox whose event has one renamed column gets a backlog', () => {
+  expect(
+    assignIds('backlog', planBacklogs(planningFor(baseline)).backlog).map(describeSchedule),
+  ).toMatchInlineSnapshot();
+});
+
+test('a deadlock in the first write of a transaction is numbered after the other statement faults', () => {
+  const faults = planStatementFaults(planningFor(baseline)).flatMap((each) => each.faults);
+  expect(faults.map(({ shape, trouble }) => `${shape}: ${trouble}`)).toEqual([
+    'INSERT INTO pending: read-only',
+    'UPDATE pending: deadlock',
+    'UPDATE pending: dead-connection',
+    'INSERT INTO pending: deadlock',
+  ]);
+});
+
+test('a heartbeat gets no schedules, and its ids are not reused', () => {
+  const plan = (planning: PlanningContext) => [
+    ...planAtEveryFaultPoint(planning, 'kill', 'a'),
+    ...assignIds('race', planRaces(planning)),
+  ];
+  const reserved = plan(planningFor(withHeartbeatsAsWork(baseline)));
+  expect(applyReservedIds(plan(planningFor(baseline)), reserved).map(describeSchedule)).toMatchInlineSnapshot();
+});
