@@ -66,7 +66,19 @@ function describeSchedule(schedule: Schedule): string {
 test('an outbox whose event has one renamed column gets a backlog', () => {
   expect(
     assignIds('backlog', planBacklogs(planningFor(baseline)).backlog).map(describeSchedule),
-  ).toMatchInlineSnapshot();
+  ).toMatchInlineSnapshot(`
+    [
+      "backlog-1",
+      "backlog-2 error update",
+      "backlog-3 kill update",
+      "backlog-4 error produce",
+      "backlog-5 kill produce",
+      "backlog-6 error update",
+      "backlog-7 kill update",
+      "backlog-8 error produce",
+      "backlog-9 kill produce",
+    ]
+  `);
 });
 
 test('a deadlock in the first write of a transaction is numbered after the other statement faults', () => {
@@ -85,5 +97,16 @@ test('a heartbeat gets no schedules, and its ids are not reused', () => {
     ...assignIds('race', planRaces(planning)),
   ];
   const reserved = plan(planningFor(withHeartbeatsAsWork(baseline)));
-  expect(applyReservedIds(plan(planningFor(baseline)), reserved).map(describeSchedule)).toMatchInlineSnapshot();
+  expect(applyReservedIds(plan(planningFor(baseline)), reserved).map(describeSchedule)).toMatchInlineSnapshot(`
+    [
+      "2a kill insert",
+      "3a kill update",
+      "4a kill produce",
+      "6a kill insert",
+      "7a kill update",
+      "8a kill produce",
+      "race-1 delay insert",
+      "race-3 delay update",
+    ]
+  `);
 });

@@ -80,5 +80,14 @@ test('an unreclaimed lease names its column, and says that a rare sweeper looks 
 
 test('the question about a Protobuf map offers a line for each answer', () => {
   const question = { entry: 'order of orders.value.4', isByName: false, differences: [] };
-  expect(questionDetails(question, view)).toMatchInlineSnapshot();
+  expect(questionDetails(question, view)).toMatchInlineSnapshot(`
+    [
+      "  Only the order of key-value pairs differs. That is harmless in a Protobuf map,",
+      "  but may matter in a repeated field. To answer, add one line to service.yaml.",
+      "  If it is harmless:",
+      "    ignore: ["order of orders.value.4"]",
+      "  If it is a bug:",
+      "    compare: ["order of orders.value.4"]",
+    ]
+  `);
 });
