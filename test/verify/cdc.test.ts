@@ -43,7 +43,7 @@ describe('a CDC relay', { tags: 'slow' }, () => {
           hints: [{ kind: 'one-copy' }],
           outboxes: ['outbox'],
         });
-        const changes = verification.baselineSummary?.numbered.map(({ change }) => change.kind);
+        const changes = verification.baselineSummary?.numbered.map((site) => site?.change.kind);
         expect(changes).toEqual(['commit', 'produce', 'confirm', 'commit', 'produce', 'confirm']);
       });
 

@@ -18,14 +18,10 @@ const outbox = (sent: string) => table('pending: customer key, amount int4, sent
 const [insert, mark] = [commit([], [outbox('f')]), commit([outbox('f')], [outbox('t')])];
 const end = state(outbox('t'), event('out', null, { who: 'anna' }));
 const committed = (rows: RowChange[]) => ({ change: toCommitEffect(rows), rows });
+const renewal: RowChange[] = [{ table: 'leader', kind: 'update', before: ['1'], after: ['2'] }];
 const checkpoint = {
   state: end,
-  changes: [
-    committed(insert),
-    { change: { kind: 'produce', topic: 'out' }, rows: [] },
-    committed(mark),
-    committed([{ table: 'leader', kind: 'update', before: ['1'], after: ['2'] }]),
-  ],
+  changes: [committed(insert), { change: { kind: 'produce', topic: 'out' }, rows: [] }, committed(mark)],
   statements: ['INSERT INTO pending', 'UPDATE pending'].map((text, writesBefore) => ({
     kind: 'write',
     text,
@@ -33,7 +29,8 @@ const checkpoint = {
     writesBefore,
   })),
 };
-const run = { end, checkpoints: [checkpoint, checkpoint, checkpoint] };
+const withRenewal = { ...checkpoint, changes: [committed(renewal), ...checkpoint.changes] };
+const run = { end, checkpoints: [checkpoint, checkpoint, withRenewal] };
 const { checker } = trainChecker(() => end, {
   input: service.input,
   producedBefore: [0, 1],
@@ -47,6 +44,7 @@ const baseline = {
   subscriptions: { readers: [], topics: [], slots: [] },
   idleWrites: ['leader'],
   heartbeats: ['leader'],
+  leaderRenewals: [renewal],
 } as unknown as Baseline;
 
 const planningFor = (baseline: Baseline): PlanningContext => ({

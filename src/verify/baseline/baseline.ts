@@ -11,6 +11,7 @@ import { baselineMismatchError, requireExpectations } from './baseline-checks.js
 import { type BaselineRunOptions, quietTimeFor, runBaseline } from './baseline-run.js';
 import { findHeartbeatTables } from './heartbeats.js';
 import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
+import { runBoth } from './run-both.js';
 import { BackgroundWritesError } from './wait-until-idle.js';
 
 /** The expected behavior that schedules are compared with, taken from two fault-free runs that agree. */
@@ -25,6 +26,8 @@ export interface Baseline {
   readonly idleWrites: readonly string[];
   /** The `idleWrites` that are too rare to be recognized by their frequency, such as the lease of a leader. */
   readonly heartbeats: readonly string[];
+  /** One commit of each heartbeat whose row would make the runs differ, because it names the process. */
+  readonly leaderRenewals: BaselineRun['idleCommits'];
   /** Whether a run with shifted sequences and offsets matched the unshifted run. */
   readonly mayShift: boolean;
   /** The entries that raise questions even between the baseline runs. Such questions are not caused by a fault. */
@@ -74,6 +77,7 @@ class BaselineRecorder {
   };
   #idleWrites: readonly string[] = [];
   #heartbeats: readonly string[] = [];
+  #leaderTables: readonly string[] = [];
   #guesses: readonly string[] | null = null;
 
   constructor(
@@ -206,14 +210,21 @@ class BaselineRecorder {
     const { slots } = other.slots.length > one.slots.length ? other : one;
     this.#subscriptions = { ...(other.topics.length > one.topics.length ? other : one), slots };
     this.#idleWrites = union(this.#idleWrites, second.startWrites, first.idleWrites);
+    if (this.#heartbeats.length === 0) return;
+    const differences = this.#createChecker([first, second], []).compare(first.end, second.end);
+    this.#leaderTables = union(
+      this.#leaderTables,
+      differences.map(({ place }) => place.name).filter((name) => this.#heartbeats.includes(name)),
+    );
   }
 
-  #createChecker(runs: readonly BaselineRun[]): StateChecker {
+  #createChecker(runs: readonly BaselineRun[], background = this.#observations.background): StateChecker {
     const { input, stubs, ignore, compare } = this.resources.service;
     const changes = runs[0]?.checkpoints.slice(1).flatMap((each) => each.changes) ?? [];
     const fetchedBefore = changes.flatMap(({ rows, fetched }) => (rows.length > 0 ? fetched : []));
     return new StateChecker({
       ...this.#observations,
+      background,
       ...{
         input,
         ignore,
@@ -275,24 +286,11 @@ class BaselineRecorder {
       quietTime: this.#quietTimes[0] ?? 0,
       idleWrites: union(this.#idleWrites, this.#heartbeats),
       heartbeats: this.#heartbeats.filter((table) => !this.#idleWrites.includes(table)),
+      leaderRenewals: this.#leaderTables.flatMap((name) =>
+        this.#observations.idleCommits.filter(([row]) => row?.table === name).slice(0, 1),
+      ),
       mayShift: this.#shifts,
       unstableEntries,
     };
   }
-}
-
-/** Runs both tasks. If one fails, the other is aborted and awaited before this rejects. */
-async function runBoth<One, Other>(
-  one: (signal: AbortSignal) => Promise<One>,
-  other: (signal: AbortSignal) => Promise<Other>,
-  isParallel: boolean,
-  outer: AbortSignal,
-): Promise<[One, Other]> {
-  if (!isParallel) return [await one(outer), await other(outer)];
-  const failed = new AbortController();
-  const signal = AbortSignal.any([outer, failed.signal]);
-  const runs = [one(signal), other(signal)] as const;
-  await Promise.all(runs.map((run) => run.catch((error: unknown) => failed.abort(error))));
-  failed.signal.throwIfAborted();
-  return Promise.all(runs);
 }

@@ -2,14 +2,33 @@
 // schedules keep theirs.
 
 import type { Baseline } from '../baseline/baseline.js';
+import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
 import type { FaultPoint, Schedule } from '../model/schedule.js';
+import { sideEffectKey, toCommitEffect } from '../model/side-effect.js';
 
 /** Leaves out the properties that a neighboring heartbeat changes. */
 const contentKey = (content: FaultPoint | Schedule): string =>
   JSON.stringify(content, (key, value: unknown) => (['id', 'next', 'interleaves'].includes(key) ? undefined : value));
 
+/**
+ * Returns the baseline as those releases saw it. If a leader's row made the runs differ, they waited longer after each
+ * input, until every input included a renewal.
+ */
 export function withHeartbeatsAsWork(baseline: Baseline): Baseline {
-  return { ...baseline, idleWrites: baseline.idleWrites.filter((table) => !baseline.heartbeats.includes(table)) };
+  const { runs, idleWrites, heartbeats, leaderRenewals } = baseline;
+  const renewals = leaderRenewals.map((rows) => ({ rows, change: toCommitEffect(rows) }));
+  const keys = renewals.map(({ change }) => sideEffectKey(change));
+  const endWithRenewals = (checkpoint: Checkpoint): Checkpoint => {
+    const work = checkpoint.changes.filter(({ change }) => !keys.includes(sideEffectKey(change)));
+    const last = work.at(-1) ?? { followsFetch: false, fetched: new Map() };
+    return { ...checkpoint, changes: [...work, ...renewals.map((each) => ({ ...last, ...each }))] };
+  };
+  const extend = (run: BaselineRun) => ({ ...run, checkpoints: run.checkpoints.map(endWithRenewals) });
+  return {
+    ...baseline,
+    runs: [extend(runs[0]), extend(runs[1])],
+    idleWrites: idleWrites.filter((table) => !heartbeats.includes(table)),
+  };
 }
 
 /** Puts each fault point at its position in `reserved`, and null at the other positions. */

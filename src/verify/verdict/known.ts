@@ -20,6 +20,7 @@ const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | 
   blocked: null,
   dropped: null,
   'head-of-line': null,
+  'long-session': null,
   'stops-on-fetch-error': null,
   'stops-after-retention': null,
   kept: null,

@@ -54,6 +54,7 @@ const isPlaceSpecific: Readonly<Record<BugOutcome, boolean>> = {
   blocked: false,
   dropped: false,
   'head-of-line': false,
+  'long-session': false,
   'stops-on-fetch-error': false,
   'stops-after-retention': false,
   'needs-restart': false,
