@@ -20,7 +20,7 @@ export function inputsMarkup(view: PageView): Content[] {
   const { ending } = view.results;
   const metCount = ending.baselineSummary ? view.service.expect?.length : 0;
   return [
-    ...groupInputs(findInputEffects(ending), view).map(({ text }) => html`<p class="report-entry">${text}</p>`),
+    ...groupInputs(findInputEffects(ending), view).map(({ text }) => html`<p>${text}</p>`),
     ...(metCount ? [html`<p>${signMarkup('passed', view)} ${view.words.expectations.met(metCount)}</p>`] : []),
   ];
 }
