@@ -1,0 +1,1 @@
+CREATE TABLE readings (id text PRIMARY KEY, meter text NOT NULL, amount int NOT NULL, unit text NOT NULL);
