@@ -17,6 +17,8 @@ export interface TransactionFootprint {
   readonly rows: readonly string[];
   /** The tables referenced by statements since the previous such transaction. A plain INSERT does not count. */
   readonly reads: readonly string[];
+  /** The `reads` that the input can have caused. A poll cannot find an input before its first side effect. */
+  readonly ownReads: readonly string[];
 }
 
 export function transactionFootprints(baseline: Baseline, input: number): TransactionFootprint[] {
@@ -29,6 +31,10 @@ export function transactionFootprints(baseline: Baseline, input: number): Transa
     state.tables.filter(({ name }) => !excluded.includes(name)).map((table) => [table.name, table]),
   );
   const relayPositions = findRelayPositions(baseline, input, changes);
+  const idleShapes = new Set(baseline.runs[0].checkpoints[0]?.statements.map(({ shape }) => shape));
+  const isIdlePoll = ({ shape }: JournalStatement) => idleShapes.has(shape);
+  const findReads = (executed: readonly JournalStatement[]) =>
+    referencedTables(executed.filter(mayRead).map(qualifiedText), [...tables.keys()]);
   const footprints: TransactionFootprint[] = [];
   let previous = -1;
   for (const [at, sideEffect] of changes.entries()) {
@@ -39,7 +45,8 @@ export function transactionFootprints(baseline: Baseline, input: number): Transa
       change: sideEffect.change,
       writes: written.map(({ table }) => table),
       rows: written.flatMap((row) => identifyRow(row, tables.get(row.table)) ?? []),
-      reads: referencedTables(executed.filter(mayRead).map(qualifiedText), [...tables.keys()]),
+      reads: findReads(executed),
+      ownReads: findReads(executed.filter((each) => at > 0 || !isIdlePoll(each))),
     });
     previous = at;
   }
@@ -72,8 +79,8 @@ const mayRead = ({ verb, text }: JournalStatement): boolean => verb !== 'INSERT'
 export function interleaves(baseline: Baseline, inputs: readonly number[]): boolean {
   const all = inputs.map((input) => transactionFootprints(baseline, input));
   const readsBeforeWrite = (reader: readonly TransactionFootprint[], writer: readonly TransactionFootprint[]) =>
-    reader.some(({ reads }, at) =>
-      writer.slice(at + 1).some(({ writes }) => writes.some((each) => reads.includes(each))),
+    reader.some(({ ownReads }, at) =>
+      writer.slice(at + 1).some(({ writes }) => writes.some((each) => ownReads.includes(each))),
     );
   return all.some((reader, one) => all.some((writer, other) => one !== other && readsBeforeWrite(reader, writer)));
 }
