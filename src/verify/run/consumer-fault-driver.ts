@@ -3,7 +3,7 @@ import { isConsumerFault } from '../model/consumer-fault.js';
 import { isIntended } from '../model/policy.js';
 import { hasResumed } from '../model/resumption.js';
 import type { State } from '../model/state.js';
-import { type ConsumerReaction, classifyReaction } from './consumer-reaction.js';
+import { type ConsumerReaction, classifyReaction, differsOnlyInValues } from './consumer-reaction.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
 import { buildFinding, type RecoveryResult, type UnconfirmedFinding, waitForRecovery } from './recovery.js';
 import { ScheduleDriver } from './schedule-driver.js';
@@ -56,9 +56,11 @@ export class ConsumerFaultDriver extends ScheduleDriver {
     // The service may keep its state in the emptied topic.
     if ('startupTopic' in this.#fault) return true;
     // The service may report the gap in a table or topic of its own.
-    const differsFrom = (other: State) => checker.compare(other, state).some(({ place }) => checker.isTouched(place));
-    // The record has a higher offset than in the baseline, which may change what the service writes.
-    return !differsFrom(after.state) || (!mayShift && differsFrom(before.state));
+    const compareWith = (other: State) => checker.compare(other, state).filter(({ place }) => checker.isTouched(place));
+    const differences = compareWith(after.state);
+    if (differences.length === 0) return true;
+    // The record has a higher offset than in the baseline, which may change the values that the service writes.
+    return !mayShift && differsOnlyInValues(differences) && compareWith(before.state).length > 0;
   }
 
   async #recover(result: GoalResult): Promise<RecoveryResult | 'stopped'> {

@@ -1,3 +1,4 @@
+import type { Difference } from '../compare/difference.js';
 import type { ConsumerFault } from '../model/consumer-fault.js';
 import { eventsAfterConsumerFault, hasResumed } from '../model/resumption.js';
 import type { TimelineEvent } from '../model/timeline.js';
@@ -36,4 +37,9 @@ export function classifyReaction({ fault, timeline, isAtEnd, hasLag, news }: Sta
   const isLogged = fault.startupTopic === undefined && news.some((line) => outOfRangePattern.test(line));
   if (isLogged && !isDelivered) return { name: 'stops', process: null };
   return { name: isDelivered ? 'continues' : 'hangs' };
+}
+
+/** Whether every table, topic and stub still has the expected number of items. */
+export function differsOnlyInValues(differences: readonly Difference[]): boolean {
+  return differences.every(({ count }) => count.found === count.expected);
 }

@@ -186,12 +186,16 @@ export class ScheduleRunner {
     return run;
   }
 
-  #outcomeWithoutDifference({ evidence, fixedByRestart, fate }: ScheduleRun): Outcome {
+  #outcomeWithoutDifference({ evidence, fixedByRestart, fate, questions }: ScheduleRun): Outcome {
     if (fixedByRestart) return { kind: 'needs-restart', finding: fixedByRestart };
     if (evidence.kind !== 'tested') return evidence;
     const { service } = this.executor.baseline.resources;
     const { warning } = evidence;
-    if (warning) return { kind: 'policy', warning, isMeant: isIntended(service, warning.name) };
+    if (warning) {
+      const isMeant = isIntended(service, warning.name);
+      // An accepted warning counts as a pass, which would hide the questions.
+      return isMeant && questions.length > 0 ? { kind: 'same' } : { kind: 'policy', warning, isMeant };
+    }
     if (!fate) return { ...evidence, kind: 'same' };
     const isMeant = fate.name === 'parks' || fate.name === service.poison;
     return { kind: 'poison', fate, isMeant };

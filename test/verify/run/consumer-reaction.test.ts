@@ -9,8 +9,10 @@ import type { TimelineEvent } from '../../../src/verify/model/timeline.js';
 import {
   type ConsumerReaction,
   classifyReaction,
+  differsOnlyInValues,
   type StalledConsumer,
 } from '../../../src/verify/run/consumer-reaction.js';
+import { createChecker, state, table } from '../compare/states.js';
 
 const fetch: ConsumerFault = { kind: 'fetch', input: 1, topic: 'in', code: null };
 const retention: ConsumerFault = { kind: 'retention', input: 1, topic: 'in' };
@@ -57,4 +59,16 @@ test.each<[string, ConsumerFault, TimelineEvent[], Observations, Evidence]>([
   const schedule = { id: fault.kind, kind: fault.kind, feed: serialFeed, faults: [fault] };
   const run = { schedule, timeline, observations, firedFaults: 1, isExtended: false };
   expect(kindDefinitions[fault.kind].checkEvidence(run)).toEqual(expected);
+});
+
+test('a higher offset can explain another value, but not a duplicated or missing row', () => {
+  const rows = (...offsets: number[]) =>
+    state(table('payments: id, kafka_offset int4', ...offsets.map((offset) => ['e2', offset])));
+  const checker = createChecker({ runs: [[rows(), rows(1)]] });
+  const isExplained = (...offsets: number[]) => differsOnlyInValues(checker.compare(rows(1), rows(...offsets)));
+  expect({ shifted: isExplained(2), duplicated: isExplained(2, 2), missing: isExplained() }).toEqual({
+    shifted: true,
+    duplicated: false,
+    missing: false,
+  });
 });

@@ -12,7 +12,7 @@ import { RunExecutor } from '../../../src/verify/run/run-executor.js';
 import type { Priority, RunQueue } from '../../../src/verify/run/run-queue.js';
 import type { ScheduleRun } from '../../../src/verify/run/run-schedule.js';
 import { type RecoveryPlan, ScheduleRunner } from '../../../src/verify/run/schedule-runner.js';
-import type { KnownBug } from '../../../src/verify/service-file/service.js';
+import type { KnownBug, Service } from '../../../src/verify/service-file/service.js';
 import { createChecker, state, table } from '../compare/states.js';
 import { shop } from '../shop.js';
 
@@ -72,6 +72,7 @@ interface PreparedRuns {
   /** The final state for the other input order. */
   readonly swapped?: State;
   readonly known?: readonly KnownBug[];
+  readonly intended?: Service['intended'];
   readonly live?: number;
   readonly recoveries?: RecoveryPlan & { readonly runs: readonly ScheduleRun[] };
 }
@@ -84,6 +85,7 @@ async function outcomesOf({
   earlier = [],
   swapped,
   known = [],
+  intended = [],
   live = 2,
   recoveries,
 }: PreparedRuns): Promise<string[]> {
@@ -95,7 +97,7 @@ async function outcomesOf({
       : (String(use).includes('runIdleControl') ? controls : queues[priority]).shift();
   const outcomes: string[] = [];
   const baseline = {
-    resources: { service: shop('right', { known }), signal: new AbortController().signal },
+    resources: { service: shop('right', { known, intended }), signal: new AbortController().signal },
     ...{ checker, runs: [{ checkpoints: [{ state: start }, { state: baselineState }] }] },
   } as unknown as Baseline;
   const turns = { limits: { live }, hasRoom: true, withPermit: take } as unknown as RunQueue;
@@ -218,6 +220,16 @@ test.each<[string, PreparedRuns, string[]]>([
   ['a rerun that cannot apply does not refute a finding', { usual: [lost], alone: [batched] }, ['1: not-tested']],
 ])('%s', async (_, runs, outcomes) => {
   expect(await outcomesOf(runs)).toEqual(outcomes);
+});
+
+test('an accepted warning does not hide a question', async () => {
+  const blocking: ScheduleRun = {
+    ...same,
+    evidence: { kind: 'tested', warning: { name: 'head-of-line', milliseconds: 3000 } },
+  };
+  const questions = [{ entry: 'stock.note' } as ScheduleRun['questions'][number]];
+  const usual = [blocking, { ...blocking, questions }];
+  expect(await outcomesOf({ usual, intended: ['head-of-line'] })).toEqual(['1: policy', '2: same']);
 });
 
 test('a predicted recovery schedule runs once, and is reported only if it is final', async () => {
