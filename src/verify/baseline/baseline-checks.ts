@@ -67,7 +67,8 @@ export function findBaselineWarnings(
   { checkpoints, lags, end }: BaselineRun,
   checker: StateChecker,
 ): BaselineWarning[] {
-  const outboxes = service.elsewhere.relay ? [] : checker.roles.tablesWithRole('unsent-outbox');
+  const unpublished = service.elsewhere.relay ? [] : checker.roles.evidence.messageTables.findUnpublished();
+  const outboxes = checker.roles.tablesWithRole('unsent-outbox').filter((table) => unpublished.includes(table));
   const behind = service.elsewhere.offsets
     ? []
     : // A relay may confirm each transaction only with the next, as Debezium does.

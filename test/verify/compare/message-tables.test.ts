@@ -52,3 +52,20 @@ it('a job is parked by its attempts, not by their limit', () => {
     'parked outbox',
   ]);
 });
+
+it('an outbox is published if the envelope in each row holds a sent event', () => {
+  const payloads = ['tea', 'milk'].map((item) => ({ item, amount: 30 }));
+  const outbox = table(
+    'outbox: id key, outgoing jsonb',
+    ...payloads.map((payload, at) => [`m${at}`, [{ destination: 'out', payload }]]),
+  );
+  const findUnpublished = (sent: readonly object[]) => {
+    const end = state(outbox, ...sent.map((payload) => event('out', null, payload)));
+    const inputs = payloads.map((payload, at) => JSON.stringify({ id: `m${at}`, ...payload }));
+    return trainChecker(() => end, { given: inputs }).checker.roles.evidence.messageTables.findUnpublished();
+  };
+  expect({ allSent: findUnpublished(payloads), oneSent: findUnpublished(payloads.slice(1)) }).toEqual({
+    allSent: [],
+    oneSent: ['outbox'],
+  });
+});

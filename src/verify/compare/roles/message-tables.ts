@@ -2,9 +2,9 @@
 
 import type { Table } from '../../model/state.js';
 import type { Entry, Leaf } from '../entries.js';
-import { groupBy } from '../groups.js';
 import { isTrivialValue } from '../known-values.js';
 import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
+import { groupByColumn, isDocument, wrapSentMessages } from './documents.js';
 import type { GeneratedValues } from './generated.js';
 import { isInputLink, type MessageIndex, payloadLeaves } from './messages.js';
 import { isOutboxName } from './names.js';
@@ -30,9 +30,6 @@ interface Payload {
   readonly hasAllFields: boolean;
   readonly hasAllInputFields: boolean;
 }
-
-const groupByColumn = ({ leaves }: Entry): Leaf[][] => [...groupBy(leaves, ({ column }) => column).values()];
-const isDocument = ([first]: readonly Leaf[]): boolean => first !== undefined && first.field !== first.column?.name;
 
 export class MessageTables {
   readonly tables = new Map<string, MessageTable>();
@@ -67,6 +64,13 @@ export class MessageTables {
     if (payloads.some(({ length }) => length === 0)) return [];
     const targets = new Set(payloads.flat().map(({ message }) => message.place.name));
     return [...new Set(this.messages.sent.map(({ place }) => place.name))].filter((name) => !targets.has(name));
+  }
+
+  /** Returns the outboxes with rows that were never published, not even from inside an envelope. */
+  findUnpublished(): string[] {
+    const isUnpublished = ({ kind, rows }: MessageTable) =>
+      kind === 'unsent-outbox' && !wrapSentMessages(rows, this.messages);
+    return [...this.tables].flatMap(([name, table]) => (isUnpublished(table) ? name : []));
   }
 
   /**

@@ -1,0 +1,30 @@
+// Inspects the structured documents, such as JSON, in a row's columns.
+
+import type { Entry, Leaf } from '../entries.js';
+import { groupBy } from '../groups.js';
+import { isTrivialValue } from '../known-values.js';
+import type { NewRow } from './baseline-analysis.js';
+import { type MessageIndex, payloadLeaves } from './messages.js';
+
+export const groupByColumn = ({ leaves }: Entry): Leaf[][] => [...groupBy(leaves, ({ column }) => column).values()];
+
+export const isDocument = ([first]: readonly Leaf[]): boolean =>
+  first !== undefined && first.field !== first.column?.name;
+
+/** Whether each row has a document that contains the whole payload of a different sent message. */
+export function wrapSentMessages(rows: readonly NewRow[], messages: MessageIndex): boolean {
+  const matched = new Set<Entry>();
+  for (const { last } of rows) {
+    const message = messages.findRelatedMessages(last).find((each) => !matched.has(each) && wraps(last, each));
+    if (!message) return false;
+    matched.add(message);
+  }
+  return true;
+}
+
+function wraps(row: Entry, message: Entry): boolean {
+  const content = payloadLeaves(message).filter(({ text }) => !isTrivialValue(text));
+  const hasContent = (document: readonly Leaf[]) =>
+    content.every(({ text }) => document.some((leaf) => leaf.text === text));
+  return content.length > 0 && groupByColumn(row).filter(isDocument).some(hasContent);
+}
