@@ -21,7 +21,7 @@ export const expectation = mapping({
   database: key('The entry in "databases" to query. Required if there are several.', text),
   count: key('The number of events in the topic, or of rows that the query must return.', integer(0, 1_000_000)),
   rows: key(
-    'The rows that the query must return, in order. Write values as PostgreSQL prints them, and NULL as "~".',
+    'The rows that the query must return, in order. Write values as PostgreSQL prints them, and NULL as ~.',
     withSpan(list(row)),
   ),
 });

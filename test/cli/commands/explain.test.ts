@@ -22,7 +22,7 @@ describe('explain', () => {
   test('a term with the lessons that mention it', async () => {
     const { out } = await cli(['explain', 'poison']);
     expect(out).toMatch(/^poison record · term\n/);
-    expect(out).toContain('\npoison · verify schedule type\n');
+    expect(out).toContain('\npoison · kind of verify schedule\n');
     expect(out).toContain('\nWatch it: inbox-sim run poison-record\n');
     expect(out).toContain('\n\nIt also comes up in these lessons:\n  dead-letter-topic · ');
   });

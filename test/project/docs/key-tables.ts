@@ -214,6 +214,7 @@ function sentence(text: string): string {
 
 /** The parts of terminal text to format as code in Markdown. */
 const codeInText = [
+  /\$\{[\w.]+\}/u, // a template
   /[{[]\S.*?[}\]](?=[.,](?: |$))/u, // YAML
   /"[^"]+"(?:: "[^"]+")?/u,
   /\.\/[\w.]*\w/u, // a path

@@ -30,7 +30,7 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   'service-diagnostic': { one: 'error in a service or course file', many: 'errors in a service or course file' },
   refusal: { one: 'reason for rejecting a statement', many: 'reasons for rejecting a statement' },
   'verify-outcome': { one: 'verify outcome', many: 'verify outcomes' },
-  'verify-schedule': { one: 'verify schedule type', many: 'verify schedule types' },
+  'verify-schedule': { one: 'kind of verify schedule', many: 'kinds of verify schedule' },
 };
 
 /** Messages for `explain`. */

@@ -100,14 +100,14 @@ export const help = {
     postgres:
       'local starts a temporary server; postgres://user@host/database creates test databases on your server (default: local)',
     recoveryTimeout:
-      'how long to wait for the service to recover from a fault; must exceed your leases and retry backoffs (default: 70s)',
+      'how long to wait for the service to recover from a fault; must exceed your timers and retry backoffs (default: 70s)',
     budget: 'time limit for the whole verification',
     workers: 'maximum number of schedules to run in parallel (default: based on CPU cores and memory)',
     shard: 'run only one shard of the schedules, such as 1/4',
     list: 'run only the baseline, then list its side effects and the planned schedules',
-    quick: 'run one schedule of each type',
+    quick: 'run one schedule of each kind',
     failed: 'rerun the schedules that failed last time',
-    replay: 'run these schedules or schedule types, such as 1a,3c or race, and print their full timelines',
+    replay: 'run these schedules or kinds of schedule, such as 1a,3c or race, and print their full timelines',
     verbose: 'also print each schedule that did not pass, and what was compared',
     fresh: 'start a new service instance for every schedule',
     strict: 'also fail on warnings and on differences that need your review',
@@ -194,7 +194,7 @@ export const help = {
       0: 'no schedule failed; there may be warnings and known bugs',
       1: 'a schedule or the baseline run failed',
       2: 'usage error, or the service cannot be verified',
-      3: 'the time budget ran out before any failure was found',
+      3: 'nothing failed, but a schedule was not tested or the time budget ran out',
     },
     serve: {
       ...commonExitCodes,

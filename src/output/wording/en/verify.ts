@@ -35,10 +35,10 @@ export const verify = {
     `Running ${schedules(count)}. A schedule is one test run of the same inputs with an injected fault, a backlog or a race. In an id such as 1a, the number identifies the side effect. The final state must match a fault-free run of the inputs in some order.`,
   plannedBriefly: (changes: number, count: number) =>
     `The baseline has ${pluralize(changes, 'side effect')}. Running ${schedules(count)} (test runs with faults).`,
-  listed: (count: number) => `${schedules(count)}, grouped by type. Pass ids or type names to --replay.`,
+  listed: (count: number) => `${schedules(count)}, grouped by kind. Pass ids or kinds to --replay.`,
   noFailures: 'Nothing failed last time, so all schedules will run.',
   parts: {
-    quick: 'This was a quick run with one schedule of each type. Run all schedules before you rely on a pass.',
+    quick: 'This was a quick run with one schedule of each kind. Run all schedules before you rely on a pass.',
     failed:
       'This run covered only the schedules that failed last time and new schedules of the same types. Run all schedules before you rely on a pass.',
   },
