@@ -12,6 +12,15 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Rejects objects such as a Map, a URL or a promise. They have no keys, so they would pass for an empty object. */
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return isObject(value) && ['Object', 'Module'].includes(typeTag(value));
+}
+
+function typeTag(value: object): string {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
 /** Avoids `instanceof`, because a test environment may replace the global `URL`. */
 export function isFileUrl(value: unknown): value is URL {
   return isObject(value) && value.protocol === 'file:';
@@ -26,6 +35,7 @@ function describeValue(value: unknown): string {
   if (value === null || ['undefined', 'number', 'boolean'].includes(typeof value)) return String(value);
   if (!isObject(value)) return Array.isArray(value) ? 'an array' : `a ${typeof value}`;
   if ('href' in value) return 'a URL object';
+  if (!isRecord(value)) return `an instance of ${escapeControlChars(typeTag(value))}`;
   const keys = escapeControlChars(Object.keys(value).slice(0, 5).join(', '));
   return keys === '' ? 'an object' : `{ ${keys} }`;
 }
@@ -93,7 +103,7 @@ export function checkOptions<Options>(
   checks: OptionChecks<Options>,
   onUnknown: (name: string, known: readonly string[]) => void = rejectUnknownOption,
 ): void {
-  if (!isObject(options)) throw wrongType('options', 'an object', options);
+  if (!isRecord(options)) throw wrongType('options', 'an object', options);
   const known = Object.keys(checks);
   for (const name of Object.keys(options)) if (!known.includes(name)) onUnknown(name, known);
   for (const [name, check] of Object.entries<Check>(checks))

@@ -11,6 +11,7 @@ test.each([
   [{ text: '' }, `${sources} { text }`],
   [new URL('data:,id'), `${sources} a URL object`],
   [{ yaml: 1 }, 'TypeError: scenario.yaml must be a string, but it is 1'],
+  [{ yaml: Buffer.from('id') }, 'TypeError: scenario.yaml must be a string, but it is an instance of Uint8Array'],
   [{ yaml: '', variant: 'inbox' }, 'TypeError: scenario must be { yaml }, but it is { yaml, variant }'],
 ])('the scenario %j is rejected', async (source, message) => {
   for (const call of [runScenario, exploreScenario, validateScenario])
@@ -37,7 +38,10 @@ test.each([
     'RangeError: crashes must be at most maxFaults (1), because a crash counts as a fault',
   ],
   [{ postgres: 'user=me password=secret' }, `RangeError: ${servers}`],
-  [{ signal: new AbortController() }, 'TypeError: signal must be an AbortSignal, but it is an object'],
+  [
+    { signal: new AbortController() },
+    'TypeError: signal must be an AbortSignal, but it is an instance of AbortController',
+  ],
 ])('exploreScenario rejects %j', async (options, message) => {
   expect(await errorOf(exploreScenario('duplicate-900', options as never))).toBe(message);
 });
@@ -55,6 +59,13 @@ test.each([
   ],
 ])('verifyService rejects %j', async (options, message) => {
   expect(await errorOf(verifyService('service.yaml', options as never))).toBe(message);
+});
+
+test('a signal in place of the options is rejected, not ignored', async () => {
+  for (const call of [exploreScenario, validateScenario, verifyService])
+    expect(await errorOf(call('missing.yaml', AbortSignal.abort() as never))).toBe(
+      'TypeError: options must be an object, but it is an instance of AbortSignal',
+    );
 });
 
 test('verifyService never takes its argument for a command', { tags: 'posix' }, async () => {

@@ -1,12 +1,12 @@
 // Argument checks that return the value with its type, for arguments that are converted while they are checked.
 
 import { escapeControlChars } from '../../common/text/visible.js';
-import { checkOptions, choiceCheck, integerCheck, isObject, wrongType } from '../arguments.js';
+import { checkOptions, choiceCheck, integerCheck, isRecord, wrongType } from '../arguments.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 export function checkObject(name: string, value: unknown, expected = 'an object'): Fields {
-  if (!isObject(value)) throw wrongType(name, expected, value);
+  if (!isRecord(value)) throw wrongType(name, expected, value);
   return value;
 }
 

@@ -128,6 +128,17 @@ test('a timeout says what happened instead', async () => {
   await expect(`${errors.join('\n\n')}\n`).toMatchFileSnapshot('timeouts.txt');
 });
 
+test('a Map or a promise is rejected, not read as an empty object', async () => {
+  const { kafka } = await start();
+  const map = new Map([['a', 'b']]) as never;
+  await expect(startKafka({ topics: map })).rejects.toThrow(/^topics must be .* an instance of Map$/);
+  await expect(startKafka({ config: map })).rejects.toThrow(/^config must be .* an instance of Map$/);
+  await expect(startKafka(Promise.resolve({}) as never)).rejects.toThrow(/^options must be .* an instance of Promise$/);
+  await expect(kafka.produce('orders', { value: 'a', headers: map })).rejects.toThrow('record.headers must be');
+  await kafka.produce('orders', { value: 'b', headers: Object.assign(Object.create(null), { h: 'c' }) });
+  expect(kafka.records('orders')).toMatchObject([{ value: 'b', headers: { h: 'c' } }]);
+});
+
 test('close() rejects waits, discards held requests and frees the port', async () => {
   const { kafka, client, port } = await start();
   await expect(startKafka({ port })).rejects.toThrow(

@@ -57,6 +57,7 @@ test('close() drops the database and its role, even while a commit is held', { t
 
 test.each([
   ['mysql://a:secret@b', /^TypeError: options must/],
+  [new URL('mysql://a:secret@b'), /^TypeError: options must/],
   [{ server: 'mysql://a:secret@b' }, /^RangeError: server must/],
 ])('the error for %j omits the password', async (options, expected) => {
   const error = await startPostgres(options as never).catch(String);
