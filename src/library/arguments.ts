@@ -110,8 +110,12 @@ export function checkOptions<Options>(
     if (options[name] !== undefined) check(options[name], name);
 }
 
-function rejectUnknownOption(name: string, known: readonly string[]): never {
+/** `parent` names the argument that contains the option, unless that is the options object itself. */
+export function rejectUnknownOption(name: string, known: readonly string[], parent = 'options'): never {
   const near = findSimilarNames(name, known);
   const hint = near.length > 0 ? ` (did you mean ${near.join(' or ')}?)` : '';
-  throw new TypeError(`there is no option "${escapeControlChars(name)}"${hint}; the options are ${known.join(', ')}`);
+  const place = parent === 'options' ? '' : ` in ${parent}`;
+  throw new TypeError(
+    `there is no option "${escapeControlChars(name)}"${place}${hint}; the options are ${known.join(', ')}`,
+  );
 }

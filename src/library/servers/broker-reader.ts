@@ -65,6 +65,14 @@ export class BrokerReader {
     return this.#topics.has(topic) ? [] : [describeMissing('topic', topic, [...this.#topics])];
   }
 
+  describeMissingPartition(topic: string, partition = 0): string[] {
+    if (!this.#topics.has(topic)) return this.describeMissingTopic(topic);
+    const count = this.logs(topic).length;
+    if (partition < count) return [];
+    const existing = `The topic "${topic}" has ${pluralize(count, 'partition')}, numbered from 0.`;
+    return [`Partition ${partition} does not exist. ${existing}`];
+  }
+
   describeRecords(topic: string): string[] {
     if (!this.#topics.has(topic)) return this.describeMissingTopic(topic);
     const logs = this.logs(topic);

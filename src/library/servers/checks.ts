@@ -1,7 +1,7 @@
 // Argument checks that return the value with its type, for arguments that are converted while they are checked.
 
 import { escapeControlChars } from '../../common/text/visible.js';
-import { checkOptions, choiceCheck, integerCheck, isRecord, wrongType } from '../arguments.js';
+import { choiceCheck, integerCheck, isRecord, rejectUnknownOption, wrongType } from '../arguments.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -13,7 +13,7 @@ export function checkObject(name: string, value: unknown, expected = 'an object'
 /** Accepts an object that has no keys other than `known`. */
 export function checkFields(name: string, value: unknown, known: readonly string[]): Fields {
   const fields = checkObject(name, value, known.length > 4 ? 'an object' : `an object with { ${known.join(', ')} }`);
-  checkOptions(fields, Object.fromEntries(known.map((key) => [key, () => {}])));
+  for (const key of Object.keys(fields)) if (!known.includes(key)) rejectUnknownOption(key, known, name);
   return fields;
 }
 
@@ -24,6 +24,11 @@ export function checkString(name: string, value: unknown): string {
 
 export function checkInteger(name: string, value: unknown, min: number, max = 2 ** 31 - 1): number {
   integerCheck(min, max)(value, name);
+  return value as number;
+}
+
+export function checkMilliseconds(name: string, value: unknown, max = 2 ** 31 - 1): number {
+  integerCheck(1, max, 'milliseconds')(value, name);
   return value as number;
 }
 

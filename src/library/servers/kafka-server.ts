@@ -29,8 +29,8 @@ export async function createKafkaServer(options: KafkaOptions): Promise<KafkaSer
   });
   const injector: FaultInjector<FaultRule, RequestSummary> = new FaultInjector(port.faults, monitor, {
     describeRequest,
-    describeServer: ({ operation, group, topic }) => [
-      ...(topic === undefined ? [] : reader.describeMissingTopic(topic)),
+    describeServer: ({ operation, group, topic, partition }) => [
+      ...(topic === undefined ? [] : reader.describeMissingPartition(topic, partition)),
       ...(['fetch', 'commit-offset', 'join', 'leave'].includes(operation) ? reader.describeGroups(group, topic) : []),
     ],
   });

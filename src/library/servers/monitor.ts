@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { escapeControlChars } from '../../common/text/visible.js';
-import { checkInteger } from './checks.js';
+import { checkMilliseconds } from './checks.js';
 
 const defaultTimeout = 10_000;
 const pollMilliseconds = 2;
@@ -23,7 +23,7 @@ export class Monitor {
   #isClosed = false;
 
   constructor(waitTimeout: unknown = defaultTimeout) {
-    this.#timeout = checkInteger('waitTimeout', waitTimeout, 1);
+    this.#timeout = checkMilliseconds('waitTimeout', waitTimeout);
   }
 
   addProblem(text: string): void {
@@ -44,7 +44,7 @@ export class Monitor {
 
   /** Polls, because a check after every event would slow down a busy server. */
   async wait({ goal, timeout = this.#timeout, isDone, describe }: Wait): Promise<void> {
-    const deadline = performance.now() + checkInteger('timeout', timeout, 1);
+    const deadline = performance.now() + checkMilliseconds('timeout', timeout);
     const explain = (summary: string) => [summary, ...describe(), ...this.#problems].map(escapeControlChars).join('\n');
     while (!isDone()) {
       if (this.#isClosed) throw new Error(explain(`The server was closed while waiting for ${goal}.`));

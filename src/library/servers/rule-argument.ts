@@ -8,7 +8,15 @@ import { injectableErrors } from '../../servers/kafka/errors.js';
 import type { WireFault } from '../../servers/wire/armed-faults.js';
 import type { FaultRule } from '../../servers/wire/kafka/faults/fault-rule.js';
 import type { CommitRule } from '../../servers/wire/postgres-proxy/commit-rule.js';
-import { checkChoice, checkFields, checkInteger, checkObject, checkString, invalidArgument } from './checks.js';
+import {
+  checkChoice,
+  checkFields,
+  checkInteger,
+  checkMilliseconds,
+  checkObject,
+  checkString,
+  invalidArgument,
+} from './checks.js';
 import {
   conditionForms,
   errorSqlState,
@@ -22,13 +30,7 @@ import {
 
 type Operation = ServeRule['operation'];
 
-const faultOptions = {
-  'lost-request': [],
-  'lost-reply': [],
-  error: ['code'],
-  delay: ['duration'],
-  'late-reply': ['duration'],
-};
+const faultsByOption = { code: ['error'], duration: ['delay', 'late-reply'] };
 
 export function readKafkaRule(given: unknown): FaultRule {
   const operations = OPERATIONS.filter((each) => each !== 'commit');
@@ -55,7 +57,13 @@ function readRuleObject(given: Readonly<Record<string, unknown>>, operations: re
   const operation = checkChoice('rule.operation', given.operation, operations);
   const kind = checkChoice('rule.fault', given.fault, LINK_FAULTS);
   const names = operation === 'commit' ? ['table'] : Object.keys(conditionForms[operation]);
-  checkFields('rule', given, ['operation', ...names, 'fault', ...faultOptions[kind], 'times']);
+  const faultOptions: string[] = [];
+  for (const [name, kinds] of Object.entries(faultsByOption)) {
+    if (kinds.includes(kind)) faultOptions.push(name);
+    else if (name in given)
+      throw new TypeError(`rule.${name} applies only to ${kinds.join(' and ')}, but rule.fault is "${kind}"`);
+  }
+  checkFields(`a rule for ${operation}`, given, ['operation', ...names, 'fault', ...faultOptions, 'times']);
   const conditions = names
     .filter((name) => given[name] !== undefined)
     .map((name) => [name, readCondition(name, given[name])]);
@@ -81,7 +89,7 @@ function readFault(
 ): WireFault<string> {
   if (kind === 'delay' || kind === 'late-reply') {
     const milliseconds =
-      duration === undefined ? null : checkInteger('rule.duration', duration, 1, maxHoldMilliseconds);
+      duration === undefined ? null : checkMilliseconds('rule.duration', duration, maxHoldMilliseconds);
     return { kind, milliseconds };
   }
   if (kind !== 'error') return { kind };

@@ -128,6 +128,16 @@ test('a timeout says what happened instead', async () => {
   await expect(`${errors.join('\n\n')}\n`).toMatchFileSnapshot('timeouts.txt');
 });
 
+test('a timeout says that the partition of a rule does not exist', async () => {
+  const { kafka } = await start({ topics: { orders: { partitions: 2 } } });
+  const explain = (rule: string) => kafka.inject(rule).fired(now).catch(String);
+  expect(await explain('produce to orders partition 2: delay')).toContain(
+    'Partition 2 does not exist. The topic "orders" has 2 partitions, numbered from 0.',
+  );
+  expect(await explain('produce to orders partition 1: delay')).not.toContain('does not exist');
+  expect(await explain('produce to order partition 2: delay')).not.toContain('Partition 2');
+});
+
 test('a Map or a promise is rejected, not read as an empty object', async () => {
   const { kafka } = await start();
   const map = new Map([['a', 'b']]) as never;
@@ -165,9 +175,13 @@ test('a bad argument is named, with the valid choices', async () => {
   const calls = [
     ...each(startKafka, [null, { topic: {} }, { topics: ['a'] }, { topics: { a: 3 } }, { topics: { 'a b': {} } }]),
     ...each(startKafka, [{ topics: { a: { partitions: 0 } } }, { config: { 'num.partitions': 0 } }]),
+    ...each(startKafka, [{ topics: { a: { numPartitions: 2 } } }]),
     ...each(startKafka, [{ port: '9092' }, { waitTimeout: 0 }]),
     ...each(kafka.inject, [undefined, 'commit: delay', 'produce: lost', { operation: 'join' }]),
     () => kafka.inject({ operation: 'join', fault: 'delay', topic: 'a' } as never),
+    () => kafka.inject({ operation: 'join', fault: 'lost-reply', duration: 5 } as never),
+    () => kafka.inject({ operation: 'join', fault: 'delay', code: 'X' } as never),
+    () => kafka.inject({ operation: 'join', fault: 'delay', duration: '5s' as never }),
     () => kafka.inject({ operation: 'leave', fault: 'error', code: 'X' }),
     () => kafka.inject('join: delay 2 times').fired({ times: 3 }),
     () => kafka.inject('join: delay').release(),
