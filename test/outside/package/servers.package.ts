@@ -53,12 +53,30 @@ describe.concurrent('the servers work in', () => {
   test('pytest', async () => {
     const author = extractExamples('python', ['conftest.py', 'test_orders.py']);
     await author.run('python3 -m venv .venv && .venv/bin/pip install --no-compile "pytest<10" "confluent-kafka<3"');
-    expect(await author.run('.venv/bin/pytest')).toContain('1 passed');
+    author.write(
+      'test_fixture.py',
+      `import subprocess, pytest
+from conftest import Sim
+
+def test_database_url(sim):
+    assert sim.database_url is None
+
+def test_timeout(sim):
+    with pytest.raises(AssertionError, match="no fault event.*topic orders is created"):
+        sim.wait("fault", timeout=3)
+
+def test_exit():
+    with pytest.raises(AssertionError, match="no ready event.*exited"):
+        Sim(subprocess.Popen(["inbox-sim", "serve", "--topic", "a:0"], stdout=subprocess.PIPE))
+`,
+    );
+    expect(await author.run('.venv/bin/pytest')).toContain('4 passed');
   });
 
   test('go test', async () => {
     const author = extractExamples('go', ['sim_test.go', 'orders_test.go']);
     for (const name of ['go.mod', 'go.sum']) author.write(name, readText(`examples/service-go/${name}`));
+    author.write('url_test.go', 'package shop\n\nvar _ string = Sim{}.DatabaseURL\n');
     expect(await author.run('go test -v')).toContain('--- PASS: TestRetryIsDeduplicated');
   });
 
