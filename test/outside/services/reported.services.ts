@@ -1,4 +1,4 @@
-// Forty bugs from public reports, each with a fixed version. reported/README.md explains how they were chosen.
+// Bugs from public reports, each with a fixed version. reported/README.md explains how they were chosen.
 
 import { execSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -28,7 +28,7 @@ const folders = globSync('[0-9]*', { cwd: root, onlyDirectories: true, expandDir
 /**
  * verify does not identify these bugs, or stops with a setup error. docs/reference/verify.md lists their categories.
  */
-const missed = ['02', '20'];
+const missed = ['02', '20', '42', '45', '49', '50', '51', '52'];
 
 beforeAll(() => {
   if (folders.length === 0) return;
@@ -60,7 +60,7 @@ async function verdictOf(folder: string, file: string) {
 
 for (const folder of isBuildOnly ? [] : folders) {
   const isMissed = missed.some((number) => folder.startsWith(number));
-  test.concurrent(`${folder} is ${isMissed ? 'missed' : 'found'}, and its twin does not fail`, async () => {
+  test.concurrent(`${folder} is ${isMissed ? 'missed' : 'found'}, and its fixed version does not fail`, async () => {
     const [wrong, right] = [await verdictOf(folder, 'wrong.yaml'), await verdictOf(folder, 'right.yaml')];
     const isFound = wrong.code === 1 || wrong.warnings.some((line) => !right.warnings.includes(line));
     expect(isFound, wrong.report).toBe(!isMissed);
