@@ -94,7 +94,7 @@ async function runInputs(
   const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));
   const longestPause = Math.max(
     isSecond ? 0 : await awaitLastRecords(harness, checkpoints),
-    await watchTail(harness, tail),
+    await watchTail(harness, tail, tablesWrittenByInputs(checkpoints)),
   );
   if (resources.service.processes.length > 1 && tail > 0 && mayLackRelay(journal.kafka)) await awaitRelay(harness);
   const exit = journal.exits[exitsAtStart];
@@ -213,15 +213,12 @@ async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoi
  */
 async function findStartupWrites(
   harness: Harness,
-  [first, ...later]: readonly Checkpoint[],
+  checkpoints: readonly Checkpoint[],
   quietTime: number,
 ): Promise<string[]> {
   const { journal, service } = harness;
-  const writtenByInput = tablesWritten(
-    later.flatMap(({ changes }) => changes),
-    1,
-  );
-  const candidates = (first?.state.tables ?? []).filter(
+  const writtenByInput = tablesWrittenByInputs(checkpoints);
+  const candidates = (checkpoints[0]?.state.tables ?? []).filter(
     ({ name, rows }) => rows.length > 0 && !writtenByInput.includes(name),
   );
   if (candidates.length === 0 || journal.lags().length > 0) return [];
@@ -234,6 +231,11 @@ async function findStartupWrites(
   await harness.pause(Math.min(quietTime, timing.reread));
   const changed = changedTables(harness.checker, before, await harness.state());
   return candidates.map(({ name }) => name).filter((name) => changed.includes(name));
+}
+
+function tablesWrittenByInputs(checkpoints: readonly Checkpoint[]): string[] {
+  const changes = checkpoints.slice(1).flatMap((checkpoint) => checkpoint.changes);
+  return tablesWritten(changes, 1);
 }
 
 export function changedTables(checker: StateChecker, before: State, after: State): string[] {

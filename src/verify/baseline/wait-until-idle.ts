@@ -5,6 +5,7 @@ import type { Harness } from '../harness/harness.js';
 import type { Lag } from '../harness/kafka-view.js';
 import { type Checkpoint, extractCommits, isBaselineLag } from '../model/checkpoint.js';
 import { CannotVerify } from '../model/setup-error.js';
+import { referencedTables } from '../model/statement.js';
 import { timing } from '../model/timing.js';
 import { neverIdleError } from './baseline-checks.js';
 
@@ -65,10 +66,12 @@ export async function waitForCheckpoint(
   }
 }
 
-export async function watchTail(harness: Harness, tail: number): Promise<number> {
+/** Observes the service after its last input, and returns the longest pause before a state change or a poll. */
+export async function watchTail(harness: Harness, tail: number, inputTables: readonly string[]): Promise<number> {
   const { journal } = harness;
   const end = harness.now + tail;
   let [longest, activeAt, state] = [0, journal.activeAt, await harness.state()];
+  const earlier = new Map(journal.statements);
   journal.statements.clear();
   while (harness.now < end) {
     await harness.pause();
@@ -80,7 +83,13 @@ export async function watchTail(harness: Harness, tail: number): Promise<number>
     }
     state = next;
   }
-  return Math.max(longest, ...journal.statementTimesFor(state.tables).map(({ longestPause }) => longestPause));
+  const pauses = journal.statementTimesFor(state.tables).map(({ longestPause }) => longestPause);
+  // A slow relay may poll only once in the tail, after its previous poll happened to send all the events.
+  const singlePollPauses = [...journal.statements].flatMap(([shape, { last, longestPause }]) => {
+    const pause = last - (earlier.get(shape)?.last ?? last);
+    return longestPause === 0 && pause <= tail && referencedTables(shape, inputTables).length > 0 ? pause : [];
+  });
+  return Math.max(longest, ...pauses, ...singlePollPauses);
 }
 
 export function tablesWritten(changes: Checkpoint['changes'], times: number): string[] {
