@@ -19,6 +19,8 @@ interface RecoveryOptions {
   readonly waiting: RecoveryWait;
   readonly waitsBeforeRestart: boolean;
   hasFired(): boolean;
+  /** When a fault last hit, on the `Clock`. */
+  lastFaultAt(): number;
   /** Called if the state still differs after the restart. */
   onRecoveryWait(candidate: UnconfirmedFinding): void;
   /** Called with a difference that went away only after the restart. */
@@ -37,7 +39,7 @@ export async function runRecoveryStages(goal: Goal, before: State, options: Reco
 
   const currentFinding = async () => buildFinding(goal, before, await goal.harness.state(), false);
   const stalled = await currentFinding();
-  const aging = new Aging(goal);
+  const aging = new Aging(goal, options.lastFaultAt);
   const advanceAging = async () => (hasFired() ? aging.advance() : undefined);
   const conclude = async (result: RecoveryResult) => {
     if (typeof result === 'object') return reviewAgedFinding(aging, goal, { before, stalled, candidate: result });

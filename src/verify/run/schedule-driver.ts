@@ -138,6 +138,7 @@ export abstract class ScheduleDriver {
       waiting: context.waitingAt(goal.input),
       waitsBeforeRestart: this.waitsBeforeRestart,
       hasFired: () => this.hasFired,
+      lastFaultAt: () => this.faults?.lastHitAt ?? 0,
       onRecoveryWait: (each) => this.hasFired && !isExcused(each) && this.onUnconfirmed(this.refineDiagnosis(each)),
       onFixedByRestart: (finding) => {
         this.fixedByRestart ??= finding;

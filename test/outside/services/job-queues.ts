@@ -46,8 +46,8 @@ export const jobQueues: Readonly<Record<string, TestedService>> = {
   gue: gue(),
   'gue-swallows': { ...gue(swallowInGo('gue/main.go')), ...losesEvent, flags: ['--replay', '3d'] },
   'pg-boss': withSetting('pg-boss', 'maintenanceIntervalSeconds: 2'),
-  // Each abandoned job waits two minutes for the sweeper.
-  'pg-boss-defaults': { ...onNode('pg-boss'), flags: ['--replay', '2a,2c,4d'] },
+  // Each abandoned job waits two minutes for the sweeper, whose own write fails in 3d+1d.
+  'pg-boss-defaults': { ...onNode('pg-boss'), flags: ['--replay', '2a,2c,4d,3d+1d'] },
   'pg-boss-swallows': { ...onNode('pg-boss', swallow), ...losesEvent },
   graphile: withSetting('graphile-worker', 'minResetLockedInterval: 2000, maxResetLockedInterval: 2000'),
   'graphile-swallows': { ...onNode('graphile-worker', swallow), ...losesEvent },

@@ -3,7 +3,7 @@ import { groupBy } from '../../compare/groups.js';
 import { type AgingProblem, columnNames, type StoredTime, type TimeMove } from '../../model/aging.js';
 import type { State } from '../../model/state.js';
 import type { Goal } from '../goal.js';
-import { findExpiryChecks } from './expiry-checks.js';
+import { findExpiryChecks, isStillToCome } from './expiry-checks.js';
 import { collectBaselineValues, parseTimes, planMoves, withoutAging } from './stored-times.js';
 import { findWaitingTimes, type WaitingTime } from './waiting-times.js';
 
@@ -28,7 +28,10 @@ export class Aging {
   #waiting: readonly WaitingTime[] = [];
   #inspected: State | null = null;
 
-  constructor(private readonly goal: Goal) {
+  constructor(
+    private readonly goal: Goal,
+    readonly lastFaultAt: () => number,
+  ) {
     this.#baselineValues = collectBaselineValues(goal.baseline.runs[0]);
   }
 
@@ -125,18 +128,16 @@ export class Aging {
     journal.add({ kind: 'aged', columns: columnNames(times) });
   }
 
-  /** Whether an expiry check is still to come. If a frequent one no longer runs, its loop has died instead. */
   #awaitsSweeper(time: AgedTime): boolean {
     const { harness, baseline } = this.goal;
     const { statements, timeline } = harness.journal;
-    // After a restart, the pause between two executions says nothing about the sweeper's interval.
     const hasRestarted = timeline.some(({ kind }) => kind === 'service' || kind === 'exited');
-    return findExpiryChecks(statements, time).some(({ shape, last, longestPause }) => {
-      const isOverdue = !hasRestarted && longestPause > 0 && harness.now - last > 2 * longestPause;
+    const history = { now: harness.now, movedAt: time.movedAt, lastFaultAt: this.lastFaultAt(), hasRestarted };
+    return findExpiryChecks(statements, time).some(({ shape, ...times }) => {
       const runsWithInput = baseline.runs.every(({ checkpoints }) =>
         checkpoints.slice(1).some((checkpoint) => checkpoint.statements.some((each) => each.shape === shape)),
       );
-      return last < time.movedAt && !isOverdue && !runsWithInput;
+      return isStillToCome(times, history) && !runsWithInput;
     });
   }
 }

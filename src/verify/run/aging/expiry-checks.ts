@@ -43,3 +43,24 @@ export function findExpiryChecks(statements: Journal['statements'], { table, col
     return isCheck ? [{ shape, ...times }] : [];
   });
 }
+
+/** The times come from the `Clock`. */
+interface AgingHistory {
+  readonly now: number;
+  readonly movedAt: number;
+  readonly lastFaultAt: number;
+  readonly hasRestarted: boolean;
+}
+
+/**
+ * Whether an expiry check has yet to get a fair chance at an aged value. A run before the last fault does not count,
+ * because the fault may have rejected its write. If a frequent check no longer runs, its loop has died instead.
+ */
+export function isStillToCome(
+  { last, longestPause }: { readonly last: number; readonly longestPause: number },
+  { now, movedAt, lastFaultAt, hasRestarted }: AgingHistory,
+): boolean {
+  // After a restart, the pause between two executions says nothing about the sweeper's interval.
+  const isOverdue = !hasRestarted && longestPause > 0 && now - last > 2 * longestPause;
+  return last < Math.max(movedAt, lastFaultAt) && !isOverdue;
+}

@@ -26,7 +26,9 @@ export async function ageAndWaitForRecovery(
   const { journal, service } = harness;
   const sweeperDeadline = () => journal.observedTime + sweeperTimeouts * service.recoveryTimeout;
   const lastRestart = () => journal.timeline.findLast((each) => each.kind === 'service' && each.what === 'restarted');
-  let [earliest, restart] = [sweeperDeadline(), lastRestart()];
+  let earliest = sweeperDeadline();
+  let restart = lastRestart();
+  let faultAt = aging.lastFaultAt();
   const quietLimit = Math.max(service.recoveryTimeout, goal.stallTimeout);
   const latest = earliest + maxRecoveryTimeouts * quietLimit;
   const timeLeft = () => {
@@ -35,8 +37,12 @@ export async function ageAndWaitForRecovery(
   };
   waiting.onWaitStart(() => harness.now + timeLeft());
   for (; timeLeft() > 0; await harness.pause(recoveryPoll)) {
-    // A kill that fires during this wait resets the sweeper's timer.
-    if (lastRestart() !== restart) [earliest, restart] = [sweeperDeadline(), lastRestart()];
+    // A kill during this wait resets the sweeper's timer, and an error may waste one of its runs.
+    if (lastRestart() !== restart || aging.lastFaultAt() !== faultAt) {
+      earliest = sweeperDeadline();
+      restart = lastRestart();
+      faultAt = aging.lastFaultAt();
+    }
     await aging.advance();
     if ((await goal.match()) !== 'stalled') return goal.reach(baseline.quietTime);
     const isDone = !aging.hasWaitingWork && journal.idleFor >= goal.stallTimeout;

@@ -20,7 +20,7 @@ export class FaultSequence {
   }
 
   get lastHitAt(): number {
-    return this.#armed[0]?.lastHitAt ?? 0;
+    return Math.max(0, ...this.#armed.map(({ lastHitAt }) => lastHitAt));
   }
 
   get isBusy(): boolean {
