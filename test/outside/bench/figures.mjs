@@ -1,7 +1,7 @@
 // The figures of README.md. One measurement can give several figures.
 
 const time = (name, limit) => ({ name, unit: 'ms', limit });
-/** It is mostly the timers of a service, which no machine makes faster. So its limit is in seconds. */
+/** Its limit is in seconds instead of a ratio. */
 const wait = (name, seconds) => ({ name, unit: 'ms', seconds });
 const memory = (name, limit) => ({ name, unit: 'MiB', limit });
 
@@ -99,17 +99,21 @@ export const measurements = [
     needs: 'quick',
     seconds: 300,
     figures: [
-      ...[wait('verify', 90), wait('verify-quick', 30), wait('verify-suspicion', 15), wait('verify-finding', 15)],
-      time('verify-wrong', 1),
+      time('verify', 1.3),
+      time('verify-quick', 0.5),
+      time('verify-slow-poll', 2),
+      time('verify-wrong'),
+      time('verify-failed', 2),
+      time('verify-estimate', 2),
     ],
   },
-  { file: 'verify.mjs', run: 'verifyIsolated', needs: 'quick', seconds: 240, figures: [wait('verify-isolated', 240)] },
+  { file: 'verify.mjs', run: 'verifyKafkajs', needs: 'quick', seconds: 100, figures: [time('kafkajs-quick', 0.5)] },
   {
     file: 'verify.mjs',
     run: 'verifySpring',
     needs: 'quick',
     seconds: 300,
-    figures: [time('spring-verify', 40), time('spring-quick', 10)],
+    figures: [time('spring-verify', 1.3), time('spring-quick', 0.5)],
   },
 ];
 
@@ -125,7 +129,7 @@ export const notInShort = [
   'serveStart',
   'serveRecords',
   'verifyGo',
-  'verifyIsolated',
+  'verifyKafkajs',
   'verifySpring',
 ];
 

@@ -1,18 +1,19 @@
-// `inbox-sim verify` on the example services, each beside its own clean runs or its own start.
+// `inbox-sim verify` on the example services and on a small kafkajs consumer.
 import { execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { temporaryFolder } from './checkouts.mjs';
-import { bin, median, pathOf } from './process.mjs';
+import { benchFolder, buildCommit, root, temporaryFolder } from './checkouts.mjs';
 
-const patience = 70_000;
+/** Release 0.4.0, to which the limits refer. */
+const referenceCommit = 'fb89b83';
+/** Estimates are rounded up to 5 s, so those for the last seconds of a run say nothing about accuracy. */
+const shortestEstimate = 10_000;
 
-/** A built copy of an example. Each edit is a file, a text in it, and what replaces that. */
-function built(example, build, edits) {
-  const folder = temporaryFolder();
-  cpSync(pathOf(`../../../examples/${example}`), folder, { recursive: true });
+/** Builds a copy of a checkout's example. Each edit is a file, a text in it, and its replacement. */
+function buildExample(checkout, example, command, edits = [], folder = temporaryFolder()) {
+  cpSync(join(checkout, 'examples', example), folder, { recursive: true });
   for (const [file, from, to] of edits) {
     const text = readFileSync(join(folder, file), 'utf8');
     if (!text.includes(from)) throw new Error(`${file} no longer has ${from}`);
@@ -21,81 +22,90 @@ function built(example, build, edits) {
       text.replace(from, () => to),
     );
   }
-  execSync(build, { cwd: folder, stdio: ['ignore', 2, 2] });
-  return folder;
+  execSync(command, { cwd: folder, stdio: ['ignore', 2, 2] });
+  return { checkout, folder };
 }
 
-const goService = (seconds, ...edits) =>
-  built('service-go', 'go build -o bin/shop', [
-    ['relay.go', '"log/slog"', '"log/slog"\n\t"time"'],
-    ['relay.go', 'for wait(ctx) {', `for tick := time.Tick(${seconds} * time.Second); ctx.Err() == nil; <-tick {`],
-    ...edits,
-  ]);
+const buildGo = (checkout, edits, folder) =>
+  buildExample(checkout, 'service-go', 'go build -o bin/shop', edits, folder);
+const buildSpring = (checkout) => buildExample(checkout, 'service-spring', 'mvn -q -B package');
 
-/** The milliseconds until the clean runs have ended, until the first sign of a bug, the first finding, and the end. */
-async function verify(folder, exitCode, ...flags) {
-  const [begun, times, lines] = [performance.now(), {}, []];
+const pollEvery = (seconds) => [
+  ['relay.go', '"log/slog"', '"log/slog"\n\t"time"'],
+  ['relay.go', 'for wait(ctx) {', `for tick := time.Tick(${seconds} * time.Second); ctx.Err() == nil; <-tick {`],
+];
+const ignoreInbox = ['payments.go', 'if err != nil || inserted.RowsAffected() == 0 {', 'if _ = inserted; err != nil {'];
+
+/** Returns the times of the baseline and of the whole run, and each printed estimate with the time that was really left. */
+async function verify({ checkout, folder }, exitCode, ...flags) {
+  const startedAt = performance.now();
   const env = { ...process.env, XDG_STATE_HOME: folder };
-  const args = [bin, 'verify', 'service.yaml', '--yes', '--lang', 'en', ...flags];
-  const child = spawn(process.execPath, args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'ignore'] });
-  // "The input causes" is the wording of 0.4.0, for --against.
-  const marks = { clean: /^(?:The baseline has|The input causes)/, sign: /^[○✗] /, finding: /^✗ / };
-  createInterface(child.stdout).on('line', (line) => {
-    lines.push(line);
-    for (const [name, mark] of Object.entries(marks)) if (mark.test(line)) times[name] ??= performance.now() - begun;
-  });
+  const args = [join(checkout, 'bin/inbox-sim.js'), 'verify', 'service.yaml', '--yes', '--lang', 'en', ...flags];
+  const child = spawn(process.execPath, args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const lines = [];
+  for (const stream of [child.stdout, child.stderr])
+    createInterface(stream).on('line', (text) => lines.push({ text, at: performance.now() - startedAt }));
   const [code] = await once(child, 'close');
-  if (code !== exitCode) throw new Error(`verify exited with ${code}:\n${lines.join('\n')}`);
-  return { ...times, whole: performance.now() - begun };
+  if (code !== exitCode) throw new Error(`verify exited with ${code}:\n${lines.map(({ text }) => text).join('\n')}`);
+  const whole = performance.now() - startedAt;
+  const estimates = lines.flatMap(({ text, at }) => {
+    const [, amount, unit] = /about (\d+) (s|min) left/.exec(text) ?? [];
+    return amount ? [[amount * (unit === 's' ? 1000 : 60_000), whole - at]] : [];
+  });
+  // "The input causes" is the wording of 0.4.0.
+  const baseline = lines.find(({ text }) => /^(?:The baseline has|The input causes)/.test(text))?.at;
+  return { baseline, whole, estimates };
 }
 
-/** The wrong twin does not look at the result of its inbox, and goes on after an error. */
-export function verifyGo({ repeat }) {
-  const right = goService(1);
-  const wrong = goService(
-    1,
-    ['payments.go', 'if err != nil || inserted.RowsAffected() == 0 {', 'if _ = inserted; err != nil {'],
-    ['payments.go', '\t\twait(ctx)\n', '\t\treturn true\n'],
-  );
+/** Returns the estimate and the real time, the larger first, for the estimate that is off by the largest factor. */
+function findWorstEstimate(runs) {
+  const pairs = runs.flatMap(({ estimates }) => estimates).map((pair) => [Math.max(...pair), Math.min(...pair)]);
+  return pairs
+    .filter(([larger]) => larger > shortestEstimate)
+    .reduce((worst, each) => (each[0] / each[1] > worst[0] / worst[1] ? each : worst), [1, 1]);
+}
+
+export function verifyGo({ repeat, isCompared }) {
+  const reference = isCompared ? null : buildGo(buildCommit(referenceCommit), pollEvery(1));
+  const correct = buildGo(root, pollEvery(1));
+  const slow = buildGo(root, pollEvery(5));
   return repeat(async () => {
-    const [all, quick, bugs] = [await verify(right, 0), await verify(right, 0, '--quick'), await verify(wrong, 1)];
+    const before = reference && (await verify(reference, 0));
+    const full = await verify(correct, 0);
+    const quick = await verify(correct, 0, '--quick');
+    const slowPoll = await verify(slow, 0);
+    const buggy = buildGo(root, [...pollEvery(1), ignoreInbox]);
+    const failing = await verify(buggy, 1);
+    const fixed = await verify(buildGo(root, pollEvery(1), buggy.folder), 0, '--failed');
     return {
-      verify: [all.whole, all.clean],
-      'verify-quick': [quick.whole, quick.clean],
-      'verify-suspicion': [bugs.sign - bugs.clean, bugs.clean],
-      'verify-finding': [bugs.finding - bugs.clean, bugs.clean],
-      'verify-wrong': [bugs.whole, all.whole + patience],
+      verify: [full.whole, before?.whole],
+      'verify-quick': [quick.whole, full.whole],
+      'verify-slow-poll': [slowPoll.whole, full.whole],
+      'verify-wrong': [failing.whole],
+      'verify-failed': [fixed.whole, before?.baseline],
+      'verify-estimate': findWorstEstimate([full, slowPoll, failing]),
     };
   });
 }
 
-export function verifyIsolated({ repeat }) {
-  const ports = 'isolate: true\npostgres: { port: 5432 }\nkafka: { port: 9092 }\n';
-  const folder = goService(
-    5,
-    ['service.yaml', 'shop: { run: ./bin/shop }', 'shop: { run: ./bin/shop, port: 8080 }'],
-    ['service.yaml', '\ninput:', `\n${ports}\ninput:`],
-  );
+export function verifyKafkajs({ repeat }) {
+  const consumer = { checkout: root, folder: temporaryFolder() };
+  cpSync(join(benchFolder, 'kafkajs-consumer'), consumer.folder, { recursive: true });
+  symlinkSync(join(root, 'node_modules'), join(consumer.folder, 'node_modules'));
   return repeat(async () => {
-    const { whole, clean } = await verify(folder, 0);
-    return { 'verify-isolated': [whole, clean] };
+    const full = await verify(consumer, 0);
+    const quick = await verify(consumer, 0, '--quick');
+    return { 'kafkajs-quick': [quick.whole, full.whole] };
   });
 }
 
-/** Spring tells how long it has taken to start. Here nothing runs beside it. */
-async function springStart(folder) {
-  const file = readFileSync(join(folder, 'service.yaml'), 'utf8');
-  writeFileSync(join(folder, 'service.yaml'), file.replace('shop.jar', 'shop.jar >>starts.log'));
-  await verify(folder, 0, '--list', '--workers', '1').finally(() => writeFileSync(join(folder, 'service.yaml'), file));
-  const seconds = readFileSync(join(folder, 'starts.log'), 'utf8').match(/(?<=process running for )[\d.]+/g);
-  return 1000 * median(seconds.map(Number));
-}
-
-export function verifySpring({ repeat }) {
-  const folder = built('service-spring', 'mvn -q -B package', []);
+export function verifySpring({ repeat, isCompared }) {
+  const reference = isCompared ? null : buildSpring(buildCommit(referenceCommit));
+  const service = buildSpring(root);
   return repeat(async () => {
-    const start = await springStart(folder);
-    const [all, quick] = [await verify(folder, 0), await verify(folder, 0, '--quick')];
-    return { 'spring-verify': [all.whole, start], 'spring-quick': [quick.whole, start] };
+    const before = reference && (await verify(reference, 0));
+    const full = await verify(service, 0);
+    const quick = await verify(service, 0, '--quick');
+    return { 'spring-verify': [full.whole, before?.whole], 'spring-quick': [quick.whole, full.whole] };
   });
 }
