@@ -14,12 +14,8 @@ const river: TestedService = {
 const gue = (...edits: NonNullable<TestedService['edits']>): TestedService => ({
   source,
   files: ['go.mod', 'go.sum', 'gue/main.go', 'gue/jobs.sql', 'schema.sql', 'service.yaml'],
-  edits: [
-    { file: 'service.yaml', from: './bin/river', to: './bin/gue' },
-    { file: 'service.yaml', from: './schema.sql', to: './schema.sql, ./gue/jobs.sql' },
-    ...edits,
-  ],
-  build: 'go build -o bin/gue ./gue',
+  edits: [{ file: 'service.yaml', from: './bin/river', to: './bin/gue' }, ...edits],
+  build: 'cat gue/jobs.sql >> schema.sql && go build -o bin/gue ./gue',
   findings: [],
 });
 
