@@ -20,7 +20,7 @@ describe('a consumer', { tags: 'slow' }, () => {
 
   describe.concurrent('that reads its topic', { timeout }, () => {
     test.each([
-      ['never-resumes', 'stuck', 'fetch-1'],
+      ['never-resumes', 'stuck not-resumed', 'fetch-1'],
       ['resets-to-latest', 'lost', 'retention-1'],
       ['one-batch', 'lost', 'long-backlog'],
       ['right', 'same', 'fetch-1 fetch-2 retention-1 long-backlog'],
