@@ -254,6 +254,16 @@ describe('the second argument', () => {
       warn.mockRestore();
     }
   });
+
+  test('with a signal in place of the options gives a warning', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    try {
+      await assertScenario('duplicate-900', AbortSignal.abort() as never);
+      expect(warn.mock.calls).toEqual([['The AbortSignal is ignored; pass it as { signal }.', 'InboxSimWarning']]);
+    } finally {
+      warn.mockRestore();
+    }
+  });
 });
 
 describe('limits', () => {

@@ -44,8 +44,12 @@ export const checkBoolean: Check = (value, name) => {
   if (typeof value !== 'boolean') throw wrongType(name, 'true or false', value);
 };
 
+export function isSignal(value: unknown): boolean {
+  return isObject(value) && typeof value.throwIfAborted === 'function';
+}
+
 export const checkSignal: Check = (value, name) => {
-  if (!isObject(value) || typeof value.throwIfAborted !== 'function') throw wrongType(name, 'an AbortSignal', value);
+  if (!isSignal(value)) throw wrongType(name, 'an AbortSignal', value);
 };
 
 export function stringCheck(expected: string, isValid: (text: string) => boolean = () => true): Check {

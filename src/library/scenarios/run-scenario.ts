@@ -9,7 +9,15 @@ import { escapeControlChars, escapeMultiline } from '../../common/text/visible.j
 import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { evidenceNotes } from '../../output/report/findings/evidence-notes.js';
 import { createCase, findVariantCase } from '../../simulator/suite/cases.js';
-import { type Check, checkOptions, checkPostgres, checkSignal, type OptionChecks, stringCheck } from '../arguments.js';
+import {
+  type Check,
+  checkOptions,
+  checkPostgres,
+  checkSignal,
+  isSignal,
+  type OptionChecks,
+  stringCheck,
+} from '../arguments.js';
 import type { ScenarioOptions, ScenarioResult, ScenarioSource } from '../types/scenario.js';
 import { withServer } from './scenario-server.js';
 import { withScenario } from './scenario-source.js';
@@ -35,6 +43,7 @@ export async function checkAndRun(source: ScenarioSource, given: ScenarioOptions
   // `ids.map(runScenario)` passes an index as the options, which earlier releases ignored.
   const options: ScenarioOptions = typeof given === 'string' ? { variant: given } : Object(given);
   checkOptions({ ...options }, scenarioChecks, warnOfUnknownOption);
+  if (isSignal(given)) platform.warn('The AbortSignal is ignored; pass it as { signal }.');
   // Steps without SQL never wait, so they would keep an abort from being noticed.
   if (options.signal) enableYielding(platform.host);
   return withScenario(source, (loaded) => run(loaded, options));
