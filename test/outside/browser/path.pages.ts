@@ -34,10 +34,15 @@ async function playPath(device: keyof typeof readers, lang: Language, stopCount:
   await student.press(page.locator('.start'));
   for (const { lesson, challenges, homework } of stops) {
     await page.waitForURL(`**/${lesson.id}.html*`);
-    const presses = await read(student);
-    console.log(`${device}-${lang} ${lesson.id}: ${presses} presses`);
-    expect.soft(presses, lesson.id).toBeLessThanOrEqual(25);
-    await student.press(student.action('next'));
+    const { branches } = loadFile(readScenario(lesson.id), lang).scenario;
+    const shown = branches.filter(({ isAlwaysShown }, index) => index === 0 || isAlwaysShown);
+    for (const index of shown.keys()) {
+      if (index > 0) await page.locator('[data-end]').waitFor({ state: 'detached' });
+      const presses = await read(student);
+      console.log(`${device}-${lang} ${lesson.id}: ${presses} presses`);
+      expect.soft(presses, lesson.id).toBeLessThanOrEqual(25);
+      await student.press(student.action('next'));
+    }
     for (const { id } of challenges) {
       await page.waitForURL(`**/${id}.html*`);
       await play(student, id, lang);
