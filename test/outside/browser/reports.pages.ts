@@ -17,7 +17,8 @@ for (const lesson of lessons) {
     const { scenario } = loadSource(source, 'en');
     const variants = [null, ...listVariantNames(scenario)];
     const cases = [
-      { variant: null, lang: 'ru' as const, allBranches: false },
+      // Without --branch, the CLI plays a challenge instead of printing its report.
+      { variant: null, lang: 'ru' as const, allBranches: Boolean(scenario.challenge) },
       ...variants.map((variant) => ({ variant, lang: 'en' as const, allBranches: true })),
     ];
     for (const { variant, lang, allBranches } of cases) {
