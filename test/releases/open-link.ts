@@ -1,6 +1,7 @@
 import type { PlaygroundContext } from '../../src/app/playground/context.js';
 import { play } from '../../src/app/playground/play.js';
 import type { RunSpec } from '../../src/app/playground/run-spec.js';
+import type { Picture } from '../../src/output/picture/picture.js';
 import { PlaygroundStore } from '../../src/page/playground/state/store.js';
 import type { Tab } from '../../src/page/playground/state/tab.js';
 import type { DatabaseServer } from '../../src/servers/postgres/database.js';
@@ -26,14 +27,16 @@ export async function openLink(lesson: string, fragment: string, server: Databas
   return store;
 }
 
-/** What the page shows, without the sentences that a later release may reword. */
-export function summarizeRun({ run }: PlaygroundStore) {
-  const { moments, end } = run.picture;
+/** What a picture shows, without the sentences that a later release may reword. */
+export function summarizePicture({ moments, end }: Picture) {
   return {
-    run: run.id,
     moments: moments.map(({ step, actor, message }) =>
       [step, actor, message?.operation, message?.fault].filter(Boolean).join(' '),
     ),
     invariants: end.invariants.map(({ name, verdict }) => `${name}: ${verdict}`),
   };
+}
+
+export function summarizeRun({ run }: PlaygroundStore) {
+  return { run: run.id, ...summarizePicture(run.picture) };
 }

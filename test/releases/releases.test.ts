@@ -25,6 +25,7 @@ const releases = [
   ['077754c', 'ad11c49f9edd255394b8e22f688263e3a9994e97fa93a213eb22c96e18e03091'],
   ['5ca1a44', '12e6ba409636f156b38efcadce7d69242ae4c0c0f2a6c6f6193a0a463d0bc3c2'],
   ['fb89b83', 'b3c18e6516d727160adbe632e6c44e48711812e1c35f47e448e5ceb64ff18a90'],
+  ['cd7b61d', '373429d06e5c4d12fb63274d2032f95602faf3b13c7d84c7bf607dbb9565de7d'],
 ] as const;
 
 function digestOf(folder: string): string {

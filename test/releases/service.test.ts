@@ -1,4 +1,4 @@
-// Data that `verify` users saved with releases 5ca1a44 and fb89b83.
+// Data that `verify` users saved with earlier releases.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -44,27 +44,31 @@ describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
     });
 });
 
-describe('a service file with known bugs', { tags: ['slow', 'posix'] }, () => {
+/** Maps each schedule id to its kind and the writes that it targets, which survive a rewording. */
+function parseSchedules(list: string) {
+  const kinds = [...list.matchAll(/^ {2}([a-z-]+)\n((?: {4}.*\n)+)/gm)];
+  const schedules = kinds.flatMap(([, kind, lines]) =>
+    lines!.split(/\n(?= {4}\S)/).map((entry) => {
+      const [id, ...words] = entry.trim().split(/\s+/);
+      return [id, { kind, targets: words.join(' ').match(/\(.*?\)|input \d/g) }];
+    }),
+  );
+  return Object.fromEntries(schedules);
+}
+
+test.concurrent.each([
+  { folder: 'fb89b83/service', count: 55 },
+  { folder: 'cd7b61d/job-queue', count: 70 },
+])('$folder keeps its schedule ids', { tags: ['slow', 'posix'] }, async ({ folder, count }) => {
+  const then = parseSchedules(stored(`${folder}/list.txt`));
+  expect(Object.keys(then)).toHaveLength(count);
+  const { out } = await program(['verify', 'service.yaml', '--yes', '--list'], { cwd: pathOf(folder) });
+  expect(parseSchedules(out)).toMatchObject(then);
+});
+
+describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'] }, () => {
   const verify = (...flags: string[]) =>
     program(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('fb89b83/service') });
-
-  /** Maps each schedule id to its kind and the writes that it targets, which survive a rewording. */
-  function parseSchedules(list: string) {
-    const kinds = [...list.matchAll(/^ {2}([a-z-]+)\n((?: {4}.*\n)+)/gm)];
-    const schedules = kinds.flatMap(([, kind, lines]) =>
-      lines!.split(/\n(?= {4}\S)/).map((entry) => {
-        const [id, ...words] = entry.trim().split(/\s+/);
-        return [id, { kind, targets: words.join(' ').match(/\(.*?\)|input \d/g) }];
-      }),
-    );
-    return Object.fromEntries(schedules);
-  }
-
-  test('keeps its schedule ids', async () => {
-    const then = parseSchedules(stored('fb89b83/service/list.txt'));
-    expect(Object.keys(then)).toHaveLength(55);
-    expect(parseSchedules((await verify('--list')).out)).toMatchObject(then);
-  });
 
   test('keeps its verdicts and the keys of its JSON report', async () => {
     const { code, out } = await verify('--replay', '1a,2b,3a', '--reporter', 'json');

@@ -1,4 +1,4 @@
-// The challenges, progress, drafts and links of release fb89b83.
+// The challenges, progress, drafts and links that students stored with earlier releases.
 
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -65,7 +65,9 @@ test('the page restores the progress and the drafts', () => {
   }).toEqual(Object.fromEntries(Object.entries(items).map(([key, value]) => [key, JSON.parse(value)])));
 });
 
-const links: { lesson: string; address: string }[] = JSON.parse(stored('fb89b83/links.json'));
+const links: { lesson: string; address: string }[] = ['fb89b83', 'cd7b61d'].flatMap((release) =>
+  JSON.parse(stored(`${release}/links.json`)),
+);
 
 test.each(links)('a link to $lesson opens the same run', async ({ lesson, address, ...shown }) => {
   const store = await openLink(lesson, address, server);

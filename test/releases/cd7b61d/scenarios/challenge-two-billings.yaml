@@ -1,0 +1,121 @@
+id: challenge-two-billings
+title:
+  en: Two instances of billing
+  ru: Два инстанса billing
+teaches:
+  en: >-
+    A SELECT does not see another transaction's uncommitted rows, so an unprotected SELECT followed by INSERT is a
+    check-then-act race. Any fix has to let only one instance at a time decide whether an event is new.
+  ru: >-
+    SELECT не видит чужих незакоммиченных строк, поэтому SELECT перед INSERT без защиты — это гонка check-then-act.
+    Решать, новое ли это событие, инстансы должны по очереди.
+
+challenge:
+  goal:
+    en: >-
+      This code survives any crash. But now two instances of billing get the same record at once. Make sure that every
+      order is paid exactly once. Ids can arrive out of order, and a duplicate can be a day late.
+    ru: >-
+      Этот код переживает любое падение. Но теперь одну и ту же запись одновременно получают два инстанса billing.
+      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти
+      через сутки.
+  instances: 2
+  scripted: [late-duplicate]
+  losses:
+    every-order-is-paid-once:
+      duplicated:
+        en: ${customer} paid ${times} for ${event_id}.
+        ru: ${customer} ${times} платит за ${event_id}.
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+    drained:
+      stuck:
+        en: billing never gets past ${customer}'s ${event_id}.
+        ru: billing застрял на заказе ${event_id} (${customer}).
+  hints:
+    - en: Both instances run their SELECT before either commits. What does each of them see?
+      ru: Оба инстанса выполняют SELECT раньше, чем любой из них сделает COMMIT. Что увидит каждый?
+    - en: >-
+        Let PostgreSQL decide who is first. Give inbox a PRIMARY KEY.
+      ru: >-
+        Пусть PostgreSQL сам решит, кто первый. Добавьте в inbox PRIMARY KEY.
+  solution:
+    schema:
+      billing: |
+        CREATE TABLE payments (event_id text, customer text, amount integer);
+        CREATE TABLE inbox (event_id text PRIMARY KEY);
+    code:
+      billing: |
+        BEGIN
+        INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+        if row
+          INSERT INTO payments VALUES (:event_id, :customer, :amount)
+        end
+        COMMIT
+        commit offset
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+      CREATE TABLE inbox (event_id text);
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+events:
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      BEGIN
+      SELECT 1 FROM inbox WHERE event_id = :event_id
+      if no row
+        INSERT INTO inbox VALUES (:event_id)
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      COMMIT
+      commit offset
+invariants:
+  - once-per-fact:
+      name: every-order-is-paid-once
+      table: billing.payments
+      fact: [event_id, customer, amount]
+      topic: orders
+  - one-row-per-event
+  - drained
+
+branches:
+  main:
+    title: { en: Boris, ru: Борис }
+    steps:
+      - shop: { produce: order-2 }
+      - run: billing
+  other-orders:
+    title: { en: Other orders, ru: Другие заказы }
+    steps:
+      - shop: { produce: vera-1 }
+      - shop: { produce: vera-2 }
+      - run: billing
+      - run: billing
+  late-duplicate:
+    title: { en: A duplicate a day later, ru: Дубль через сутки }
+    steps:
+      - shop: { produce: order-2 }
+      - run: billing
+      - advance: 25h
+      # A new order first, because the code may clean its inbox after it handles a record.
+      - shop: { produce: vera-1 }
+      - run: billing
+      - shop: { produce: order-2 }
+      - run: billing

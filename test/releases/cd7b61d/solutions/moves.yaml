@@ -1,0 +1,2 @@
+moves:
+  - { step: 4, operation: commit-offset, fault: crash-before }
