@@ -8,18 +8,8 @@ import { buildInputs } from './test/support/fresh-build.js';
 
 const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
 
-/** The files that verify running services in real time. */
-const verifications = [
-  'test/cli/commands/verify/{loop,own-files,verify}.test.ts',
-  'test/library/verify-service.test.ts',
-  'test/project/docs/verify-commands.test.ts',
-  'test/releases/service.test.ts',
-  'test/verify/{busy,cases,launch}/*.test.ts',
-  'test/verify/{cdc,company,ending,postgres,instance-pool,leases,slow-services,two-databases,verify}.test.ts',
-];
-
 /** The slowest files start first, so that no core is idle at the end. */
-const slowest = ['challenge/attack', 'played', 'explore/', 'mutants', 'conformance', 'cli/'];
+const slowest = ['challenge/attack', 'lessons/runs', 'explore/', 'variant-matrix', 'conformance', 'cli/'];
 
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -34,15 +24,15 @@ const projects: TestUserConfig[] = [
     name: 'unit',
     include: ['test/**/*.test.ts'],
     // The example is a user's project, whose tests the project `package` runs.
-    exclude: [...configDefaults.exclude, ...verifications, 'test/project/example/**'],
+    exclude: [...configDefaults.exclude, 'test/{e2e,interop,corpus}/**', 'test/project/example/**'],
     // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
     maxWorkers: availableParallelism(),
   },
   // A verification mostly waits.
-  { name: 'verify', include: verifications, maxWorkers: 2 },
+  { name: 'verify', dir: 'test/e2e/verify', maxWorkers: 2 },
   {
     name: 'package',
-    include: ['test/outside/package/*.package.ts'],
+    dir: 'test/e2e/package',
     maxWorkers: 1,
     maxConcurrency: availableParallelism(),
     // The first build of a template downloads its dependencies.
@@ -51,7 +41,7 @@ const projects: TestUserConfig[] = [
   },
   {
     name: 'browser',
-    include: ['test/outside/browser/*.pages.ts'],
+    dir: 'test/e2e/browser',
     // Chromium and PostgreSQL use the other cores.
     maxWorkers: 1,
     // Writing the site runs every variant of every lesson.

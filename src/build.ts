@@ -1,7 +1,7 @@
 // Runs after `tsc` and writes `dist`, all of which is shipped: the bundles, the type declarations, the lesson index, the
-// course, the JSON Schemas and the PostgreSQL archive.
+// course, the trials, the JSON Schemas and the PostgreSQL archive.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { bundledPath } from './app/catalog.js';
@@ -17,6 +17,7 @@ import { toCatalogEntry } from './simulator/course/catalog-entry.js';
 import type { CatalogEntry, Course } from './simulator/course/course.js';
 import { loadCourse } from './simulator/course/load.js';
 import { courseSchema } from './simulator/course/schema.js';
+import { trials } from './simulator/grade/lessons.js';
 import { loadScenario } from './simulator/scenario/load.js';
 import type { Scenario } from './simulator/scenario/scenario.js';
 import { scenarioSchema } from './simulator/scenario/schema.js';
@@ -27,6 +28,7 @@ const root = new URL('../', import.meta.url);
 removeOrphanedModules();
 await emptyDist();
 copyDeclarations();
+copyTrials();
 const lessons = loadFolder('scenarios');
 const entries = [...lessons, ...loadFolder('scenarios/challenges')].map(toCatalogEntry);
 writeJson('scenarios.json', entries);
@@ -48,6 +50,12 @@ async function emptyDist(): Promise<void> {
   mkdirSync(kept, { recursive: true });
   for (const name of readdirSync(new URL('dist/', root)))
     if (name !== basename(kept)) await rm(new URL(`dist/${name}`, root), { recursive: true });
+}
+
+function copyTrials(): void {
+  mkdirSync(new URL('dist/trials', root));
+  for (const id of trials)
+    copyFileSync(new URL(`src/simulator/grade/trials/${id}.yaml`, root), new URL(`dist/trials/${id}.yaml`, root));
 }
 
 function loadFolder(folder: string): Scenario[] {

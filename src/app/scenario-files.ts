@@ -18,7 +18,7 @@ export interface ScenarioFile {
   /** What the user typed: an id or a path. */
   readonly target: string;
   readonly path: string;
-  /** The path that messages show. A lesson's path is relative to the package. */
+  /** The path that messages show. A lesson's path is relative to the package, and a trial's to its `dist`. */
   readonly name: string;
   readonly text: string;
   /** If present, the scenario reads these texts, by their relative paths, instead of the disk. */
@@ -35,7 +35,7 @@ export function readScenario(target: string): ScenarioFile {
   const entry = catalog().find(({ id }) => id === target);
   if (entry || trials.includes(target)) {
     const name = entry ? bundledPath(entry) : `trials/${target}.yaml`;
-    const path = files.packagePath(name);
+    const path = files.packagePath(entry ? name : `dist/${name}`);
     return { target, path, name, text: readText(path, name) };
   }
   const known = catalog().map(({ id }) => id);

@@ -73,7 +73,7 @@ test('a run on a server prints the same output, except that the report and its h
 });
 
 test('a suite on a server passes with the snapshots of the embedded PostgreSQL', { tags: 'slow' }, async () => {
-  // The full set of scenarios runs in test/simulator/engine/on-a-server.test.ts.
+  // The full set of scenarios runs in test/simulator/engine/server-parity.test.ts.
   const args = ['test', 'scenarios', '--filter', 'duplicate-900', '--postgres', embedded.url];
   const { code, out } = await cli(args, {
     cwd: root,

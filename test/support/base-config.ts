@@ -1,6 +1,6 @@
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { defineConfig, mergeConfig, type Plugin } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vitest/config';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -22,7 +22,7 @@ const builtSources: Plugin = {
 
 const tags = [
   { name: 'slow', description: 'Left out of `npm test`. CI runs it.' },
-  { name: 'matrix', description: 'Repeats a browser test beyond the sample of CI. `npm run pages` runs it.' },
+  { name: 'matrix', description: 'Repeats a browser test beyond the sample of CI. `npm run test:browser` runs it.' },
   { name: 'posix', description: 'Skipped on Windows.', ...(process.platform === 'win32' && { skip: true }) },
   { name: 'linux', description: 'Skipped on other systems.', ...(process.platform !== 'linux' && { skip: true }) },
 ];
@@ -44,6 +44,3 @@ export const projectConfig = defineConfig({
     hookTimeout: 180_000,
   },
 });
-
-/** For the suites in `test/outside` that have a command of their own. */
-export default mergeConfig(projectConfig, { test: rootOptions });

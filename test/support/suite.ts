@@ -38,6 +38,6 @@ function loadCases(folder: URL, prefix: string): SuiteCase[] {
 /** Real-life failures: those in `test/lessons/cases`, and those that exist only in the stored files of a release. */
 export function realFailures(): SuiteCase[] {
   const own = casesIn(new URL('../lessons/cases/', import.meta.url));
-  const stored = casesIn(new URL('../releases/229c51d/scenarios/', import.meta.url), 'case-');
+  const stored = casesIn(new URL('../compat/v0.1.0/scenarios/', import.meta.url), 'case-');
   return [...own, ...stored.filter(({ name }) => !own.some((each) => `case-${each.name}` === name))];
 }

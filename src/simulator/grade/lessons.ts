@@ -20,7 +20,7 @@ export const gradedLessons: readonly string[] = [
   'concurrent-duplicate',
 ];
 
-/** Extra scenarios for cases that the lessons do not cover. They are in the package's `trials` directory. */
+/** Extra scenarios for cases that the lessons do not cover. The build copies them from `./trials` to `dist`. */
 export const trials: readonly string[] = [
   'each-fault',
   'retries-run-out',

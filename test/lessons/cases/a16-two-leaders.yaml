@@ -1,5 +1,5 @@
 # Any engine runs it: the lock is one of a transaction that stays open. That of a session is refused by name; that it goes with
-# its backend too is proved on a server, in test/servers/postgres/server/facts.test.ts.
+# its backend too is proved on a server, in test/servers/postgres/server/notifications-and-locks.test.ts.
 id: a16-two-leaders
 title:
   en: Two leaders

@@ -1,5 +1,5 @@
 # Any engine runs it, as it sends no notification: LISTEN and NOTIFY are refused by name. What a notification does is proved on
-# a server, in test/servers/postgres/server/facts.test.ts; here is what whoever relies on one is left with.
+# a server, in test/servers/postgres/server/notifications-and-locks.test.ts; here is what whoever relies on one is left with.
 id: a19-nobody-listens
 title:
   en: A notification that nobody hears

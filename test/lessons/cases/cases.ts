@@ -16,7 +16,7 @@ test.each(realFailures())('$name', async (suiteCase) => {
   const runs = await runCached(scenario, variant, server, { withPicture: true });
   expectPicturesToFit(traceDocument({ scenario, runs, options: { target: name, variant, lang: 'en' } }));
   expect(overallVerdict(runs)).toBe('as-announced');
-  // test/releases compares the snapshots of its own copies.
+  // test/compat compares the snapshots of its own copies.
   if (name.startsWith('case-')) return;
   const snapshot = fileURLToPath(new URL(`__snapshots__/${name}.txt`, import.meta.url));
   await expect(renderSnapshot(suiteCase, runs)).toMatchFileSnapshot(snapshot);

@@ -6,7 +6,7 @@ import { extractPictures } from '../../../src/output/json-trace/pictures.js';
 import { readTraceDocument } from '../../../src/output/json-trace/read-document.js';
 import { type Scene, sceneAt } from '../../../src/output/picture/scene.js';
 
-const folder = 'test/releases/229c51d/traces';
+const folder = 'test/compat/v0.1.0/traces';
 
 function stored(file: string): TraceDocument {
   const read = readTraceDocument(readFileSync(`${folder}/${file}`));
@@ -44,7 +44,7 @@ function stateOfFinal({ tables, log, groups, ledger }: FinalDocument) {
   };
 }
 
-describe('the picture of a trace of release 229c51d', () => {
+describe('the picture of a trace of release v0.1.0', () => {
   it.each(readdirSync(folder))('%s has every step and ends in the final state', (file) => {
     const document = stored(file);
     const pictures = extractPictures(document);

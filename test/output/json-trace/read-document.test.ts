@@ -4,7 +4,7 @@ import { limits } from '../../../src/common/base/limits.js';
 import { readTraceDocument } from '../../../src/output/json-trace/read-document.js';
 import { cli } from '../../support/cli.js';
 
-const text = readFileSync('test/releases/229c51d/traces/lesson-duplicate-900.no-rollback.ru.json', 'utf8');
+const text = readFileSync('test/compat/v0.1.0/traces/lesson-duplicate-900.no-rollback.ru.json', 'utf8');
 const document = JSON.parse(text);
 const windows = `\uFEFF${JSON.stringify(document, null, 2).replaceAll('\n', '\r\n')}`;
 const edited = (keys: object) => JSON.stringify({ ...document, ...keys });

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { levels } from '../tidy/rules.js';
+import { levels } from '../conventions/rules.js';
 import { readText, root } from './pages.js';
 
 const contributorPages = [

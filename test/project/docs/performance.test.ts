@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readText, root } from './pages.js';
 
-const bench = 'test/outside/bench/README.md';
+const bench = 'test/bench/README.md';
 
 /** The cells of the table in the section, without its head. */
 function rowsOf(path: string, heading: string): string[][] {
@@ -18,7 +18,7 @@ function rowsOf(path: string, heading: string): string[][] {
 }
 
 test.each(['Current figures', 'What is measured'])('"%s" includes every benchmark result', (heading) => {
-  const help = execFileSync(process.execPath, [join(root, 'test/outside/bench/main.mjs'), '--help'], {
+  const help = execFileSync(process.execPath, [join(root, 'test/bench/main.mjs'), '--help'], {
     encoding: 'utf8',
   });
   const figures = help.split('Figures:')[1]?.trim().split(/\s+/);

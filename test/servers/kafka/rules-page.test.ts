@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { differs, refusedBeforehand } from './recorded/differs.js';
-import { recordingsOf } from './recorded/rules.js';
+import { differs, refusedBeforehand } from '../../conformance/kafka/differs.js';
+import { recordingsOf } from '../../conformance/kafka/rules.js';
 import { rulesWithRows } from './rules-with-rows.js';
 
 const root = new URL('../../../', import.meta.url);
@@ -74,7 +74,7 @@ describe('docs/kafka-rules', () => {
   });
 
   it('names the recorded version of Kafka', () => {
-    const version = read('test/servers/kafka/recorded/pom.xml').match(/org\.apache\.kafka.*?<version>(.*?)</s)?.[1];
+    const version = read('scripts/kafka-recorder/pom.xml').match(/org\.apache\.kafka.*?<version>(.*?)</s)?.[1];
     expect(index).toContain(`Kafka ${version} `);
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { type DiagnosticCode, ERROR_CODES, SERVICE_CODES } from '../../../src/common/model/diagnostic.js';
 import { renderDiagnostics } from '../../../src/output/report/errors/diagnostics.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { slips } from './slips.js';
+import { stepMistakes } from './step-mistakes.js';
 
 /** A valid scenario. Each test makes it invalid by changing `from` into `to`. */
 const right = `id: right
@@ -595,7 +595,7 @@ describe('each error is reported at its position', () => {
   });
 
   test('every error has a test case, here or among the common step errors', () => {
-    const inSteps = slips.map(([, said]) => said.split(/ error |:/)[2]);
+    const inSteps = stepMistakes.map(([, said]) => said.split(/ error |:/)[2]);
     const said = new Set([...cases.map(([code]) => code), ...inSteps, 'empty', ...SERVICE_CODES]);
     expect(ERROR_CODES.filter((code) => !said.has(code))).toEqual([]);
   });

@@ -73,7 +73,7 @@ describe('aliases in a service file', () => {
 describe('aliases in a challenge', () => {
   const matchesSchema = new Ajv({ strict: false }).compile(scenarioSchema());
   const released = readFileSync(
-    new URL('../../releases/fb89b83/scenarios/challenge-two-billings.yaml', import.meta.url),
+    new URL('../../compat/v0.4.0/scenarios/challenge-two-billings.yaml', import.meta.url),
     'utf8',
   );
 

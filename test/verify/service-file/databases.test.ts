@@ -4,7 +4,7 @@ import { diagnosticBlocks } from '../../../src/output/report/errors/diagnostics.
 import { perRunSetupSteps } from '../../../src/verify/database/database-group.js';
 import { addressValues, valueFor } from '../../../src/verify/launch/addresses.js';
 import { referencedTables } from '../../../src/verify/model/statement.js';
-import { addresses } from '../launch/support.js';
+import { addresses } from '../../e2e/verify/launch/support.js';
 import { loadAmong, serviceAround } from './support.js';
 
 const files = { 'shop/a.sql': 'SELECT 1' };

@@ -29,7 +29,7 @@ const jsonAt = (cwd: string, name: string): unknown => JSON.parse(readFileSync(j
 
 test('the first answer given in the terminal is saved, and an old progress file loses no data', () =>
   withFiles({ 'inbox-sim/progress.json': '' }, async (run, cwd) => {
-    const old = new URL('../../../releases/229c51d/progress.json', import.meta.url);
+    const old = new URL('../../../compat/v0.1.0/progress.json', import.meta.url);
     copyFileSync(old, join(cwd, 'inbox-sim/progress.json'));
     expect((await run('results --save a.json --name Anna')).code).toBe(2);
     await run('run first --predict', '1\n');

@@ -42,7 +42,7 @@ test('the commands of the workflow test a new course and write the folder that i
       'bin/inbox-sim.js',
       'dist/course.json',
       'dist/lab/loader.js',
-      'trials/long-run.yaml',
+      'dist/trials/long-run.yaml',
     ];
     expect(needed.filter((path) => !packed.includes(`package/${path}`))).toEqual([]);
     expect(packed.filter((path) => /node_modules|^package\/(?:src|test|out)\//.test(path))).toEqual([]);

@@ -1,7 +1,6 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../../src/app/errors.js';
 import { confirmDataRisks } from '../../../../src/cli/commands/verify/confirm-data-risks.js';
@@ -14,8 +13,7 @@ import { KafkaWriteFailed } from '../../../../src/servers/wire/kafka/internal-cl
 import { UnknownSchedule } from '../../../../src/verify/model/result.js';
 import { made, ofFile } from '../../../output/report/verify/result-fixtures.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
-import { cli, inFolder, program } from '../../../support/cli.js';
-import { sharedServer } from '../../../support/embedded-server.js';
+import { cli, inFolder } from '../../../support/cli.js';
 
 const view = new ReportView(ofFile, 'en');
 const records = '{"id":"e1","product":"tea","amount":2}\n';
@@ -142,48 +140,3 @@ test.each([
   progress.end();
   expect([text.match(/--recovery-timeout\s10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
 });
-
-test(
-  'a service without an inbox is caught, and every reporter says so',
-  { tags: ['slow', 'posix'], timeout: 120_000 },
-  () =>
-    inFolder(async (cwd) => {
-      writeFileSync(join(cwd, 'e.jsonl'), records);
-      const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
-      const args = [
-        'verify',
-        `"${process.execPath}" "${shop}" no-inbox`,
-        '--send',
-        'orders=e.jsonl',
-        '--yes',
-        '--recovery-timeout',
-        '1s',
-      ];
-      const reporters = [
-        '--reporter',
-        'default',
-        '--reporter',
-        'json:out/report.json',
-        '--format=html',
-        '--out=run.html',
-      ];
-      const { code, out, err } = await program(
-        [...args, '--shard', '1/100', '--postgres', (await sharedServer()).url, ...reporters],
-        { cwd },
-      );
-      expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
-      expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
-        '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
-        '✗ Duplicated (1a): the service is killed right after COMMIT (INSERT stock),',
-        '✗ Bug: Duplicated in stock',
-        '  Difference     table stock: product=tea: reserved is 4 instead of 2',
-        '  Lesson         inbox-sim run processed-events',
-        '✗ 1 bug. 1 schedule: 0 passed, 1 failed.',
-      ]);
-      expect(readFileSync(join(cwd, 'run.html'), 'utf8')).toMatch(/^<!doctype html>/i);
-      expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
-        totals: { failed: 1, passed: 0, skipped: 0 },
-        cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],
-      });
-    }),
-);

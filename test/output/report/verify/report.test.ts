@@ -404,7 +404,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
 
   test('every suggested fix', () =>
     expectTranscript(
-      `cures.${lang}`,
+      `suggested-fixes.${lang}`,
       Object.entries(sketches).map(([fix, sketch]) => [fix, reported(sketch)]),
     ));
 

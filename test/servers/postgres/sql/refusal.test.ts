@@ -12,7 +12,7 @@ describe('SQL rejection', () => {
     expect(describeStatement("SELECT set_config('a.b', coalesce($1, false)::text, true)").refusal).toBeNull();
   });
 
-  it('accepts a computed value for the session, as release 229c51d did', () => {
+  it('accepts a computed value for the session, as release v0.1.0 did', () => {
     expect(describeStatement("SELECT set_config('a.b', lower('Y'), false)").refusal).toBeNull();
   });
 });

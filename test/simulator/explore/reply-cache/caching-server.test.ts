@@ -8,8 +8,8 @@ import {
   type SessionResult,
 } from '../../../../src/servers/postgres/database.js';
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
-import { type Schedule, schedules } from '../../../servers/postgres/differential/schedule.js';
-import { begin, schema } from '../../../servers/postgres/differential/schema.js';
+import { type Schedule, schedules } from '../../../conformance/differential/schedule.js';
+import { begin, schema } from '../../../conformance/differential/schema.js';
 import { openServer } from '../../../support/server.js';
 
 /** The tables of the schedules, with their initial rows. */

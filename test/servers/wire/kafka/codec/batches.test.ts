@@ -15,7 +15,7 @@ import { BrokenBatch } from '../../../../../src/servers/wire/kafka/codec/codec-e
 import { crc32c } from '../../../../../src/servers/wire/kafka/codec/crc32c.js';
 import { mutated, randomBytes } from './samples.js';
 
-/** Built by Kafka's classes: test/outside/real-kafka/Batches.java. */
+/** Built by Kafka's classes: test/interop/kafka/Batches.java. */
 const recorded = Object.fromEntries(
   readFileSync(new URL('recorded/batches.txt', import.meta.url), 'utf8')
     .trim()

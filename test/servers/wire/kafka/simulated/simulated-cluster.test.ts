@@ -1,5 +1,5 @@
 // Covers behavior that recordings cannot show. The broker's replies are compared with Kafka's in
-// test/servers/kafka/recorded/requests.test.ts.
+// test/conformance/kafka/requests.test.ts.
 
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ConnectionLost } from '../../../../../src/servers/wire/kafka/cluster.js';
 import { decodeBatches, encodeBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import { gzipped } from '../../../kafka/recorded/requests/logs.js';
+import { gzipped } from '../../../../conformance/kafka/requests/logs.js';
 import { batch } from '../../../kafka/wire-client.js';
 import { attached } from './attached.js';
 

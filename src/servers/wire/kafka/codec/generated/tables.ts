@@ -1,4 +1,4 @@
-// Written by `npm run kafka-codec` from Apache Kafka 4.4.0 (Apache-2.0, see NOTICE). Do not edit.
+// Written by `npm run generate:kafka-codec` from Apache Kafka 4.4.0 (Apache-2.0, see NOTICE). Do not edit.
 // biome-ignore-all lint/style/noExcessiveLinesPerFile: as long as the protocol
 
 import type { ApiTable } from '../table.js';

@@ -1,0 +1,152 @@
+/** Lines that a release printed with a wrong value. */
+export interface Correction {
+  /** Relative to this folder, such as `v0.1.0/snapshots/case-a09-claim.txt`. */
+  readonly file: string;
+  /** Whole lines as the release printed them. They must occur once in the file. */
+  readonly old: readonly string[];
+  /** The lines that replace them. */
+  readonly new: readonly string[];
+  /** The bug, as described in CHANGELOG.md. */
+  readonly reason: string;
+}
+
+const ownRetries =
+  'After an error that may pass the application was said to get the exception of that error, where the Java client tries again and ends in a TimeoutException.';
+const firstPoll = 'A consumer took its position when the scenario started, and not at its first poll.';
+const newRow = 'A row that is new in a step was marked as changed where the step had changed it, too.';
+
+/**
+ * A correction fails the tests of users who stored the old lines. Add one only for a wrong value, never for better
+ * wording.
+ */
+export const corrections: readonly Correction[] = [
+  {
+    file: 'v0.1.0/snapshots/case-a08-skip-locked.txt',
+    old: ['   ~ A    e2', '', '16 C1 · commit offset 4 (partition 0)'],
+    new: ['   + A    e2', '', '16 C1 · commit offset 4 (partition 0)'],
+    reason: newRow,
+  },
+  {
+    file: 'v0.1.0/snapshots/case-a08-skip-locked.txt',
+    old: ['   ~ A    e4', '', '16 C1 · commit offset 4 (partition 0)'],
+    new: ['   + A    e4', '', '16 C1 · commit offset 4 (partition 0)'],
+    reason: newRow,
+  },
+  {
+    file: 'v0.1.0/snapshots/case-a23-snapshot-in-mid-stream.txt',
+    old: ['   ~ e1        100', '   ~ e2        100'],
+    new: ['   + e1        100', '   + e2        100'],
+    reason: newRow,
+  },
+  {
+    file: 'v0.1.0/snapshots/lesson-republish-not-acked.txt',
+    old: ['                     NotEnoughReplicasException; fault: error NOT_ENOUGH_REPLICAS'],
+    new: ['                     TimeoutException; fault: error NOT_ENOUGH_REPLICAS'],
+    reason: ownRetries,
+  },
+  {
+    file: 'v0.1.0/snapshots/failing-groups.txt',
+    old: [
+      '     billing   orders  0          -               3               -    -',
+      '     billing   orders  1          0               3               3    -',
+      '     readers   orders  0          1               3               2    -',
+      '     readers   orders  1          -               3               -    -',
+      '     shipping  orders  0          -               3               -    -',
+    ],
+    new: [
+      '     billing   orders  0          -               2               -    -',
+      '     billing   orders  1          0               3               3    -',
+      '     readers   orders  0          1               2               1    -',
+      '     readers   orders  1          -               3               -    -',
+      '     shipping  orders  0          -               2               -    -',
+    ],
+    reason: 'LOG-END-OFFSET and LAG counted a record that was not replicated yet.',
+  },
+  {
+    file: 'v0.1.0/snapshots/failing-groups.txt',
+    old: [
+      '     fetch           orders-1@0 e2, orders-1@1 e2-1, orders-1@2 e2-2',
+      '     line 56: records (- expected, + found):',
+      '     - e1',
+      '     + e2',
+      '     + e2-1',
+      '     + e2-2',
+    ],
+    new: [
+      '     orders-0: reads on at offset 2 (no usable offset, auto.offset.reset=latest)',
+      '     orders-1: reads on at offset 3 (no usable offset, auto.offset.reset=latest)',
+      '     fetch           nothing new',
+      '     line 56: records: expected e1, found -',
+    ],
+    reason: firstPoll,
+  },
+  {
+    file: 'v0.1.0/snapshots/failing-groups.txt',
+    old: ['   step 29, line 56: records: expected e1, found e2, e2-1, e2-2'],
+    new: ['   step 29, line 56: records: expected e1, found -'],
+    reason: firstPoll,
+  },
+  {
+    file: 'v0.1.0/results/failing-groups.json',
+    old: ['    "line 56: records (- expected, + found):\\n- e1\\n+ e2\\n+ e2-1\\n+ e2-2"'],
+    new: ['    "line 56: records: expected e1, found -"'],
+    reason: firstPoll,
+  },
+  {
+    file: 'v0.1.0/traces/failing-groups.en.json',
+    old: ['      "text": "line 56: records (- expected, + found):\\n- e1\\n+ e2\\n+ e2-1\\n+ e2-2"'],
+    new: ['      "text": "line 56: records: expected e1, found -"'],
+    reason: firstPoll,
+  },
+  {
+    file: 'v0.1.0/traces/failing-groups.en.json',
+    old: [
+      '          "id": 21,',
+      '          "late": false,',
+      '          "actor": "R",',
+      '          "name": "fetch",',
+      '          "subject": null,',
+      '          "fault": null,',
+      '          "client": "ok",',
+      '          "server": "done",',
+      '          "blockedBy": null,',
+      '          "resumed": null,',
+      '          "result": {',
+      '            "records": [',
+      '              {',
+      '                "topic": "orders",',
+      '                "partition": 1,',
+      '                "offset": 0,',
+      '                "event": "e2"',
+      '              },',
+      '              {',
+      '                "topic": "orders",',
+      '                "partition": 1,',
+      '                "offset": 1,',
+      '                "event": "e2-1"',
+      '              },',
+      '              {',
+      '                "topic": "orders",',
+      '                "partition": 1,',
+      '                "offset": 2,',
+      '                "event": "e2-2"',
+      '              }',
+      '            ]',
+    ],
+    new: [
+      '          "id": 21,',
+      '          "late": false,',
+      '          "actor": "R",',
+      '          "name": "fetch",',
+      '          "subject": null,',
+      '          "fault": null,',
+      '          "client": "ok",',
+      '          "server": "done",',
+      '          "blockedBy": null,',
+      '          "resumed": null,',
+      '          "result": {',
+      '            "records": []',
+    ],
+    reason: firstPoll,
+  },
+];

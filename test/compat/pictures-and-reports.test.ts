@@ -1,0 +1,58 @@
+// The files of release v0.2.0 that a later release must understand, but may word differently.
+
+import { Ajv } from 'ajv';
+import { afterAll, expect, test } from 'vitest';
+import { readTraceFile } from '../../src/app/trace-file.js';
+import { traceSchema } from '../../src/output/json-trace/document-schema.js';
+import { extractPictures } from '../../src/output/json-trace/pictures.js';
+import { cli } from '../support/cli.js';
+import { openServer } from '../support/server.js';
+import { openLink, summarizeRun } from './open-link.js';
+import { pathOf, stored } from './stored.js';
+import { printed, withStoredKeys } from './trace.js';
+import { missingPaths } from './typed-paths.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+const traceFile = 'v0.2.0/traces/pay-once.no-claim.en.json';
+
+test('a trace opens with its own picture, and fits the schema', () => {
+  const trace = readTraceFile(pathOf(traceFile));
+  expect(extractPictures(trace)).toEqual([JSON.parse(stored(traceFile)).picture]);
+  const validate = new Ajv({ allErrors: true }).compile(traceSchema);
+  validate(trace);
+  expect(validate.errors).toBeNull();
+});
+
+test('a picture is unchanged except for its wording and suggestions', async () => {
+  const withoutWords = (trace: string) =>
+    printed(JSON.parse(trace, (key, value) => (['en', 'ru', 'next'].includes(key) ? '' : value)).picture);
+  const args = ['run', 'pay-once.yaml', '--variant', 'no-claim', '--format', 'json'];
+  const { out } = await cli(args, { cwd: pathOf('v0.2.0/scenarios') });
+  const then = withoutWords(stored(traceFile));
+  expect(withStoredKeys(withoutWords(out), then)).toBe(then);
+});
+
+test('a playground link opens its text, files and edits', async () => {
+  const { address, ...shown } = JSON.parse(stored('v0.2.0/link.json'));
+  const store = await openLink('duplicate-900', address, server);
+  expect(store.state).toMatchObject({ error: null, origin: 'link', address: { at: '3' } });
+  expect(summarizeRun(store)).toEqual(shown);
+});
+
+test('the JSON output of check keeps its keys', { tags: 'posix' }, async () => {
+  const program = 'while read record; do echo applied; done';
+  const { code, out } = await cli([
+    'check',
+    program,
+    'duplicate-900',
+    'storage-unavailable',
+    '--bail',
+    '--reporter',
+    'json',
+  ]);
+  const [now, then] = [JSON.parse(out), JSON.parse(stored('v0.2.0/check.json'))];
+  expect([code, now.format, now.version, now.endedBy]).toEqual([1, then.format, then.version, then.endedBy]);
+  expect(missingPaths(now, then)).toEqual([]);
+});

@@ -1,0 +1,66 @@
+// renamed-actors.json holds the question keys and some replay tokens from before the lessons' actors were renamed.
+
+import { readFileSync } from 'node:fs';
+import { afterAll, expect, test } from 'vitest';
+import { readStep } from '../../src/cli/commands/play/typed-step.js';
+import { packRun } from '../../src/page/playground/state/link.js';
+import { toCatalogEntry } from '../../src/simulator/course/catalog-entry.js';
+import { applyReplayToken } from '../../src/simulator/explore/replay.js';
+import { rewordedLessons } from '../../src/simulator/explore/reworded-lessons.js';
+import { loadScenario } from '../../src/simulator/scenario/load.js';
+import { bundledScenario, bundledScenarios, bundledText } from '../support/bundled.js';
+import { loadValidScenario, play } from '../support/play.js';
+import { openServer } from '../support/server.js';
+import { openLink, summarizeRun } from './open-link.js';
+
+const stored: { questions: string[]; tokens: Record<string, string> } = JSON.parse(
+  readFileSync(new URL('renamed-actors.json', import.meta.url), 'utf8'),
+);
+
+const server = openServer();
+afterAll(() => server.close());
+
+test('every stored answer still belongs to a question', () => {
+  const keys = bundledScenarios().flatMap((lesson) => toCatalogEntry(lesson).questions.map(({ key }) => key));
+  expect(stored.questions.filter((key) => !keys.includes(key))).toEqual([]);
+});
+
+test('reworded-lessons.ts has the current hash of each lesson', () => {
+  expect(rewordedLessons).toEqual(
+    rewordedLessons.map(([id, former]) => [id, former, bundledScenario(id).hash.slice(0, 12)]),
+  );
+});
+
+test.each(Object.entries(stored.tokens))('a stored token replays %s, but not an edited copy', async (id, token) => {
+  const applied = applyReplayToken(bundledText(id), bundledScenario(id), token);
+  // A token lists the violations that its run must end with.
+  expect('text' in applied ? (await play(server, applied.text)).verdict : applied).toBe('as-announced');
+  const copy = `${bundledText(id)}# edited\n`;
+  expect(applyReplayToken(copy, loadValidScenario(copy), token)).toEqual({ problem: 'other-scenario' });
+});
+
+test('a link may use the former name of an actor', async () => {
+  const open = async (actor: string) => {
+    const edits = [
+      { kind: 'fault', at: { step: 7, actor, operation: 'produce', nth: 1 }, fault: 'lost-reply' },
+      { kind: 'crash', at: 'end', process: actor },
+    ] as const;
+    const own = await packRun({ variant: null, branch: 'cursor', edits });
+    return summarizeRun(await openLink('sequence-gap', `#own=${own}`, server));
+  };
+  const current = await open('poller-1');
+  expect(current.moments).toEqual(expect.arrayContaining(['7 poller-1 produce lost-reply', '16 poller-1']));
+  expect(await open('R1')).toEqual(current);
+});
+
+test.each([
+  ['C1: fetch', 'history: fetch'],
+  ['kill R1', 'crash: poller-1'],
+  ["W1: SELECT 'W1'", `long-request: "SELECT 'W1'"`],
+])('play accepts the former name in %s', (typed, yaml) => {
+  expect(readStep(typed, bundledScenario('sequence-gap'), () => 0).yaml).toBe(yaml);
+});
+
+test.each(['a: {formerly: b}, b: {}', 'a: {formerly: c}, b: {formerly: c}'])('%s is ambiguous', (actors) => {
+  expect(loadScenario(`id: x\nactors: {${actors}}`)).toMatchObject({ diagnostics: [{ code: 'duplicate-name' }] });
+});

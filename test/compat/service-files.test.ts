@@ -1,0 +1,18 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parseServiceFile } from '../../src/app/load-service.js';
+import { pathOf, stored } from './stored.js';
+
+test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) => {
+  const file = `v0.3.0/service/${name}.yaml`;
+  const loaded = parseServiceFile({ path: pathOf(file), text: stored(file) }, 'run');
+  const { patience: recoveryTimeout, ...then } = JSON.parse(stored(`v0.3.0/service/${name}.json`), (_, value) =>
+    typeof value === 'string' ? value.replace(/^FOLDER(.*)/, (_, rest) => join(pathOf('v0.3.0/service'), rest)) : value,
+  );
+  // A stub's single response now loads as a catch-all route.
+  const stubs = then.stubs.map(({ name, port, ...answer }: Record<string, unknown>) => ({
+    ...{ name, port },
+    routes: [{ method: null, path: '**', ...answer }],
+  }));
+  expect(loaded).toMatchObject({ kind: 'service', service: { ...then, recoveryTimeout, stubs, file: pathOf(file) } });
+});

@@ -1,0 +1,121 @@
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { relativeFileReader } from '../../src/app/scenario-files.js';
+import { toScenarioResult } from '../../src/app/scenario-result.js';
+import { openProgressFile } from '../../src/cli/progress.js';
+import { renderJson } from '../../src/output/report/json-trace.js';
+import type { PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.js';
+import { loadScenario } from '../../src/simulator/scenario/load.js';
+import type { Scenario } from '../../src/simulator/scenario/scenario.js';
+import { createCase, findVariantCase } from '../../src/simulator/suite/cases.js';
+import { compareSnapshot, type SnapshotFile } from '../../src/simulator/suite/snapshot.js';
+import { runCached } from '../support/cached-run.js';
+import { inFolder } from '../support/cli.js';
+import { openServer } from '../support/server.js';
+import { withSlowRows } from '../support/slow.js';
+import { corrections } from './corrections.js';
+import { original, pathOf, stored } from './stored.js';
+import { printed, withoutPictures, withStoredKeys } from './trace.js';
+
+/** Each release whose output users have stored, with the digest of its files. The files never change. */
+const releases = [
+  ['v0.1.0', '05d2b66658201bce2862e2953ddaadf0e16ca3d102ee3a0c67c84e6769fca8f1'],
+  ['v0.2.0', '95779b8627ce722ee1f38e1c0e168326d4ec626990ab90eccbeac63faafc19ea'],
+  ['v0.3.0', '5951e0720e50efba82190b3758e196a686bcc43a7a8213664c6be71a9b52e59a'],
+  ['v0.4.0', 'f1f4247ee9e9372276090f8acd55f67357088e15c1c713f844e8643bfd732c73'],
+  ['v0.5.0', '40963190d828836eab341580873fc4649e832809773f73745f5730e1f3a544d3'],
+] as const;
+
+function digestOf(folder: string): string {
+  const files = readdirSync(pathOf(folder), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && entry.name !== 'README.md')
+    .map((entry) => `${entry.parentPath.slice(pathOf('.').length)}/${entry.name}`.replaceAll('\\', '/'))
+    .sort();
+  const hash = createHash('sha256');
+  for (const file of files) hash.update(`${file}\n${original(file)}\n`);
+  return hash.digest('hex');
+}
+
+function scenarioIn(path: string): Scenario {
+  const loaded = loadScenario(readFileSync(path, 'utf8'), relativeFileReader(path));
+  if (loaded.kind === 'scenario') return loaded.scenario;
+  throw new Error(JSON.stringify(loaded.diagnostics, null, 2));
+}
+
+/** A read-only snapshot. */
+function placeOf(file: string): SnapshotFile {
+  return {
+    name: file,
+    read: () => ({ text: stored(file) }),
+    write: () => Promise.reject(new Error(`${file} never changes`)),
+  };
+}
+
+let server: PgliteServer;
+beforeAll(() => {
+  server = openServer();
+});
+afterAll(() => server.close());
+
+test('each correction belongs to a stored file', () => {
+  for (const { file } of corrections) stored(file);
+});
+
+test('the progress file keeps its format', async () => {
+  await inFolder(async (folder) => {
+    const path = join(folder, 'inbox-sim', 'progress.json');
+    mkdirSync(join(folder, 'inbox-sim'));
+    writeFileSync(path, stored('v0.1.0/progress.json'));
+    const file = openProgressFile({ XDG_STATE_HOME: folder });
+    const progress = file.read();
+    expect(progress).toEqual({ done: ['duplicate-900', 'two-events-901'], last: 'commit-lost-in-network' });
+    writeFileSync(path, '');
+    file.write(progress);
+    expect(readFileSync(path, 'utf8')).toBe(stored('v0.1.0/progress.json'));
+  });
+});
+
+describe.each(releases)('the stored output of release %s', (release, digest) => {
+  test('is unchanged; corrections of wrong values go into corrections.ts', () => {
+    expect(digestOf(release), `test/compat/${release} has a file more, less or changed; put it back`).toBe(digest);
+  });
+
+  /** `duplicate-900` is a scenario as written, and `duplicate-900.no-inbox` is one with a variant. */
+  const names = readdirSync(pathOf(`${release}/results`)).map((file) => file.replace(/\.json$/, ''));
+
+  // The first release has many scenarios, so `npm test` runs only one, with its variants. CI runs them all.
+  const isQuick = (name: string) => release !== 'v0.1.0' || name.startsWith('lesson-duplicate-900');
+
+  withSlowRows(test, { except: names.filter(isQuick) }).each(names)('%s', async (name) => {
+    const [id = '', variant] = name.split('.');
+    const scenario = scenarioIn(pathOf(`${release}/scenarios/${id}.yaml`));
+    const suiteCase = (variant === undefined ? null : findVariantCase(scenario, variant)) ?? createCase(scenario, null);
+
+    const runs = await runCached(scenario, suiteCase.variant, server);
+    const result = toScenarioResult(suiteCase, runs, variant ?? null, '');
+
+    const snapshot = `${release}/snapshots/${name}.txt`;
+    expect(result.text).toBe(stored(snapshot));
+    const isAsAnnounced = result.verdict === 'as-announced';
+    expect(await compareSnapshot(result.text, placeOf(snapshot), 'compare', isAsAnnounced)).toEqual({
+      kind: 'matched',
+    });
+
+    const storedResult = { ...JSON.parse(stored(`${release}/results/${name}.json`)), text: stored(snapshot) };
+    expect(Object.keys(result)).toEqual(Object.keys(storedResult));
+    expect(result).toStrictEqual(storedResult);
+
+    const options = { target: id, variant: suiteCase.variant, lang: 'ru' } as const;
+    const traces = { en: () => printed(result.trace), ru: () => renderJson({ scenario, runs, options }) };
+    for (const [lang, trace] of Object.entries(traces)) {
+      const file = `${release}/traces/${name}.${lang}.json`;
+      if (!existsSync(pathOf(file))) continue;
+      const now = trace();
+      expect(printed(JSON.parse(now))).toBe(now);
+      const then = withoutPictures(stored(file));
+      expect(withStoredKeys(now, then)).toBe(then);
+    }
+  });
+});

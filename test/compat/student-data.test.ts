@@ -1,0 +1,75 @@
+// The challenges, progress, drafts and links that students stored with earlier releases.
+
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { validateChallenge } from '../../src/app/challenge/soundness.js';
+import { loadFile } from '../../src/app/load.js';
+import { readScenario } from '../../src/app/scenario-files.js';
+import { StoredProgress } from '../../src/page/course/stored-progress.js';
+import { StoredWork } from '../../src/page/playground/challenge/stored-work.js';
+import { Drafts } from '../../src/page/playground/state/drafts.js';
+import { Student } from '../cli/commands/challenge/student.js';
+import { cli, inFolder } from '../support/cli.js';
+import { openServer } from '../support/server.js';
+import { withSlowRows } from '../support/slow.js';
+import { openLink, summarizeRun } from './open-link.js';
+import { pathOf, stored } from './stored.js';
+import { missingPaths } from './typed-paths.js';
+
+const server = openServer();
+afterAll(() => server.close());
+
+withSlowRows(test, { except: ['challenge-make-boris-pay-twice.yaml'] }).each(readdirSync(pathOf('v0.4.0/scenarios')))(
+  '%s fails in its initial state and passes with its solution',
+  async (file) => {
+    const loaded = loadFile(readScenario(pathOf(`v0.4.0/scenarios/${file}`)), 'en');
+    expect(await validateChallenge(loaded, server)).toEqual([]);
+  },
+);
+
+test('the progress file gives the same results file', () =>
+  inFolder(async (cwd) => {
+    cpSync(pathOf('v0.4.0/state'), cwd, { recursive: true });
+    await cli(['results', '--save', 'anna.json', '--name', 'Anna'], { cwd, env: { XDG_STATE_HOME: cwd } });
+    expect(readFileSync(join(cwd, 'anna.json'), 'utf8')).toBe(stored('v0.4.0/anna.json'));
+  }));
+
+test('wins and quiz answers of bundled lessons still count', async () => {
+  const { out } = await cli(['results', 'anna.json', '--format', 'json'], { cwd: pathOf('v0.4.0') });
+  const [now, then] = [JSON.parse(out), JSON.parse(stored('v0.4.0/class.json'))];
+  expect(missingPaths(now, then)).toEqual([]);
+  // The totals may grow with the course.
+  const { read, answered, right, outdated, wins } = then.students[0];
+  expect(now.students).toMatchObject([{ read, answered, right, outdated, wins }]);
+});
+
+test('the terminal restores the draft of a bundled challenge', () =>
+  inFolder(async (folder) => {
+    cpSync(pathOf('v0.4.0/state'), folder, { recursive: true });
+    const student = new Student(['save-boris'], folder);
+    expect(await student.read()).toContain("3  SELECT 'черновик'");
+    student.terminal.press('\u0003');
+    await student.terminal.ended;
+  }));
+
+test('the page restores the progress and the drafts', () => {
+  const items: Record<string, string> = JSON.parse(stored('v0.4.0/browser.json'));
+  const storage = () => ({ getItem: (key: string) => items[key] ?? null, setItem() {}, removeItem() {} });
+  const challenge = 'inbox-sim:challenge:inbox-sim:save-boris';
+  const lesson = 'inbox-sim:texts:commit-lost-in-network';
+  expect({
+    'inbox-sim:progress:inbox-sim': new StoredProgress('inbox-sim', storage).read(),
+    [challenge]: new StoredWork(challenge, storage).read(),
+    [lesson]: new Drafts(lesson, storage).list(),
+  }).toEqual(Object.fromEntries(Object.entries(items).map(([key, value]) => [key, JSON.parse(value)])));
+});
+
+const links: { lesson: string; address: string }[] = ['v0.4.0', 'v0.5.0'].flatMap((release) =>
+  JSON.parse(stored(`${release}/links.json`)),
+);
+
+test.each(links)('a link to $lesson opens the same run', async ({ lesson, address, ...shown }) => {
+  const store = await openLink(lesson, address, server);
+  expect({ error: store.state.error, ...summarizeRun(store) }).toEqual({ error: null, ...shown });
+});

@@ -1,0 +1,65 @@
+// A smoke test for each template, which runs the commands that `new` prints.
+
+import { expect } from 'vitest';
+import type { ExampleName, TemplateName } from '../../../src/cli/commands/new/templates/template.js';
+import { solveHomework } from '../../interop/clients/project.js';
+import { User } from './user.js';
+
+type Job = (user: User, printed: string) => Promise<void>;
+
+const lesson = 'commit-lost-in-network';
+
+/** Runs all printed commands except the last, and returns that command. */
+async function build(user: User, printed: string): Promise<string> {
+  const commands = printed.match(/(?<=^ {2}).+/gm)!;
+  for (const command of commands.slice(0, -1)) await user.run(command);
+  return commands.at(-1)!;
+}
+
+const scenario: Job = async (user) => {
+  expect(await user.run('inbox-sim test mine.yaml')).toContain('✓ mine');
+};
+
+const consumer: Job = async (user, printed) => {
+  expect(await user.run(`${await build(user, printed)} ${lesson}`)).toContain(`✓ ${lesson}`);
+};
+
+/** The starter code fails, and the example's handler passes. */
+function homework(language: ExampleName): Job {
+  return async (user, printed) => {
+    expect(await user.attempt(`${await build(user, printed)} ${lesson}`)).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('The handler is not written yet'),
+    });
+    solveHomework(user.path('mine'), language);
+    await consumer(user, printed);
+  };
+}
+
+export const templateJobs: Readonly<Record<TemplateName, Job>> = {
+  operations: scenario,
+  program: scenario,
+  challenge: scenario,
+  go: consumer,
+  typescript: consumer,
+  python: consumer,
+  java: consumer,
+  'homework-go': homework('go'),
+  'homework-typescript': homework('typescript'),
+  'homework-python': homework('python'),
+  'homework-java': homework('java'),
+
+  async service(user, printed) {
+    const { totals, cases } = JSON.parse(await user.run(`${await build(user, printed)} --yes --reporter json`));
+    expect(cases).not.toEqual([]);
+    expect(totals).toMatchObject({ passed: cases.length, failed: 0, inconclusive: 0, notRun: 0 });
+  },
+
+  /** Its workflow installs the tarball that the course carries. */
+  async course(user) {
+    const runner = new User(user.path('mine'));
+    for (const command of runner.read('.github/workflows/course.yml').match(/(?<=- run: ).+/g)!)
+      await runner.run(command);
+    expect(runner.read('public/lost-reply.html')).toContain('assets/lab-');
+  },
+};

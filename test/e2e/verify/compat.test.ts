@@ -1,0 +1,66 @@
+// The schedule ids and JSON reports of earlier releases.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { pathOf, stored } from '../../compat/stored.js';
+import { missingPaths } from '../../compat/typed-paths.js';
+import { inFolder, program } from '../../support/cli.js';
+
+describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
+  for (const [name, mode, schedule, exitCode] of [
+    ['lost', 'two-transactions', '1a', 1],
+    ['parked', 'dead-letter', 'outage-1', 0],
+  ] as const)
+    test(`keeps its keys for the outcome ${name}`, { tags: 'slow', timeout: 180_000 }, async () => {
+      const { code, out } = await inFolder((cwd) => {
+        const events = ['e1', 'e2'].map((id) => `${JSON.stringify({ id, product: 'tea', amount: 2 })}\n`);
+        writeFileSync(join(cwd, 'events.jsonl'), events.join(''));
+        const command = `"${process.execPath}" "${pathOf('../support/services/shop.mjs')}" ${mode}`;
+        const flags = ['--yes', '--patience', '1s', '--replay', schedule, '--reporter', 'json'];
+        return program(['verify', command, '--send', 'orders=events.jsonl', ...flags], { cwd });
+      });
+      const [now, then] = [JSON.parse(out), JSON.parse(stored(`v0.3.0/verify/${name}.json`))];
+      expect([code, now.format, now.version]).toEqual([exitCode, then.format, then.version]);
+      expect(missingPaths(now, then)).toEqual([]);
+      expect(out).toContain(`"code": "${name}"`);
+    });
+});
+
+/** Maps each schedule id to its kind and the writes that it targets, which survive a rewording. */
+function parseSchedules(list: string) {
+  const kinds = [...list.matchAll(/^ {2}([a-z-]+)\n((?: {4}.*\n)+)/gm)];
+  const schedules = kinds.flatMap(([, kind, lines]) =>
+    lines!.split(/\n(?= {4}\S)/).map((entry) => {
+      const [id, ...words] = entry.trim().split(/\s+/);
+      return [id, { kind, targets: words.join(' ').match(/\(.*?\)|input \d/g) }];
+    }),
+  );
+  return Object.fromEntries(schedules);
+}
+
+test.concurrent.each([
+  { folder: 'v0.4.0/service', count: 55 },
+  { folder: 'v0.5.0/job-queue', count: 70 },
+])('$folder keeps its schedule ids', { tags: ['slow', 'posix'] }, async ({ folder, count }) => {
+  const then = parseSchedules(stored(`${folder}/list.txt`));
+  expect(Object.keys(then)).toHaveLength(count);
+  const { out } = await program(['verify', 'service.yaml', '--yes', '--list'], { cwd: pathOf(folder) });
+  expect(parseSchedules(out)).toMatchObject(then);
+});
+
+describe.concurrent('a service file with known bugs', { tags: ['slow', 'posix'] }, () => {
+  const verify = (...flags: string[]) =>
+    program(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('v0.4.0/service') });
+
+  test('keeps its verdicts and the keys of its JSON report', async () => {
+    const { code, out } = await verify('--replay', '1a,2b,3a', '--reporter', 'json');
+    const then = stored('v0.4.0/service/report.json');
+    const withoutWording = (report: string) =>
+      JSON.parse(report, (key, value) => {
+        if (key === 'name') return value.split(':')[0];
+        return key === 'text' || key === 'durationMs' ? typeof value : value;
+      });
+    expect({ code, report: withoutWording(out) }).toMatchObject({ code: 0, report: withoutWording(then) });
+  }, 180_000);
+});

@@ -1,0 +1,71 @@
+// @module-tag posix
+
+// A schedule must have the same outcome on a reused instance as after a fresh start.
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
+import type { Service } from '../../../src/verify/service-file/service.js';
+import { startServer } from '../../support/embedded-server.js';
+import { runTestVerification, shop, verdictsOf } from '../../verify/shop.js';
+
+describe('on a reused instance', { tags: 'slow' }, () => {
+  let databases: Databases;
+  beforeAll(async () => {
+    const server = await startServer();
+    databases = await openDatabases(server.url, { ownsServer: true });
+    return () => databases.close().finally(() => server.stop());
+  });
+
+  /** Run sequentially, so that each schedule reuses the previous schedule's instance. */
+  async function result(service: Service, ids: string) {
+    let reuses = 0;
+    const onCompared = (compared: { reuses: number }) => (reuses = compared.reuses);
+    const verification = await runTestVerification(service, databases, {
+      replay: ids.split(' '),
+      workers: 1,
+      reuse: true,
+      onCompared,
+    });
+    return { ...verdictsOf(verification), reuses };
+  }
+
+  describe.concurrent('a service', { timeout: 240_000 }, () => {
+    test('that is correct passes, even after a kill and a second instance', { tags: 'slow' }, async () => {
+      const ids = '1a 1c 3d twice two-copies-1 backlog-1';
+      expect(await result(shop('right', { recoveryTimeout: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
+    });
+
+    // `twice` runs first, and leaves its instance with a committed offset.
+    test('that starts at the latest offset still loses its first record', { tags: 'slow' }, async () =>
+      expect(await result(shop('latest'), 'twice hold-1')).toEqual({ same: 'twice', lost: 'hold-1', reuses: 0 }),
+    );
+
+    test('that keeps its inputs in memory gets fresh instances, and is caught', { tags: 'slow' }, async () =>
+      expect(await result(shop('remembers'), '1b 2b 1c')).toEqual({ doubled: '1c', same: '1b 2b', reuses: 0 }),
+    );
+
+    test('that cannot run in parallel never reuses an instance', { tags: 'slow' }, async () =>
+      expect(await result(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }),
+    );
+  });
+
+  test('rows are restored without interference from triggers or foreign keys', { tags: 'slow' }, async () => {
+    const database = await databases.create(null);
+    const run = (text: string) => database.runFiles([{ path: 'a.sql', text }]);
+    await run(`CREATE TABLE "a b" (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, t text[], j jsonb, f float8,
+        twice int GENERATED ALWAYS AS (2 * id) STORED);
+      CREATE TABLE child (t int REFERENCES "a b", at date) PARTITION BY LIST (t);
+      CREATE TABLE child_all PARTITION OF child DEFAULT;
+      CREATE TABLE audit (id serial);
+      INSERT INTO "a b" (t, j, f) VALUES ('{"x,\\"y",NULL}', '{"a": "(\\\\)"}', 0.1 + 0.2), (NULL, NULL, NULL);
+      INSERT INTO child VALUES (1, '2026-01-02');
+      CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit DEFAULT VALUES; RETURN NULL; END';
+      CREATE TRIGGER note AFTER INSERT OR DELETE ON "a b" FOR EACH ROW EXECUTE FUNCTION note();`);
+    await database.watch();
+    const [before, kept] = [await database.tables(), await database.snapshotRows()];
+    await run(`INSERT INTO "a b" (f) VALUES (1); UPDATE child SET t = 3; DELETE FROM "a b" WHERE id = 1`);
+    expect([await database.restoreRows(kept!), await database.tables()]).toEqual([true, before]);
+    await run('ALTER TABLE audit ADD what text');
+    expect(await database.restoreRows(kept!)).toBe(false);
+  });
+});

@@ -1,0 +1,23 @@
+import { beforeAll } from 'vitest';
+import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
+import type { VerifyOptions } from '../../../src/verify/model/result.js';
+import type { Service } from '../../../src/verify/service-file/service.js';
+import { startServer } from '../../support/embedded-server.js';
+import { runTestVerification, verdictsOf } from '../../verify/shop.js';
+
+export const timeout = 240_000;
+
+/** Verifies services on a temporary server that only the calling `describe` uses. */
+export function useOwnServer() {
+  let databases: Databases;
+  beforeAll(async () => {
+    const server = await startServer();
+    databases = await openDatabases(server.url, { ownsServer: true });
+    return () => databases.close().finally(() => server.stop());
+  });
+  const verify = (service: Service, options: Partial<VerifyOptions>) =>
+    runTestVerification(service, databases, options);
+  const verdicts = async (service: Service, ids: string) =>
+    verdictsOf(await verify(service, { replay: ids.split(' ') }));
+  return { verify, verdicts };
+}

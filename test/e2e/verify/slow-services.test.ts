@@ -1,0 +1,36 @@
+// @module-tag posix
+
+// Each service pauses where a busy machine could delay it. The pause must not change the verdict.
+
+import { describe, expect, test } from 'vitest';
+import { shop } from '../../verify/shop.js';
+import { timeout, useOwnServer } from './own-server.js';
+import { pairedService, requests, testServicePairs } from './service-pairs.js';
+
+describe.concurrent('a slow service', { tags: 'slow', timeout }, () => {
+  const { verdicts } = useOwnServer();
+
+  test.each([
+    { mode: 'drop-after-pause', verdict: 'lost' },
+    { mode: 'retry-after-pause', verdict: 'same' },
+  ])('that pauses beyond its Kafka session timeout in an outage: $mode', async ({ mode, verdict }) => {
+    expect(await verdicts(shop(mode, { recoveryTimeout: 3000 }), 'outage-1')).toEqual({ [verdict]: 'outage-1' });
+  });
+
+  test.each([
+    { relay: 'hand-over-relay', verdict: 'half-done lost' },
+    { relay: 'hand-over-relay fixed', verdict: 'same' },
+  ])('whose relay is notified long before the reply to COMMIT: $relay', async ({ relay, verdict }) => {
+    const service = pairedService(`${relay}, late-commit-reply`, requests().slice(0, 1), { recoveryTimeout: 3000 });
+    expect(await verdicts(service, 'process-1')).toEqual({ [verdict]: 'process-1' });
+  });
+
+  test.each([
+    { name: 'late-retry', verdict: 'doubled' },
+    { name: 'late-retry fixed', verdict: 'same' },
+  ])('that retries from a timer after its response: $name', async ({ name, verdict }) => {
+    expect(await verdicts(pairedService(name, requests(), { watchTime: 5000 }), '2c')).toEqual({ [verdict]: '2c' });
+  });
+
+  testServicePairs(verdicts, [['slow-overdraft', requests(), 'race-1', 'doubled']]);
+});

@@ -1,0 +1,238 @@
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { importsOf } from './imports.js';
+import {
+  barrelRule,
+  determinismRule,
+  kafkaClientRule,
+  levelRule,
+  nameRule,
+  namesRule,
+  packageRule,
+  productRule,
+  type Rule,
+  storedRule,
+} from './rules.js';
+import { readSources, sourceOf } from './source.js';
+
+const sources = readSources(fileURLToPath(new URL('../../../src', import.meta.url)));
+
+const rules: readonly (readonly [name: string, rule: Rule])[] = [
+  ['imports go to lower levels only', levelRule],
+  ['the two products import nothing of each other', productRule],
+  ["Kafka's clients only send requests", kafkaClientRule],
+  ['only the roles of verify read names', namesRule],
+  ['stored output has its own messages', storedRule],
+  ['the core is deterministic', determinismRule],
+  ['packages stay in their folders', packageRule],
+  ['no file only re-exports', barrelRule],
+  ['names are kebab-case', nameRule],
+];
+
+/** An import as the formatter writes it, outside a comment. */
+const plainImport = /^(?!\s*[*/]).*(?:(?: from|^import) '[^']+';$|\bimport\('[^']+'\))/gm;
+
+/** Applies `rule` to made-up files, given as path and text. */
+function found(rule: Rule, files: Readonly<Record<string, string>>): string[] {
+  return rule(Object.entries(files).map(([path, text]) => sourceOf(path, text)));
+}
+
+describe('the sources', () => {
+  it('are all read', () => {
+    const paths = sources.map(({ path }) => path);
+    expect(
+      paths.filter((path) =>
+        ['common/base/assert.ts', 'build.ts', 'page/main.tsx', 'servers/postgres/pglite/worker.ts'].includes(path),
+      ),
+    ).toEqual(['build.ts', 'common/base/assert.ts', 'page/main.tsx', 'servers/postgres/pglite/worker.ts']);
+  });
+
+  it('import only files that exist, which shows that the scanner reads paths correctly', () => {
+    const paths = new Set(sources.map(({ path }) => path.replace(/\.tsx$/, '.ts')));
+    const isStyle = (file: string) =>
+      file.endsWith('.css') && existsSync(new URL(`../../../src/${file}`, import.meta.url));
+    const files = sources.flatMap((source) => importsOf(source).flatMap(({ file }) => file ?? []));
+    expect(files.filter((file) => !paths.has(file) && !isStyle(file))).toEqual([]);
+  });
+
+  it('have no import that the scanner misses and a plain search finds', () => {
+    const plain = sources.map(({ text }) => [...text.matchAll(plainImport)].length);
+    expect(sources.map((source) => importsOf(source).length)).toEqual(plain);
+  });
+
+  it.each(rules)('%s', (_name, rule) => {
+    expect(rule(sources)).toEqual([]);
+  });
+});
+
+describe('the level rule', () => {
+  it('allows the same folder, lower levels and packages', () => {
+    const files = {
+      'servers/kafka/a.ts': "import { b } from './b.js'; import { c } from '../../common/model/c.js'; import 'yaml';",
+      'simulator/programs/history/a.ts':
+        "import { b } from '../ports.js'; import { c } from '../../../servers/kafka/c.js';",
+      'index.ts': "import { a } from './app/a.js';",
+    };
+    expect(found(levelRule, files)).toEqual([]);
+  });
+
+  it('rejects a higher level, another folder of the same level and an unknown folder, also for types', () => {
+    const files = {
+      'common/base/a.ts': "import type { B } from '../model/b.js';",
+      'servers/kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
+      'cli/a.ts': "import { b } from '../index.js';",
+      'index.ts': "import { a } from './cli/a.js';",
+      'app/a.ts': "import { a } from '../cli/a.js';",
+      'simulator/engine/a.ts': "const b = import('../../helpers/b.js');",
+      'helpers/b.ts': '',
+    };
+    const instead = 'move what both need to a lower level, or hand it in as an argument';
+    expect(found(levelRule, files)).toEqual([
+      `src/common/base/a.ts:1: common/base (level 0) imports src/common/model/b.ts; ${instead}`,
+      `src/servers/kafka/a.ts:2: servers/kafka (level 3) imports src/servers/postgres/b.ts; ${instead}`,
+      `src/cli/a.ts:1: cli (level 19) imports src/index.ts; ${instead}`,
+      `src/index.ts:1: index.ts (level 19) imports src/cli/a.ts; ${instead}`,
+      `src/app/a.ts:1: app (level 17) imports src/cli/a.ts; ${instead}`,
+      `src/simulator/engine/a.ts:1: simulator/engine (level 8) imports src/helpers/b.ts; ${instead}`,
+      'src/helpers/b.ts: its folder has no level; give it one in the table of docs/architecture.md and in test/project/conventions/rules.ts',
+    ]);
+  });
+});
+
+it('the rule about products finds an import of the other one, also from a lower level', () => {
+  const files = {
+    'verify/a.ts': "import type { T } from '../simulator/trace/t.js';\nimport { b } from './compare/b.js';",
+    'output/report/a.ts': "import { a } from '../../verify/a.js';",
+  };
+  expect(found(productRule, files)).toEqual([
+    'src/verify/a.ts:1: src/simulator/trace/t.ts is the other product; move what both need to src/common or src/servers',
+  ]);
+});
+
+describe('the Kafka client rule', () => {
+  it('detects imports of broker code, including type imports, and allows protocol imports', () => {
+    const files = {
+      'servers/kafka/consumer/a.ts': "import type { B } from '../broker/b.js';\nimport { p } from '../protocol/p.js';",
+      'servers/kafka/client/a.ts': "import { N } from '../network.js';",
+      'servers/kafka/broker/b.ts': "import { t } from './topics.js';",
+    };
+    expect(found(kafkaClientRule, files)).toEqual([
+      "src/servers/kafka/consumer/a.ts:1: src/servers/kafka/broker/b.ts is the broker's side; send a request instead",
+      "src/servers/kafka/client/a.ts:1: src/servers/kafka/network.ts is the broker's side; send a request instead",
+    ]);
+  });
+});
+
+it('the rule about names finds an import from outside the roles', () => {
+  const files = {
+    'verify/compare/roles/a.ts': "import { n } from './names.js';",
+    'verify/compare/b.ts': "import { n } from './roles/names.js';",
+  };
+  expect(found(namesRule, files)).toEqual([
+    'src/verify/compare/b.ts:1: only src/verify/compare/roles reads names; ask Roles instead',
+  ]);
+});
+
+describe('the stored output rule', () => {
+  it('finds the reports, their words and the texts of lower levels, and allows the other direction', () => {
+    const files = {
+      'output/stored/a.ts': "import type { W } from '../wording/w.js';\nimport { r } from '../report/r.js';",
+      'output/stored/b.ts': 'use(limits.report, variant.summary, storedLimits);',
+      'output/report/r.ts': "import { a } from '../stored/a.js'; use(limits.report);",
+    };
+    const instead = 'may change in any release; write what you need in src/output/stored';
+    expect(found(storedRule, files)).toEqual([
+      `src/output/stored/a.ts:1: src/output/wording/w.ts ${instead}`,
+      `src/output/stored/a.ts:2: src/output/report/r.ts ${instead}`,
+      `src/output/stored/b.ts:1: limits ${instead}`,
+      `src/output/stored/b.ts:1: .summary ${instead}`,
+    ]);
+  });
+});
+
+describe('the determinism rule', () => {
+  const clock = 'use the virtual clock, or the Host';
+  const choices = 'draw from the choices, so that a run can be replayed';
+
+  it.each([
+    ['const a = Date.now();', `Date.now; ${clock}`],
+    ['const a = new Date();', `new Date(); ${clock}`],
+    ['const a = new Date;', `new Date; ${clock}`],
+    ['Math.random();', `Math.random; ${choices}`],
+    ['crypto.randomUUID();', `randomUUID; ${choices}`],
+    ['const a = `${Math.random()}`;', `Math.random; ${choices}`],
+  ])('finds %s', (text, finding) => {
+    expect(found(determinismRule, { 'simulator/engine/a.ts': `\n${text}` })).toEqual([
+      `src/simulator/engine/a.ts:2: ${finding}`,
+    ]);
+  });
+
+  it('allows everything in src/cli and src/build.ts', () => {
+    const text = 'use(Date.now(), Math.random());';
+    expect(found(determinismRule, { 'cli/main.ts': text, 'build.ts': text })).toEqual([]);
+  });
+
+  it('allows a fixed instant, strings and comments', () => {
+    const text = ['const a = new Date(instant).toISOString();', "const c = 'Date.now()'; // Math.random()"].join('\n');
+    expect(found(determinismRule, { 'simulator/engine/a.ts': text })).toEqual([]);
+  });
+});
+
+describe('the package rule', () => {
+  it('allows each package in its folders', () => {
+    const files = {
+      'servers/postgres/a.ts': "import { PGlite } from '@electric-sql/pglite';",
+      'simulator/scenario/a.ts': "import 'yaml'; import 'node:path';",
+      'cli/a.ts': "import 'commander'; import 'chalk';",
+      'common/text/a.ts': "import 'chalk'; import 'cli-table3';",
+    };
+    expect(found(packageRule, files)).toEqual([]);
+  });
+
+  it('finds a package or its subpath in another folder, and a package without a folder', () => {
+    const files = {
+      'simulator/engine/a.ts': "import { live } from '@electric-sql/pglite/live';",
+      'output/report/a.ts': "import type { Document } from 'yaml';",
+      'simulator/scenario/a.ts': "import 'chalk';",
+      'common/base/a.ts': "import 'fs';",
+    };
+    expect(found(packageRule, files)).toEqual([
+      'src/simulator/engine/a.ts:1: @electric-sql/pglite belongs to src/servers/postgres; use what that folder offers',
+      'src/output/report/a.ts:1: yaml belongs to src/common/yaml and src/simulator/scenario and src/verify/service-file; use what that folder offers',
+      'src/simulator/scenario/a.ts:1: chalk belongs to src/cli and src/common/text; use what that folder offers',
+      "src/common/base/a.ts:1: fs has no folder; write 'node:' before a module of Node, " +
+        'or say in test/project/conventions/rules.ts which folder may use the package',
+    ]);
+  });
+});
+
+describe('the other rules', () => {
+  it('find a file that only re-exports, unless it is the package entry', () => {
+    const files = {
+      'kafka/all.ts':
+        "// Everything.\nexport * from './a.js';\nexport type { B } from './b.js';\nexport * as c from './c.js';",
+      'kafka/again.ts': "import { a } from './a.js';\nexport { a };",
+      'kafka/own.ts': "export { a } from './a.js';\nexport const b = 1;",
+      'index.ts': "export { a } from './kafka/a.js';",
+    };
+    const instead = 'it only passes on what other files export; import from those files, and remove it';
+    expect(found(barrelRule, files)).toEqual([`src/kafka/all.ts: ${instead}`, `src/kafka/again.ts: ${instead}`]);
+  });
+
+  it('find names that are not kebab-case', () => {
+    const files = {
+      'kafka/murmur2.ts': '',
+      'kafka/partitionLog.ts': '',
+      'Kafka/log.ts': '',
+      'kafka/a_b.ts': '',
+      'a/b-c.ts': '',
+    };
+    const instead = 'name files and folders in kebab-case: small letters and digits, words joined by "-"';
+    expect(found(nameRule, files)).toEqual([
+      `src/kafka/partitionLog.ts: ${instead}`,
+      `src/Kafka/log.ts: ${instead}`,
+      `src/kafka/a_b.ts: ${instead}`,
+    ]);
+  });
+});
