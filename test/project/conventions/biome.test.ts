@@ -21,15 +21,18 @@ const globals = [
   'setImmediate',
 ];
 const usesNode = "import 'node:fs'; use(process.argv, Buffer, setTimeout);";
+const functionOf = (lines: number) => `export function f() {\n${'a();\n'.repeat(lines)}}`;
 
 const samples: readonly Sample[] = [
   ['simulator/engine/a.ts', "import type { B } from './b.js'; export type A = B[];", 'noImportCycles'],
   ['simulator/engine/b.ts', "import type { A } from './a.js'; export type B = A[];", 'noImportCycles'],
   ['cli/c.ts', "export const d = import('./d.js');", 'noImportCycles'],
   ['cli/d.ts', "import './c.js';", 'noImportCycles'],
-  ['simulator/engine/short.ts', 'a();\n'.repeat(300), null],
-  ['simulator/engine/long.ts', 'a();\n'.repeat(301), 'noExcessiveLinesPerFile'],
-  ['page/long.tsx', 'a(<b />);\n'.repeat(301), 'noExcessiveLinesPerFile'],
+  ['simulator/engine/short.ts', 'a();\n'.repeat(400), null],
+  ['simulator/engine/long.ts', 'a();\n'.repeat(401), 'noExcessiveLinesPerFile'],
+  ['page/long.tsx', 'a(<b />);\n'.repeat(401), 'noExcessiveLinesPerFile'],
+  ['app/short-function.ts', functionOf(100), null],
+  ['app/long-function.ts', functionOf(101), 'noExcessiveLinesPerFunction'],
   ['page/node.tsx', "import 'node:fs';", 'noRestrictedImports'],
   ['cli/log.ts', 'console.log(1);', 'noConsole'],
   ['index.ts', "import 'node:url';", 'noRestrictedImports'],
