@@ -1,4 +1,4 @@
-// Counts the tests in the JSON reports of `.ci/run`: `node .ci/summary.mjs FOLDER PART:EXIT_CODE:SECONDS...`.
+// Summarizes the JSON reports of `.ci/run`: `node .ci/summary.mjs FOLDER PART:EXIT_CODE:SECONDS...`.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -13,15 +13,16 @@ const belongsTo = {
   browser: (tags) => !tags.includes('matrix'),
 };
 
+const slowestFileCount = 10;
 const maxMessageLines = 5;
 const maxLineLength = 300;
 
 const [folder, ...results] = process.argv.slice(2);
 const print = (line) => process.stdout.write(`${line}\n`);
 
-function readFiles(part) {
-  const path = join(folder, `${part}.json`);
-  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).testResults : [];
+function readReport(name) {
+  const path = join(folder, `${name}.json`);
+  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : null;
 }
 
 function listTests(part, files) {
@@ -45,11 +46,23 @@ function describeFailure({ status, name, message = '' }) {
   return [`${status}: ${name}`, ...lines.map((line) => `    ${line.slice(0, maxLineLength)}`)].join('\n');
 }
 
+function printSlowestFiles(parts) {
+  const slowest = parts
+    .flatMap((part) => (readReport(`${part}.durations`) ?? []).map((file) => ({ ...file, part })))
+    .sort((first, second) => second.seconds - first.seconds)
+    .slice(0, slowestFileCount);
+  if (slowest.length > 0) print('Slowest files:');
+  for (const { part, name, seconds } of slowest)
+    print(`${seconds.toFixed().padStart(5)} s  ${relative('.', name)} (${part})`);
+}
+
+printSlowestFiles(results.map((result) => result.split(':')[0]));
+
 let passed = 0;
 let failed = 0;
 for (const result of results) {
   const [part, exitCode, seconds] = result.split(':');
-  const files = readFiles(part);
+  const files = readReport(part)?.testResults ?? [];
   const tests = listTests(part, files);
   // A skipped test counts as failed, so a missing tool cannot make CI pass.
   const failures = tests.filter(({ status }) => status !== 'passed').map(describeFailure);

@@ -71,6 +71,33 @@ test('CI prints the first lines of each failure before the totals', async () => 
   });
 });
 
+test('CI lists the ten slowest files of all parts', async () => {
+  const durations = (...all: number[]) =>
+    JSON.stringify(all.map((seconds) => ({ name: `${seconds}.test.ts`, seconds })));
+  const reports = {
+    'quick.json': report('passed', 'skipped'),
+    'quick.durations.json': durations(1, 2, 3, 4, 5, 6, 30),
+    'slow.json': report('skipped', 'passed'),
+    'slow.durations.json': durations(7, 8, 9.6, 120),
+  };
+  expect((await summarize(reports, 'quick:0:2', 'slow:0:3')).lines).toEqual([
+    'Slowest files:',
+    '  120 s  120.test.ts (slow)',
+    '   30 s  30.test.ts (quick)',
+    '   10 s  9.6.test.ts (slow)',
+    '    8 s  8.test.ts (slow)',
+    '    7 s  7.test.ts (slow)',
+    '    6 s  6.test.ts (quick)',
+    '    5 s  5.test.ts (quick)',
+    '    4 s  4.test.ts (quick)',
+    '    3 s  3.test.ts (quick)',
+    '    2 s  2.test.ts (quick)',
+    'quick: ok (1 tests, 2 s)',
+    'slow: ok (1 tests, 3 s)',
+    '2 passed, 0 failed',
+  ]);
+});
+
 test('the GitHub workflow runs every part of .ci/run', () => {
   const [, parts] = /^all_parts=\((.*)\)$/m.exec(readText('.ci/run'))!;
   expect(parse(readText('.github/workflows/ci.yml')).jobs.part.strategy.matrix.part).toEqual(parts!.split(' '));
