@@ -15,22 +15,23 @@ describe('with PostgreSQL', { tags: 'slow' }, () => {
   afterAll(() => databases.close());
 
   describe.concurrent('a correct service', { timeout: 180_000 }, () => {
-    for (const [mode, replay, codes] of [
-      ['trusts-tag', '1d', ['57014']],
-      ['trusts-tag', 'outage-1', ['53100']],
-      ['checks-triggers', '1a', []],
-      ['checks-triggers', '1d', ['57P01']],
-    ] as const)
-      test(`that ${mode} passes ${replay}, and the journal has the code that was sent`, { tags: 'slow' }, async () => {
-        const service = shop('right', { recoveryTimeout: 3000 });
-        const processes = service.processes.map((each) => ({
-          ...each,
-          run: `exec "${process.execPath}" strict.mjs ${mode}`,
-        }));
-        const verification = await runTestVerification({ ...service, processes }, databases, { replay: [replay] });
-        expect(verdictsOf(verification)).toEqual({ same: replay });
-        const sent = verification.results[0]?.timeline.flatMap((each) => ('code' in each ? [each.code] : []));
-        expect([...new Set(sent)]).toEqual(codes);
-      });
+    test.each([
+      { mode: 'trusts-tag', codes: { '1d': ['57014'], 'outage-1': ['53100'] } },
+      { mode: 'checks-triggers', codes: { '1a': [], '1d': ['57P01'] } },
+    ])('that $mode passes, and the journal has the codes that were sent', async ({ mode, codes }) => {
+      const service = shop('right', { recoveryTimeout: 3000 });
+      const processes = service.processes.map((each) => ({
+        ...each,
+        run: `exec "${process.execPath}" strict.mjs ${mode}`,
+      }));
+      const replay = Object.keys(codes);
+      const verification = await runTestVerification({ ...service, processes }, databases, { replay });
+      expect(verdictsOf(verification)).toEqual({ same: replay.join(' ') });
+      const sent = verification.results.map(({ schedule, timeline }) => [
+        schedule.id,
+        [...new Set(timeline.flatMap((event) => ('code' in event ? [event.code] : [])))],
+      ]);
+      expect(Object.fromEntries(sent)).toEqual(codes);
+    });
   });
 });

@@ -56,7 +56,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
     return { name, ...lines, fix: bug?.fix, picture: schedulePicture(results[0]!, baselineSummary!, subject) };
   }
 
-  describe('a shop and a billing service', { timeout: 240_000 }, () => {
+  describe.concurrent('a shop and a billing service', { timeout: 240_000 }, () => {
     test('pass on a reused instance, and each table has its own role', { tags: 'slow' }, async () => {
       const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
       let compared: Parameters<VerifyOptions['onCompared']>[0] | undefined;

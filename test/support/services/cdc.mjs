@@ -9,8 +9,8 @@ import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import pg from 'pg';
 import { pool, transaction } from './database.mjs';
+import { pg } from './drivers.cjs';
 import { connectProducer, sendRecord } from './kafka.mjs';
 
 const [mode, way, deletes] = process.argv.slice(2);

@@ -1,4 +1,4 @@
-import pg from 'pg';
+import { pg } from './drivers.cjs';
 
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
 

@@ -1,4 +1,4 @@
-import kafkajs from 'kafkajs';
+import { kafkajs } from './drivers.cjs';
 
 export const retry = { initialRetryTime: 20, maxRetryTime: 100, retries: 3 };
 

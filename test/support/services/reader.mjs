@@ -1,6 +1,7 @@
 // A consumer with a bug in how it reads its topic: node reader.mjs MODE. The mode `right` has none.
-import kafkajs from 'kafkajs';
+
 import { pool, transaction } from './database.mjs';
+import { kafkajs } from './drivers.cjs';
 import { retry } from './kafka.mjs';
 import { retrying } from './loops.mjs';
 

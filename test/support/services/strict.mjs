@@ -1,9 +1,10 @@
 // A right consumer that is particular about its database. It takes the same input as shop.mjs.
 //
 //   node strict.mjs checks-triggers|trusts-tag
-import pg from 'pg';
+
 import { consume, consumers } from './consumers.mjs';
 import { pool } from './database.mjs';
+import { pg } from './drivers.cjs';
 import { retrying } from './loops.mjs';
 
 const reserveOnce = `WITH fresh AS (INSERT INTO inbox (event_id) VALUES ($1) ON CONFLICT DO NOTHING RETURNING 1)

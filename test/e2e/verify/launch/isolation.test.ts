@@ -297,9 +297,9 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
       expect([await seen('--yes'), await seen('--isolate')]).toEqual([`${uid} open`, `${uid} closed`]);
     }));
 
-  test.each(['two-copies-1', '1c'])(
-    'a service with fixed ports and a .env passes %s without a question',
-    (id) =>
+  test(
+    'a service with fixed ports and a .env passes two schedules without a question',
+    () =>
       inFolder(async (cwd) => {
         const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
         const send = (event: string) => `{send: {topic: orders, value: {id: ${event}, product: tea, amount: 2}}}`;
@@ -308,11 +308,18 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
           'service.yaml': `postgres: {port: 21432}\nkafka: {port: 21092}
 processes: {shop: {run: '${node} "${shop}" right', port: 21080}}\ninput: [${send('e1')}, ${send('e2')}]\n`,
         });
-        const args = ['service.yaml', '--isolate', '--replay', id, '--postgres', (await sharedServer()).url];
+        const args = [
+          'service.yaml',
+          '--isolate',
+          '--replay',
+          'two-copies-1,1c',
+          '--postgres',
+          (await sharedServer()).url,
+        ];
         const { code, out, err } = await program(['verify', ...args, '--reporter', 'json'], { cwd });
         expect({ code, err, report: JSON.parse(out || '{}') }).toMatchObject({
           code: 0,
-          report: { totals: { passed: 1, skipped: 0 } },
+          report: { totals: { passed: 2, skipped: 0 } },
         });
       }),
     120_000,

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import pg from 'pg';
+import { pg } from '../drivers.cjs';
 import { doubling } from './doubling.mjs';
 import { people, relay, withOrders, withOutbox } from './parts.mjs';
 import { right } from './right.mjs';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import pg from 'pg';
 import { pool, transaction } from '../database.mjs';
+import { pg } from '../drivers.cjs';
 import { publish } from '../kafka.mjs';
 import { every } from '../loops.mjs';
 
