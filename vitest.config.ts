@@ -8,43 +8,70 @@ import { buildInputs } from './test/support/fresh-build.js';
 
 const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
 
-/** The slowest files start first, so that no core is idle at the end. */
-const slowest = ['challenge/attack', 'lessons/runs', 'explore/', 'variant-matrix', 'conformance', 'cli/'];
+/** These files start first, so that no core is idle at the end of a project. `.ci/run` lists the slowest files. */
+const slowest = [
+  'challenge/attack',
+  'lessons/',
+  'explore/',
+  'conformance/',
+  'cli/',
+  'verify/slow-services',
+  'verify/endpoint-bugs',
+  'verify/consumer-bugs',
+  'verify/single-faults',
+  'verify/relays-and-restarts',
+  'package/templates',
+];
+
+function rank({ moduleId }: TestSpecification): number {
+  const index = slowest.findIndex((part) => moduleId.includes(part));
+  return index < 0 ? slowest.length : index;
+}
 
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) => (slowest.findIndex((part) => moduleId.includes(part)) + 99) % 99;
     return files.toSorted((one, other) => rank(one) - rank(other) || (one.moduleId < other.moduleId ? -1 : 1));
   }
 }
+
+const cores = availableParallelism();
+
+/** For projects that download nothing. With extra certificates, each Node process takes several times as long to start. */
+const offline = { NODE_EXTRA_CA_CERTS: '' };
 
 /** They run one after the other, so each has the machine to itself. */
 const projects: TestUserConfig[] = [
   {
     name: 'unit',
-    include: ['test/**/*.test.ts'],
+    dir: 'test',
     // The example is a user's project, whose tests the project `package` runs.
-    exclude: [...configDefaults.exclude, 'test/{e2e,interop,corpus}/**', 'test/project/example/**'],
+    exclude: [...configDefaults.exclude, '{e2e,interop,corpus}/**', 'project/example/**'],
+    env: offline,
     // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
-    maxWorkers: availableParallelism(),
+    maxWorkers: cores,
   },
-  // A verification mostly waits.
-  { name: 'verify', dir: 'test/e2e/verify', maxWorkers: 2 },
+  {
+    name: 'verify',
+    dir: 'test/e2e/verify',
+    env: offline,
+    // A verification mostly waits. Two files with five concurrent tests each keep one core busy.
+    maxWorkers: Math.min(2 * cores, 8),
+  },
   {
     name: 'package',
     dir: 'test/e2e/package',
-    maxWorkers: 1,
-    maxConcurrency: availableParallelism(),
+    // vitest runs the root's setup last, but the tarball needs the build.
+    globalSetup: [...rootOptions.globalSetup, 'test/e2e/package/global-setup.ts'],
+    maxWorkers: cores,
     // The first build of a template downloads its dependencies.
     testTimeout: 10 * 60_000,
-    hookTimeout: 10 * 60_000,
   },
   {
     name: 'browser',
     dir: 'test/e2e/browser',
-    // Chromium and PostgreSQL use the other cores.
-    maxWorkers: 1,
-    // Writing the site runs every variant of every lesson.
+    env: offline,
+    maxWorkers: Math.min(cores, 4),
+    // A test may run every variant of a lesson.
     testTimeout: 10 * 60_000,
     expect: { poll: { timeout: 10_000 } },
   },

@@ -1,10 +1,8 @@
-import { spawn } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
+import { exec } from 'node:child_process';
+import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { expect } from 'vitest';
-import { type CliResult, ended } from './cli.js';
+import { promisify } from 'node:util';
+import { root } from '../project/docs/pages.js';
 
 /** The environment of a user's shell, without what npm, vitest and CI add. */
 export const userEnv: NodeJS.ProcessEnv = Object.fromEntries(
@@ -13,27 +11,32 @@ export const userEnv: NodeJS.ProcessEnv = Object.fromEntries(
   ),
 );
 
-export function runInShell(command: string, cwd: string, env = userEnv, input = ''): Promise<CliResult> {
-  const child = spawn(command, { cwd, env, shell: true, timeout: 10 * 60_000 });
-  child.stdin.on('error', () => {}).end(input);
-  return ended(child);
+export const installFlags = '--no-audit --no-fund --prefer-offline';
+
+export interface Tarball {
+  readonly path: string;
+  readonly files: readonly string[];
 }
 
-/** Writes the package's tarball into `folder`, and returns its path and the names of its files. */
-export async function pack(folder: string): Promise<{ tarball: string; files: string[] }> {
-  const root = fileURLToPath(new URL('../..', import.meta.url));
-  // npm 10 runs `prepare` even with --ignore-scripts, and a rebuild would remove files that other tests are using. So pack
-  // a copy without that script.
+/** Returns the standard output of an npm command that must succeed. */
+export async function runNpm(args: string, cwd: string): Promise<string> {
+  const { stdout } = await promisify(exec)(`npm ${args}`, { cwd, env: userEnv, timeout: 10 * 60_000 });
+  return stdout;
+}
+
+/** Writes the package's tarball into `folder`. */
+export async function pack(folder: string): Promise<Tarball> {
+  // npm 10 runs `prepare` even with --ignore-scripts, and a rebuild would remove files that tests are using. So pack a
+  // copy without that script.
   const copy = join(folder, 'packed');
-  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const manifest = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
   delete manifest.scripts.prepare;
   const listed = manifest.files.map((pattern: string) => pattern.split('/')[0]);
-  for (const entry of readdirSync(root, { withFileTypes: true }))
+  for (const entry of await readdir(root, { withFileTypes: true }))
     if (entry.isFile() || listed.includes(entry.name))
       await cp(join(root, entry.name), join(copy, entry.name), { recursive: true });
-  writeFileSync(join(copy, 'package.json'), JSON.stringify(manifest));
-  const { code, out, err } = await runInShell('npm pack --json --pack-destination ..', copy);
-  expect(code, err).toBe(0);
-  const { filename, files } = Object.values<{ filename: string; files: { path: string }[] }>(JSON.parse(out))[0]!;
-  return { tarball: join(folder, filename), files: files.map(({ path }) => path) };
+  await writeFile(join(copy, 'package.json'), JSON.stringify(manifest));
+  const report = JSON.parse(await runNpm('pack --json --pack-destination ..', copy));
+  const { filename, files } = Object.values<{ filename: string; files: { path: string }[] }>(report)[0]!;
+  return { path: join(folder, filename), files: files.map(({ path }) => path) };
 }

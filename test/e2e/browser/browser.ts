@@ -12,7 +12,8 @@ export const wide = { width: 2560, height: 1440 };
 
 function findChromium(): string {
   const { INBOX_SIM_CHROMIUM: chosen, PATH = '' } = process.env;
-  const names = ['chromium', 'chromium-browser', 'google-chrome'];
+  // The headless shell has no browser UI to set up, so it opens a profile faster.
+  const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
   const found =
     chosen || names.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name))).find(existsSync);
   if (found && existsSync(found)) return found;
@@ -22,8 +23,8 @@ function findChromium(): string {
 }
 
 /**
- * Starts Chromium for a test file, and returns a function that opens an address in a fresh profile. A page from the
- * disk may load nothing else. A served page may load only from its own folder, and gets a service worker only with
+ * Starts Chromium for a test file, and returns a function that opens an address in a fresh profile. A standalone
+ * file may load nothing else. A site's page may load only from its own folder, and gets a service worker only with
  * `serviceWorkers: 'allow'`.
  */
 export function useBrowser(...flags: string[]): (address: string, options?: BrowserContextOptions) => Promise<Page> {
@@ -39,7 +40,8 @@ export function useBrowser(...flags: string[]): (address: string, options?: Brow
     const context = await browser.newContext({ reducedMotion: 'reduce', locale: 'en-US', ...rest });
     // As on a host without https. Playwright's own blocking throws in a sandboxed frame.
     if (serviceWorkers !== 'allow') await context.addInitScript('delete Navigator.prototype.serviceWorker');
-    const allowed = new URL(address.startsWith('file:') ? '' : '.', address).href;
+    const isStandalone = address.startsWith('file:') && !address.endsWith('/index.html');
+    const allowed = new URL(isStandalone ? '' : '.', address).href;
     const errors: string[] = [];
     onTestFinished(async () => {
       await context.close();

@@ -2,9 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { courseIds } from '../../support/bundled.js';
-import { cli } from '../../support/cli.js';
-import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from './browser.js';
+import { axeFindings, useBrowser } from './browser.js';
 import { serve, tempFolder, traceOf, writePage } from './files.js';
 import { Player } from './player.js';
 import { writeSmallSite } from './small-site.js';
@@ -30,8 +28,7 @@ it('plays a site without the playground from a disk and in a sandboxed frame', a
   const folder = await writeSmallSite(tempFolder());
   const frame = '<iframe src="index.html" width="720" height="600" sandbox="allow-scripts"></iframe>';
   writeFileSync(join(folder, 'frame.html'), `<!doctype html><link rel="icon" href="data:,">${frame}`);
-  const fromDisk = await open(`${pathToFileURL(folder)}/`);
-  await fromDisk.goto(`${pathToFileURL(folder)}/index.html`);
+  const fromDisk = await open(`${pathToFileURL(folder)}/index.html`);
   const framed = (await open(`${await serve(folder)}frame.html`)).frameLocator('iframe');
   for (const root of [fromDisk, framed]) {
     expect(await root.locator('.invitation').count()).toBe(0);
@@ -43,32 +40,4 @@ it('plays a site without the playground from a disk and in a sandboxed frame', a
   await new Player(fromDisk).chooseLanguage('ru');
   await fromDisk.getByText('запустите «inbox-sim open»').waitFor();
   expect(await axeFindings(fromDisk)).toEqual([]);
-});
-
-it('serves the site under a sub-path', async () => {
-  const folder = tempFolder();
-  expect(await cli(['site', folder])).toMatchObject({ code: 0 });
-  const page = await open(await serve(folder));
-  for (const [colorScheme, viewport] of [
-    ['dark', phone],
-    ['light', wide],
-  ] as const) {
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize(viewport);
-    expect.soft(await axeFindings(page), colorScheme).toEqual([]);
-    expect.soft(await sidewaysScroll(page)).toBe(0);
-  }
-  const links = await page.locator('h3 a').evaluateAll((all) => all.map((link) => (link as HTMLAnchorElement).href));
-  expect(links).toHaveLength(courseIds().length);
-  const player = new Player(page);
-  await page.getByRole('link', { name: 'The reply to COMMIT is lost' }).click();
-  await player.part('place').waitFor();
-  await player.playThrough(await traceOf([lesson]));
-  expect.soft(await axeFindings(page)).toEqual([]);
-  await page.locator('a[href^="index.html"]').first().click();
-  await page.getByRole('navigation', { name: 'Advanced' }).waitFor();
-  for (const link of links) {
-    await page.goto(link);
-    expect(await player.at(), link).toBe(0);
-  }
 });

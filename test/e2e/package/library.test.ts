@@ -1,14 +1,11 @@
 // Runs the examples of docs/library.md in each test runner, with the tarball installed.
 
-import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { codeBlocks, readText, root } from '../../project/docs/pages.js';
-import { pack } from '../../support/npm.js';
 import { User } from './user.js';
 
-const user = new User(realpathSync(mkdtempSync(join(tmpdir(), 'inbox-sim-library-'))));
+const user = new User(inject('exampleProject'));
 const examples = codeBlocks(readText('docs/library.md'), 'js');
 
 const imports = `
@@ -18,15 +15,11 @@ import { assertScenario, exploreScenario, validateScenario, verifyService as ver
 const verifyService = (file, options) => verify(file, { ...options, allowDataRisks: true });
 `;
 
-beforeAll(async () => {
-  cpSync(join(root, 'test/project/example'), user.cwd, { recursive: true });
-  const { tarball } = await pack(user.cwd);
-  await user.run(`npm install --save-dev --no-audit --no-fund --prefer-offline "${tarball}" jest@30`);
+beforeAll(() => {
   const processes = { shop: `node "${join(root, 'test/support/services/shop.mjs')}" right` };
   const input = [{ send: { topic: 'orders', value: { id: 'e1', product: 'tea', amount: 2 } } }];
   user.write('service.yaml', JSON.stringify({ processes, input }));
 });
-afterAll(() => rmSync(user.cwd, { recursive: true, force: true }));
 
 function writeTests(name: string, runner: string): void {
   user.write(name, [`import { test } from '${runner}';`, imports, ...examples].join('\n'));

@@ -1,23 +1,15 @@
 // Tests `inbox-sim/servers` and `serve --format json` in the example project, with the tarball installed.
 
-import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { codeBlocks, readText, root } from '../../project/docs/pages.js';
-import { pack } from '../../support/npm.js';
+import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { User } from './user.js';
 
-const user = new User(realpathSync(mkdtempSync(join(tmpdir(), 'inbox-sim-servers-'))));
+const user = new User(inject('exampleProject'));
 const guide = codeBlocks(readText('docs/servers.md'), 'ts');
 
-beforeAll(async () => {
-  cpSync(join(root, 'test/project/example'), user.cwd, { recursive: true });
+beforeAll(() => {
   user.write('cases.cjs', readText('test/e2e/package/runner-cases.cjs'));
-  const { tarball } = await pack(user.cwd);
-  await user.run(`npm install --save-dev --no-audit --no-fund --prefer-offline "${tarball}" jest@30`);
 });
-afterAll(() => rmSync(user.cwd, { recursive: true, force: true }));
 
 /** Saves the page's examples in this language into a new folder. */
 function extractExamples(language: string, names: readonly string[]): User {

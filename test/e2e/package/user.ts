@@ -1,8 +1,9 @@
+import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import type { CliResult } from '../../support/cli.js';
-import { runInShell, userEnv } from '../../support/npm.js';
+import { type CliResult, ended } from '../../support/cli.js';
+import { installFlags, userEnv } from '../../support/npm.js';
 import { OnTerminal } from '../../support/pty.js';
 
 /** A user's shell in `cwd`, where `inbox-sim` is the command that is installed in `project`. */
@@ -24,7 +25,7 @@ export class User {
   static async install(project: string, source: string): Promise<User> {
     const user = new User(project);
     user.write('package.json', '{}');
-    await user.run(`npm install --omit=dev --allow-git=all --no-audit --no-fund --prefer-offline "${source}"`);
+    await user.run(`npm install --omit=dev --allow-git=all ${installFlags} "${source}"`);
     return user;
   }
 
@@ -45,7 +46,9 @@ export class User {
   }
 
   attempt(command: string, input = ''): Promise<CliResult> {
-    return runInShell(command, this.cwd, this.#env, input);
+    const child = spawn(command, { cwd: this.cwd, env: this.#env, shell: true, timeout: 10 * 60_000 });
+    child.stdin.on('error', () => {}).end(input);
+    return ended(child);
   }
 
   /** Returns the standard output of a command that must succeed. */

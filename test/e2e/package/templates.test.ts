@@ -1,7 +1,7 @@
 // A smoke test for each template, which runs the commands that `new` prints.
 
-import { expect } from 'vitest';
-import type { ExampleName, TemplateName } from '../../../src/cli/commands/new/templates/template.js';
+import { expect, inject, test } from 'vitest';
+import { type ExampleName, TEMPLATES, type TemplateName } from '../../../src/cli/commands/new/templates/template.js';
 import { solveHomework } from '../../interop/clients/project.js';
 import { User } from './user.js';
 
@@ -36,7 +36,7 @@ function homework(language: ExampleName): Job {
   };
 }
 
-export const templateJobs: Readonly<Record<TemplateName, Job>> = {
+const templateJobs: Readonly<Record<TemplateName, Job>> = {
   operations: scenario,
   program: scenario,
   challenge: scenario,
@@ -63,3 +63,8 @@ export const templateJobs: Readonly<Record<TemplateName, Job>> = {
     expect(runner.read('public/lost-reply.html')).toContain('assets/lab-');
   },
 };
+
+test.each(TEMPLATES)('the template %s does its job', async (name) => {
+  const author = new User(inject('emptyProject')).inFolder(`template-${name}`);
+  await templateJobs[name](author, await author.run(`inbox-sim new mine --template ${name}`));
+});

@@ -11,6 +11,7 @@ import type { useBrowser } from '../browser/browser.js';
 import { readers, Student } from '../browser/challenge.js';
 import { serve } from '../browser/files.js';
 import { loseReply } from '../browser/small-site.js';
+import { expectCompleteSite } from './site.js';
 import { User } from './user.js';
 
 type Job = (user: User, openPage: ReturnType<typeof useBrowser>) => Promise<void>;
@@ -129,6 +130,7 @@ export const commandJobs: Readonly<Record<string, Job>> = {
   async site(user, openPage) {
     await user.run('inbox-sim site public');
     const address = await serve(user.path('public'));
+    await expectCompleteSite(await openPage(address));
     const student = new Student(await openPage(`${address}make-boris-pay-twice.html`, readers.laptop), 'laptop');
     await student.waitForPostgres();
     const move = {

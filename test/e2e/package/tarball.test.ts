@@ -1,23 +1,21 @@
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { globSync } from 'tinyglobby';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { examples, goModuleFiles, serviceFiles } from '../../src/cli/commands/new/examples.js';
-import { springFiles } from '../corpus/services.js';
-import { type CliResult, ended } from '../support/cli.js';
-import { pack, userEnv } from '../support/npm.js';
-import { toForwardSlashes } from '../support/paths.js';
-import { importsOf } from './conventions/imports.js';
-import { isPackage, packageOf } from './conventions/rules.js';
-import { readSources } from './conventions/source.js';
+import { describe, expect, inject, test } from 'vitest';
+import { examples, goModuleFiles, serviceFiles } from '../../../src/cli/commands/new/examples.js';
+import { springFiles } from '../../corpus/services.js';
+import { importsOf } from '../../project/conventions/imports.js';
+import { isPackage, packageOf } from '../../project/conventions/rules.js';
+import { readSources } from '../../project/conventions/source.js';
+import { type CliResult, ended } from '../../support/cli.js';
+import { userEnv } from '../../support/npm.js';
+import { toForwardSlashes } from '../../support/paths.js';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
-const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-package-'));
+const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** Runs a command as a user would, without the environment of the test runner. */
 function run(command: string, args: readonly string[], cwd: string): Promise<CliResult> {
@@ -40,34 +38,8 @@ interface Manifest {
 }
 
 const example = join(root, 'test/project/example');
-/** A copy of the example project with the packed package installed. */
-const project = join(folder, 'example');
-
-let installing: Promise<void> | null = null;
-
-/** Installs the package into {@link project}, once. */
-function installed(): Promise<void> {
-  installing ??= install();
-  return installing;
-}
-
-async function install(): Promise<void> {
-  cpSync(example, project, { recursive: true });
-  const devDependencies = { 'inbox-sim': `file:${tarball}` };
-  writeFileSync(join(project, 'package.json'), JSON.stringify({ ...manifest(example), devDependencies }));
-  const { code, err } = await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline'], project);
-  expect(code, err).toBe(0);
-  // Reuse this repository's vitest instead of installing its many packages.
-  symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
-  symlinkSync('../vitest/vitest.mjs', join(project, 'node_modules/.bin/vitest'));
-}
-
-let tarball: string;
-let files: string[];
-beforeAll(async () => {
-  ({ tarball, files } = await pack(folder));
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const project = inject('exampleProject');
+const { path: tarball, files } = inject('tarball');
 
 describe('the packed package', () => {
   test('declares its entry point and no internal types', () => {
@@ -108,10 +80,7 @@ describe('the packed package', () => {
     expect(files.filter((path) => path.startsWith('examples/')).sort()).toEqual(sources.sort());
   });
 
-  test('includes only the page bundles and their licenses, and no build script', {
-    tags: ['slow', 'posix'],
-  }, async () => {
-    await installed();
+  test('includes only the page bundles and their licenses, and no build script', () => {
     expect(files.filter((path) => /^dist\/(page\/|build[./])/.test(path)).sort()).toEqual(
       ['course.css', 'course.js', 'player.css', 'player.js', 'verification.css', 'verification.js'].map(
         (name) => `dist/page/${name}`,
@@ -130,7 +99,7 @@ describe('the packed package', () => {
     expect([...lab, 'dist/node/servers.cjs', original].filter(hasEmscripten)).toEqual([original]);
   });
 
-  test('declares every package that it imports', { tags: 'slow' }, () => {
+  test('declares every package that it imports', () => {
     // The project below has its own packages, which could hide an undeclared import.
     const imports = readSources(join(root, 'src'))
       .filter(({ path }) => !/^(page\/|build\/|build\.ts$)/.test(path))
@@ -140,21 +109,19 @@ describe('the packed package', () => {
     expect(packages.map(packageOf).filter((name) => !(name in dependencies))).toEqual([]);
   });
 
-  test('passes publint without suggestions', { tags: 'slow' }, async () => {
+  test('passes publint without suggestions', async () => {
     const bytes = new Uint8Array(readFileSync(tarball));
     const { messages, pkg } = await publint({ pack: { tarball: bytes.buffer }, strict: true });
     expect(messages.map((message) => formatMessage(message, pkg, { color: false }))).toEqual([]);
   });
 
-  test('passes arethetypeswrong as an ESM-only package', { tags: ['slow', 'posix'] }, async () => {
-    const { code, out, err } = await tool('attw', [tarball, '--profile', 'esm-only', '--no-color'], folder);
+  test('passes arethetypeswrong as an ESM-only package', async () => {
+    const { code, out, err } = await tool('attw', [tarball, '--profile', 'esm-only', '--no-color'], project);
     expect(code, out + err).toBe(0);
   });
 });
 
-describe('in a project', { tags: ['slow', 'posix'] }, () => {
-  beforeAll(installed);
-
+describe('in a project', () => {
   test('the schemas are at the exported paths', async () => {
     const schema = readFileSync(join(project, 'node_modules/inbox-sim/dist/trace.schema.json'), 'utf8');
     expect((JSON.parse(schema) as { title: string }).title).toBe('inbox-sim run trace');
@@ -169,7 +136,7 @@ describe('in a project', { tags: ['slow', 'posix'] }, () => {
     ['nodenext', 'nodenext'],
     ['preserve', 'bundler'],
   ])('the types compile in a strict program: module %s, resolution %s', async (module, moduleResolution) => {
-    const folder = join(project, 'types');
+    const folder = join(inject('emptyProject'), 'types');
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'program.mts'), program);
     const compilerOptions = {
@@ -216,9 +183,7 @@ export function told(error: unknown): string {
 }
 `;
 
-describe('the example', { tags: ['slow', 'posix'] }, () => {
-  beforeAll(installed);
-
+describe('the example', () => {
   test('requires the same versions as this repository', () => {
     const { version, dependencies, devDependencies } = manifest(root);
     expect(manifest(example).devDependencies).toEqual({ 'inbox-sim': `^${version}`, vitest: devDependencies.vitest });
@@ -235,7 +200,7 @@ describe('the example', { tags: ['slow', 'posix'] }, () => {
   });
 
   test('passes with vitest, from the packed package', async () => {
-    // test/e2e/package runs the tests that need a PostgreSQL server.
+    // servers.test.ts runs the tests that need a PostgreSQL server.
     const args = ['test', '--silent', '--', 'scenarios', '--reporter=json', '--test-timeout=60000'];
     const { code, out, err } = await run('npm', args, project);
     expect(code, out + err).toBe(0);
