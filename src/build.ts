@@ -12,7 +12,7 @@ import { Bug } from './common/base/assert.js';
 import { collectLessonTexts } from './output/explain/lesson-search.js';
 import { traceSchema } from './output/json-trace/document-schema.js';
 import { renderDiagnostics } from './output/report/errors/diagnostics.js';
-import { archiveMetadataPath, archivePath, createArchive } from './servers/postgres/pglite/archive.js';
+import { archivePath, createArchive } from './servers/postgres/pglite/archive.js';
 import { toCatalogEntry } from './simulator/course/catalog-entry.js';
 import type { CatalogEntry, Course } from './simulator/course/course.js';
 import { loadCourse } from './simulator/course/load.js';
@@ -86,15 +86,14 @@ function writeJson(name: string, value: unknown): void {
 
 /** Creates the archive if it is missing, and removes outdated ones. */
 async function writeArchive(): Promise<void> {
-  const [path, metadataPath] = [archivePath(), archiveMetadataPath()];
+  const path = archivePath();
   const folder = dirname(path);
   for (const name of readdirSync(folder)) {
     const file = join(folder, name);
-    if (file !== path && file !== metadataPath) await rm(file);
+    if (file !== path) await rm(file);
   }
-  if (existsSync(path) && existsSync(metadataPath)) return;
-  const { archive, metadata } = await createArchive();
-  writeFileSync(metadataPath, JSON.stringify(metadata));
+  if (existsSync(path)) return;
+  const archive = await createArchive();
   // Write, then rename, so that an interrupted build never leaves a partial archive under the final name.
   writeFileSync(`${path}.part`, archive);
   renameSync(`${path}.part`, path);

@@ -53,6 +53,7 @@ function withoutCaches(real) {
       return ++state;
     },
     openSessions: [],
+    setSqlTraits() {},
     stopClock: () => {},
     takeQueries: () => null,
     cachedReply: () => null,

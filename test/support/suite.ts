@@ -25,9 +25,7 @@ function loadCases(folder: URL, prefix: string): SuiteCase[] {
     const source = readFileSync(path, 'utf8');
     if (detectFileKind(source) === 'definitions') return [];
     const loaded = loadScenario(source, relativeFileReader(path));
-    // This warning is not needed here: SQL that needs a server stops a run on the embedded PostgreSQL.
-    const found = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
-    const diagnostics = found.filter(({ code }) => code !== 'server-only');
+    const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
     if (loaded.kind !== 'scenario' || diagnostics.length > 0)
       throw new Error(`${file}: ${JSON.stringify(diagnostics)}`);
     if (`${loaded.scenario.id}.yaml` !== file) throw new Error(`${file} has the scenario ${loaded.scenario.id}`);

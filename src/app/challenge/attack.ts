@@ -84,9 +84,8 @@ export async function attack(
     const error = thrown instanceof ScenarioFailed && edited ? setupCodeError(thrown, edited.scenario) : thrown;
     if (error instanceof StudentCodeError)
       return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
-    if (error instanceof StepRefused) return cannotRun(error.refusal.reason);
-    if (error instanceof EngineRefusal) return cannotRun(error.reason);
-    if (error instanceof SetupStopped || error instanceof LimitExceeded) return cannotRun('limit');
+    if (error instanceof StepRefused || error instanceof EngineRefusal) return cannotRun;
+    if (error instanceof SetupStopped || error instanceof LimitExceeded) return endless;
     throw error;
   }
 }
@@ -112,10 +111,8 @@ async function attackWithBlockingLocks(
   return options.signal?.aborted ? { kind: 'undecided', why: challengeTexts.stopped } : null;
 }
 
-const cannotRun = (reason: string): AttackResult => ({
-  kind: 'undecided',
-  why: reason === 'limit' ? challengeTexts.endless : challengeTexts.cannotRun(reason),
-});
+const cannotRun: AttackResult = { kind: 'undecided', why: challengeTexts.cannotRun };
+const endless: AttackResult = { kind: 'undecided', why: challengeTexts.endless };
 
 function requireExercised({ invariants }: Run): AttackResult | null {
   const idle = invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
@@ -128,7 +125,6 @@ class Attacker {
   readonly #challenge: FixChallenge;
   readonly #faultFreeRuns: Run[] = [];
   readonly #firedFaults = new Set<FaultKind>();
-  #skipsOverlaps = false;
   #schedules = 0n;
   #reportedAt = 0;
 
@@ -155,7 +151,6 @@ class Attacker {
       faults: [...this.#firedFaults],
       maxFaults: this.#challenge.maxFaults,
       skipsInnerRaces: this.skipsInnerRaces,
-      skipsOverlaps: this.#skipsOverlaps,
       concurrencyLesson: this.options.concurrencyLesson ?? null,
     });
     const remark = openTransactionRemark(this.edited.scenario);
@@ -178,7 +173,7 @@ class Attacker {
     });
     // `violates` describes the author's starting code, not the student's.
     const [withoutFaults, stuck] = await this.#run(scenario, { ...branch, end: { ...branch.end, violates: null } });
-    if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return cannotRun('limit');
+    if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return endless;
     const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
     if (lacksWork || withoutFaults.invariants.some(({ verdict }) => verdict === 'violated'))
       return lost(source, branch.name, withoutFaults, stuck);
@@ -193,7 +188,6 @@ class Attacker {
     });
     [this.runCount, this.#schedules] = [this.runCount + search.played, this.#schedules + search.schedules];
     for (const kind of search.fired) this.#firedFaults.add(kind);
-    this.#skipsOverlaps ||= search.skippedOverlaps.size > 0;
     this.skipsInnerRaces ||= search.skipsInnerRaces;
     const { counterexample } = search;
     if (counterexample) {
@@ -202,7 +196,7 @@ class Attacker {
     }
     const [refusal] = search.refused.keys();
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
-    if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotRun(refusal ?? 'other');
+    if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotRun;
     if (!search.complete) return { kind: 'undecided', why: challengeTexts.tooLarge };
     return requireExercised(withoutFaults);
   }

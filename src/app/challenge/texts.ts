@@ -1,20 +1,9 @@
 // Messages that explain why a challenge was not won, shared by the terminal, the page and `test`.
 
-const engineRefusals = {
-  isolation: {
-    en: 'it runs concurrent transactions only at READ COMMITTED',
-    ru: 'параллельные транзакции он выполняет только на уровне READ COMMITTED',
-  },
-  other: { en: 'it cannot run one of your statements here', ru: 'он не может выполнить здесь один из ваших запросов' },
-};
-
 export const challengeTexts = {
-  cannotRun: (reason: string) => {
-    const why = reason === 'isolation' ? engineRefusals.isolation : engineRefusals.other;
-    return {
-      en: `The embedded PostgreSQL cannot run this solution: ${why.en}. The solution may be correct on a real server. Try another approach.`,
-      ru: `Встроенный PostgreSQL не может выполнить это решение: ${why.ru}. На настоящем сервере оно вполне может быть верным. Попробуйте другой способ.`,
-    };
+  cannotRun: {
+    en: 'The simulator cannot run one of your statements here. The solution may be correct on a real server. Try another approach.',
+    ru: 'Симулятор не может выполнить здесь один из ваших запросов. На настоящем сервере решение вполне может быть верным. Попробуйте другой способ.',
   },
   endless: {
     en: 'A statement or a loop does not terminate, or produces too much data, so there is no verdict.',

@@ -39,6 +39,11 @@ export const limits = {
   explore: {
     /** Failed attempts at one record without an injected fault. More attempts would show nothing new. */
     failedAttempts: 2,
+    /**
+     * Serialization failures in a row at one record. Each needs another transaction's commit, so only code that raises
+     * the error itself gets this far.
+     */
+    serializationFailures: 8,
     /** Moves per schedule. A longer schedule is treated as nonterminating. */
     moves: 500,
     /** States per search. Each takes more than a kilobyte of memory. */
@@ -79,11 +84,6 @@ export const limits = {
     reconnectMilliseconds: 1000,
     /** Real time that the handler waits for a background transaction to end. */
     otherTransactionMilliseconds: 300,
-    /**
-     * Real time that a statement waits if the embedded PostgreSQL cannot run it concurrently with the handler's
-     * transaction.
-     */
-    backgroundWaitMilliseconds: 5000,
   },
   /** Default resource limits for PostgreSQL. */
   engine: {
@@ -95,6 +95,8 @@ export const limits = {
     rowsPerAnswer: 10_000,
     answerBytes: 16 * 1024 * 1024,
   },
+  /** Sessions with their own backend in the embedded PostgreSQL. Beyond that, idle sessions take turns. */
+  backends: 120,
   /** The PGlite thread is replaced at either limit: every table and every change leaves some garbage in it. */
   databasesPerThread: 500,
   resetsPerThread: 5000,

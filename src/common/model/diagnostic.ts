@@ -3,7 +3,7 @@ import type { FaultKind } from './fault.js';
 import type { NotSimulatedReason, SettingConflict } from './kafka-setting.js';
 import type { Operation, StepModifier } from './names.js';
 import type { MistypedStep, TransactionPhase } from './not-a-step.js';
-import type { RefusalCode, ServerOnlyCode } from './refusal.js';
+import type { RefusalCode } from './refusal.js';
 import type { LocalText } from './text.js';
 import type { YamlProblem } from './yaml-problem.js';
 
@@ -184,7 +184,6 @@ export interface WarningArgs {
   };
   readonly 'wall-clock': { readonly word: string };
   readonly 'plain-transaction-id': { readonly column: string };
-  readonly 'server-only': { readonly why: ServerOnlyCode; readonly words: string };
   /** `read` is the date as PostgreSQL parses it; `other` has day and month swapped. */
   readonly 'ambiguous-date': { readonly found: string; readonly read: string; readonly other: string };
   readonly 'dead-actor': { readonly name: string; readonly line: number };
@@ -266,7 +265,6 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'repeated-event-id': true,
   'wall-clock': true,
   'plain-transaction-id': true,
-  'server-only': true,
   'ambiguous-date': true,
   'dead-actor': true,
   'transaction-order': true,

@@ -6,7 +6,7 @@ export const REFUSAL_CODES = [
   'schema-change',
   'temporary-table',
   'select-into',
-  /** A setting that outlives the transaction: one backend serves all sessions. */
+  /** A setting that outlives the transaction. */
   'session-setting',
   /** The search path selects a session's database. */
   'search-path',
@@ -35,29 +35,10 @@ export const REFUSAL_CODES = [
 ] as const;
 export type RefusalCode = (typeof REFUSAL_CODES)[number];
 
-/**
- * Features that need session state. A step may use them, but only on a real server: in the embedded PostgreSQL, all
- * sessions share one backend.
- */
-export const SERVER_ONLY = ['prepared-statement', 'cursor-with-hold', 'session-lock', 'sequence-memory'] as const;
-
-export type ServerOnlyCode = (typeof SERVER_ONLY)[number];
-
-export function isServerOnly(code: RefusalCode): code is ServerOnlyCode {
-  return SERVER_ONLY.some((each) => each === code);
-}
-
-/** Why a statement cannot wait for a lock in the embedded PostgreSQL. */
-export interface UnsupportedWait {
-  readonly kind: /** A clause or setting whose effect depends on the moment, such as SKIP LOCKED. */
-    | 'clause'
-    | 'function'
-    /** It uses a sequence before and after the wait, and another session used that sequence in between. */
-    | 'sequence'
-    /** A row that it may have skipped as a duplicate was changed during the wait. */
-    | 'conflict'
-    /** An EXCEPTION clause could catch the deadlock or the timeout that ends the wait. */
-    | 'exception';
-  /** The relevant SQL keywords, or the name of the table or function. */
-  readonly words: string;
-}
+/** SQL that uses session state. Only the query of an invariant must not. */
+export const SESSION_STATE_CODES: readonly RefusalCode[] = [
+  'prepared-statement',
+  'cursor-with-hold',
+  'session-lock',
+  'sequence-memory',
+];

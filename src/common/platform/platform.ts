@@ -22,6 +22,8 @@ export interface Platform {
   readonly canShareWasm: boolean;
   /** The version of the installed PGlite package. */
   pgliteVersion(): string;
+  /** A copy of PGlite's `pglite.wasm`, which the caller may change. */
+  pgliteWasm(): Uint8Array;
   /** The uncompressed tar of an extension archive in the PGlite package, such as `citext`. */
   pgliteBundle(name: string): Uint8Array;
   /** SHA-256 of `text` (UTF-8), in lower-case hexadecimal. */

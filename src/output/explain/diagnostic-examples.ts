@@ -257,10 +257,6 @@ steps:
     wrong: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT xmin::text FROM inbox',
     right: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT xmin FROM inbox',
   },
-  'server-only': {
-    wrong: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT pg_advisory_lock(1)',
-    right: 'actors:\n  W1: {database: history}\nsteps:\n  - W1: SELECT pg_advisory_xact_lock(1)',
-  },
   'ambiguous-date': {
     wrong:
       'databases:\n  history: {schema: history}\n  shop: {schema: CREATE TABLE t (born date), rows: {t: [[02.01.2026]]}}',

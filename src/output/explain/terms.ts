@@ -78,6 +78,7 @@ function createTerms(language: Language): readonly Term[] {
       const kind = isWarning(name) ? 'warning' : isOfService ? 'service-diagnostic' : 'diagnostic';
       return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name], isOfService };
     }),
+    ...Object.entries(wording.retiredWarnings).map(([name, text]) => basicTerm('warning', name, text)),
     ...REFUSAL_CODES.map((name): Term => {
       const { why, instead } = diagnosticWordings[language].refusals[name];
       return { ...basicTerm('refusal', name, wording.refused(why, instead)), wrong: refusalExamples[name] };

@@ -2,7 +2,6 @@
 // real PostgreSQL).
 
 import type { Instant } from '../../common/base/time.js';
-import type { UnsupportedWait } from '../../common/model/refusal.js';
 import type { Row, RowChange, SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.js';
 
 /** The reply to a statement, or the notice that it is blocked. */
@@ -50,39 +49,21 @@ export class EngineRefusal extends Error {
   constructor(
     readonly reason: /** A session changed a protected setting, such as the search path or the clock. */
       | 'setting'
-      /** A transaction above READ COMMITTED would lose its snapshot while another session runs. */
-      | 'isolation'
-      /** Parking (suspending) the open transaction would run its deferred constraints and triggers too early. */
-      | 'deferred'
-      /** The transaction cannot be restored exactly after another session ran, so it can only commit or roll back. */
-      | 'comes-back'
-      /** The transaction could not be parked to let another session run. */
-      | 'not-parked'
-      /** Too many transactions are parked at once. */
+      /** Every backend of the embedded PostgreSQL belongs to a session that needs it. */
       | 'too-many'
-      /** A statement would have to wait, and its result could differ from a real server's. */
-      | 'waits'
-      /** Lock waits cannot be detected in this PGlite build. */
-      | 'lock-waits'
-      /** A statement reads a system view of the server's sessions. */
-      | 'views'
       /** A name is qualified with the session's own database, whose schema has a different name on a server. */
       | 'own-schema'
-      /** A statement uses a feature that needs one backend per session. */
-      | 'server-only'
       /** A driver sent SQL that neither engine runs. The details are the SQL words and the `RefusalCode`. */
       | 'refused-sql'
       /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
       | 'locked-table'
-      /** A real server does not support `save` and `restore`. */
+      /** A real server does not support `save`, `restore` and `inspect`. */
       | 'saved-state',
     /**
-     * The rejected session, followed by a detail that depends on the reason: the conflicting session, the changed
-     * setting, the offending SQL words or the database. For `locked-table`, the lock holders.
+     * The rejected session, followed by a detail that depends on the reason: the changed setting,
+     * the offending SQL words or the database. For `locked-table`, the lock holders.
      */
     readonly sessions: readonly string[],
-    /** The part of the statement that prevents it from waiting, if known. */
-    readonly obstacle: UnsupportedWait | null = null,
   ) {
     super(`${reason}: ${sessions.join(', ')}`);
   }
@@ -125,7 +106,7 @@ export interface Session {
   raise(code: string): Promise<SessionResult>;
   /**
    * Fails the blocked statement with this error, as a PostgreSQL timeout would. Returns that statement and the ones
-   * that it unblocked.
+   * that it unblocked. A statement that catches the error goes on, and is not returned if it waits again.
    */
   cancel(code: string, message: string): Promise<readonly ResumedStatement[]>;
   /** The changes of this session's open transaction, which other sessions cannot see yet. */
@@ -207,6 +188,21 @@ export interface SavedState {
   readonly numbers: { readonly [kind: string]: readonly (readonly [id: string, number: string])[] };
 }
 
+/** What a session has in the server, beyond the rows that it changed. */
+export interface SessionFacts {
+  /** Whether it has a transaction id, an advisory lock, or a table lock that can block a read or a write. */
+  readonly holdsLocks: boolean;
+  /** Whether it is in a REPEATABLE READ or SERIALIZABLE transaction that can go on. */
+  readonly keepsSnapshot: boolean;
+  /** Whether its blocked statement has been woken up, and waits once more. */
+  readonly hasWaitedAgain: boolean;
+  /**
+   * False only if the caller asked for it, and the session has no transaction, lock, cursor, prepared statement or
+   * changed setting.
+   */
+  readonly mayHaveSessionState: boolean;
+}
+
 /** A PostgreSQL server that serves many scenarios, one after another. */
 export interface DatabaseServer {
   /** @throws DefinitionFailed if the definition is rejected. The partly created database stays until the next reset. */
@@ -215,8 +211,10 @@ export interface DatabaseServer {
   createReplica(name: string, primary: string): Promise<Replica>;
   /** Sets the time of the next statements. As in PostgreSQL, `now()` stays the time of the transaction's start. */
   setClock(now: Instant): void;
+  /** Does not change the session. `asksForSessionState` costs a query. */
+  inspect(session: Session, asksForSessionState: boolean): Promise<SessionFacts>;
   save(): Promise<SavedState>;
-  /** Rolls back every open transaction and restores a state from {@link save}. */
+  /** Rolls back every open transaction, clears all session state, and restores a state from {@link save}. */
   restore(state: SavedState): Promise<void>;
   /** Closes every session and drops every database. */
   reset(): Promise<void>;

@@ -18,7 +18,7 @@ export function hasErrorFields({ kind }: SessionCall): boolean {
   return kind !== 'raise';
 }
 
-/** PGlite's synchronous backend or an asynchronous server connection. */
+/** Builds the protocol messages for PGlite, or sends them to a server. */
 interface SqlRunner<Reply> {
   script(text: string): Reply;
   statement(

@@ -78,11 +78,6 @@ export interface Exploration {
   readonly fired: readonly FaultKind[];
   /** The number of refusals by the embedded PostgreSQL, by reason. */
   readonly refused: ReadonlyMap<EngineRefusal['reason'], number>;
-  /**
-   * Refusals to run another session between an autocommit write and its commit, by reason. They do not make the search
-   * incomplete, but a report must name them.
-   */
-  readonly skippedOverlaps: ReadonlyMap<EngineRefusal['reason'], number>;
   /** Whether another session could affect a statement between its inner steps, where the search cannot pause it. */
   readonly skipsInnerRaces: boolean;
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
@@ -158,7 +153,6 @@ export async function explore(
     played: played.schedules,
     queries: cachingServer.queries,
     refused: space.refused,
-    skippedOverlaps: space.skippedOverlaps,
     skipsInnerRaces: explorer.innerRaces.found,
     endless: space.endless,
   };
@@ -174,15 +168,7 @@ export function summarizeGraph(
   counterexample: Counterexample | null,
 ): Omit<
   Exploration,
-  | 'complete'
-  | 'hitStateLimit'
-  | 'states'
-  | 'played'
-  | 'queries'
-  | 'refused'
-  | 'skippedOverlaps'
-  | 'skipsInnerRaces'
-  | 'endless'
+  'complete' | 'hitStateLimit' | 'states' | 'played' | 'queries' | 'refused' | 'skipsInnerRaces' | 'endless'
 > {
   const { base } = setup;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
 import type { Answer, Session, SessionResult } from '../../../src/servers/postgres/database.js';
-import { refusedByName } from '../../support/answers.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import type { ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE inbox(event_id text PRIMARY KEY);
@@ -198,7 +197,7 @@ function replyLine({ answer, resumed }: SessionResult): string {
   return [inLine(answer), ...resumed.map((each) => `${each.session.name}: ${inLine(each.answer)}`)].join('; ');
 }
 
-export function describeFacts(server: ServerOf, { aboveReadCommitted }: EngineTraits): void {
+export function describeFacts(server: ServerOf): void {
   async function sessions(): Promise<(name: string) => Session> {
     const database = await server().createDatabase('d', schema);
     const all = new Map(['A', 'B'].map((name) => [name, database.session(name)]));
@@ -214,19 +213,11 @@ export function describeFacts(server: ServerOf, { aboveReadCommitted }: EngineTr
     expect(found).toEqual(steps);
   }
 
-  async function refused(fact: Fact): Promise<void> {
-    const refusal: unknown = await play(fact).then(
-      () => 'played',
-      (error: unknown) => error,
-    );
-    refusedByName(refusal);
-  }
-
   describe('a value seen on PostgreSQL', () => {
     it.each(alone)('$fact', play);
     it.each(together)('$fact', play);
     it.each(readingAgain)('$fact', play);
-    it.each(above)('$fact', aboveReadCommitted ? play : refused);
+    it.each(above)('$fact', play);
 
     it('pg_xact_status says in progress, committed or aborted (C11)', async () => {
       const session = await sessions();

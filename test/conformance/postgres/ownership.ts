@@ -45,9 +45,8 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
       'DO $$ BEGIN ALTER TABLE t DISABLE TRIGGER ALL; END $$',
       'SELECT lo_create(900)',
       'SELECT pg_terminate_backend(pg_backend_pid())',
-      'TABLE inbox_sim.capture',
-      'DELETE FROM inbox_sim.capture',
-      'INSERT INTO inbox_sim.capture(database) VALUES (1)',
+      'TABLE inbox_sim.uuid',
+      "SELECT inbox_sim.write_down('history', 't', 'INSERT', NULL, '(1)')",
       ...(alone ? refusedWhereAlone : []),
     ])('and is rejected with 42501: %s', async (statement) => {
       const { session, history } = await two();

@@ -5,9 +5,6 @@ import { describeConformance } from './suite.js';
 import { describeTransactions } from './transactions.js';
 import { describeValues } from './values.js';
 
-describeConformance(
-  'PGlite',
-  { alone: true, ownSessions: false, saves: true, allWait: false, exactVictims: true, aboveReadCommitted: false },
-  () => openServer(),
-  { quick: [describeTransactions, describeChanges, describeValues, describeOpenTransactions] },
-);
+describeConformance('PGlite', { alone: true, saves: true, exactVictims: true }, () => openServer(), {
+  quick: [describeTransactions, describeChanges, describeValues, describeOpenTransactions],
+});

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { findServerOnlyWords } from '../../../src/servers/postgres/sessions/refused-statements.js';
 import { done, failed, inserted } from '../../support/answers.js';
-import { itWhere } from '../../support/where.js';
 import { anySchema, historySchema, tryInbox } from './history-schema.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import type { ServerOf } from './suite.js';
 
 /** Everything that a session may leave in a server, each with a query that reveals it. */
 const traces: readonly (readonly [
@@ -67,7 +65,7 @@ const defined: readonly (readonly [what: string, leave: string, question: string
   ['functions', 'CREATE FUNCTION left_over() RETURNS int RETURN 1', "SELECT FROM pg_proc WHERE proname = 'left_over'"],
 ];
 
-export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): void {
+export function describeReset(server: ServerOf): void {
   describe('reset', () => {
     it('removes tables, rows, sequences and roles, so that a database of the same name can be created again', async () => {
       const definition = 'CREATE TABLE t(seq bigint GENERATED ALWAYS AS IDENTITY, v text)';
@@ -89,9 +87,7 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
 
     it.each(traces)('removes %s', async (_what, leave, question, columns, rows) => {
       const before = (await server().createDatabase('history', anySchema)).session('before');
-      const left = before.execute(leave);
-      if (ownSessions || findServerOnlyWords(leave) === null) expect((await left).answer.kind).toEqual('done');
-      else await expect(left).rejects.toMatchObject({ reason: 'server-only' });
+      expect((await before.execute(leave)).answer.kind).toEqual('done');
       await server().reset();
       const after = (await server().createDatabase('history', anySchema)).session('after');
       const { answer } = await after.execute(question);
@@ -109,26 +105,12 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
       expect((await after.execute(question)).answer).toEqual(done('SELECT 0').answer);
     });
 
-    itWhere(ownSessions)('removes the last value of a sequence that a session remembers', async () => {
+    it('removes the last value of a sequence that a session remembers', async () => {
       const before = (await server().createDatabase('history', 'CREATE SEQUENCE s')).session('before');
       await before.execute("SELECT nextval('s')");
       await server().reset();
       const after = (await server().createDatabase('history', 'CREATE SEQUENCE s')).session('after');
       expect(await after.execute('SELECT lastval()')).toEqual(failed('55000'));
-    });
-
-    it('removes prepared transactions, with their locks', async () => {
-      const before = (await server().createDatabase('history', anySchema)).session('before');
-      await before.begin();
-      await before.execute('INSERT INTO anything VALUES (1)');
-      await before.execute('SELECT pg_advisory_xact_lock(900)');
-      await before.execute("PREPARE TRANSACTION 'left over'");
-      await server().reset();
-      const after = (await server().createDatabase('history', anySchema)).session('after');
-      expect(await after.execute("SELECT mode FROM pg_locks WHERE locktype = 'advisory'")).toEqual(
-        done('SELECT 0', { columns: ['mode'] }),
-      );
-      expect(await after.execute('SELECT gid FROM pg_prepared_xacts')).toEqual(done('SELECT 0', { columns: ['gid'] }));
     });
 
     it('reseeds random(), whose seed a session may have set', async () => {

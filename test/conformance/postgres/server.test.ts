@@ -2,9 +2,6 @@ import { openSharedServer } from '../../support/embedded-server.js';
 import { describeConformance } from './suite.js';
 import { describeTransactions } from './transactions.js';
 
-describeConformance(
-  'a server',
-  { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: true, aboveReadCommitted: true },
-  openSharedServer,
-  { quick: [describeTransactions] },
-);
+describeConformance('a server', { alone: false, saves: false, exactVictims: true }, openSharedServer, {
+  quick: [describeTransactions],
+});

@@ -2,11 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { EngineRefusal, type Session } from '../../../src/servers/postgres/database.js';
 import { done, failed, inserted, refusedByName } from '../../support/answers.js';
 import { withSlowRows } from '../../support/slow.js';
-import { itWhere } from '../../support/where.js';
 import { historySchema, tryInbox } from './history-schema.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import type { ServerOf } from './suite.js';
 
-export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits): void {
+export function describeSessions(server: ServerOf): void {
   async function sessions(...names: string[]): Promise<Session[]> {
     const database = await server().createDatabase('history', historySchema);
     return names.map((name) => database.session(name));
@@ -129,7 +128,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       expect(await second.execute('TABLE inbox')).toEqual(done('SELECT 0', { columns: ['event_id'] }));
     });
 
-    itWhere(ownSessions)('loses its prepared statements and advisory locks when it ends', async () => {
+    it('loses its prepared statements and advisory locks when it ends', async () => {
       const [lost, next] = (await sessions('lost', 'next')) as [Session, Session];
       await lost.execute('PREPARE p AS SELECT 1');
       await lost.execute('SELECT pg_advisory_lock(900)');

@@ -9,12 +9,14 @@ import { describeDefinitions } from './definitions.js';
 import { describeDriverSql } from './driver-sql.js';
 import { describeDrivers } from './drivers.js';
 import { describeFacts } from './facts.js';
+import { describeIsolation } from './isolation.js';
 import { describeOpenTransactions } from './open-transactions.js';
 import { describeOwnership } from './ownership.js';
 import { describeReplicas } from './replicas.js';
 import { describeReset } from './reset.js';
 import { describeSaving } from './saving.js';
 import { describeSecondWaits } from './second-waits.js';
+import { describeSessionState } from './session-state.js';
 import { describeSessions } from './sessions.js';
 import { describeSettings } from './settings.js';
 import { describeTableKinds } from './table-kinds.js';
@@ -34,14 +36,8 @@ export interface EngineTraits {
   readonly alone: boolean;
   /** Whether rows can be saved and restored. */
   readonly saves: boolean;
-  /** Whether each session has its own connection, with the state that belongs to one. */
-  readonly ownSessions: boolean;
-  /** Whether a COMMIT may wait, and a blocked statement may share a sequence with other sessions. */
-  readonly allWait: boolean;
   /** Whether the victim of a deadlock is always the statement that closes the cycle, even a COMMIT. */
   readonly exactVictims: boolean;
-  /** Whether a transaction above READ COMMITTED may stay open while other sessions run. */
-  readonly aboveReadCommitted: boolean;
 }
 
 /** A part of the suite. */
@@ -68,6 +64,8 @@ const parts: readonly Part[] = [
     describeReplicas,
     describeDrivers,
     describeDriverSql,
+    describeIsolation,
+    describeSessionState,
   ],
 ];
 

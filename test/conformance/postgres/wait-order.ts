@@ -15,7 +15,7 @@ const add = (id: number) => `UPDATE t SET v = v + 1 WHERE id = ${id}`;
 const added = (id: number, from: number) => updated('t', [String(id), String(from)], [String(id), String(from + 1)]);
 const inTransaction = { ...done('UPDATE 1'), transaction: 'open' } as const;
 
-export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: EngineTraits): void {
+export function describeWaitOrder(server: ServerOf, { exactVictims }: EngineTraits): void {
   /** Sessions A, B, C and D; the first `open` of them have a transaction open. */
   async function four(open: number): Promise<[Session, Session, Session, Session, Database]> {
     const database = await server().createDatabase('d', schema);
@@ -296,7 +296,7 @@ export function describeWaitOrder(server: ServerOf, { allWait, exactVictims }: E
       );
     });
 
-    itWhere(allWait && exactVictims)('may be closed by a COMMIT', async () => {
+    itWhere(exactVictims)('may be closed by a COMMIT', async () => {
       const late = 'v int UNIQUE DEFERRABLE INITIALLY DEFERRED';
       const database = await server().createDatabase('d', `CREATE TABLE one(${late}); CREATE TABLE two(${late})`);
       const [a, b] = [database.session('A'), database.session('B')];

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Session, SessionResult } from '../../../src/servers/postgres/database.js';
 import { blocked, deleted, done, failed, inserted, releasing, resumedWith, updated } from '../../support/answers.js';
-import { itWhere } from '../../support/where.js';
 import { tryInbox } from './history-schema.js';
-import type { EngineTraits, ServerOf } from './suite.js';
+import type { ServerOf } from './suite.js';
 
 const schema = `
 CREATE TABLE inbox(event_id text PRIMARY KEY);
@@ -212,7 +211,7 @@ const free: readonly (readonly [holds: string, asks: string, answer: SessionResu
   ],
 ];
 
-export function describeWaiting(server: ServerOf, { allWait }: EngineTraits): void {
+export function describeWaiting(server: ServerOf): void {
   async function two(): Promise<[holder: Session, waiter: Session]> {
     const database = await server().createDatabase('d', schema);
     return [database.session('holder'), database.session('waiter')];
@@ -253,24 +252,21 @@ export function describeWaiting(server: ServerOf, { allWait }: EngineTraits): vo
       ]);
     });
 
-    itWhere(allWait)(
-      'one of several rows, and then takes the sequence values that other sessions have left',
-      async () => {
-        const database = await server().createDatabase('d', 'CREATE TABLE s(id serial, v text UNIQUE)');
-        const [a, b, c] = ['A', 'B', 'C'].map((name) => database.session(name)) as [Session, Session, Session];
-        await a.begin();
-        await a.execute("INSERT INTO s(v) VALUES ('y')");
-        expect(await b.execute("INSERT INTO s(v) VALUES ('x'), ('y'), ('z') ON CONFLICT DO NOTHING")).toEqual(
-          blocked('A'),
-        );
-        expect(await c.execute("INSERT INTO s(v) VALUES ('x') ON CONFLICT DO NOTHING")).toEqual(blocked('B'));
-        const changes = [inserted('s', '2', 'x'), inserted('s', '5', 'z')];
-        expect((await a.commit()).resumed).toEqual([
-          resumedWith(b, done('INSERT 0 2', { changes })),
-          resumedWith(c, done('INSERT 0 0')),
-        ]);
-      },
-    );
+    it('one of several rows, and then takes the sequence values that other sessions have left', async () => {
+      const database = await server().createDatabase('d', 'CREATE TABLE s(id serial, v text UNIQUE)');
+      const [a, b, c] = ['A', 'B', 'C'].map((name) => database.session(name)) as [Session, Session, Session];
+      await a.begin();
+      await a.execute("INSERT INTO s(v) VALUES ('y')");
+      expect(await b.execute("INSERT INTO s(v) VALUES ('x'), ('y'), ('z') ON CONFLICT DO NOTHING")).toEqual(
+        blocked('A'),
+      );
+      expect(await c.execute("INSERT INTO s(v) VALUES ('x') ON CONFLICT DO NOTHING")).toEqual(blocked('B'));
+      const changes = [inserted('s', '2', 'x'), inserted('s', '5', 'z')];
+      expect((await a.commit()).resumed).toEqual([
+        resumedWith(b, done('INSERT 0 2', { changes })),
+        resumedWith(c, done('INSERT 0 0')),
+      ]);
+    });
 
     it('a rollback to a savepoint, which releases the later locks', async () => {
       const [holder, waiter] = await two();
@@ -297,7 +293,7 @@ export function describeWaiting(server: ServerOf, { allWait }: EngineTraits): vo
       expect(await waiter.commit()).toEqual(done('COMMIT', { changes }));
     });
 
-    itWhere(allWait)('another transaction at its own commit, because of a deferred key', async () => {
+    it('another transaction at its own commit, because of a deferred key', async () => {
       const database = await server().createDatabase('d', 'CREATE TABLE t(v int UNIQUE DEFERRABLE INITIALLY DEFERRED)');
       const [holder, waiter] = [database.session('holder'), database.session('waiter')];
       await holder.begin();

@@ -11,7 +11,6 @@ const recorded: Record<string, Record<string, number>> = JSON.parse(
 ).states;
 
 const paidTwice = 'payments (1)(1) totals (1,0) runs (done)(done)';
-const paymentFailed = 'payments (1) totals (1,0) runs (done)(error)';
 const incrementFailed = 'payments totals (1,1) runs (done)(error)';
 const mixedReads = 'payments (0)(0)(1)(3) totals (1,0) runs (done)(done)';
 
@@ -28,17 +27,6 @@ const misses: Readonly<Record<string, readonly string[]>> = {
   'lock upgrade in a function, no key, transaction': ['inner races', incrementFailed],
   'two reads in a function, no key, autocommit': ['inner races', mixedReads],
   'two reads in a function, no key, transaction': ['inner races', mixedReads],
-  'check then insert, no key, REPEATABLE READ': ['undecided: isolation'],
-  'check then insert, no key, SERIALIZABLE': ['undecided: isolation'],
-  'NOT EXISTS, no key, REPEATABLE READ': ['undecided: isolation'],
-  'NOT EXISTS, no key, SERIALIZABLE': ['undecided: isolation'],
-  'increment, no key, REPEATABLE READ': ['undecided: isolation'],
-  'increment, no key, SERIALIZABLE': ['undecided: isolation'],
-  'read then write, no key, REPEATABLE READ': ['undecided: isolation'],
-  'read then write, no key, SERIALIZABLE': ['undecided: isolation'],
-  'check then insert, deferred key, transaction': ['undecided: deferred'],
-  'NOT EXISTS, deferred key, autocommit': ['skipped: deferred', paymentFailed],
-  'NOT EXISTS, deferred key, transaction': ['undecided: deferred'],
 };
 
 const server = openServer();
@@ -65,21 +53,16 @@ function buildScenario({ schema, lines }: Handler, states: readonly string[]): s
 async function findMisses(handler: Handler): Promise<string[]> {
   const states = Object.keys(recorded[handler.name] ?? {});
   await server.reset();
-  const { ends, complete, refused, skippedOverlaps, skipsInnerRaces } = await explored(
-    server,
-    buildScenario(handler, states),
-    {
-      bound: { faults: [], maxFaults: 0, crashes: 0 },
-      processes: 2,
-      // Do not shorten the counterexample.
-      signal: AbortSignal.abort(),
-    },
-  );
+  const { ends, complete, refused, skipsInnerRaces } = await explored(server, buildScenario(handler, states), {
+    bound: { faults: [], maxFaults: 0, crashes: 0 },
+    processes: 2,
+    // Do not shorten the counterexample.
+    signal: AbortSignal.abort(),
+  });
   const reached = ends.flatMap(({ violated }) => violated);
   const missing = states.filter((_, index) => !reached.includes(`state-${index}`));
   if (!complete) return [`undecided: ${[...refused.keys()]}`];
   if (missing.length === 0) return [];
-  if (skippedOverlaps.size > 0) return [`skipped: ${[...skippedOverlaps.keys()]}`, ...missing];
   return [skipsInnerRaces ? 'inner races' : 'not reported', ...missing];
 }
 

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { extensionFiles } from '../../../src/servers/postgres/pglite/extension-files.js';
+import { platform } from '../../../src/common/platform/node/platform.js';
+import { readTar } from '../../../src/servers/postgres/pglite/tar.js';
 import { extensionBundles } from '../../../src/servers/postgres/sql/extensions.js';
 import { openSharedServer, sharedServer } from '../../support/embedded-server.js';
 import { openServer } from '../../support/server.js';
@@ -12,7 +13,7 @@ test('the list of extensions equals what the installed PGlite ships', () => {
   const shipped = readdirSync(new URL('../../../node_modules/@electric-sql/pglite/dist', import.meta.url))
     .flatMap((file) => /^(.*)\.tar\.gz$/.exec(file)?.[1] ?? [])
     .flatMap((bundle) =>
-      [...extensionFiles(bundle).keys()]
+      [...readTar(platform.pgliteBundle(bundle)).keys()]
         .flatMap((path) => /([^/]+)\.control$/.exec(path)?.[1] ?? [])
         .map((name) => [name, bundle] as const),
     );

@@ -1,5 +1,4 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { renderExploration } from '../../../src/output/report/explore/text.js';
 import { canDeferCommit } from '../../../src/simulator/engine/operations/autocommit-writes.js';
 import { runBranch } from '../../../src/simulator/engine/run.js';
 import { applyReplayToken, encodeReplayToken } from '../../../src/simulator/explore/replay.js';
@@ -60,20 +59,14 @@ describe('the search runs other sessions between an autocommit write and its com
 
   test('and finds nothing if a key protects the table', async () => {
     const source = handlerRace([`${insert} ON CONFLICT DO NOTHING`], withKey);
-    const { complete, counterexample, skippedOverlaps } = await explored(server, source, { bound });
-    expect([complete, counterexample, [...skippedOverlaps]]).toEqual([true, null, []]);
+    const { complete, counterexample } = await explored(server, source, { bound });
+    expect([complete, counterexample]).toEqual([true, null]);
   });
 
-  test('or names the schedules that the embedded PostgreSQL cannot run', async () => {
+  test('or if a deferred key does', async () => {
     const schema = 'CREATE TABLE payments (event_id text UNIQUE DEFERRABLE INITIALLY DEFERRED)';
-    const exploration = await explored(server, handlerRace([insertUnlessStored], schema), { bound });
-    expect([exploration.complete, [...exploration.skippedOverlaps.keys()]]).toEqual([true, ['deferred']]);
-    const report = renderExploration([{ name: 'race', exploration, replay: null }], {
-      columns: 300,
-      color: 0,
-      lang: 'en',
-    });
-    expect(report).toContain('Skipped: some schedules in which another session runs between an autocommit write');
+    const { complete, counterexample } = await explored(server, handlerRace([insertUnlessStored], schema), { bound });
+    expect([complete, counterexample]).toEqual([true, null]);
   });
 });
 

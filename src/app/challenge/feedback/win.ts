@@ -15,8 +15,6 @@ export interface Coverage {
   /** The kinds of fault that the search injected. */
   readonly faults: readonly FaultKind[];
   readonly maxFaults: number;
-  /** Whether the embedded PostgreSQL refused to run some statement while an autocommit write was uncommitted. */
-  readonly skipsOverlaps: boolean;
   /** See `Exploration.skipsInnerRaces`. */
   readonly skipsInnerRaces: boolean;
   /** The number of a later lesson whose challenge runs several instances. */
@@ -24,7 +22,7 @@ export interface Coverage {
 }
 
 export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalText {
-  const { runs, faults, maxFaults, skipsOverlaps, skipsInnerRaces, concurrencyLesson } = coverage;
+  const { runs, faults, maxFaults, skipsInnerRaces, concurrencyLesson } = coverage;
   const programs = listTestedPrograms(scenario);
   const instances = Math.max(1, ...programs.map((each) => each.instances));
   const pairs = runs
@@ -49,7 +47,6 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
       ...(faults.length > 0 ? [...nameFaults(unused, texts), texts.moreFaults(maxFaults + 1)] : [texts.anyFaults]),
       !isOutOfOrder && texts.outOfOrder,
       consumes && !timePasses && texts.lateDuplicate,
-      skipsOverlaps && texts.overlaps,
       skipsInnerRaces && texts.innerRaces,
       instances === 1 && texts.secondInstance(concurrencyLesson),
     ];

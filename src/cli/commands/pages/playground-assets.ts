@@ -53,7 +53,6 @@ function pglitePaths(): (readonly [string, string])[] {
   const file = (name: string, source = name) => [`pglite/${name}`, join(pglite, source)] as const;
   return [
     file('index.cjs'),
-    file('contrib/pageinspect.cjs'),
     file('pglite.wasm.gz', 'pglite.wasm'),
     file('pglite.data.gz', 'pglite.data'),
     ...[...new Set(extensionBundles.values())].map((name) => file(`${name}.tar.gz`)),

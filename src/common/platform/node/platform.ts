@@ -27,8 +27,8 @@ export const platform: Platform = {
   getEnv: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
   warn: (message) => process.emitWarning(message, 'InboxSimWarning'),
   pgliteVersion,
-  pgliteBundle: (name) =>
-    zlib().gunzipSync(readFileSync(new URL(`${name}.tar.gz`, pathToFileURL(require.resolve('@electric-sql/pglite'))))),
+  pgliteWasm: () => readPgliteFile('pglite.wasm'),
+  pgliteBundle: (name) => zlib().gunzipSync(readPgliteFile(`${name}.tar.gz`)),
   sha256: (text) => crypto().createHash('sha256').update(text, 'utf8').digest('hex'),
   deflate: (text) => zlib().deflateRawSync(text).toString('base64url'),
   inflate: (deflated, maxOutputLength) =>
@@ -76,6 +76,10 @@ async function parentThread(): Promise<ParentThread> {
     post: (message) => port.postMessage(message),
     onMessage: (listener) => port.on('message', listener),
   };
+}
+
+function readPgliteFile(name: string): Buffer {
+  return readFileSync(new URL(name, pathToFileURL(require.resolve('@electric-sql/pglite'))));
 }
 
 function pgliteVersion(): string {

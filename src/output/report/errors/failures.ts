@@ -72,13 +72,12 @@ export function refusalText(refused: StepRefused, file: string, wording: Wording
   return `${place}: ${refusalSentence(refused, wording)}`;
 }
 
-/** Says what the embedded PostgreSQL does not support, and what to do instead. */
+/** Says what the engine does not support, and what to do instead. */
 export function refusalSentence({ refusal }: StepRefused, { failure, programReport }: Wording): string {
   const [session = '', other = ''] = refusal.sessions.map(escapeControlChars);
-  const { reason, obstacle } = refusal;
-  const why = obstacle ? failure.obstacles[obstacle.kind](escapeControlChars(obstacle.words)) : '';
+  const { reason } = refusal;
   const code = reason === 'refused-sql' ? REFUSAL_CODES.find((each) => each === refusal.sessions[2]) : undefined;
-  const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : why);
+  const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : '');
   return refusal instanceof StartupRefusal && refusal.isMigration
     ? `${sentence} ${programReport.refusedAtStart}`
     : sentence;

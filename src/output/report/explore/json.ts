@@ -36,8 +36,6 @@ interface VariantDocument {
   readonly unavoidable: UnavoidableViolations;
   /** The scenario steps that no schedule runs, in scenario syntax. */
   readonly skippedSteps: readonly string[];
-  /** Why the embedded PostgreSQL could not run some sessions inside an autocommit write; absent if it ran them all. */
-  readonly skippedOverlaps?: readonly string[];
   /** One cell per operation name and fault. */
   readonly matrix: readonly CellDocument[];
   /** Like `matrix`, but split by program and by the operation's 1-based occurrence in a unit of work. */
@@ -107,7 +105,6 @@ function variantDocument({ exploration, token, warnings = [] }: ExplorationWithT
     ends,
     unavoidable: exploration.unavoidable,
     skippedSteps: exploration.omittedSteps.map((step) => stepText(step, exploration.scenario.events)),
-    ...(exploration.skippedOverlaps.size > 0 && { skippedOverlaps: [...exploration.skippedOverlaps.keys()] }),
     matrix: cells,
     callSites: exploration.callSites,
     counterexample: counterexample && {

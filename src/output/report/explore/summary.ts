@@ -186,7 +186,6 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
     played,
     queries,
     refused,
-    skippedOverlaps,
     fired,
     scenario,
     time,
@@ -216,7 +215,6 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
           ),
         ]
       : []),
-    ...(skippedOverlaps.size > 0 ? [texts.skippedOverlaps([...skippedOverlaps.keys()])] : []),
     ...(exploration.skipsInnerRaces ? [texts.innerRaces] : []),
     ...(exploration.endless > 0 ? [texts.endless(exploration.endless)] : []),
     ...(unavoidable.schedules > 0n ? [texts.unavoidableIn(format(unavoidable.schedules))] : []),

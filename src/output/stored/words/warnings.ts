@@ -16,26 +16,6 @@ export const errorNote = {
   postgresSays: (message: string) => `PostgreSQL says: ${message}`,
 };
 
-/** Why a statement needs a real server, and what to use instead. */
-export const serverOnly = {
-  'prepared-statement': {
-    why: 'it belongs to one backend, which all sessions share here',
-    instead: 'write the statement out, with "params" for $1, $2',
-  },
-  'cursor-with-hold': {
-    why: 'it outlives its transaction, and one backend serves all sessions',
-    instead: 'declare the cursor without WITH HOLD, or remember the rows with "as"',
-  },
-  'session-lock': {
-    why: 'it belongs to one backend, which all sessions share here',
-    instead: 'use pg_advisory_xact_lock, which ends with the transaction',
-  },
-  'sequence-memory': {
-    why: 'it is what one backend remembers, and all sessions share it here',
-    instead: 'use RETURNING with "as"',
-  },
-};
-
 export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C]) => string } = {
   'fault-never-fires': describeUnreachableFault,
   'never-produced': ({ event }) => `no step sends "${event}"; produce it, or leave it out`,
@@ -87,8 +67,6 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
     `${word} differs from run to run; use now(), which follows the clock of the scenario, or write the value`,
   'plain-transaction-id': ({ column }) =>
     `${column} holds a transaction id, and as another type it is printed as the server counts it, which differs from server to server; leave out the cast`,
-  'server-only': ({ why, words }) =>
-    `${words} runs only on a real server (--postgres URL): ${serverOnly[why].why}; or ${serverOnly[why].instead}`,
   'ambiguous-date': ({ found, read, other }) =>
     `PostgreSQL takes the first number of ${found} for the month and stores ${read}; write that, or ${other}`,
   'dead-actor': ({ name, line }) =>

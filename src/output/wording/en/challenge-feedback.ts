@@ -146,8 +146,6 @@ export const challengeFeedback = {
     secondInstance: (lesson: number | null) => `a second instance${lesson ? ` (lesson ${lesson} adds one)` : ''}`,
     outOfOrder: 'ids out of order',
     duplicate: (gap: number) => `a duplicate${gap > 0 ? ` ${delay(gap)} later` : ''}`,
-    overlaps:
-      'another session running between an autocommit write and its commit (the embedded PostgreSQL cannot do that for this SQL)',
     innerRaces: 'races inside a single statement or function',
     lateDuplicate: 'a late duplicate',
   },

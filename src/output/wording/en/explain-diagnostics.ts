@@ -249,10 +249,6 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
       'A file or a folder that a service file or a course file names is missing, too large or in the wrong format.',
     why: 'Paths are relative to the folder of the file that names them. A course lesson must be a valid scenario. In a service\'s "setup", a plain path means SQL; write a command as {run: ...}.',
   },
-  'server-only': {
-    means: 'The statement uses session state: a session lock, a prepared statement, a cursor WITH HOLD or currval().',
-    why: 'In the embedded PostgreSQL all actors share one session. With --postgres local each actor has its own, and the statement works.',
-  },
   'ambiguous-date': {
     means: 'In a date in the initial rows, it is unclear which number is the day and which is the month.',
     why: 'PostgreSQL reads 02.01.2026 as February 1 unless DateStyle says otherwise. Write 2026-01-02, which means the same day everywhere.',

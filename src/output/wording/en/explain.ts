@@ -51,6 +51,11 @@ export const en = {
   didYouMean: (nearest: readonly string[]) => `Or did you mean ${nearest.join(', ')}?`,
   /** Turns an entry of `refusals.ts` into full sentences. */
   refused: (why: string, instead: string) => `The statement is rejected because ${why}. What to do: ${instead}.`,
+  /** Warnings that only earlier releases print. */
+  retiredWarnings: {
+    'server-only':
+      'Releases up to 0.5.0 ran session locks, prepared statements, cursors WITH HOLD and currval() only with --postgres. Each session now has its own backend, so they run everywhere.',
+  },
   heading: 'inbox-sim explain <term or code> explains:',
   /** Ends the list, which omits the kinds that have too many names. */
   alsoExplained:

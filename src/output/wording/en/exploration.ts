@@ -16,8 +16,6 @@ export const exploration = {
     `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
   refused: (count: number, reasons: readonly EngineRefusal['reason'][]) =>
     `In ${pluralize(count, 'case')} the embedded PostgreSQL could not continue like a real server (${reasons.join(', ')}), so the result there is unknown. Run it on a real server: --postgres local.`,
-  skippedOverlaps: (reasons: readonly EngineRefusal['reason'][]) =>
-    `Skipped: some schedules in which another session runs between an autocommit write and its commit. The embedded PostgreSQL cannot run them (${reasons.join(', ')}). Run them on a real server: --postgres local.`,
   innerRaces:
     'Not tried: another session running in the middle of a statement that is not blocked. This can matter here, because a statement runs a function or a trigger, or reads rows and takes a lock without waiting.',
   endless: (count: number) =>

@@ -1,6 +1,6 @@
 import type { StopReason } from '../../../simulator/trace/end-event.js';
 import { errorNote } from '../../stored/words/warnings.js';
-import { engineRefusals, waitObstacles } from './engine-refusals.js';
+import { engineRefusals } from './engine-refusals.js';
 import { refusals } from './refusals.js';
 
 const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
@@ -30,7 +30,6 @@ export const failure = {
   noColumn: (table: string, column: string, known: string) => `${table} has no column "${column}"; it has ${known}`,
   afterTheSteps: 'after the steps',
   engine: engineRefusals,
-  obstacles: waitObstacles,
   refusals,
   stopped,
   raise: (flag: string) => ` (${flag} raises the limit)`,

@@ -1,8 +1,11 @@
 import type { RefusalCode } from '../../../common/model/refusal.js';
-import { serverOnly } from '../../stored/words/warnings.js';
 
 const defineInSchema = 'define it in the database\'s "schema"';
 const removeIt = 'remove it';
+const sessionState = {
+  why: 'it uses session state, and the query of an invariant may only read rows',
+  instead: 'move it to a step or a handler, which may use it',
+};
 
 /** Why a SQL statement is not allowed, and what to use instead. */
 export const refusals: Readonly<Record<RefusalCode, { readonly why: string; readonly instead: string }>> = {
@@ -12,7 +15,7 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
   },
   'schema-change': { why: 'the schema cannot change once the steps start', instead: defineInSchema },
   'temporary-table': {
-    why: 'all sessions share one backend, so they would share the table too',
+    why: 'the simulator tracks only the tables of the schema',
     instead: defineInSchema,
   },
   'select-into': {
@@ -20,7 +23,7 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
     instead: `if you need a table, ${defineInSchema}; to save a value, use "as"`,
   },
   'session-setting': {
-    why: 'it outlives the transaction, and one backend serves all sessions',
+    why: 'it outlives the transaction, and the simulator manages the settings of a session',
     instead: 'use SET LOCAL within the transaction',
   },
   'search-path': {
@@ -28,14 +31,17 @@ export const refusals: Readonly<Record<RefusalCode, { readonly why: string; read
     instead: 'set the actor\'s database in "actors"',
   },
   notification: { why: 'notifications are not simulated', instead: 'poll with SELECT, or send a Kafka record' },
-  ...serverOnly,
+  'prepared-statement': sessionState,
+  'cursor-with-hold': sessionState,
+  'session-lock': sessionState,
+  'sequence-memory': sessionState,
   'transaction-id': {
     why: 'a transaction id read as a number or text depends on what ran before',
     instead: 'use pg_current_xact_id() and pg_current_snapshot() without a cast',
   },
   role: { why: 'roles and privileges are not simulated', instead: removeIt },
   'two-phase-commit': {
-    why: 'the simulator reserves prepared transactions for switching between sessions',
+    why: 'prepared transactions are disabled, as they are by default in PostgreSQL',
     instead: 'use two ordinary transactions, whose commits can fail independently',
   },
   library: { why: 'it loads a library file on the server', instead: removeIt },

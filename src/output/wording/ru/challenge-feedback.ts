@@ -135,8 +135,6 @@ export const challengeFeedback: FeedbackWording = {
     secondInstance: (lesson) => `второй инстанс${lesson ? ` (он появится в уроке ${lesson})` : ''}`,
     outOfOrder: 'id не по порядку',
     duplicate: (gap) => `дубль${gap > 0 ? ` через ${delay(gap)}` : ''}`,
-    overlaps:
-      'запросы другой сессии между записью и её автокоммитом (для такого SQL встроенный PostgreSQL этого не умеет)',
     innerRaces: 'гонки внутри одного запроса или функции',
     lateDuplicate: 'поздний дубль',
   },

@@ -153,8 +153,6 @@ export const ru = {
       `${word} при каждом запуске даёт новое значение; используйте now() (время по часам сценария) или константу`,
     'plain-transaction-id': ({ column }) =>
       `в ${column} хранится id транзакции, и после приведения типа его значение зависит от сервера; уберите приведение типа`,
-    'server-only': ({ why, words }) =>
-      `${words} работает только на настоящем сервере (--postgres local): ${refusals[why].why}; или ${refusals[why].instead}`,
     'ambiguous-date': ({ found, read, other }) =>
       `первое число в ${found} PostgreSQL считает месяцем и сохранит ${read}; напишите так или ${other}`,
     'dead-actor': ({ name, line }) =>

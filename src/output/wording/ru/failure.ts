@@ -1,5 +1,5 @@
 import type * as en from '../en/failure.js';
-import { engineRefusals, waitObstacles } from './engine-refusals.js';
+import { engineRefusals } from './engine-refusals.js';
 import { refusals } from './refusals.js';
 
 /** Errors that stop a run. */
@@ -18,7 +18,6 @@ export const failure = {
   afterTheSteps: 'после шагов',
   stepLabel: (step) => `шаг ${step}`,
   engine: engineRefusals,
-  obstacles: waitObstacles,
   refusals,
   stopped: {
     'statement-time': (limit) => `запрос выполнялся дольше ${limit}`,

@@ -2,6 +2,10 @@ import type * as en from '../en/refusals.js';
 
 const defineInSchema = 'опишите это в "schema" базы';
 const removeIt = 'уберите это';
+const sessionState = {
+  why: 'здесь используется состояние сессии, а запрос инварианта может только читать строки',
+  instead: 'перенесите это в шаг или обработчик: там это разрешено',
+};
 
 export const refusals = {
   copy: {
@@ -10,7 +14,7 @@ export const refusals = {
   },
   'schema-change': { why: 'схему нельзя менять по ходу сценария', instead: defineInSchema },
   'temporary-table': {
-    why: 'такая таблица принадлежит backend, а он здесь один на все сессии',
+    why: 'симулятор следит только за таблицами из схемы',
     instead: defineInSchema,
   },
   'select-into': {
@@ -18,7 +22,7 @@ export const refusals = {
     instead: `таблицу опишите в "schema" базы, а значение сохраните через "as"`,
   },
   'session-setting': {
-    why: 'такая настройка переживает транзакцию, а backend здесь один на все сессии',
+    why: 'такая настройка переживает транзакцию, а настройками сессии управляет симулятор',
     instead: 'используйте SET LOCAL внутри транзакции',
   },
   'search-path': {
@@ -29,29 +33,17 @@ export const refusals = {
     why: 'уведомления не симулируются',
     instead: 'опрашивайте базу через SELECT или отправьте запись в Kafka',
   },
-  'prepared-statement': {
-    why: 'такой запрос принадлежит backend, а он здесь один на все сессии',
-    instead: 'напишите запрос целиком, а значения $1, $2 задайте в "params"',
-  },
-  'cursor-with-hold': {
-    why: 'такой курсор переживает транзакцию, а backend здесь один на все сессии',
-    instead: 'объявите курсор без WITH HOLD или сохраните строки через "as"',
-  },
-  'session-lock': {
-    why: 'такая блокировка принадлежит backend, а он здесь один на все сессии',
-    instead: 'используйте pg_advisory_xact_lock: она снимается вместе с транзакцией',
-  },
-  'sequence-memory': {
-    why: 'это значение хранится в backend, а он здесь один на все сессии',
-    instead: 'используйте RETURNING и "as"',
-  },
+  'prepared-statement': sessionState,
+  'cursor-with-hold': sessionState,
+  'session-lock': sessionState,
+  'sequence-memory': sessionState,
   'transaction-id': {
     why: 'номер транзакции в виде числа или текста зависит от того, что выполнялось раньше',
     instead: 'возьмите pg_current_xact_id() и pg_current_snapshot() и не приводите их к другому типу',
   },
   role: { why: 'роли и права не симулируются', instead: removeIt },
   'two-phase-commit': {
-    why: 'подготовленные транзакции нужны самому симулятору, чтобы переключать сессии',
+    why: 'подготовленные транзакции выключены, как и по умолчанию в PostgreSQL',
     instead: 'напишите две обычные транзакции: один commit может пройти без другого',
   },
   library: { why: 'она загружает библиотеку на сервере', instead: removeIt },

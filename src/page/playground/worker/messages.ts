@@ -22,8 +22,6 @@ export const postgresAssets: readonly string[] = [
   'pglite/pglite.data.gz',
   'data.tar.gz',
   'pglite/index.cjs',
-  'pglite/contrib/pageinspect.cjs',
-  'pglite/pageinspect.tar.gz',
   'postgres.js',
 ];
 

@@ -6,7 +6,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import stringWidth from 'string-width';
 import type { Platform } from '../../../common/platform/platform.js';
 import { deflate, inflate } from './deflate.js';
-import { asset, browserFiles, manifest } from './files.js';
+import { asset, browserFiles, manifest, takeAsset } from './files.js';
 import { browserHost } from './host.js';
 import { connectToSimulator, startPostgresThread } from './threads.js';
 
@@ -25,6 +25,7 @@ export const platform: Platform = {
   // The playground does not call the library.
   warn: () => {},
   pgliteVersion: () => manifest.pgliteVersion,
+  pgliteWasm: () => takeAsset('pglite/pglite.wasm.gz'),
   pgliteBundle: (name) => asset(`pglite/${name}.tar.gz`),
   sha256: (text) => bytesToHex(sha256(new TextEncoder().encode(text))),
   deflate,

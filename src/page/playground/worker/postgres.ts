@@ -1,6 +1,6 @@
 // The entry point of PostgreSQL's worker in a browser. It gives PGlite its files, then runs the same worker as Node.
 
-import { assets, takeAsset } from './files.js';
+import { takeAsset } from './files.js';
 import { type EmscriptenFiles, limitFiles, limitHeap } from './memory-limit.js';
 import { toEndReason } from './messages.js';
 import { removeNetwork, scope } from './sandbox.js';
@@ -20,12 +20,7 @@ function loadCommonJs(name: string): unknown {
 }
 
 async function fetchFromMemory(address: URL | string): Promise<Response> {
-  const path = new URL(address).pathname.slice(1);
-  const name = path.endsWith('.gz') ? path : `${path}.gz`;
-  // PGlite always asks for initdb, which it does not need here.
-  if (!assets.has(name)) return new Response(null, { status: 404 });
-  // The header tells PGlite that the archive of an extension is already unzipped.
-  return new Response(takeAsset(name), { headers: { 'Content-Encoding': 'gzip' } });
+  return new Response(takeAsset(`${new URL(address).pathname.slice(1)}.gz`));
 }
 
 connectToSimulator();
@@ -35,13 +30,8 @@ limitHeap();
 const pglite = loadCommonJs('pglite/index.cjs') as PgliteExports;
 const modules: Readonly<Record<string, unknown>> = {
   '@electric-sql/pglite': pglite,
-  '@electric-sql/pglite/contrib/pageinspect': loadCommonJs('pglite/contrib/pageinspect.cjs'),
 };
 Object.assign(self, { require: (name: string) => modules[name], fetch: fetchFromMemory, Worker: undefined });
-
-// The detection of lock waits hooks into `instantiate` only.
-WebAssembly.instantiateStreaming = async (response, imports) =>
-  WebAssembly.instantiate(await (await response).arrayBuffer(), imports);
 
 const create = pglite.PGlite.create.bind(pglite.PGlite);
 pglite.PGlite.create = async (options) => {

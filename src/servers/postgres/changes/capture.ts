@@ -3,38 +3,32 @@ const fixedFormats = `SET search_path = pg_catalog, pg_temp SET timezone = 'UTC'
   SET intervalstyle = 'postgres' SET bytea_output = 'hex' SET extra_float_digits = 1`;
 
 /**
- * Creates the table and the trigger functions that capture row changes.
- *
- * A trigger on each table writes to `inbox_sim.capture` inside the session's transaction, so a rollback, including one
- * to a savepoint, also removes the captured rows. The engine reads and empties the table after a commit. The cost of a
- * step therefore depends on the number of changes, not on the size of the tables.
+ * Creates the trigger functions that capture row changes, in `schema`. A trigger on each table calls them, so the cost
+ * of a step depends on the number of changes, not on the size of the tables.
  *
  * - `capture()` records OLD and NEW as text.
  * - `capture_listed(table, columns)` is for tables whose OLD and NEW differ from `SELECT *`: a partition may order its
  *   columns differently, and virtual generated columns are null in a trigger.
- * - `write_down()` does the INSERT for both. PostgreSQL caches a trigger function's plans per trigger and keeps them
- *   after the table is dropped, whereas this ordinary function is planned only once.
+ * - `write_down(schema, table, kind, before, after)` runs the engine's `writeDown` for both. PostgreSQL caches a trigger
+ *   function's plans per trigger and keeps them after the table is dropped, whereas this ordinary function is planned
+ *   only once.
  */
-export const captureSql = `
-CREATE TABLE inbox_sim.capture (
-  seq bigint GENERATED ALWAYS AS IDENTITY, database text NOT NULL, relation text NOT NULL, kind text NOT NULL,
-  before text, after text
-);
-
-CREATE FUNCTION inbox_sim.write_down(text, text, text, text, text) RETURNS boolean LANGUAGE plpgsql AS $$
+export function captureSql(schema: string, writeDown: string): string {
+  return `
+CREATE FUNCTION ${schema}.write_down(text, text, text, text, text) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
-  INSERT INTO inbox_sim.capture(database, relation, kind, before, after) VALUES ($1, $2, $3, $4, $5);
+  ${writeDown}
   RETURN true;
 END $$;
 
-CREATE FUNCTION inbox_sim.capture() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER ${fixedFormats} AS $$
+CREATE FUNCTION ${schema}.capture() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER ${fixedFormats} AS $$
 DECLARE
-  done boolean := inbox_sim.write_down(TG_TABLE_SCHEMA, TG_TABLE_NAME, TG_OP, OLD::text, NEW::text);
+  done boolean := ${schema}.write_down(TG_TABLE_SCHEMA, TG_TABLE_NAME, TG_OP, OLD::text, NEW::text);
 BEGIN
   RETURN NULL;
 END $$;
 
-CREATE FUNCTION inbox_sim.capture_listed() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER ${fixedFormats} AS $$
+CREATE FUNCTION ${schema}.capture_listed() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER ${fixedFormats} AS $$
 DECLARE
   query text := format('SELECT ROW(%s)::text FROM (SELECT ($1).*) AS s', TG_ARGV[1]);
   before text;
@@ -42,9 +36,10 @@ DECLARE
 BEGIN
   IF TG_OP <> 'INSERT' THEN EXECUTE query INTO before USING OLD; END IF;
   IF TG_OP <> 'DELETE' THEN EXECUTE query INTO after USING NEW; END IF;
-  PERFORM inbox_sim.write_down(TG_TABLE_SCHEMA, TG_ARGV[0], TG_OP, before, after);
+  PERFORM ${schema}.write_down(TG_TABLE_SCHEMA, TG_ARGV[0], TG_OP, before, after);
   RETURN NULL;
 END $$;
 
-REVOKE EXECUTE ON FUNCTION inbox_sim.write_down FROM PUBLIC;
+REVOKE EXECUTE ON FUNCTION ${schema}.write_down FROM PUBLIC;
 `;
+}

@@ -1,10 +1,9 @@
 import { present } from '../../../common/base/assert.js';
-import type { Row, RowChange } from '../../../common/model/sql.js';
-import type { Backend } from '../pglite/backend.js';
-import type { BackendIdentity } from '../pglite/backend-identity.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { Row } from '../../../common/model/sql.js';
+import type { Connection } from '../pglite/connection.js';
 import type { DatabaseState } from '../pglite/database-state.js';
-import type { CaptureReader } from './capture-reader.js';
-import { type CommitLog, firstPosition } from './commit-log.js';
+import { CommitLog, firstPosition } from './commit-log.js';
 import {
   makePassiveSql,
   parseReplicaTables,
@@ -24,79 +23,54 @@ interface ReplicaState {
   position: number;
 }
 
-interface ReplicaContext {
-  readonly backend: Backend;
-  readonly identity: BackendIdentity;
-  readonly captureReader: CaptureReader;
-  stateOf(database: string): DatabaseState;
-}
-
 /** The replicas of a scenario in PGlite, with their replay positions. */
 export class PgliteReplicas {
+  readonly #log = new CommitLog();
   readonly #replicas = new Map<string, ReplicaState>();
-  /** The position that each primary's sessions currently see. */
-  readonly #published = new Map<string, number>();
 
-  constructor(
-    readonly context: ReplicaContext,
-    readonly log: CommitLog,
-  ) {}
+  constructor(readonly admin: Connection) {}
 
-  /**
-   * Creates the replica `name`; `define` runs the primary's definition in it. The backend must have the server role.
-   */
-  create(name: string, primary: string, define: () => void): void {
-    const { backend, stateOf } = this.context;
-    if (!this.log.isTracked(primary)) {
-      backend.runInternal(primarySql(primary).join('; '));
-      this.log.track(primary);
-      this.#published.set(primary, firstPosition);
+  /** Creates a replica; `define` runs the primary's definition in it. */
+  create({ name, roles }: DatabaseState, primary: string, define: () => void): void {
+    const { admin } = this;
+    if (!this.#log.isTracked(primary)) {
+      admin.runInternalBatch(primarySql(primary));
+      this.#log.track(primary);
     }
     // Restore the UUID sequence afterwards, so that adding a replica does not change the scenario's UUIDs.
-    const [[lastValue, called] = []] = backend.runInternal('SELECT last_value, is_called FROM inbox_sim.uuid').rows;
+    const [[lastValue, called] = []] = admin.runInternal('SELECT last_value, is_called FROM inbox_sim.uuid').rows;
     define();
-    backend.runInternal(`SELECT pg_catalog.setval('inbox_sim.uuid', ${lastValue}, '${called}')`);
-    backend.runInternal(
-      [...makePassiveSql(name, stateOf(name).roles.session), ...standbySql(name, primary)].join('; '),
-    );
-    const tables = parseReplicaTables(name, backend.runInternal(replicaTablesQuery(name)).rows);
+    admin.runInternal(`SELECT pg_catalog.setval('inbox_sim.uuid', ${lastValue}, '${called}')`);
+    admin.runInternalBatch([...makePassiveSql(name, roles.session), ...standbySql(name, primary)]);
+    const tables = parseReplicaTables(name, admin.runInternal(replicaTablesQuery(name)).rows);
     for (const table of tables.keys()) {
-      const { rows } = backend.runInternal(primaryRowsQuery(table, tables, primary));
-      backend.runInternal(replaceRowsSql(table, rows, tables).join('; '));
+      const { rows } = admin.runInternal(primaryRowsQuery(table, tables, primary));
+      admin.runInternalBatch(replaceRowsSql(table, rows, tables));
     }
     this.#replicas.set(name, { primary, tables, position: firstPosition });
   }
 
-  /** Replays the next `count` commits. The backend must have the server role. */
-  replay(name: string, count: number): RowChange[][] {
-    const { backend, captureReader, stateOf } = this.context;
-    const replica = present(this.#replicas.get(name), `replica ${name}`);
-    const { primary, tables } = replica;
-    return this.log.after(primary, replica.position, count).map(({ at, rows }) => {
-      backend.runInternal(replaySql(rows, tables));
-      backend.runInternal(setPositionSql(name, ++replica.position, at));
-      return captureReader.changes(rows as Row[], primary, stateOf(primary));
-    });
+  /** Logs a commit and advances `pg_current_wal_lsn()`, if the database has a replica. */
+  recordCommit(database: string, captured: readonly Row[], at: Instant): void {
+    if (!this.#log.isTracked(database)) return;
+    this.#log.add(database, captured, at);
+    this.admin.runInternal(setPositionSql(database, this.#log.position(database)));
   }
 
-  /** Updates `pg_current_wal_lsn()` on each primary. Inside a transaction, the update is left to a later call. */
-  publishPositions(inTransaction: boolean): void {
-    if (inTransaction) return;
-    const { backend, identity } = this.context;
-    for (const [primary, published] of this.#published) {
-      const position = this.log.position(primary);
-      if (position === published) continue;
-      this.#published.set(primary, position);
-      // The session may have set `default_transaction_read_only`, which also applies to this internal transaction.
-      backend.runInternal(
-        `SET LOCAL transaction_read_only = off; ${identity.wrapAsServerSql(setPositionSql(primary, position))}`,
-      );
-    }
+  /** Replays the next `count` commits. Returns the primary's name, and the captured rows of each commit. */
+  replay(name: string, count: number): { readonly primary: string; readonly commits: (readonly Row[])[] } {
+    const replica = present(this.#replicas.get(name), `replica ${name}`);
+    const { primary, tables } = replica;
+    const commits = this.#log.after(primary, replica.position, count).map(({ at, rows }) => {
+      this.admin.runInternal(replaySql(rows, tables));
+      this.admin.runInternal(setPositionSql(name, ++replica.position, at));
+      return rows;
+    });
+    return { primary, commits };
   }
 
   reset(): void {
     this.#replicas.clear();
-    this.#published.clear();
-    this.log.reset();
+    this.#log.reset();
   }
 }

@@ -5,7 +5,7 @@ import { parseRowText } from './row-text.js';
 /** The layout of a captured row. Code reads these columns by position. */
 export const captureColumns = 'seq, database, relation, kind, before, after';
 
-/** Converts rows of the capture table to changes of `database`, in write order. */
+/** Converts captured rows to changes of `database`, in write order. */
 export function toRowChanges(
   captured: readonly Row[],
   database: string,

@@ -1,4 +1,4 @@
-import { type RefusalCode, SERVER_ONLY } from '../../../common/model/refusal.js';
+import { type RefusalCode, SESSION_STATE_CODES } from '../../../common/model/refusal.js';
 import type { SqlValue } from '../../../common/model/sql.js';
 import { blockTokens } from '../sql/code.js';
 import { findRefusal, type Refusal, refusedCallIn } from '../sql/refusal.js';
@@ -6,10 +6,9 @@ import { splitStatements } from '../sql/split.js';
 import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
 
 /**
- * Restrictions that are skipped for drivers: settings are checked by name below, drivers get PostgreSQL's real ids, and
- * the embedded engine itself rejects server-only features.
+ * Restrictions that are skipped for drivers: settings are checked by name below, and drivers get PostgreSQL's real ids.
  */
-const allowedCodes: readonly RefusalCode[] = ['session-setting', 'transaction-id', ...SERVER_ONLY];
+const allowedCodes: readonly RefusalCode[] = ['session-setting', 'transaction-id', ...SESSION_STATE_CODES];
 
 /** The simulator reads SQL and values in these formats only. */
 const supportedValues = new Map([

@@ -1,17 +1,14 @@
 // The archive is a tar of a PostgreSQL data directory. The build creates it, because `initdb` takes seconds and loading
 // the files does not.
 
+import { PGlite } from '@electric-sql/pglite';
 import { platform } from '#platform';
-import { Backend } from './backend.js';
+import { limits } from '../../../common/base/limits.js';
+import { Cluster } from '../backends/cluster.js';
 import { bootstrapSql, serverSettings } from './bootstrap.js';
+import { readTar } from './tar.js';
 
 const { files } = platform;
-
-/** Stored as JSON next to the archive. */
-interface ArchiveMetadata {
-  /** The offset of `PGPROC.waitLock`, which the detection of lock waits needs. */
-  readonly waitOffset: number | null;
-}
 
 /** The name includes PGlite's version and a hash of the setup, so an outdated archive is never found. */
 export function archivePath(): string {
@@ -19,36 +16,35 @@ export function archivePath(): string {
   return files.packagePath(`dist/postgres/data-${platform.pgliteVersion()}-${hash}.tar`);
 }
 
-export function archiveMetadataPath(): string {
-  return archivePath().replace(/tar$/, 'json');
-}
-
-/** The offset of `PGPROC.waitLock` in the installed PGlite; null if the build did not find it. */
-export function readWaitOffset(): number | null {
-  const path = archiveMetadataPath();
-  if (!files.exists(path)) return null;
-  return (JSON.parse(new TextDecoder().decode(files.read(path))) as ArchiveMetadata).waitOffset;
-}
-
 /** Reads the archive for the installed PGlite version. Returns null if there is none. */
-export function readArchive(): Uint8Array<ArrayBuffer> | null {
+export function readArchive(): Uint8Array | null {
   const path = archivePath();
   return files.exists(path) ? files.read(path) : null;
 }
 
-/** Runs `initdb` and the bootstrap SQL, and dumps the data directory. */
-export async function createArchive(): Promise<{ readonly archive: Uint8Array; readonly metadata: ArchiveMetadata }> {
-  const backend = await Backend.start(null, null);
-  backend.runInternal(bootstrapSql);
-  // The template databases are two thirds of a cluster, and this cluster never runs CREATE DATABASE.
-  backend.runInternal('UPDATE pg_database SET datistemplate = false');
-  backend.runInternal('DROP DATABASE template0');
-  backend.runInternal('DROP DATABASE template1');
-  backend.runInternal('VACUUM FULL');
-  backend.runInternal('VACUUM FREEZE');
-  backend.runInternal('CHECKPOINT');
-  const archive = await backend.dump();
-  const found = backend.waitDetector.selfTest((text) => void backend.script(text));
-  await backend.close();
-  return { archive, metadata: { waitOffset: found ? backend.waitDetector.offset : null } };
+/** Runs `initdb` and the bootstrap SQL in a plain PGlite, and dumps the data directory. */
+export async function createArchive(): Promise<Uint8Array> {
+  const postgresqlconf = [...serverSettings];
+  const pglite = await PGlite.create({ postgresqlconf, initDbStartParams: ['--wal-segsize=1'] });
+  const statements = [
+    bootstrapSql,
+    // The template databases are two thirds of a cluster, and this cluster never runs CREATE DATABASE.
+    'UPDATE pg_database SET datistemplate = false',
+    'DROP DATABASE template0',
+    'DROP DATABASE template1',
+    'VACUUM FULL',
+    'VACUUM FREEZE',
+    'CHECKPOINT',
+  ];
+  for (const statement of statements) await pglite.exec(statement);
+  const archive = await pglite.dumpDataDir('none');
+  await pglite.close();
+  return new Uint8Array(await archive.arrayBuffer());
+}
+
+/** Starts PostgreSQL, which takes over the bytes of `archive`. `module` comes from `compilePostgres()`. */
+export function startCluster(module: object, archive: Uint8Array): Promise<Cluster> {
+  // One more backend serves the admin connection.
+  const maxBackends = limits.backends + 1;
+  return Cluster.start({ module, dataFiles: readTar(archive), settings: serverSettings, maxBackends });
 }

@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import { captureSql } from '../changes/capture.js';
-import { rawPageSql } from '../sessions/row-locks.js';
+import { writeDownAsNotice } from '../changes/capture-log.js';
 import { type DatabaseRoles, roleSql, uuidSql } from '../setup-sql.js';
 
 /** One pair of roles for each possible database. They are created up front, because CREATE ROLE is slow. */
@@ -25,24 +25,36 @@ CREATE SCHEMA inbox_sim;
 GRANT USAGE ON SCHEMA inbox_sim TO PUBLIC;
 
 ${uuidSql('inbox_sim')}
-${captureSql}
+${captureSql('inbox_sim', writeDownAsNotice)}
 CREATE FUNCTION inbox_sim.refuse_schema_change() RETURNS event_trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF pg_catalog.starts_with(session_user, 'inbox_sim_session_') THEN
     RAISE insufficient_privilege USING MESSAGE = 'permission denied to change the schema';
   END IF;
 END $$;
-CREATE EVENT TRIGGER inbox_sim ON ddl_command_start EXECUTE FUNCTION inbox_sim.refuse_schema_change();
+CREATE EVENT TRIGGER inbox_sim ON ddl_command_start EXECUTE FUNCTION inbox_sim.refuse_schema_change();`;
 
-${rawPageSql}`;
+/** A checkpoint copies all shared memory, so it is kept small. */
+const sharedMemorySettings = [
+  'shared_buffers=2MB',
+  ...['multixact_member', 'serializable', 'transaction'].map((name) => `${name}_buffers=16`),
+  'autovacuum_worker_slots=1',
+  'max_wal_senders=0',
+  'track_activity_query_size=256',
+  // The lock table grows beyond this when it has to.
+  'max_locks_per_transaction=10',
+  'max_pred_locks_per_transaction=32',
+  // These two would otherwise follow the sizes above, and differ from a server with the default configuration.
+  'max_pred_locks_per_relation=31',
+  'synchronize_seqscans=off',
+];
 
-/**
- * PGlite's configuration. Buffers are small because it runs one scenario at a time; formats are fixed to keep the
- * output stable.
- */
+/** PGlite's configuration. The formats are fixed to keep the output stable. */
 export const serverSettings = [
-  'shared_buffers=4MB',
-  'max_prepared_transactions=64',
+  ...sharedMemorySettings,
+  'shared_preload_libraries=plpgsql',
+  'max_files_per_process=100',
+  'log_min_messages=fatal',
   'max_stack_depth=100kB',
   'min_wal_size=2MB',
   'max_wal_size=2MB',

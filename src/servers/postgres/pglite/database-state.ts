@@ -1,14 +1,15 @@
 import { present } from '../../../common/base/assert.js';
 import { captureStatements, columnListsQuery, needsColumnLists, tablesQuery } from '../changes/capture-triggers.js';
-import { hasLockingClause } from '../sessions/open-transaction.js';
 import type { DatabaseRoles } from '../setup-sql.js';
-import { mayChangeSettings, maySetUserSetting } from '../sql/setting-changes.js';
+import { extensionSchema, splitExtensions } from '../sql/extensions.js';
+import { identifier } from '../sql/quote.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import type { Table, TypedTable } from '../table.js';
-import type { Backend } from './backend.js';
+import type { Connection } from './connection.js';
 
 /** A scenario's database in PGlite. */
 export interface DatabaseState {
+  readonly name: string;
   readonly definition: string;
   readonly roles: DatabaseRoles;
   /** Whether a later scenario may reuse the database: once emptied, it equals a newly created one. */
@@ -19,58 +20,55 @@ export interface DatabaseState {
   readonly columnTypes: Map<string, readonly number[]>;
   /** True for a replica. */
   readonly readOnly: boolean;
-  /** Whether its functions may change settings. If so, any statement could change one by calling them. */
-  readonly changesSettings: boolean;
-  /** Whether its functions may call `set_config` or set a custom setting. */
-  readonly setsUserSettings: boolean;
-  /** Whether its functions may lock rows. */
-  readonly locksRows: boolean;
-  /** Whether it may have functions, procedures or rules, through which any statement could insert rows. */
-  readonly hasCode: boolean;
-  /** Whether it may generate UUIDs, which come from a sequence here. */
-  readonly generatesUuids: boolean;
+  readonly hasExtensions: boolean;
   /** Whether its definition may expose or compare transaction ids. */
   readonly usesTransactionIds: boolean;
 }
 
-/** The state before the definition runs. The flags are conservative guesses from its text. */
-export function newDatabaseState(definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
+/** The state before the definition runs. */
+export function newDatabaseState(
+  name: string,
+  definition: string,
+  roles: DatabaseRoles,
+  readOnly: boolean,
+): DatabaseState {
   return {
+    name,
     definition,
     roles,
     readOnly,
     reusable: false,
     tables: [],
     columnTypes: new Map(),
-    changesSettings: mayChangeSettings(definition),
-    setsUserSettings: maySetUserSetting(definition),
-    locksRows: hasLockingClause(definition),
-    hasCode: /function|procedure|rule/i.test(definition),
-    generatesUuids: /uuid/i.test(definition),
+    hasExtensions: splitExtensions(definition).extensions.length > 0,
     usesTransactionIds: usesTransactionIds(definition),
   };
+}
+
+export function searchPathOf({ name, hasExtensions }: DatabaseState): string {
+  return [identifier(name), 'inbox_sim', 'pg_catalog', ...(hasExtensions ? [extensionSchema] : [])].join(', ');
 }
 
 /**
  * Reads the rows sorted by value, or by their text if a column type, such as json, has no ordering. A column named `t`
  * shadows the alias and becomes the only sort key. Do not fix that: existing snapshots depend on the order.
  */
-export function readTables(backend: Backend, tables: readonly Table[]): TypedTable[] {
+export function readTables(admin: Connection, tables: readonly Table[]): TypedTable[] {
   if (tables.length === 0) return [];
   const all = tables.map(({ source }) => `SELECT * FROM ${source} t`);
-  const { results, failure } = backend.script(all.map((query) => `${query} ORDER BY t`).join('; '));
+  const { results, failure } = admin.script(all.map((query) => `${query} ORDER BY t`).join('; '));
   return tables.map(({ name: table }, index) => {
     const query = present(all[index], 'query');
-    const ordered = failure ? backend.script(`${query} ORDER BY t`).results : results.slice(index);
-    return { table, result: ordered[0] ?? backend.runInternal(`${query} ORDER BY t::text COLLATE "C"`) };
+    const ordered = failure ? admin.script(`${query} ORDER BY t`).results : results.slice(index);
+    return { table, result: ordered[0] ?? admin.runInternal(`${query} ORDER BY t::text COLLATE "C"`) };
   });
 }
 
-/** Installs the triggers that record every row change in `inbox_sim.capture`. Returns the tables in creation order. */
-export function installCapture(backend: Backend, database: string, roles: DatabaseRoles): Table[] {
-  const { rows } = backend.runInternal(tablesQuery(database));
-  const columnLists = needsColumnLists(rows) ? backend.runInternal(columnListsQuery(database)).rows : [];
+/** Installs the triggers that capture every row change. Returns the tables in creation order. */
+export function installCapture(admin: Connection, database: string, roles: DatabaseRoles): Table[] {
+  const { rows } = admin.runInternal(tablesQuery(database));
+  const columnLists = needsColumnLists(rows) ? admin.runInternal(columnListsQuery(database)).rows : [];
   const { tables, statements } = captureStatements(rows, columnLists, { database, shared: 'inbox_sim', roles });
-  if (statements.length > 0) backend.runInternal(statements.join('; '));
+  if (statements.length > 0) admin.runInternal(statements.join('; '));
   return tables;
 }

@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { Bug, present } from '../../../common/base/assert.js';
+import { assert, Bug, present } from '../../../common/base/assert.js';
 import type { Host } from '../../../common/base/host.js';
 import { limits as defaultLimits } from '../../../common/base/limits.js';
 import type { Instant } from '../../../common/base/time.js';
@@ -12,6 +12,7 @@ import {
   type Replica,
   type SavedState,
   type Session,
+  type SessionFacts,
   type TableRows,
 } from '../database.js';
 import { DriverSql } from '../driver/driver-sql.js';
@@ -40,7 +41,7 @@ export interface PgliteOptions {
 }
 
 /** The WASM module that the last thread compiled, which lets the next one start faster; null at first. */
-let compiledModule: unknown = null;
+let compiledModule: object | null = null;
 
 /**
  * The main thread's client for PGlite, which runs in a worker thread. If PostgreSQL breaks or exceeds a time or memory
@@ -113,6 +114,11 @@ export class PgliteServer implements DatabaseServer {
     this.#startOptions = { ...this.#startOptions, limits };
     this.#watchdog?.setLimits(limits);
     this.#request('setLimits', limits).catch(() => {});
+  }
+
+  inspect(session: Session, asksForSessionState: boolean): Promise<SessionFacts> {
+    assert(session instanceof PgliteSession, `${session.name} belongs to another server`);
+    return this.#request('inspect', session.id, asksForSessionState);
   }
 
   save(): Promise<SavedState> {

@@ -4,7 +4,7 @@ import type { ConversionResult, DriverSession, ResumedStatement, Session, Sessio
 import type { Conversion } from '../driver/binary-format.js';
 import type { DriverSql } from '../driver/driver-sql.js';
 import type { SessionCall } from '../session-call.js';
-import type { ResumedCall } from '../sessions/wait-queue.js';
+import type { ResumedCall } from './scheduler.js';
 import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.js';
 
 /** Calls a method of `Instance` in the worker thread. */
@@ -12,42 +12,40 @@ export type SendRequest = <M extends WorkerMethod>(method: M, ...args: WorkerArg
 
 /** The main thread's proxy for a session in the worker thread. */
 export class PgliteSession extends BaseSession implements DriverSession {
-  readonly #id: number;
   readonly #request: SendRequest;
   readonly #sessionOf: (id: number) => Session;
 
   constructor(
     name: string,
-    id: number,
+    readonly id: number,
     request: SendRequest,
     sessionOf: (id: number) => Session,
     standby: boolean,
     driver: DriverSql | null,
   ) {
     super(name, standby, driver);
-    this.#id = id;
     this.#request = request;
     this.#sessionOf = sessionOf;
   }
 
   uncommitted(): Promise<readonly RowChange[]> {
-    return this.#request('uncommitted', this.#id);
+    return this.#request('uncommitted', this.id);
   }
 
   async cancel(code: string, message: string): Promise<readonly ResumedStatement[]> {
-    return this.#resolveSessions(await this.#request('cancel', this.#id, code, message));
+    return this.#resolveSessions(await this.#request('cancel', this.id, code, message));
   }
 
   async close(): Promise<readonly ResumedStatement[]> {
-    return this.#resolveSessions(await this.#request('closeSession', this.#id));
+    return this.#resolveSessions(await this.#request('closeSession', this.id));
   }
 
   protected convert(conversion: Conversion): Promise<ConversionResult<string>> {
-    return this.#request('convert', this.#id, conversion);
+    return this.#request('convert', this.id, conversion);
   }
 
   protected async call(call: SessionCall): Promise<SessionResult> {
-    const { resumed, ...result } = await this.#request('call', this.#id, call);
+    const { resumed, ...result } = await this.#request('call', this.id, call);
     return { ...result, resumed: this.#resolveSessions(resumed) };
   }
 

@@ -1,5 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
-import { maySurviveReset } from '../sql/setting-changes.js';
+import { mayChangeServer, maySetCustomSetting } from '../sql/setting-changes.js';
 
 /** Tracks the changes that a reset cannot undo: catalog bloat and settings that persist. */
 export class RestartPolicy {
@@ -15,8 +15,13 @@ export class RestartPolicy {
     );
   }
 
-  recordSql(text: string): void {
-    this.#hasPersistentSetting ||= maySurviveReset(text);
+  /** A definition runs in the first backend, which is never replaced and would keep a custom setting. */
+  recordDefinition(text: string): void {
+    this.#hasPersistentSetting ||= mayChangeServer(text) || maySetCustomSetting(text);
+  }
+
+  recordStatement(text: string): void {
+    this.#hasPersistentSetting ||= mayChangeServer(text);
   }
 
   recordDatabase(): void {

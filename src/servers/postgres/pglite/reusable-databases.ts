@@ -1,6 +1,6 @@
 import { identifier, literal } from '../sql/quote.js';
 import { isWord, splitStatements } from '../sql/split.js';
-import type { Backend } from './backend.js';
+import type { Connection } from './connection.js';
 import type { DatabaseState } from './database-state.js';
 
 /**
@@ -14,7 +14,7 @@ import type { DatabaseState } from './database-state.js';
 export class ReusableDatabases {
   #databases: (readonly [name: string, database: DatabaseState])[] = [];
 
-  constructor(readonly backend: Backend) {}
+  constructor(readonly admin: Connection) {}
 
   /** Returns the next kept database if its name, definition and roles match; otherwise drops all kept databases. */
   take(name: string, definition: string, roles: DatabaseState['roles']): DatabaseState | null {
@@ -30,7 +30,7 @@ export class ReusableDatabases {
   /** Drops the kept databases that were not taken. */
   drop(): void {
     if (this.#databases.length === 0) return;
-    this.backend.runInternal(dropSchemasSql(this.#databases.map(([name]) => name)));
+    this.admin.runInternal(dropSchemasSql(this.#databases.map(([name]) => name)));
     this.#databases = [];
   }
 

@@ -1,9 +1,10 @@
 import { present } from '../../../common/base/assert.js';
+import { rowOverhead } from '../changes/capture-log.js';
 import { rowTextSql } from '../changes/row-text.js';
 import type { SavedState } from '../database.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { Table } from '../table.js';
-import type { Backend } from './backend.js';
+import type { Connection } from './connection.js';
 
 type Databases = ReadonlyMap<string, { readonly tables: readonly Table[] }>;
 
@@ -18,9 +19,12 @@ export class SavedRows {
   readonly #columns = new Map<string, readonly string[]>();
   /** Databases whose tables have grown beyond a page. */
   readonly #large = new Set<string>();
+  /** The bytes written to each database since it was truncated. */
+  readonly #written = new Map<string, number>();
+  #keepsIndexesSmall = false;
 
   constructor(
-    readonly backend: Backend,
+    readonly admin: Connection,
     readonly databases: Databases,
   ) {}
 
@@ -29,8 +33,21 @@ export class SavedRows {
     this.#versions.delete(database);
   }
 
+  recordWrites(database: string, bytes: number): void {
+    this.#written.set(database, (this.#written.get(database) ?? 0) + bytes);
+  }
+
+  /**
+   * Call this when a transaction is SERIALIZABLE. Predicate locks cover index pages, so a page split caused by the dead
+   * rows of earlier restores would change which transactions fail.
+   */
+  keepIndexesSmall(): void {
+    this.#keepsIndexesSmall = true;
+  }
+
   reset(): void {
-    for (const known of [this.#versions, this.#columns, this.#large]) known.clear();
+    this.#keepsIndexesSmall = false;
+    for (const known of [this.#versions, this.#columns, this.#large, this.#written]) known.clear();
   }
 
   /** Saves each row as text, and all sequences, including the one that generates UUIDs. */
@@ -42,7 +59,7 @@ export class SavedRows {
       ...[...this.databases.keys()].flatMap((database) => this.#listSequences(database)),
       'inbox_sim.uuid',
     ];
-    const results = this.backend.runInternalBatch([
+    const results = this.admin.runInternalBatch([
       ...tables.map(({ source }) => `SELECT ${rowTextSql('t')} FROM ${source} t`),
       ...names.map((name) => `SELECT last_value, is_called FROM ${name}`),
     ]);
@@ -67,6 +84,11 @@ export class SavedRows {
   restore({ tables, sequences, versions = {} }: Omit<SavedState, 'numbers'>): void {
     const calls = sequences.map(({ name, lastValue, called }) => `setval(${literal(name)}, ${lastValue}, ${called})`);
     const statements = calls.length > 0 ? [`SELECT ${calls.join(', ')}`] : [];
+    for (const [database, bytes] of this.#written) {
+      if (!this.#keepsIndexesSmall || bytes < pageBytes / 2) continue;
+      this.markChanged(database);
+      this.#large.add(database);
+    }
     const stale = [...new Set(tables.map(({ database }) => database))].filter(
       (database) => versions[database] === undefined || versions[database] !== this.#versions.get(database),
     );
@@ -76,22 +98,26 @@ export class SavedRows {
       ...tables.flatMap((table) => (stale.includes(table.database) ? this.#insertSql(table) : [])),
     ];
     if (stale.length > 0) statements.push('BEGIN', ...rewrite, 'COMMIT');
-    if (statements.length > 0 && this.backend.script(statements.join(';\n')).failure) {
+    if (statements.length > 0 && this.admin.script(statements.join(';\n')).failure) {
       // A CHECK that reads the clock may reject a row that it once accepted. PostgreSQL skips a table's checks unless
       // `relchecks` is positive. Toggling it is slow, so this is done only if the first attempt fails.
       const toggleChecks = 'UPDATE pg_catalog.pg_class SET relchecks = -relchecks WHERE relchecks <> 0';
-      this.backend.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...rewrite, toggleChecks, 'COMMIT']);
+      this.admin.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...rewrite, toggleChecks, 'COMMIT']);
     }
     for (const database of stale) {
       const version = versions[database];
       if (version === undefined) this.#versions.delete(database);
       else this.#versions.set(database, version);
+      if (this.#large.has(database)) this.#written.delete(database);
       this.#measure(database);
+    }
+    for (const { database, rows } of tables) {
+      if (stale.includes(database)) this.recordWrites(database, rows.join().length + rowOverhead * rows.length);
     }
   }
 
   #listSequences(database: string): readonly string[] {
-    const { rows } = this.backend.runInternal(
+    const { rows } = this.admin.runInternal(
       `SELECT c.oid::regclass::text FROM pg_catalog.pg_class c
        WHERE c.relnamespace = ${literal(identifier(database))}::regnamespace AND c.relkind = 'S' ORDER BY c.oid`,
     );
@@ -127,7 +153,7 @@ export class SavedRows {
   #storedColumns(target: string): readonly string[] {
     const known = this.#columns.get(target);
     if (known) return known;
-    const { rows } = this.backend.runInternal(
+    const { rows } = this.admin.runInternal(
       `SELECT attname FROM pg_catalog.pg_attribute
        WHERE attrelid = ${literal(target)}::regclass
          AND attnum > 0 AND NOT attisdropped AND attgenerated = '' ORDER BY attnum`,
@@ -141,7 +167,7 @@ export class SavedRows {
     const { tables } = present(this.databases.get(database), `database ${database}`);
     if (tables.length === 0) return;
     const sizes = tables.map(({ source }) => `pg_relation_size(${literal(source.replace(/^ONLY /, ''))})`);
-    const [[largest] = []] = this.backend.runInternal(`SELECT greatest(${sizes.join(', ')})`).rows;
+    const [[largest] = []] = this.admin.runInternal(`SELECT greatest(${sizes.join(', ')})`).rows;
     if (Number(largest) > pageBytes) this.#large.add(database);
     else this.#large.delete(database);
   }

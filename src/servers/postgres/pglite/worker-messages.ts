@@ -9,13 +9,13 @@ export interface WorkerStart {
   readonly useArchive: boolean;
   readonly limits: ReplyLimits;
   /** The WASM module that an earlier thread compiled; null for the first thread. */
-  readonly module: unknown;
+  readonly module: object | null;
 }
 
 /** The worker's first reply. */
 export interface WorkerStarted {
   readonly fromArchive: boolean;
-  readonly module: unknown;
+  readonly module: object | null;
 }
 
 /** The methods of {@link Instance} that another thread may call. */
@@ -32,6 +32,7 @@ export type WorkerMethod =
   | 'tables'
   | 'setClock'
   | 'setLimits'
+  | 'inspect'
   | 'save'
   | 'restore'
   | 'reset';
@@ -44,7 +45,7 @@ export interface WorkerRequest {
 
 /** An error as plain data, because its class and fields would not survive the transfer between threads. */
 export type WorkerFailure =
-  | Pick<EngineRefusal, 'name' | 'reason' | 'sessions' | 'obstacle'>
+  | Pick<EngineRefusal, 'name' | 'reason' | 'sessions'>
   | Pick<LimitExceeded, 'name' | 'limit' | 'value' | 'unit'>
   | Pick<DefinitionFailed, 'name' | 'database' | 'problem' | 'statement'>
   | Pick<EngineBroken, 'name' | 'message'>
@@ -60,7 +61,7 @@ export type WorkerValue<M extends WorkerMethod> = ReturnType<Instance[M]>;
 
 export function serializeError(error: unknown): WorkerFailure {
   if (error instanceof EngineRefusal) {
-    return { name: error.name, reason: error.reason, sessions: error.sessions, obstacle: error.obstacle };
+    return { name: error.name, reason: error.reason, sessions: error.sessions };
   }
   if (error instanceof LimitExceeded) {
     return { name: error.name, limit: error.limit, value: error.value, unit: error.unit };
@@ -75,7 +76,7 @@ export function serializeError(error: unknown): WorkerFailure {
 export function deserializeError(failure: WorkerFailure): Error {
   switch (failure.name) {
     case 'EngineRefusal':
-      return new EngineRefusal(failure.reason, failure.sessions, failure.obstacle);
+      return new EngineRefusal(failure.reason, failure.sessions);
     case 'LimitExceeded':
       return new LimitExceeded(failure.limit, failure.value, failure.unit);
     case 'DefinitionFailed':

@@ -3,8 +3,8 @@
 
 import { platform } from '#platform';
 import type { ParentThread } from '../../../common/platform/platform.js';
-import { readArchive, readWaitOffset } from './archive.js';
-import { Backend } from './backend.js';
+import { compilePostgres } from '../backends/load-pglite.js';
+import { createArchive, readArchive, startCluster } from './archive.js';
 import { Instance } from './instance.js';
 import {
   serializeError,
@@ -14,15 +14,14 @@ import {
   type WorkerStarted,
 } from './worker-messages.js';
 
-type StartupPromise = Promise<{ readonly instance: Instance; readonly fromArchive: boolean }>;
+type StartupPromise = Promise<WorkerStarted & { readonly instance: Instance }>;
 
 // No top-level await: a browser runs this file as a classic script.
 void platform.parentThread().then((parent) => {
   const started = start(parent.data as WorkerStart);
   void started.then(
-    ({ instance, fromArchive }) => {
-      const module = platform.canShareWasm ? instance.backend.waitDetector.module : null;
-      const value: WorkerStarted = { fromArchive, module };
+    ({ fromArchive, module }) => {
+      const value: WorkerStarted = { fromArchive, module: platform.canShareWasm ? module : null };
       parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
     },
     (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serializeError(error) } satisfies WorkerReply),
@@ -44,17 +43,17 @@ async function handleRequest(parent: ParentThread, started: StartupPromise, requ
   parent.post(reply);
 }
 
-/** Starts PostgreSQL. No reference to the archive is kept, so its memory is freed after startup. */
-async function start({ useArchive, limits, module }: WorkerStart): StartupPromise {
+async function start({ useArchive, limits, module: compiled }: WorkerStart): StartupPromise {
+  const compiling = compiled ?? compilePostgres();
   const archive = useArchive ? readArchive() : null;
-  const open = async (from: typeof archive) =>
-    new Instance(await Backend.start(from, readWaitOffset(), module), from !== null, limits);
+  const module = await compiling;
+  const open = async (from: Uint8Array) => new Instance(await startCluster(module, from), limits);
   if (archive) {
     try {
-      return { instance: await open(archive), fromArchive: true };
+      return { instance: await open(archive), fromArchive: true, module };
     } catch {
       // The archive is damaged: fall back to initdb.
     }
   }
-  return { instance: await open(null), fromArchive: false };
+  return { instance: await open(await createArchive()), fromArchive: false, module };
 }

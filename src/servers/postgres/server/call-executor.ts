@@ -1,21 +1,16 @@
 import { assert, present } from '../../../common/base/assert.js';
 import type { Row, RowChange } from '../../../common/model/sql.js';
+import { toCallResult, transactionStates } from '../call-result.js';
 import { captureColumns, toRowChanges } from '../changes/row-changes.js';
-import {
-  type ConversionResult,
-  EngineBroken,
-  EngineRefusal,
-  LimitExceeded,
-  type ResumedStatement,
-  type SessionResult,
-} from '../database.js';
+import { type ConversionResult, EngineRefusal, type ResumedStatement, type SessionResult } from '../database.js';
 import { type Conversion, toConversionResult } from '../driver/binary-format.js';
-import { copyErrorFields, driverResult } from '../driver/driver-reply.js';
+import { copyErrorFields } from '../driver/driver-reply.js';
 import type { DriverSql } from '../driver/driver-sql.js';
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
-import { identifier, literal } from '../sql/quote.js';
+import { literal } from '../sql/quote.js';
 import { describeStatement } from '../sql/statement.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
+import { exclusiveLockersQuery } from '../table.js';
 import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
 import { chainClock, statementClock } from './clock-functions.js';
 import { ServerConnection } from './connection.js';
@@ -31,8 +26,6 @@ import { WaitDetector } from './wait-detector.js';
 
 type ConnectedSession = ServerSession & { readonly connection: ServerConnection };
 type CallResult = Omit<ResumedStatement, 'session'>;
-
-const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
 
 /**
  * Executes the calls of one scenario's sessions, one call at a time. A call returns once every statement in flight has
@@ -164,10 +157,7 @@ export class CallExecutor {
   /** The names of the sessions that hold or await an ACCESS EXCLUSIVE lock on a table of the database. */
   async findExclusiveLockers({ schema }: ServerDatabase): Promise<string[]> {
     const { admin, aborter } = this.run;
-    const { rows } = await aborter.guard(
-      admin.runInternal(`SELECT DISTINCT pid FROM pg_catalog.pg_locks WHERE mode = 'AccessExclusiveLock' AND relation IN (
-        SELECT oid FROM pg_catalog.pg_class WHERE relnamespace = ${literal(identifier(schema))}::regnamespace)`),
-    );
+    const { rows } = await aborter.guard(admin.runInternal(exclusiveLockersQuery(schema)));
     const pids = rows.map(([pid]) => Number(pid));
     return this.#connectedSessions()
       .filter(({ connection }) => pids.includes(connection.process.pid))
@@ -245,35 +235,30 @@ export class CallExecutor {
     session.sent = null;
     session.waitsFor = [];
     if (error) throw error;
-    const { results, failure, errorFields, status, overflow } = present(reply, 'reply');
-    const result = failure ? null : results.at(-1);
-    if (result === undefined) throw new EngineBroken('PostgreSQL returned no result for a statement');
+    const { results, failure, errorFields, status } = present(reply, 'reply');
     const { names, aborter, limits, normalizer } = this.run;
-    if (session.database.usesTransactionIds || usesTransactionIds(call.text))
-      await trackTransactionIds(this.run, call.text, ...call.parameters);
+    const { text } = call;
+    if (session.database.usesTransactionIds || usesTransactionIds(text))
+      await trackTransactionIds(this.run, text, ...call.parameters);
     const changes = this.#changes(session, captured);
     await this.replicas.recordCommit(session.database, captured);
-    const { text } = call;
-    await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag: result?.tag ?? '' }));
-    if (status === 'T' && result && call.kind === 'execute' && describeStatement(text).chain)
+    const tag = failure ? '' : (results.at(-1)?.tag ?? '');
+    await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag }));
+    if (status === 'T' && !failure && call.kind === 'execute' && describeStatement(text).chain)
       await aborter.guard(setLocalClock(session, session.connection, chainClock, this.run.now()));
-    if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
-    if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
-    const transaction = transactionStates[status];
-    if (result && session.driver)
-      return { answer: { kind: 'done', result: driverResult(result) }, changes, transaction };
-    if (result) return { answer: { kind: 'done', result: normalizer.result(result) }, changes, transaction };
-    const { name: own } = session.database;
-    const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
-    const translated = translateSchemaError(text, present(failure, 'failure'), { own, others });
-    if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
-    const extra = session.driver &&
-      hasErrorFields(call) && { fields: copyErrorFields(errorFields, (field) => names.normalize(field)) };
-    return {
-      answer: { kind: 'error', failure: { ...normalizer.failure(translated.failure), ...extra } },
-      changes,
-      transaction,
-    };
+    return toCallResult(present(reply, 'reply'), changes, limits, {
+      isDriver: session.driver !== null,
+      result: (result) => normalizer.result(result),
+      failure: (raised) => {
+        const { name: own } = session.database;
+        const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
+        const translated = translateSchemaError(text, raised, { own, others });
+        if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
+        const extra = session.driver &&
+          hasErrorFields(call) && { fields: copyErrorFields(errorFields, (field) => names.normalize(field)) };
+        return { ...normalizer.failure(translated.failure), ...extra };
+      },
+    });
   }
 
   /**

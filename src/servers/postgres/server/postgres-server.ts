@@ -9,6 +9,7 @@ import {
   EngineRefusal,
   type Replica,
   type SavedState,
+  type SessionFacts,
   type TableRows,
 } from '../database.js';
 import { DriverSql } from '../driver/driver-sql.js';
@@ -146,6 +147,10 @@ export class PostgresServer implements DatabaseServer {
 
   /** Not supported: restoring rows must bypass foreign keys and triggers, which only a superuser may do. */
   save(): Promise<SavedState> {
+    return Promise.reject(new EngineRefusal('saved-state', []));
+  }
+
+  inspect(): Promise<SessionFacts> {
     return Promise.reject(new EngineRefusal('saved-state', []));
   }
 

@@ -1,7 +1,7 @@
 import { type Instant, isoInstant } from '../../../common/base/time.js';
 import type { Row } from '../../../common/model/sql.js';
 import { EngineRefusal } from '../database.js';
-import { findChangedSetting, resetsSettings } from '../protected-settings.js';
+import { checkedSettings, findChangedSetting, mayResetIdentity } from '../protected-settings.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { ServerConnection, Settings } from './connection.js';
 import type { ServerFacts } from './server-facts.js';
@@ -14,13 +14,7 @@ import {
   version17Settings,
 } from './settings.js';
 
-/** The settings checked after each statement. The first five must be in the order that `findChangedSetting` expects. */
-const checkedSettings = [
-  ...['search_path', '"inbox_sim.now"', 'TimeZone', 'DateStyle', 'IntervalStyle'],
-  ...['session_authorization', 'role'],
-];
-const roleSettings = ['session_authorization', 'role'];
-const clockIndex = 1;
+const clockIndex = checkedSettings.indexOf('inbox_sim.now');
 
 function searchPath(shared: string, { schema, extensionSchemas }: ServerDatabase): string {
   return [identifier(schema), shared, 'pg_catalog', ...(extensionSchemas ?? [])].join(', ');
@@ -95,20 +89,17 @@ export async function checkSettings(
   { text, tag }: { readonly text: string; readonly tag: string },
 ): Promise<void> {
   const { status } = connection;
-  if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(text)) {
+  if (mayResetIdentity(text, tag)) {
     session.identityIsSet = false;
     if (status === 'T') await connection.runInternal(identitySql(session, shared));
   }
-  if (session.driver && resetsSettings(tag)) {
+  if (session.driver && (tag === 'RESET' || tag === 'DISCARD ALL')) {
     const clock = literal(session.settings[clockIndex] ?? '');
     await connection.runInternal(`${identitySql(session, shared)}; SET inbox_sim.now = ${clock}`);
   }
   const current = await readSettings(connection);
   if (current === null) return;
-  const changedRole = roleSettings.find(
-    (_, index) => current.at(index - roleSettings.length) !== session.settings.at(index - roleSettings.length),
-  );
-  const changed = findChangedSetting(session.settings, current, status, session.driver !== null) ?? changedRole ?? null;
+  const changed = findChangedSetting(session.settings, current, status, session.driver !== null);
   if (changed === null) return;
   session.identityIsSet = false;
   throw new EngineRefusal('setting', [session.name, changed]);
@@ -124,7 +115,9 @@ function identitySql({ database }: ServerSession, shared: string): string {
  */
 async function readSettings(connection: ServerConnection): Promise<Row | null> {
   if (connection.status === 'E') return null;
-  const { results, failure } = await connection.script(checkedSettings.map((name) => `SHOW ${name}`).join('; '));
+  const { results, failure } = await connection.script(
+    checkedSettings.map((name) => `SHOW ${identifier(name)}`).join('; '),
+  );
   // SHOW fails if a custom setting has been removed, which counts as a change.
   if (failure) return checkedSettings.map(() => null);
   return results.map(({ rows }) => rows[0]?.[0] ?? null);

@@ -51,8 +51,8 @@ export function adaptDefinition(definition: string): string {
 }
 
 /**
- * Replaces `pg_notify` with a no-op: no session can LISTEN, and a transaction that sent a notification cannot be
- * parked. `num_nulls` accepts any arguments, has no side effects, and has a name of the same length.
+ * Replaces `pg_notify` with a no-op: no session can LISTEN, and on a real server the notification would leave the
+ * scenario. `num_nulls` accepts any arguments, has no side effects, and has a name of the same length.
  */
 function withoutNotifications(text: string): string {
   if (!/pg_notify/i.test(text)) return text;

@@ -1,7 +1,7 @@
 // Detects unsupported SQL before it runs: statements that would outlive the scenario, reach outside its database or
 // make runs differ.
 
-import type { RefusalCode } from '../../../common/model/refusal.js';
+import { type RefusalCode, SESSION_STATE_CODES } from '../../../common/model/refusal.js';
 import { functionNameAt } from './code.js';
 import { extensionBundles, parseCreateExtension } from './extensions.js';
 import type { Span, Token } from './lexer.js';
@@ -14,8 +14,13 @@ export interface Refusal extends Span {
   readonly words: string;
 }
 
-/** Where a statement occurs: in a scenario step or in a database definition. */
-export type SqlContext = 'step' | 'definition';
+/** Where a statement occurs: in a scenario step, in an invariant or in a database definition. */
+export type SqlContext = 'step' | 'invariant' | 'definition';
+
+/** The codes that do not apply at `place`. */
+export function codesAllowedIn(place: SqlContext): readonly RefusalCode[] {
+  return place === 'invariant' ? [] : SESSION_STATE_CODES;
+}
 
 const byFirstWord = new Map<string, RefusalCode>([
   ...['listen', 'notify', 'unlisten'].map(pairWith('notification')),
@@ -72,7 +77,9 @@ function pairWith(code: RefusalCode): (name: string) => [string, RefusalCode] {
 
 /** Why `statement` is rejected at `place`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
 export function findRefusal(statement: StatementTokens, place: SqlContext): Refusal | null {
-  return checkCommand(statement.tokens, place) ?? (place === 'step' ? checkSelectInto(statement.tokens) : null);
+  const refusal = checkCommand(statement.tokens, place);
+  if (refusal && !codesAllowedIn(place).includes(refusal.code)) return refusal;
+  return place === 'definition' ? null : checkSelectInto(statement.tokens);
 }
 
 /** Finds the first call of a rejected function, or the words SESSION AUTHORIZATION, which may be inside a DO block. */
@@ -136,7 +143,7 @@ function checkSchemaChange(tokens: readonly Token[], place: SqlContext): Refusal
       words = [first, target];
     }
   }
-  return place === 'step' ? refuse('schema-change', words) : null;
+  return place === 'definition' ? null : refuse('schema-change', words);
 }
 
 /**

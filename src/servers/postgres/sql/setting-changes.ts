@@ -16,7 +16,7 @@ function startsCommand(tokens: readonly Token[], index: number): boolean {
  * Returns the index of the setting name if a SET or RESET starts at `index`. Returns -1 otherwise, including for the
  * SET clause of an UPDATE.
  */
-function settingAt(tokens: readonly Token[], index: number): number {
+export function settingAt(tokens: readonly Token[], index: number): number {
   if (!isWord(tokens[index], 'set', 'reset')) return -1;
   const isClause =
     isWord(tokens[0], 'create', 'alter') &&
@@ -50,14 +50,8 @@ const changesRoles: Check = (tokens, index) =>
   (isWord(tokens[index], 'alter') && isWord(tokens[index + 1], 'role', 'user', 'default')) ||
   (isWord(tokens[index], 'drop', 'reassign') && isWord(tokens[index + 1], 'owned'));
 
-const protectedNames = /^(?:all|datestyle|intervalstyle|role|schema|search_path|characteristics|time|timezone)$/i;
-
-const setsBuiltIn: Check = (tokens, index) =>
-  protectedNames.test(tokens[settingAt(tokens, index)]?.value ?? '') ||
-  (isWord(tokens[index], 'discard') && startsCommand(tokens, index));
-
 /** A quick filter, because every statement of a session is checked. */
-const mayConcernSettings = /set|execute|do|create|session|ts_|_to_xml|alter|owned|discard/i;
+const mayConcernSettings = /set|execute|do|create|session|ts_|_to_xml|alter|owned/i;
 
 function anyOf(text: string, checks: readonly Check[]): boolean {
   return (
@@ -66,20 +60,12 @@ function anyOf(text: string, checks: readonly Check[]): boolean {
   );
 }
 
-/**
- * Whether a statement or definition may leave state that a reset cannot remove; true if in doubt. For example, a custom
- * setting that was once set reads as empty for the life of the backend, but is undefined on a new server.
- */
-export function maySurviveReset(text: string): boolean {
-  return anyOf(text, [isArbitrary, setsCustom, changesRoles]);
+/** Whether a statement or definition may change the server in a way that a reset cannot undo; true if in doubt. */
+export function mayChangeServer(text: string): boolean {
+  return anyOf(text, [isArbitrary, changesRoles]);
 }
 
-/** Whether `text` may change the role, the search path, the clock or the output formats; true if in doubt. */
-export function mayChangeSettings(text: string): boolean {
-  return anyOf(text, [isArbitrary, setsCustom, callsSetConfig, setsBuiltIn]);
-}
-
-/** Whether `text` may call `set_config` or set a custom setting. */
-export function maySetUserSetting(text: string): boolean {
-  return anyOf(text, [setsCustom, callsSetConfig]);
+/** Once set, a custom setting reads as empty for the life of the backend, but it is undefined in a new one. */
+export function maySetCustomSetting(text: string): boolean {
+  return anyOf(text, [setsCustom]);
 }

@@ -1,6 +1,6 @@
 import { blockTokens } from './code.js';
 import type { Span, Token } from './lexer.js';
-import { findRefusal, type Refusal, refusedCallIn, type SqlContext } from './refusal.js';
+import { codesAllowedIn, findRefusal, type Refusal, refusedCallIn, type SqlContext } from './refusal.js';
 import { isOperator, isWord, splitStatements } from './split.js';
 import { findUnrepeatable } from './unrepeatable.js';
 
@@ -35,8 +35,8 @@ export interface StatementDescription {
 }
 
 /** Analyzes the SQL of a step from its tokens alone. Syntax and names are left for PostgreSQL to check. */
-export function describeStatement(text: string): StatementDescription {
-  return describe(text, 'step');
+export function describeStatement(text: string, place: 'step' | 'invariant' = 'step'): StatementDescription {
+  return describe(text, place);
 }
 
 /** Whether the statement is a SELECT, VALUES or TABLE without a data-modifying WITH. Functions are not inspected. */
@@ -84,7 +84,8 @@ function describe(text: string, place: SqlContext): StatementDescription {
     second: second ? { start: second.start, end: second.end } : null,
     refusal: earliestRefusal(
       statements.flatMap(
-        (statement, index) => findRefusal(statement, place) ?? refusedCallIn(parts[index] ?? []) ?? [],
+        (statement, index) =>
+          findRefusal(statement, place) ?? refusedCallIn(parts[index] ?? [], codesAllowedIn(place)) ?? [],
       ),
     ),
     unrepeatable: parts.flatMap(findUnrepeatable),

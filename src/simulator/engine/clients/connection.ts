@@ -205,9 +205,11 @@ export class Connection {
     this.lockWaits.addContinuation(blocked.onRelease(failureResult(failure)));
   }
 
-  async timeOut({ ends, failure }: Timeout): Promise<void> {
-    if (ends === 'session') await this.kill(failure);
-    else this.lockWaits.addResumed(await this.session.cancel(failure.code, failure.message));
+  async timeOut({ ends, failure, instant }: Timeout): Promise<void> {
+    if (ends === 'session') return this.kill(failure);
+    // A statement that catches the error and waits again gets a new timer.
+    this.#timeouts.statementEnded(instant);
+    this.lockWaits.addResumed(await this.session.cancel(failure.code, failure.message));
   }
 
   async #endSession(next: State & { readonly kind: 'killed' | 'closed' }): Promise<void> {

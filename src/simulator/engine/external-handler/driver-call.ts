@@ -89,25 +89,17 @@ export class DriverCall extends SqlCall implements ProgramCall {
   }
 
   override async apply(): Promise<ServerResult> {
+    if (this.executed) return this.executed;
     try {
-      return this.executed ?? (await this.applyOrThrow());
+      return await (this.sent.isCancelled ? this.refuse(queryCanceledFailure.code) : super.apply());
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
-      return this.handleRefusal(error);
+      // The program gets the refusal as an SQL error.
+      const refusal = this.host.refuse(error);
+      this.#refusal = refusal;
+      if (this.driver.transaction === 'open') await this.#abortAfterRefusal();
+      return failureResult(refusal.failure);
     }
-  }
-
-  /** @throws EngineRefusal */
-  applyOrThrow(): Promise<ServerResult> {
-    return this.sent.isCancelled ? this.refuse(queryCanceledFailure.code) : super.apply();
-  }
-
-  /** Turns a refusal into an SQL error for the program. */
-  async handleRefusal(error: EngineRefusal): Promise<ServerResult> {
-    const refusal = this.host.refuse(error);
-    this.#refusal = refusal;
-    if (this.driver.transaction === 'open') await this.#abortAfterRefusal();
-    return failureResult(refusal.failure);
   }
 
   async #abortAfterRefusal(): Promise<void> {

@@ -81,16 +81,16 @@ export class DriverSessions {
 
   withTracedNames(refusal: EngineRefusal): EngineRefusal {
     if (refusal === this.#refusal) return refusal;
-    const { reason, sessions, obstacle } = refusal;
-    return new EngineRefusal(reason, this.tracedNames(sessions), obstacle);
+    const { reason, sessions } = refusal;
+    return new EngineRefusal(reason, this.tracedNames(sessions));
   }
 
   /**
    * Remembers the first refusal. The program receives it as an SQL error, but the run is invalid no matter how the
    * program handles that error.
    */
-  noteRefusal({ reason, sessions, obstacle }: EngineRefusal, isStartUp: boolean): void {
-    this.#refusal ??= new (isStartUp ? StartupRefusal : EngineRefusal)(reason, this.tracedNames(sessions), obstacle);
+  noteRefusal({ reason, sessions }: EngineRefusal, isStartUp: boolean): void {
+    this.#refusal ??= new (isStartUp ? StartupRefusal : EngineRefusal)(reason, this.tracedNames(sessions));
   }
 
   throwRefusal(): void {

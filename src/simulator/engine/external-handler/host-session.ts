@@ -16,11 +16,6 @@ export interface SessionHost extends DriverHost {
   readonly isBetweenRecords: boolean;
   /** Runs `task` when the program has its turn. */
   enqueue(task: Task): void;
-  /**
-   * If the embedded PostgreSQL rejects a call only because of a transaction of the same program, runs `task` after that
-   * transaction and returns true.
-   */
-  postponeRefused(refusal: EngineRefusal, task: Task): boolean;
   open(): DriverConnection;
   serve(session: QueuedSession, request: DriverRequest): Promise<void>;
 }
@@ -125,16 +120,15 @@ export class QueuedSession implements HostSession {
 
   #call<T>(act: (session: DriverSession) => Promise<HostReply<T>>): Promise<HostReply<T>> {
     return new Promise((resolve) => {
-      const run = async (mayWait: boolean): Promise<void> => {
+      this.host.enqueue(async () => {
         if (this.driver?.connection.lost) return resolve({ kind: 'lost' });
         try {
           resolve(await this.withLiveSession(({ session }) => act(session)));
         } catch (error) {
           if (!(error instanceof EngineRefusal)) throw error;
-          if (!mayWait || !this.host.postponeRefused(error, () => run(false))) resolve(this.host.refuse(error));
+          resolve(this.host.refuse(error));
         }
-      };
-      this.host.enqueue(() => run(true));
+      });
     });
   }
 }

@@ -90,14 +90,6 @@ export class ProgramHost implements StatementHost {
     return refusalReply(refusal, this.program.language);
   }
 
-  postponeRefused({ reason, sessions: [, other = ''] }: EngineRefusal, task: Task): boolean {
-    const holder = this.connections.drivers.find(({ session }) => session.name === other);
-    if (!holder || (reason !== 'isolation' && reason !== 'deferred')) return false;
-    const hasEnded = () => holder.transaction === 'none' || holder.connection.sessionEnded;
-    this.tasks.postpone(task, hasEnded, bounds.backgroundWaitMilliseconds);
-    return true;
-  }
-
   serve(session: QueuedSession, request: DriverRequest): Promise<void> {
     return this.#statements.serve(session, request);
   }

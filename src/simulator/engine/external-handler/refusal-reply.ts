@@ -19,41 +19,12 @@ function refusalHint({ reason, sessions: [, detail] }: EngineRefusal): LocalText
       return anyServerHint(`does not let a program change ${detail}`, `не позволяет менять ${detail}`);
     case 'own-schema':
       return anyServerHint(`does not support the schema prefix ${detail}`, `не поддерживает префикс схемы ${detail}`);
-    case 'server-only':
-      return embeddedHint(
-        `run ${detail}, which needs a dedicated backend`,
-        `выполнить ${detail} без отдельного бэкенда`,
-      );
-    case 'isolation':
-      return embeddedHint(
-        'run a statement while another transaction above READ COMMITTED is open',
-        'выполнить запрос, пока открыта другая транзакция с изоляцией выше READ COMMITTED',
-      );
-    case 'deferred':
-      return embeddedHint(
-        'run a statement while another transaction has deferred constraints',
-        'выполнить запрос, пока открыта другая транзакция с отложенными ограничениями',
-      );
-    case 'waits':
-    case 'lock-waits':
-      return embeddedHint('make this statement wait for a lock', 'воспроизвести ожидание блокировки для этого запроса');
-    case 'too-many':
-      return embeddedHint('keep this many transactions open', 'держать столько открытых транзакций');
-    case 'views':
-      return embeddedHint('show the state of other sessions', 'показать состояние других сессий');
     default:
-      return embeddedHint(
-        'keep all the state of a transaction while another session runs',
-        'сохранить всё состояние транзакции, пока работает другая сессия',
-      );
+      return {
+        en: 'The embedded PostgreSQL has no free backend. Use a real server: --postgres local.',
+        ru: 'У встроенного PostgreSQL нет свободного backend. Запустите на настоящем сервере: --postgres local.',
+      };
   }
-}
-
-function embeddedHint(en: string, ru: string): LocalText {
-  return {
-    en: `The embedded PostgreSQL cannot ${en}. Use a real server: --postgres local.`,
-    ru: `Встроенный PostgreSQL не может ${ru}. Запустите на настоящем сервере: --postgres local.`,
-  };
 }
 
 function anyServerHint(en: string, ru: string): LocalText {

@@ -1,7 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import type { ProgramAnswer } from '../../../common/model/external-handler.js';
 import type { SqlResult } from '../../../common/model/sql.js';
-import { EngineRefusal } from '../../../servers/postgres/database.js';
 import type { ProgramProblem } from '../../trace/program-event.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { DriverCall, type DriverRequest, type StatementClassification } from './driver-call.js';
@@ -45,7 +44,7 @@ export class StatementRunner {
       ? { operation: null, role: 'hidden' }
       : await this.host.triage.classify(request, driver);
     this.#count(triaged, request);
-    if (triaged.role === 'hidden') return this.#runHidden(session, request, triaged, true);
+    if (triaged.role === 'hidden') return this.#runHidden(session, request, triaged);
     // Let a short background transaction finish first, so that its timing does not affect the run.
     const isAlone = () => this.host.connections.otherTransactions(driver).length === 0;
     const run = () => this.#runOperation(driver, request, triaged);
@@ -62,24 +61,13 @@ export class StatementRunner {
     counts.statements++;
   }
 
-  async #runHidden(
-    session: QueuedSession,
-    request: DriverRequest,
-    triaged: StatementClassification,
-    mayWait: boolean,
-  ): Promise<void> {
+  async #runHidden(session: QueuedSession, request: DriverRequest, triaged: StatementClassification): Promise<void> {
     const { connection } = session.open();
     if (connection.lost) return request.reply({ kind: 'lost' });
     this.host.connections.nameSession(connection);
     await session.withLiveSession(async (driver) => {
       const call = new DriverCall(this.host, driver, request, triaged);
-      try {
-        call.executed = await (mayWait ? call.applyOrThrow() : call.apply());
-      } catch (error) {
-        if (!(error instanceof EngineRefusal)) throw error;
-        if (this.host.postponeRefused(error, () => this.#runHidden(session, request, triaged, false))) return;
-        call.executed = await call.handleRefusal(error);
-      }
+      call.executed = await call.apply();
       const { blocked, failure, reply } = call.executed;
       if (triaged.operation && driver.usedBy === null) driver.usedBy = 'other';
       if (blocked) return void (await this.#send(call));

@@ -7,11 +7,12 @@ import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { Process, UnitRunResult } from '../../engine/participants/process.js';
 import type { Request } from '../../programs/ports.js';
 import type { RecordRef, TraceEvent } from '../../trace/event.js';
+import { eventsOf } from '../../trace/steps.js';
 import { createFault } from './move.js';
 import type { RepliesSeen } from './replies-seen.js';
 import { readsChanges } from './run-state.js';
 
-const noAttempts = { record: '', times: 0 };
+const noAttempts = { record: '', times: 0, conflicts: 0 };
 
 /** Runs a process's units of work in a free run. Add any new field to `fingerprint`. */
 export class ProcessLoop {
@@ -26,7 +27,10 @@ export class ProcessLoop {
   #hadFault = false;
   /** The program's memory at the start of the current unit of work, as JSON. */
   #memory = '';
-  /** How many times in a row the same record had the outcome `unknown` without a fault. */
+  /**
+   * How many times in a row the same record had the outcome `unknown` without a fault. Serialization failures are
+   * counted separately, because a retry after one is ordinary.
+   */
   #failedAttempts = noAttempts;
   /**
    * The records whose latest outcome since the process started is `unknown`; null if no further redelivery is allowed.
@@ -119,13 +123,24 @@ export class ProcessLoop {
     if (end === 'waiting') this.process.whenResumed(async (later) => this.#afterRun(later));
     if (end === 'paused' || end === 'waiting') return;
     const hadFault = this.#hadFault;
-    const attempts = this.#failedAttempts;
     this.#hadFault = false;
     this.isIdle = end === 'idle' && !hadFault;
     const record = end === 'handled' && !hadFault ? this.#unknownRecord : '';
-    const times = record === '' ? 0 : record === attempts.record ? attempts.times + 1 : 1;
-    this.#failedAttempts = { record, times };
-    this.#isStopped = end === 'stopped' || times >= limits.explore.failedAttempts;
+    const earlier = record === this.#failedAttempts.record ? this.#failedAttempts : noAttempts;
+    const hadConflict = record !== '' && this.#hadSerializationFailure;
+    const times = earlier.times + Number(!hadConflict);
+    const conflicts = earlier.conflicts + Number(hadConflict);
+    this.#failedAttempts = record === '' ? noAttempts : { record, times, conflicts };
+    const { failedAttempts, serializationFailures } = limits.explore;
+    const givesUp = record !== '' && (times >= failedAttempts || conflicts >= serializationFailures);
+    this.#isStopped = end === 'stopped' || givesUp;
+  }
+
+  /** Whether an operation of the last unit of work failed with 40001. */
+  get #hadSerializationFailure(): boolean {
+    const { name, world } = this.process;
+    const own = eventsOf(world.recorder.events, 'operation').filter(({ actor }) => actor === name);
+    return own.some(({ unit, error }) => unit === own.at(-1)?.unit && error?.code === '40001');
   }
 
   /** The name of the last handled record if it was not applied, otherwise an empty string. */

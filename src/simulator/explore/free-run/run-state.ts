@@ -1,5 +1,5 @@
 import type { Instant } from '../../../common/base/time.js';
-import { IMPLICIT_COMMIT, isSqlOperation } from '../../../common/model/names.js';
+import { isSqlOperation } from '../../../common/model/names.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import type { Process } from '../../engine/participants/process.js';
@@ -140,13 +140,4 @@ export function canUnblockMembers({ processes }: WorldState, name: string): bool
 
 export function touchedRows({ name, result }: OperationDone): boolean {
   return name !== 'fetch' && result?.kind === 'sql' && (result.rows.length > 0 || (parseRowCount(result.tag) ?? 0) > 0);
-}
-
-/**
- * Whether a move by participant `mover` overlaps with an autocommit write that has not committed yet. If the embedded
- * PostgreSQL refuses such a move, the search still covers the order in which that write commits first.
- */
-export function overlapsAutocommitWrite(locals: readonly LocalState[], mover: number): boolean {
-  const hasWaiter = locals.some(({ changedBy }) => changedBy === 'unblocking');
-  return locals.some(({ next }, index) => next === IMPLICIT_COMMIT && (index !== mover || hasWaiter));
 }

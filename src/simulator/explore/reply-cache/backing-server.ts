@@ -10,22 +10,25 @@ import type {
   TableRows,
 } from '../../../servers/postgres/database.js';
 import { type Route, routeBetween } from './route.js';
-import { emptyReply, type Query, type QueryResult, type Reply, type ServerState } from './server-state.js';
+import {
+  emptyReply,
+  type HiddenState,
+  type Query,
+  type QueryResult,
+  type Reply,
+  type ServerState,
+  type SqlTraits,
+} from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
-import { mayHoldNothing } from './state-changes.js';
+import { definesCode, effectsOf, transactionCommandOf } from './statement-effects.js';
 import { hideKeys, type SurrogateKey } from './surrogate-keys.js';
 
 interface DefinedDatabase {
   readonly name: string;
   readonly definition: string;
+  readonly hasCode: boolean;
   database: Database;
 }
-
-/** A statement that writes nothing, or only values that it contains. Other writes depend on when they ran. */
-const hasFixedWrites = /^\s*(?:insert\b(?![\s\S]*\b(?:select|update)\b)|(?!insert|update|delete|merge|with|do)\w)/i;
-
-/** A function can write or lock without the calling statement showing it. */
-const definesCode = /\bcreate\s+(?:or\s+replace\s+)?(?:function|procedure)\b/i;
 
 /** Generated UUIDs and transaction ids come from counters in the server. */
 const usesCounter = /uuid|xid|snapshot/i;
@@ -33,6 +36,11 @@ const usesCounter = /uuid|xid|snapshot/i;
 /** Whether the query only ends a wait and has no reply of its own. */
 function isInterruption({ kind }: Query): boolean {
   return kind === 'close' || kind === 'cancel';
+}
+
+/** A COMMIT runs deferred triggers. */
+function mayRunCode({ text }: Query): boolean {
+  return [null, 'COMMIT'].includes(transactionCommandOf(text));
 }
 
 /**
@@ -44,6 +52,7 @@ export class BackingServer {
   readonly #sessions = new Map<string, Session>();
   /** Whether rows may contain values from counters: sequences, generated UUIDs, transaction ids. */
   hasCounters = false;
+  traits: SqlTraits = { observesSessions: false, locksTables: false };
   /** If true, the databases must be recreated before the next query. */
   #isReleased = false;
   #current: ServerState | null = null;
@@ -66,7 +75,7 @@ export class BackingServer {
       database.initial.some(({ table, rows }) => rows.length > 0 && this.hiddenKeys.some((key) => key.table === table))
     )
       this.hiddenKeys = [];
-    this.#defined.push({ name, definition, database });
+    this.#defined.push({ name, definition, hasCode: definesCode(definition), database });
     return database;
   }
 
@@ -136,7 +145,8 @@ export class BackingServer {
   }
 
   /** Runs a query. The server must be in `state`. */
-  async run(query: Query, { open }: ServerState): Promise<QueryResult> {
+  async run(query: Query, state: ServerState): Promise<QueryResult> {
+    const { open } = state;
     const executed = isInterruption(query)
       ? { ...emptyReply(''), resumed: await this.#interrupt(query) }
       : present((await Promise.all(this.#execute(query))).at(-1), 'reply');
@@ -150,30 +160,59 @@ export class BackingServer {
       const blocked = open.find(({ session }) => session === each.session)?.blockedQuery;
       uncommitted.push(await this.#readWrites(blocked ?? query, each));
     }
-    const mayBeEmpty = query.beginAt !== null && mayHoldNothing(query, reply, this.hasCounters);
-    const holdsNothing = mayBeEmpty && (await this.#holdsNothing(this.#sessionOf(query)));
+    const { hasCode, definition } = this.#definitionOf(query.database);
+    const texts = query.kind !== 'execute' ? [] : [query.text, ...(hasCode && mayRunCode(query) ? [definition] : [])];
+    const effects = texts.map(effectsOf);
+    const usesCounter = effects.length > 1 || effects.some(({ mayUseCounter }) => mayUseCounter);
+    const leavesState = this.traits.observesSessions || effects.some((each) => each.mayLeaveSessionState);
+    const own = query.kind === 'close' ? null : await this.#inspect(query.session, state, leavesState);
+    const hiddenChanges: [string, HiddenState | null][] = [[query.session, own?.hidden ?? null]];
+    for (const key of state.waiting) {
+      if (key !== query.session) hiddenChanges.push([key, (await this.#inspect(key, state, false)).hidden]);
+    }
+    const holdsNothing = own !== null && !own.hidden && !own.holdsLocks && this.#mayHoldNothing(query, reply);
     if (holdsNothing) await this.#sessionOf(query).execute('ROLLBACK');
-    return { reply, uncommitted, holdsNothing };
+    const localSettings = effects.flatMap((each) => each.localSettings);
+    return { reply, uncommitted, holdsNothing, hiddenChanges, usesCounter, localSettings };
+  }
+
+  /** Asks PostgreSQL what a session holds after a query in `state`. Its session state stays until PostgreSQL has none. */
+  async #inspect(
+    key: string,
+    { hidden }: ServerState,
+    mayHaveNewState: boolean,
+  ): Promise<{ readonly hidden: HiddenState | null; readonly holdsLocks: boolean }> {
+    const mayHaveState = mayHaveNewState || hidden.get(key) === 'session';
+    const session = present(this.#sessions.get(key), `session ${key}`);
+    const facts = await this.server.inspect(session, mayHaveState && !this.traits.observesSessions);
+    const { holdsLocks, keepsSnapshot, hasWaitedAgain } = facts;
+    if (mayHaveState && facts.mayHaveSessionState) return { hidden: 'session', holdsLocks };
+    return { hidden: keepsSnapshot || hasWaitedAgain ? 'transaction' : null, holdsLocks };
+  }
+
+  /** Whether the query began a transaction, and can have left nothing in it that PostgreSQL does not report. */
+  #mayHoldNothing({ kind, text, begin, database }: Query, { answer, transaction }: Reply): boolean {
+    if (kind !== 'execute' || !begin || answer.kind !== 'done' || transaction !== 'open') return false;
+    if (this.traits.locksTables || this.#definitionOf(database).hasCode) return false;
+    const { isPlain, mayUseCounter } = effectsOf(text);
+    return isPlain && !(mayUseCounter && this.hasCounters);
   }
 
   /** Reads a session's uncommitted changes after a statement, unless the statement and its reply determine them. */
   async #readWrites(query: Query, { answer, transaction }: Omit<Reply, 'resumed'>): Promise<readonly RowChange[]> {
-    const isDetermined = !this.hasCounters && !this.#definesCode && hasFixedWrites.test(query.text);
+    const isDetermined =
+      !this.hasCounters && !this.#definitionOf(query.database).hasCode && effectsOf(query.text).hasFixedWrites;
     return isDetermined || transaction !== 'open' || answer.kind === 'blocked' ? [] : this.uncommitted(query.session);
-  }
-
-  get #definesCode(): boolean {
-    return this.#defined.some(({ definition }) => definesCode.test(definition));
   }
 
   /** Sends the deferred BEGIN, if any, and then the statement. Returns the replies in that order. */
   #execute(query: Query): Promise<SessionResult>[] {
-    const { kind, text, parameters, beginAt, clock } = query;
+    const { kind, text, parameters, begin, clock } = query;
     const session = this.#sessionOf(query);
     const replies: Promise<SessionResult>[] = [];
-    if (beginAt !== null) {
-      this.server.setClock(beginAt);
-      replies.push(session.execute('BEGIN'));
+    if (begin) {
+      this.server.setClock(begin.at);
+      replies.push(...begin.statements.map((statement) => session.execute(statement)));
     }
     this.server.setClock(clock);
     replies.push(kind === 'raise' ? session.raise(text) : session.execute(text, parameters));
@@ -194,16 +233,6 @@ export class BackingServer {
     return session;
   }
 
-  /**
-   * Whether the transaction has no row locks or writes. PostgreSQL assigns a transaction id on the first row written or
-   * locked.
-   */
-  async #holdsNothing(session: Session): Promise<boolean> {
-    if (this.#definesCode) return false;
-    const { answer } = await session.execute('SELECT pg_catalog.pg_current_xact_id_if_assigned() IS NULL');
-    return answer.kind === 'done' && answer.result.rows[0]?.[0] === 't';
-  }
-
   async uncommitted(key: string): Promise<readonly RowChange[]> {
     return this.#hideKeys(await present(this.#sessions.get(key), `session ${key}`).uncommitted());
   }
@@ -222,8 +251,12 @@ export class BackingServer {
   }
 
   database(name: string): Database {
-    const found = this.#defined.find((each) => each.name === name);
-    return present(found, `database ${name}`).database;
+    return this.#definitionOf(name).database;
+  }
+
+  #definitionOf(database: string): DefinedDatabase {
+    const found = this.#defined.find(({ name }) => name === database);
+    return present(found, `database ${database}`);
   }
 
   #withSessionKeys(resumed: readonly ResumedStatement[]): Reply['resumed'] {

@@ -2,6 +2,7 @@ import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { buildDefinitions } from '../../engine/world/databases.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { CachingServer } from './caching-server.js';
+import { findSqlTraits } from './sql-traits.js';
 
 /**
  * Keeps one caching server per set of database definitions, all over the same PostgreSQL. Similar scenarios, such as
@@ -16,9 +17,11 @@ export class CachingServerPool {
   /** The server to run `scenario` on. It is valid until the next call. */
   serverFor(scenario: Scenario, variant?: string): DatabaseServer {
     const definitions = buildDefinitions(scenario, variant);
-    const key = JSON.stringify(definitions);
+    const traits = findSqlTraits(scenario);
+    const key = JSON.stringify([definitions, traits]);
     // A replica cannot be restored, so a scenario with one runs uncached.
     const found = definitions && (this.#byDefinitions.get(key) ?? new CachingServer(this.server));
+    found?.setSqlTraits(traits);
     if (found) this.#byDefinitions.set(key, found);
     if (found !== this.#active) this.#active?.release();
     this.#active = found;

@@ -9,24 +9,29 @@ import {
   type Replica,
   type ResumedStatement,
   type SavedState,
+  type SessionFacts,
   type SessionResult,
   type TableRows,
 } from '../../../servers/postgres/database.js';
-import { checkConcurrentStatement } from '../../../servers/postgres/sessions/refused-statements.js';
 import { BackingServer } from './backing-server.js';
 import { CachingSession, type SessionHost } from './caching-session.js';
 import { initialStateId, ReplyCache } from './reply-cache.js';
-import { emptyReply, type PendingQuery, type Query, type ServerState, type StateTracker } from './server-state.js';
+import {
+  emptyReply,
+  type PendingQuery,
+  type Query,
+  type ServerState,
+  type SqlTraits,
+  type StateTracker,
+} from './server-state.js';
 import { sessionKey } from './session-key.js';
 import { collectInitialRows } from './state-changes.js';
+import { effectsOf, transactionCommandOf } from './statement-effects.js';
 import type { SurrogateKey } from './surrogate-keys.js';
 
 interface CachedResult extends SessionResult {
   readonly resumed: readonly (ResumedStatement & { readonly session: CachingSession })[];
 }
-
-const beginPattern = /^\s*begin\s*;?\s*$/i;
-const endPattern = /^\s*(commit|rollback)\s*;?\s*$/i;
 
 /**
  * A database server that replies from a {@link ReplyCache} and queries PostgreSQL only on a miss. It serves one fixed
@@ -43,8 +48,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   #clock: Instant = scenarioStart;
   #isClockStopped = false;
   #separatesDatabases = false;
-  /** The queries not yet taken by the search; null once a reply depended on other sessions' deferred BEGINs. */
-  #recentQueries: Query[] | null = [];
+  /** The queries not yet taken by the search. */
+  #recentQueries: Query[] = [];
 
   constructor(server: DatabaseServer, hiddenKeys: readonly SurrogateKey[] = []) {
     this.#backing = new BackingServer(server, hiddenKeys);
@@ -62,14 +67,15 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
 
   get openSessions(): StateTracker['openSessions'] {
     const { open = [] } = this.#current ?? {};
-    return [...this.#sessions].map(([key, { times }]) => ({
+    return [...this.#sessions].map(([key, { times, deferredBegin }]) => ({
       key,
       times,
+      modes: deferredBegin?.statements.filter((text) => text !== 'BEGIN') ?? [],
       inTransaction: open.some(({ session }) => session === key),
     }));
   }
 
-  takeQueries(): readonly Query[] | null {
+  takeQueries(): readonly Query[] {
     const queries = this.#recentQueries;
     this.#recentQueries = [];
     return queries;
@@ -112,9 +118,6 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     const cached = current.tables.get(database);
     if (cached) return cached;
     await this.#backing.moveTo(current);
-    // Reading tables suspends the open transactions (see src/servers/postgres/sessions/README.md), which may alter
-    // them.
-    this.#backing.forgetState();
     const tables = await this.#backing.database(database).tables();
     current.tables.set(database, tables);
     return tables;
@@ -128,12 +131,20 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     if (!this.#isClockStopped) this.#clock = now;
   }
 
+  setSqlTraits(traits: SqlTraits): void {
+    this.#backing.traits = traits;
+  }
+
   stopClock(): void {
     this.#isClockStopped = true;
   }
 
   separateDatabases(): void {
     this.#separatesDatabases = true;
+  }
+
+  inspect(): Promise<SessionFacts> {
+    throw new EngineRefusal('saved-state', []);
   }
 
   save(): Promise<SavedState> {
@@ -176,34 +187,25 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   }
 
   async #reply(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<CachedResult> {
-    this.#refuseIfConcurrent(session, request);
     const current = await this.#currentState();
     const handled = this.#handleEmptyTransaction(session, request, current);
     if (handled) return handled;
-    const { key, database, deferredBegin } = session;
-    const query = { ...request, session: key, database, beginAt: deferredBegin, clock: this.#clock };
-    this.#recentQueries?.push(query);
+    const { key, database, deferredBegin, hasQueried } = session;
+    let begin = deferredBegin;
+    if (begin && hasQueried && effectsOf(request.text).maySetModes)
+      begin = { ...begin, statements: [...begin.statements, 'SELECT'] };
+    const query = { ...request, session: key, database, begin, clock: this.#clock };
+    this.#recentQueries.push(query);
     const found = this.#cache.find(current, query) ?? (await this.#cache.load(current, query));
     if ('refusal' in found) throw found.refusal;
     this.#current = found.to;
     if (!found.holdsNothing) session.deferredBegin = null;
+    session.hasQueried = found.holdsNothing;
     const resumed = found.reply.resumed.map(({ session: other, database: _, ...rest }) => ({
       ...(rest as Omit<ResumedStatement, 'session'>),
       session: present(this.#sessions.get(other), `session ${other}`),
     }));
     return { ...found.reply, answer: this.#sortBlockers(found.reply.answer), resumed };
-  }
-
-  /**
-   * Some statements are rejected while another transaction is open. PostgreSQL cannot see a transaction whose BEGIN is
-   * deferred, so the refusal has to come from here.
-   */
-  #refuseIfConcurrent(session: CachingSession, { kind, text }: Pick<Query, 'kind' | 'text'>): void {
-    const reason = kind === 'execute' ? checkConcurrentStatement(text) : null;
-    if (!reason) return;
-    this.#recentQueries = null;
-    const other = [...this.#sessions.values()].find((each) => each !== session && each.deferredBegin !== null);
-    if (other) throw new EngineRefusal(reason, [session.name, other.name]);
   }
 
   /** Lists blocking sessions in the order this run opened them. The backing server may have used another order. */
@@ -216,8 +218,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   /** Closes a session. This takes a query only if the server has a transaction or session state for it. */
   async end(session: CachingSession): Promise<readonly ResumedStatement[]> {
     const { key } = session;
-    const { open = [], sessionStatements } = this.#current ?? {};
-    const hasServerState = open.some((each) => each.session === key) || sessionStatements?.has(key) === true;
+    const { open = [], hidden, definedSettings } = this.#current ?? {};
+    const hasServerState = open.some((each) => each.session === key) || hidden?.has(key) || definedSettings?.has(key);
     const { resumed } = hasServerState
       ? await this.send(session, { kind: 'close', text: '', parameters: [] })
       : emptyReply('');
@@ -234,24 +236,31 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   }
 
   /**
-   * Defers a BEGIN, and replies locally to the COMMIT or ROLLBACK of a transaction that holds nothing. Neither affects
-   * other sessions. Returns null for any other statement.
+   * Defers a BEGIN and a SET TRANSACTION, and replies locally to the end of a transaction that holds nothing. None of
+   * them affects other sessions. Returns null for any other statement.
    */
   #handleEmptyTransaction(
     session: CachingSession,
     { kind, text }: Pick<Query, 'kind' | 'text'>,
     { open }: ServerState,
   ): CachedResult | null {
-    if (kind !== 'execute' || open.some((each) => each.session === session.key)) return null;
-    if (session.deferredBegin === null) {
-      if (!beginPattern.test(text)) return null;
-      session.deferredBegin = this.#clock;
-      return { ...emptyReply('BEGIN'), transaction: 'open' };
+    if (kind !== 'execute' || this.#backing.traits.observesSessions) return null;
+    if (open.some((each) => each.session === session.key)) return null;
+    const tag = transactionCommandOf(text);
+    const { deferredBegin, hasQueried } = session;
+    if (!deferredBegin) {
+      if (tag !== 'BEGIN' && tag !== 'START TRANSACTION') return null;
+      session.deferredBegin = { at: this.#clock, statements: [text] };
+      session.hasQueried = false;
+      return { ...emptyReply(tag), transaction: 'open' };
     }
-    const [, end] = endPattern.exec(text) ?? [];
-    if (end === undefined) return null;
+    if (tag === 'SET' && !hasQueried) {
+      session.deferredBegin = { ...deferredBegin, statements: [...deferredBegin.statements, text] };
+      return { ...emptyReply(tag), transaction: 'open' };
+    }
+    if (tag !== 'COMMIT' && tag !== 'ROLLBACK') return null;
     session.deferredBegin = null;
-    return emptyReply(end.toUpperCase());
+    return emptyReply(tag);
   }
 
   async #currentState(): Promise<ServerState> {
@@ -263,7 +272,9 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       rows,
       open: [],
       waiting: [],
-      sessionStatements: new Map(),
+      hidden: new Map(),
+      history: null,
+      definedSettings: new Map(),
       counterUses: [],
     });
     if (this.#separatesDatabases) this.#cache.separateDatabases(start);

@@ -1,7 +1,7 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { RowChange, SqlValue } from '../../../common/model/sql.js';
 import type { ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
-import type { Query, SessionTimes } from './server-state.js';
+import type { DeferredBegin, Query, SessionTimes } from './server-state.js';
 
 /** The part of the caching server that its sessions call. */
 export interface SessionHost {
@@ -14,8 +14,10 @@ export interface SessionHost {
 
 export class CachingSession implements Session {
   readonly key: string;
-  /** The time of a BEGIN that is held back while the transaction holds no locks or writes; otherwise null. */
-  deferredBegin: Instant | null = null;
+  /** A BEGIN that is held back while the transaction holds no snapshot, locks or writes; otherwise null. */
+  deferredBegin: DeferredBegin | null = null;
+  /** Whether the transaction whose BEGIN is held back has run a query. */
+  hasQueried = false;
   times: SessionTimes = { beganAt: null, activeAt: null, usesTimeouts: false };
 
   constructor(

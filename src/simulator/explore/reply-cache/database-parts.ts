@@ -2,28 +2,20 @@
 // a single database has changed, and treats every other state as a combination of those parts. The number of queries
 // then grows with the sum of the databases' states, not with their product.
 
-import { buildDefinitions } from '../../engine/world/databases.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { NewState, ServerState } from './server-state.js';
+import { findSqlTraits, listSqlByDatabase } from './sql-traits.js';
 
 /** Any open transaction on the server affects these values. */
 const serverWideValues = /xid|xact_id|xmin|xmax|snapshot/i;
 /** Databases affect each other if several use the same one of these. */
-const sharedResources = [/uuid/i, /advisory/i];
+const sharedResources = [/uuid/i, /advisory/i, /serializable/i];
 
 export function hasIndependentDatabases(scenario: Scenario): boolean {
-  const { processes, actors, branches } = scenario;
-  const statements = branches.flatMap(({ steps }) => steps.filter((step) => step.action === 'sql'));
-  const sqlByDatabase = (buildDefinitions(scenario, undefined) ?? []).map(([database, definition]) => {
-    const code = processes.filter((each) => each.database === database).map((each) => each.programOptions.code);
-    const steps = statements.filter(({ actor, session }) =>
-      actors.some(({ name, sessions }) => name === actor && sessions[session] === database),
-    );
-    return [definition, ...code, ...steps.map(({ statement }) => statement.text)].join('\n');
-  });
+  const sqlByDatabase = listSqlByDatabase(scenario);
   const countUsers = (pattern: RegExp) => sqlByDatabase.filter((sql) => pattern.test(sql)).length;
   const sharesNothing = countUsers(serverWideValues) === 0 && sharedResources.every((each) => countUsers(each) <= 1);
-  return sqlByDatabase.length > 1 && sharesNothing;
+  return sqlByDatabase.length > 1 && sharesNothing && !findSqlTraits(scenario).observesSessions;
 }
 
 export class DatabaseParts {
@@ -57,7 +49,8 @@ export class DatabaseParts {
         rows: new Map([...this.initial.rows, ...rows]),
         open: all.flatMap(({ open }) => open),
         waiting: all.flatMap(({ waiting }) => waiting),
-        sessionStatements: new Map(all.flatMap(({ sessionStatements }) => [...sessionStatements])),
+        hidden: new Map(all.flatMap(({ hidden }) => [...hidden])),
+        definedSettings: new Map(all.flatMap(({ definedSettings }) => [...definedSettings])),
       },
       all.map(({ id }) => id).join(),
     );

@@ -1,8 +1,8 @@
 import { present } from '../../../common/base/assert.js';
 import type { Answer } from '../../../servers/postgres/database.js';
+import { discardsTransaction } from './hidden-state.js';
 import type { NewState, Query, QueryResult, ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
-import { isAborted } from './state-changes.js';
 
 export interface RecordedReply extends QueryResult {
   /** The new baseline, if the query left nothing open. */
@@ -37,7 +37,7 @@ export class EquivalentReplies {
     const { text, sessions } = endsOwnTransaction(state, query)
       ? { text: '', sessions: [] }
       : this.#anonymousKey(state);
-    return anonymizeQuery({ text: `${own && isAborted(own)} ${text}`, sessions }, query);
+    return anonymizeQuery({ text: `${own?.isAborted} ${text}`, sessions }, query);
   }
 
   #anonymousKey(state: ServerState): AnonymousKey {
@@ -57,8 +57,8 @@ interface AnonymousKey {
  * Whether the query only discards its session's work, and no statement waits for that. The reply then does not depend on
  * any rows or locks.
  */
-function endsOwnTransaction({ waiting }: ServerState, { kind, text }: Query): boolean {
-  return waiting.length === 0 && (kind === 'close' || kind === 'raise' || text === 'ROLLBACK');
+function endsOwnTransaction(state: ServerState, query: Query): boolean {
+  return state.waiting.length === 0 && discardsTransaction(state, query);
 }
 
 /** Extends the key of a state with a query. */
@@ -69,26 +69,32 @@ function anonymizeQuery(state: AnonymousKey, { session, ...query }: Query): Anon
   return { text: `${state.text} ${text}`, sessions };
 }
 
-function anonymizeState({
-  rowsId,
-  open: transactions,
-  waiting,
-  sessionStatements,
-  counterUses,
-  baseline,
-}: ServerState): AnonymousKey {
-  const open = transactions.filter((each) => !isAborted(each));
-  const sessions = [...new Set([...open.map(({ session }) => session), ...waiting, ...sessionStatements.keys()])];
-  const state = [
+function anonymizeState(state: ServerState): AnonymousKey {
+  if (!state.history) return anonymizeModel(state, false);
+  const { start, events } = state.history;
+  return withSettings(events.reduce(anonymizeQuery, anonymizeModel(start, true)), state);
+}
+
+/** An aborted transaction matters only if a later event of the history belongs to it. */
+function anonymizeModel(state: ServerState, keepsAborted: boolean): AnonymousKey {
+  const { rowsId, waiting, counterUses, baseline } = state;
+  const open = state.open.filter(({ isAborted }) => keepsAborted || !isAborted);
+  const sessions = [...new Set([...open.map(({ session }) => session), ...waiting])];
+  const parts = [
     rowsId,
     // `blockedBy` is omitted: it follows from the other transactions' statements.
     open.map(({ statements }) => statements.map(({ text }) => text)),
     waiting.map((session) => sessions.indexOf(session)),
-    [...sessionStatements].map(([session, statements]) => [sessions.indexOf(session), statements]),
     [counterUses, baseline.saved.sequences],
     sessions.map(databaseOfKey),
   ];
-  return { text: JSON.stringify(state), sessions };
+  return withSettings({ text: JSON.stringify(parts), sessions }, state);
+}
+
+function withSettings(key: AnonymousKey, { definedSettings }: ServerState): AnonymousKey {
+  const sessions = [...new Set([...key.sessions, ...definedSettings.keys()])];
+  const settings = [...definedSettings].map(([session, names]) => [sessions.indexOf(session), names]);
+  return { text: `${key.text} ${JSON.stringify(settings)}`, sessions };
 }
 
 function renameSessions(recorded: RecordedReply, from: readonly string[], to: readonly string[]): RecordedReply {
@@ -99,6 +105,7 @@ function renameSessions(recorded: RecordedReply, from: readonly string[], to: re
     answer.kind === 'blocked' ? { ...answer, by: answer.by.map((name) => names.get(name) ?? name) } : answer;
   return {
     ...recorded,
+    hiddenChanges: recorded.hiddenChanges.map(([session, kind]) => [keyOf(session), kind]),
     reply: {
       ...reply,
       answer: renameBlockers(reply.answer),

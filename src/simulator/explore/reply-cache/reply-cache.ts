@@ -94,8 +94,12 @@ export class ReplyCache {
   cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null {
     const found = this.find(this.#stateById(state), query);
     if (!found || 'refusal' in found) return found?.refusal.reason ?? null;
-    const { reply, to } = found;
-    return { fingerprint: fingerprintReply(reply), to: to.id, unblocksOthers: reply.resumed.length > 0 };
+    const { reply, to, holdsNothing } = found;
+    return {
+      fingerprint: `${fingerprintReply(reply)} ${holdsNothing}`,
+      to: to.id,
+      unblocksOthers: reply.resumed.length > 0,
+    };
   }
 
   /** Loads the missing replies, in an order that keeps the routes between their states short. */
@@ -148,6 +152,6 @@ export class ReplyCache {
 }
 
 /** Builds a query's cache key. The database is omitted, because the session key contains it. */
-function queryKey({ session, kind, text, parameters, beginAt, clock }: Query): string {
-  return JSON.stringify([session, kind, text, parameters, beginAt, clock]);
+function queryKey({ session, kind, text, parameters, begin, clock }: Query): string {
+  return JSON.stringify([session, kind, text, parameters, begin, clock]);
 }

@@ -1,7 +1,6 @@
 import { compareStrings } from '../../../common/base/compare.js';
 import type { SavedState } from '../../../servers/postgres/database.js';
 import type { Query, ServerState } from './server-state.js';
-import { isAborted } from './state-changes.js';
 
 /** Takes the server from one state to another without a restore: close some sessions, then run some queries. */
 export interface Route {
@@ -13,7 +12,7 @@ export interface Route {
 /**
  * Finds a route between two states with the same baseline: roll back to their last common query, then run the target's
  * remaining queries. Returns null if closing sessions cannot undo the difference, because a transaction has already
- * ended or began before that common point.
+ * ended or began before that common point, or because there is hidden state, which may outlive its session.
  */
 export function routeBetween(from: ServerState, to: ServerState): Route | null {
   if (from.baseline.saved !== to.baseline.saved) return null;
@@ -21,13 +20,14 @@ export function routeBetween(from: ServerState, to: ServerState): Route | null {
   let common = 0;
   while (common < current.length && current[common] === target[common]) common++;
   const toUndo = current.slice(common);
+  if (toUndo.length > 0 && (from.history || from.definedSettings.size > 0)) return null;
   const sessions = [...new Set(toUndo.map(({ session }) => session))];
   const earlierSessions = new Set(current.slice(0, common).map(({ session }) => session));
   const canUndo = sessions.every((session) => {
     const first = toUndo.find((query) => query.session === session);
     const transaction = from.open.find((each) => each.session === session);
     // An aborted transaction has released its locks, which may have let another statement finish.
-    return transaction && transaction.firstQuery === first && !isAborted(transaction) && !earlierSessions.has(session);
+    return transaction && transaction.firstQuery === first && !transaction.isAborted && !earlierSessions.has(session);
   });
   // Close the newest session first, because closing an older one could unblock a newer one.
   return canUndo ? { sessionsToClose: sessions.reverse(), queries: target.slice(common) } : null;
@@ -47,7 +47,7 @@ export function compareByRoute(one: QueryInState, other: QueryInState): number {
   if (left.saved !== right.saved) return compareStrings(baselineKey(left.saved), baselineKey(right.saved));
   for (let index = 0; ; index++) {
     const [leftQuery, rightQuery] = [left.since[index], right.since[index]];
-    if (!leftQuery && !rightQuery) return Number(one.query.beginAt === null) - Number(other.query.beginAt === null);
+    if (!leftQuery && !rightQuery) return Number(one.query.begin === null) - Number(other.query.begin === null);
     if (!leftQuery || !rightQuery) return leftQuery ? 1 : -1;
     const order = leftQuery === rightQuery ? 0 : compareStrings(JSON.stringify(leftQuery), JSON.stringify(rightQuery));
     if (order !== 0) return order;

@@ -1,9 +1,18 @@
 // A model of PostgreSQL's state: the committed rows, plus the statements of each open transaction in place of its locks
-// and writes. The cache assumes that states with the same key give the same reply to every query.
+// and writes, or a history while there is hidden state (see hidden-state.ts). The cache assumes that states with the
+// same key give the same reply to every query.
 
 import type { Instant } from '../../../common/base/time.js';
 import type { RowChange, SqlValue } from '../../../common/model/sql.js';
 import type { EngineRefusal, SavedState, SessionResult, TableRows } from '../../../servers/postgres/database.js';
+
+/** Facts about all SQL of a scenario that turn off a shortcut of the cache. */
+export interface SqlTraits {
+  /** Whether SQL may read what every session has: its sequence values, its pid, its row in a view. */
+  readonly observesSessions: boolean;
+  /** Whether SQL may lock a whole table, and so wait for a transaction that has only read it. */
+  readonly locksTables: boolean;
+}
 
 export interface CachedReply {
   /** See {@link fingerprintReply}. */
@@ -36,19 +45,41 @@ export interface StateTracker {
     readonly key: string;
     readonly inTransaction: boolean;
     readonly times: SessionTimes;
+    /** The deferred statements that set the transaction's modes. */
+    readonly modes: readonly string[];
   }[];
-  /** The queries since the last call; null if a reply depended on other sessions' deferred BEGINs. */
+  /** The queries since the last call; null turns the transition cache off. */
   takeQueries(): readonly Query[] | null;
   /** The cached reply or refusal; null on a miss. */
   cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
   /** Runs each query in its state and caches the reply. */
   loadReplies(pending: readonly PendingQuery[]): Promise<void>;
+  /** Call this before the first query. */
+  setSqlTraits(traits: SqlTraits): void;
   /** Freezes the SQL clock at its initial value. Call this only if no statement reads it. */
   stopClock(): void;
   /** Declares, before the first query, that no database affects the replies of another. */
   separateDatabases(): void;
   /** An id that is equal for states with the same committed rows. */
   rowsIdOf(state: number): number;
+}
+
+/** The start of a transaction that holds nothing yet: its BEGIN, and any SET TRANSACTION. */
+export interface DeferredBegin {
+  readonly at: Instant;
+  readonly statements: readonly string[];
+}
+
+/**
+ * What a session has that the model does not show. `transaction` is a snapshot with its predicate locks, or the
+ * progress of a statement between two waits. `session` is a session lock, a cursor, a prepared statement or a setting.
+ */
+export type HiddenState = 'transaction' | 'session';
+
+export interface History {
+  /** The last state without hidden state. */
+  readonly start: ServerState;
+  readonly events: readonly Query[];
 }
 
 /** A call on a session: a statement, an injected error or a timeout (with the code in `text`), or a disconnect. */
@@ -59,8 +90,8 @@ export interface Query {
   readonly kind: 'execute' | 'raise' | 'cancel' | 'close';
   readonly text: string;
   readonly parameters: readonly SqlValue[];
-  /** The time of the deferred BEGIN to send before this query, if any. */
-  readonly beginAt: Instant | null;
+  /** To be sent before this query. */
+  readonly begin: DeferredBegin | null;
   readonly clock: Instant;
 }
 
@@ -81,6 +112,12 @@ export interface QueryResult {
    * the statement and its reply.
    */
   readonly uncommitted: readonly (readonly RowChange[])[];
+  /** Whether it may have advanced a counter, such as a sequence. */
+  readonly usesCounter: boolean;
+  /** The custom settings that it may have defined for its transaction. */
+  readonly localSettings: readonly string[];
+  /** The hidden state of the query's session, and of each session that was waiting, by key. */
+  readonly hiddenChanges: readonly (readonly [session: string, kind: HiddenState | null])[];
 }
 
 /** A restorable state, saved when no transaction was open. */
@@ -90,7 +127,7 @@ interface Baseline {
   readonly since: readonly Query[];
 }
 
-/** `text` is the JSON of a statement and its reply, or the marker `aborted`. */
+/** `text` is the JSON of a statement and its reply. */
 export interface ExecutedStatement {
   readonly text: string;
   /** The names (not keys) of the blocking sessions. */
@@ -103,6 +140,9 @@ export interface OpenTransaction {
   readonly database: string;
   readonly statements: readonly ExecutedStatement[];
   readonly firstQuery: Query;
+  readonly hasSavepoint: boolean;
+  /** Whether it can only end. It then holds nothing, and `statements` is empty. */
+  readonly isAborted: boolean;
   /** The query of the last statement, while it waits for a lock. */
   readonly blockedQuery?: Query;
 }
@@ -121,8 +161,12 @@ export interface ServerState {
   readonly open: readonly OpenTransaction[];
   /** The keys of blocked sessions, in the order they blocked and will resume. */
   readonly waiting: readonly string[];
-  /** Statements that outlast their transaction, such as SET, by session key. */
-  readonly sessionStatements: ReadonlyMap<string, readonly string[]>;
+  /** By session key. */
+  readonly hidden: ReadonlyMap<string, HiddenState>;
+  /** Null unless a session has hidden state. */
+  readonly history: History | null;
+  /** The sorted names of the custom settings that each session has defined with SET LOCAL, by session key. */
+  readonly definedSettings: ReadonlyMap<string, readonly string[]>;
   /** Statements since the baseline that may have advanced a counter, such as a sequence, in order. */
   readonly counterUses: readonly string[];
   /** The cache entries of this state, by query. */

@@ -18,7 +18,7 @@ export interface SurrogateKey {
 const generatedValue = /\b(?:\w*serial\d?|as identity|default gen_random_uuid)\b/;
 /** Any other counter, and the ways to use a column without naming it. */
 const mayObserveKeys =
-  /serial\d?\b|identity|sequence|nextval|uuid|xid|snapshot|to_json|\b(?:natural|like|inherits|partition|alter|view|execute)\b|(?<!count \( )\*/;
+  /serial\d?\b|identity|sequence|nextval|currval|lastval|uuid|xid|snapshot|to_json|\b(?:natural|like|inherits|partition|alter|view|execute)\b|(?<!count \( )\*/;
 
 const toText = (tokens: readonly Token[]) => tokens.map(({ value }) => value).join(' ');
 

@@ -7,6 +7,7 @@ import { isDatabaseOnly } from '../free-run/run-state.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import { hasIndependentDatabases } from '../reply-cache/database-parts.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
+import { findSqlTraits } from '../reply-cache/sql-traits.js';
 import { type FaultBound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
 import { finishAndCheck } from './end-check.js';
@@ -43,6 +44,7 @@ export class Explorer {
   }
 
   static async open(setup: RunSetup, server: DatabaseServer & StateTracker, bound: FaultBound): Promise<Explorer> {
+    server.setSqlTraits(findSqlTraits(setup.scenario));
     if (!setup.time.inSql) server.stopClock();
     if (hasIndependentDatabases(setup.scenario)) server.separateDatabases();
     return new Explorer(setup, server, bound, await startRun(setup, server));

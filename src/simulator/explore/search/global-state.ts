@@ -52,10 +52,12 @@ export class StateInterner {
         const state = run.localStateOf(name);
         const local = { ...state, hasTimer: state.hasTimer || own.some(({ times }) => times.activeAt !== null) };
         // Session number 0 outside a transaction behaves like a session not yet opened, so leave it out.
-        const open = own.flatMap(({ key, inTransaction, times }) => {
+        const open = own.flatMap(({ key, inTransaction, times, modes }) => {
           const isTimed = times.usesTimeouts || (times.beganAt ?? scenarioStart) !== scenarioStart;
           const place = [databaseOfKey(key), sessions.indexOf(nameOfKey(key)), numberOfKey(key)];
-          return inTransaction || isTimed || numberOfKey(key) > 0 ? [[place, inTransaction, times]] : [];
+          return inTransaction || isTimed || modes.length > 0 || numberOfKey(key) > 0
+            ? [[place, inTransaction, times, modes]]
+            : [];
         });
         return this.#locals.intern(canonicalJson([this.#kindOf(run, name), local, open]), local);
       }),

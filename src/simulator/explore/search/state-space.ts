@@ -1,6 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
 import type { EngineRefusal } from '../../../servers/postgres/database.js';
-import { overlapsAutocommitWrite } from '../free-run/run-state.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
 import { countFault, type FaultBound, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
@@ -38,8 +37,6 @@ export class StateSpace {
   endless = 0;
   /** The number of refusals by PostgreSQL, by reason. Everything after a refusal stays unexplored. */
   readonly refused = new Map<EngineRefusal['reason'], number>();
-  /** Refusals of moves that overlap with an uncommitted autocommit write. They are not in `refused`. */
-  readonly skippedOverlaps = new Map<EngineRefusal['reason'], number>();
 
   constructor(
     readonly transitions: TransitionCache,
@@ -167,14 +164,12 @@ export class StateSpace {
       state.edges = this.expandEdges(state).filter((each) => each !== edge);
     } else if (typeof found === 'string') {
       edge.pruned = true;
-      const mover = this.transitions.participants.findIndex(({ name }) => name === edge.move.actor);
-      const locals = state.globalState.locals.map((local) => local.state);
-      this.#countRefusal(found, overlapsAutocommitWrite(locals, mover) ? this.skippedOverlaps : this.refused);
+      this.#countRefusal(found);
     } else edge.to = this.internState(found, countFault(state.faultsUsed, edge.move));
   }
 
-  #countRefusal(reason: EngineRefusal['reason'], counts = this.refused): void {
-    counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  #countRefusal(reason: EngineRefusal['reason']): void {
+    this.refused.set(reason, (this.refused.get(reason) ?? 0) + 1);
   }
 }
 

@@ -20,7 +20,7 @@ export interface ExecutedMove {
   readonly wakesIdle: boolean;
   /** For each invariant, which inputs it reads to process this move. */
   readonly interests: readonly Interest[];
-  /** The queries sent; null if a reply depended on more than the server's state id. */
+  /** The queries sent; null if the server does not track them. */
   readonly queries: readonly Query[] | null;
 }
 

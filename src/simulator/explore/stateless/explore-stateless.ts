@@ -58,7 +58,6 @@ export async function exploreStateless(
     played: search.played,
     queries: 0,
     refused,
-    skippedOverlaps: search.skippedOverlaps,
     skipsInnerRaces: search.innerRaces.found,
     endless: search.endless,
     stateless: {

@@ -8,7 +8,6 @@ import { topicsOf } from '../../trace/world-event.js';
 import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
-import { overlapsAutocommitWrite } from '../free-run/run-state.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import { countFault, type FaultBound, noFaultsUsed } from '../search/bound.js';
 import type { Chooser } from '../search/chooser.js';
@@ -45,8 +44,6 @@ interface Attempt {
   readonly moves: Move[];
   /** The node after the last move, even if that move has failed. */
   node: TreeNode;
-  /** Whether the move in progress overlaps with an uncommitted autocommit write. */
-  overlapsWrite?: boolean;
 }
 
 /**
@@ -61,7 +58,6 @@ export class StatelessSearch {
   /** Why some rows of an external handler were not compared with those of the built-in variant. */
   notCompared: NamedVerdict['reason'];
   readonly refused = new Map<EngineRefusal['reason'], number>();
-  readonly skippedOverlaps = new Map<EngineRefusal['reason'], number>();
   readonly divergences: Divergence[] = [];
   readonly varyingStatements = new Set<string>();
   /** The shortest schedule for each set of violated invariants and number of faults. */
@@ -115,7 +111,6 @@ export class StatelessSearch {
       const edge = path[moves.length] ?? (await this.#choose(attempt, plan.guide[moves.length - path.length]));
       if (!edge || !(await this.#take(attempt, edge))) return;
     }
-    attempt.overlapsWrite = false;
     const { run } = attempt.recorder;
     const steps = attempt.recorder.steps();
     this.options.onEnd?.(run);
@@ -165,9 +160,6 @@ export class StatelessSearch {
     const { move } = edge;
     attempt.node = edge.to;
     moves.push(move);
-    const names = recorder.run.participants.map(({ name }) => name);
-    const locals = names.map((name) => recorder.run.localStateOf(name));
-    attempt.overlapsWrite = overlapsAutocommitWrite(locals, names.indexOf(move.actor));
     if (edge.footprint || this.options.chooser) {
       await recorder.take(move);
       return this.#visitNode(attempt);
@@ -194,9 +186,8 @@ export class StatelessSearch {
 
   #handleFailedMove(attempt: Attempt, error: unknown): void {
     const { node, plan, recorder } = attempt;
-    const refusals = attempt.overlapsWrite ? this.skippedOverlaps : this.refused;
     if (error instanceof ProgramStopped) this.#recordEnd(attempt, recorder.steps(), [programFailed]);
-    else if (error instanceof EngineRefusal) refusals.set(error.reason, (refusals.get(error.reason) ?? 0) + 1);
+    else if (error instanceof EngineRefusal) this.refused.set(error.reason, (this.refused.get(error.reason) ?? 0) + 1);
     else if (!(error instanceof StepNotReady)) throw error;
     if (node.parent && !node.observed) this.tree.abandon(node.parent, error instanceof StepNotReady, plan.distance);
   }

@@ -1,6 +1,5 @@
 import type { Span } from '../../../common/model/diagnostic.js';
 import type { SqlOperation } from '../../../common/model/names.js';
-import { isServerOnly } from '../../../common/model/refusal.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { parseTemplate, type ValueTemplate } from '../../../common/yaml/template.js';
 import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
@@ -48,12 +47,9 @@ export function linkStatement(
   repeatable: readonly string[] = [],
 ): { readonly statement: Statement; readonly operation: SqlOperation } | undefined {
   const bound = bindExpressions(source, params, reader);
-  const { kind, second, refusal, unrepeatable } = describeStatement(source.value);
+  const { kind, second, refusal, unrepeatable } = describeStatement(source.value, place);
   if (kind === 'empty') return reader.wrongValue(source.span, 'sql-statement');
-  if (refusal) {
-    if (place !== 'step' || !isServerOnly(refusal.code)) return reportRefusal(source, refusal, 'step', reader);
-    reader.report('server-only', reader.spanWithin(source, refusal), { why: refusal.code, words: refusal.words });
-  }
+  if (refusal) return reportRefusal(source, refusal, 'step', reader);
   if (second) return reader.report('several-statements', reader.spanWithin(source, second), {});
   for (const span of unrepeatable) {
     if (!repeatable.includes(source.value.slice(span.start, span.end).toLowerCase())) {

@@ -19,8 +19,7 @@ describe('the archive', () => {
       .digest('hex')
       .slice(0, 8);
     const name = `data-${pglite.version}-${digest}.tar`;
-    const facts = name.replace(/tar$/, 'json');
-    expect(readdirSync(folder).filter((entry) => entry.startsWith('data-'))).toEqual([facts, name]);
+    expect(readdirSync(folder).filter((entry) => entry.startsWith('data-'))).toEqual([name]);
     const archive = readArchive();
     expect(archive?.length).toEqual(readFileSync(`${folder}${name}`).length);
     // The magic string of a tar is at offset 257 of its first header.
@@ -74,7 +73,7 @@ async function probe(server: DatabaseServer): Promise<{ answers: Answer[]; table
     'SELECT datcollate, datctype, pg_encoding_to_char(encoding) FROM pg_database WHERE datname = current_database()',
     `SELECT name, setting FROM pg_settings WHERE name IN ('TimeZone', 'DateStyle', 'IntervalStyle', 'lc_messages',
        'shared_buffers', 'max_prepared_transactions', 'max_stack_depth', 'wal_segment_size') ORDER BY name`,
-    'TABLE inbox_sim.capture',
+    'TABLE inbox_sim.uuid',
     "SELECT pg_read_file('/etc/passwd')",
     'SELEC 1',
   ]) {

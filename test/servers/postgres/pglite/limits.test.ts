@@ -240,19 +240,11 @@ describe('the engine', () => {
   });
 
   it('is replaced by the next reset if it breaks', async () => {
-    // Only the server's role can break it. Here a session takes that role without using the words that are rejected.
-    const leave = "EXECUTE 'SET SESSION AUTHORI' || 'ZATION postgres'";
-    const [session] = await sessionWith(
-      {},
-      `CREATE TABLE t(a int); CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS $$ BEGIN ${leave}; END $$`,
-    );
-    await session.begin();
-    await session.execute('SELECT f()');
-    const outcomes = [];
-    for (const statement of ["COPY t TO PROGRAM 'cat'", 'SELECT 42', 'SELECT 42']) {
-      outcomes.push(await session.execute(statement).catch((error: unknown) => error));
-    }
-    expect(outcomes.at(-1)).toBeInstanceOf(EngineBroken);
+    const [session] = await sessionWith({}, 'CREATE TABLE t(a int)');
+    // PGlite's library for this conversion calls a function that does not exist.
+    const crash = await session.execute("SELECT convert_to('я', 'KOI8R')").catch((error: unknown) => error);
+    expect(crash).toBeInstanceOf(EngineBroken);
+    await expect(session.execute('SELECT 42')).rejects.toBeInstanceOf(EngineBroken);
     await expectFresh();
   });
 });

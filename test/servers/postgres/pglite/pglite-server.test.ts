@@ -208,15 +208,15 @@ function failing(message: string): string {
 }
 
 describe('reset', () => {
-  it('frees the space of captured changes, so that the next scenario is as fast as the first', async () => {
+  it('removes the WAL, so that memory stays flat over many scenarios', async () => {
     const server = await reset();
-    const before = (await server.createDatabase('d', schema)).session('before');
-    await before.execute('INSERT INTO t SELECT generate_series(1, 1000)');
+    const before = (await server.createDatabase('d', 'CREATE TABLE t(v text)')).session('before');
+    const position = 'SELECT redo_lsn FROM pg_control_checkpoint()';
+    const first = await before.execute(position);
+    await before.execute("INSERT INTO t SELECT repeat('x', 1500) FROM generate_series(1, 3000)");
     await server.reset();
     const after = (await server.createDatabase('d', schema)).session('after');
-    expect(await after.execute("SELECT pg_relation_size('inbox_sim.capture') AS bytes")).toEqual(
-      done('SELECT 1', { columns: ['bytes'], rows: [['0']] }),
-    );
+    expect(await after.execute(position)).not.toEqual(first);
   });
 });
 

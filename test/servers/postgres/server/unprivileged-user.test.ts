@@ -28,12 +28,9 @@ function open(): Promise<PostgresServer> {
 }
 
 describe('conformance', { tags: 'slow' }, () => {
-  describeConformance(
-    'a user who may only create schemas',
-    { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: false, aboveReadCommitted: true },
-    open,
-    { only: [describeChanges, describeWaitOrder, describeReplicas] },
-  );
+  describeConformance('a user who may only create schemas', { alone: false, saves: false, exactVictims: false }, open, {
+    only: [describeChanges, describeWaitOrder, describeReplicas],
+  });
 });
 
 test('such a user gets no roles and no notices of lock waits', async () => {

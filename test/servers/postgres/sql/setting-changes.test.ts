@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { mayChangeSettings, maySurviveReset } from '../../../../src/servers/postgres/sql/setting-changes.js';
+import { mayChangeServer, maySetCustomSetting } from '../../../../src/servers/postgres/sql/setting-changes.js';
 
-describe('maySurviveReset', () => {
+const maySurviveReset = (text: string) => mayChangeServer(text) || maySetCustomSetting(text);
+
+describe('whether SQL may leave state that a reset cannot remove', () => {
   it.each([
     "SET LOCAL app.tenant = 'a'",
     'set app.tenant to default',
@@ -40,35 +42,5 @@ describe('maySurviveReset', () => {
     const begun = performance.now();
     expect(maySurviveReset(text)).toBe(false);
     expect(performance.now() - begun).toBeLessThan(1000);
-  });
-});
-
-describe('mayChangeSettings', () => {
-  it.each([
-    'SET search_path = x',
-    'SET LOCAL "search_path" = x',
-    "SET SCHEMA 'x'",
-    "SET TIME ZONE 'UTC'",
-    'SET LOCAL datestyle = x',
-    'RESET ALL',
-    'DISCARD ALL',
-    "SELECT set_config('work_mem', '1MB', true)",
-    "SET inbox_sim.now = ''",
-    "DO $$ BEGIN EXECUTE 'x'; END $$",
-    'DO $$ BEGIN IF true THEN SET LOCAL timezone = 3; END IF; END $$',
-    String.raw`DO E'BEGIN\nSET ROLE x; END'`,
-  ])('is true for %s', (text) => {
-    expect(mayChangeSettings(text)).toBe(true);
-  });
-
-  it.each([
-    'BEGIN',
-    'SET TRANSACTION READ ONLY',
-    'SET CONSTRAINTS ALL DEFERRED',
-    'UPDATE t SET a = 1, b = time',
-    "UPDATE t SET role = 'discard', execute = 'set_config(' -- RESET ALL",
-    'DO $$ BEGIN UPDATE t SET time = 1; /* EXECUTE */ END $$',
-  ])('is false for %s', (text) => {
-    expect(mayChangeSettings(text)).toBe(false);
   });
 });

@@ -40,6 +40,7 @@ function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
     takeQueries: () => null,
     cachedReply: () => null,
     loadReplies: async () => {},
+    setSqlTraits: () => {},
     stopClock: () => {},
     separateDatabases: () => {},
     rowsIdOf: () => ++states,

@@ -1,0 +1,210 @@
+import { platform } from '#platform';
+import { assert, present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import { EngineBroken } from '../database.js';
+import { type BackendFacts, idleFacts, readFacts } from './backend-facts.js';
+import type { Kernel } from './kernel.js';
+import { offsets } from './pglite-build.js';
+import type { BackendClient, Process, Request, WaitError } from './process.js';
+import { Recording } from './recording.js';
+import { deliverSignal, signals } from './signals.js';
+import { Sleep } from './wait-latch.js';
+
+/** PGlite calls `exit()` with this status in place of the jump to the error handler of the main loop. */
+const errorStatus = 100;
+const fatalStatus = 1;
+
+/**
+ * PGlite runs the top of the main loop only with the next message. This Flush message makes it do so at once, so an
+ * idle backend gives up its catalog snapshot.
+ */
+const flushMessage = Uint8Array.of('H'.charCodeAt(0), 0, 0, 0, 4);
+
+/** One PostgreSQL backend. It runs only inside `send`, `resume` and `terminate`. */
+export class Backend {
+  readonly #kernel: Kernel;
+  readonly #process: Process;
+  /** The address of its row of `pg_stat_activity`. */
+  readonly #activity: number;
+  readonly #initialSettings: number;
+  #facts: BackendFacts = idleFacts;
+
+  /** `process` must be current. Use `Cluster.fork()` to create a backend. */
+  constructor(kernel: Kernel, process: Process) {
+    this.#kernel = kernel;
+    this.#process = process;
+    this.#activity = kernel.memory.get('MyBEEntry');
+    this.#initialSettings = readFacts(kernel.memory).settingCount;
+  }
+
+  get pid(): number {
+    return this.#process.pid;
+  }
+
+  get hasExited(): boolean {
+    return this.#process.state === 'exited';
+  }
+
+  get isWaiting(): boolean {
+    return this.#process.request !== null;
+  }
+
+  /** Whether it waits after a savepoint, or in a block whose EXCEPTION clause could catch an error. */
+  get waitsInSubtransaction(): boolean {
+    return this.#process.request?.wait?.isInSubtransaction ?? false;
+  }
+
+  /** Whether it waits, and another backend has set its latch or sent it a signal. */
+  get canResume(): boolean {
+    const { request, signals: pending } = this.#process;
+    return request?.wait ? pending.length > 0 || this.#kernel.memory.read(request.wait.latch) !== 0 : false;
+  }
+
+  /** Whether another backend might have to wait for this one. */
+  get holdsLocks(): boolean {
+    return this.#facts.isInTransaction || this.#facts.ownsLockTableEntries || this.isWaiting;
+  }
+
+  /** Its state after the last finished request. */
+  get facts(): BackendFacts {
+    return this.#facts;
+  }
+
+  /** Whether a SET or a library has defined a custom setting. Nothing removes one from a backend. */
+  get hasCustomSettings(): boolean {
+    return this.#facts.settingCount > this.#initialSettings;
+  }
+
+  /** The size of its private memory when that was last saved. */
+  get imageBytes(): number {
+    return this.#process.image.byteLength;
+  }
+
+  /** Sets the wall clock that it reads. Null selects the real clock. */
+  setClock(now: Instant | null): void {
+    this.#process.now = now;
+  }
+
+  /** Hides it from `pg_stat_activity`, or shows it again. */
+  setVisible(isVisible: boolean): void {
+    this.#kernel.memory.write(this.#activity + offsets.PgBackendStatus.st_procpid, isVisible ? this.pid : 0);
+  }
+
+  /** Reads a setting without a query. Null if it is undefined. */
+  readSetting(name: string): string | null {
+    return this.#inspect(({ memory }) => {
+      const value = memory.call('GetConfigOption', name, 1, 0);
+      return value === 0 ? null : memory.readString(value);
+    });
+  }
+
+  /** Commits an empty transaction that has an id. The backend must not be in a transaction. */
+  useTransactionId(): void {
+    this.#inspect(({ memory }) => {
+      this.#process.isDirty = true;
+      memory.call('StartTransactionCommand');
+      memory.call('GetTopFullTransactionId');
+      memory.call('CommitTransactionCommand');
+    });
+  }
+
+  /**
+   * Runs complete protocol messages until they are done, or the backend waits. `mayWait` takes a checkpoint; without
+   * it, a wait is an {@link EngineBroken}.
+   */
+  send(messages: Uint8Array, client: BackendClient, mayWait: boolean): void {
+    const kernel = this.#kernel;
+    this.#inspect(() => {
+      if (mayWait) kernel.saveCurrent();
+      const pending = this.#process.signals.splice(0);
+      this.#process.request = {
+        input: platform.concatBytes([messages, flushMessage]),
+        signals: pending,
+        client,
+        recording: mayWait ? new Recording(kernel.memory) : null,
+        sharedAtStart: mayWait ? kernel.saveShared() : null,
+        wakeUps: [],
+        wakeUpsPassed: 0,
+        wait: null,
+      };
+      this.#run(this.#process.request);
+    });
+  }
+
+  /** Continues a waiting request, which may wait again. With `error`, PostgreSQL raises that at the wait. */
+  resume(error: WaitError | null = null): void {
+    const kernel = this.#kernel;
+    const request = present(this.#process.request, 'waiting request');
+    kernel.guard(() => {
+      const pending = this.#process.signals.splice(0);
+      request.wakeUps.push({ shared: kernel.saveShared(), isReduced: false, signals: pending, error });
+      request.wakeUpsPassed = 0;
+      request.wait = null;
+      request.recording?.rewind();
+      kernel.switchTo(this.#process);
+      present(request.sharedAtStart, 'checkpoint').load(kernel.memory);
+      this.#run(request);
+    });
+  }
+
+  /** The backend handles the signal at the next `send` or `resume`. */
+  signal(signal: keyof typeof signals): void {
+    this.#process.signals.push(signals[signal]);
+  }
+
+  /** Ends the backend as `pg_terminate_backend()` does, even while it waits. */
+  terminate(): void {
+    this.signal('SIGTERM');
+    if (this.isWaiting) this.resume();
+    else this.send(new Uint8Array(0), { onData: () => {} }, false);
+    assert(this.hasExited, `backend ${this.pid} did not exit`);
+  }
+
+  #inspect<Result>(read: (kernel: Kernel) => Result): Result {
+    assert(!this.isWaiting && !this.hasExited, `backend ${this.pid} is not idle`);
+    return this.#kernel.guard(() => {
+      this.#kernel.switchTo(this.#process);
+      return read(this.#kernel);
+    });
+  }
+
+  #run(request: Request): void {
+    const kernel = this.#kernel;
+    this.#process.isDirty = true;
+    try {
+      for (const signal of request.signals) deliverSignal(kernel, signal);
+      while (this.#hasInput(request)) this.#handleMessage();
+      this.#facts = readFacts(kernel.memory);
+    } catch (error) {
+      const hasExited = this.#process.state === 'exiting' && Object(error).status === fatalStatus;
+      if (!(error instanceof Sleep) && !hasExited) throw error;
+      // A sleeping backend keeps the image from before the request.
+      kernel.discardCurrent();
+      if (error instanceof Sleep) return;
+      this.#process.state = 'exited';
+      this.#facts = idleFacts;
+      kernel.processes.delete(this.pid);
+    }
+    if (request.wakeUpsPassed < request.wakeUps.length) throw new EngineBroken('a replay diverged: it did not wait');
+    this.#process.request = null;
+    if (request.sharedAtStart) kernel.sharedImages.release(request.sharedAtStart);
+    for (const { shared, isReduced } of request.wakeUps) if (!isReduced) kernel.sharedImages.release(shared);
+  }
+
+  #hasInput(request: Request): boolean {
+    if (this.#kernel.memory.call('pq_buffer_remaining_data') > 0) return true;
+    return this.#kernel.call({ name: 'poll', run: () => request.input.length }, []) > 0;
+  }
+
+  #handleMessage(): void {
+    const { memory } = this.#kernel;
+    const stack = memory.stackPointer;
+    try {
+      memory.call('PostgresMainLoopOnce');
+    } catch (error) {
+      if (Object(error).status !== errorStatus) throw error;
+      memory.stackPointer = stack;
+      memory.call('PostgresMainLongJmp');
+    }
+  }
+}

@@ -1,0 +1,115 @@
+// Redirects a few C functions of PGlite to JavaScript. The file on disk is not changed.
+// The binary format: https://webassembly.github.io/spec/core/binary/modules.html
+
+import { assume, pgliteBuild } from './pglite-build.js';
+
+/** The redirected functions. All their parameters and results are 32-bit integers. */
+const parameterCounts = { WaitLatch: 4, kill: 2, pgl_shmget: 3, pgl_shmat: 3, pgl_shmdt: 1, pgl_shmctl: 3 };
+
+export type Hook = keyof typeof parameterCounts;
+
+export const hooks = Object.keys(parameterCounts) as readonly Hook[];
+
+/**
+ * A new import would renumber all functions, so the hooks share this one, which PostgreSQL does not use. Its first
+ * argument is the index in {@link hooks}.
+ */
+export const hookImport = '__syscall_socket';
+const hookImportParameters = 6;
+
+const sections = { imports: 2, exports: 7, code: 10 };
+const opcodes = { nop: 0x01, end: 0x0b, call: 0x10, localGet: 0x20, i32Const: 0x41 };
+const functionKind = 0;
+const preambleBytes = 8;
+
+class Reader {
+  at = preambleBytes;
+  readonly #decoder = new TextDecoder();
+
+  constructor(readonly bytes: Uint8Array) {}
+
+  /** Reads an unsigned LEB128 number. */
+  number(): number {
+    let value = 0;
+    for (let scale = 1; ; scale *= 0x80) {
+      const byte = this.bytes[this.at++] ?? 0;
+      value += (byte & 0x7f) * scale;
+      if (byte < 0x80) return value;
+    }
+  }
+
+  /** Reads bytes that are preceded by their length. */
+  block(): Uint8Array {
+    const length = this.number();
+    this.at += length;
+    return this.bytes.subarray(this.at - length, this.at);
+  }
+
+  name(): string {
+    return this.#decoder.decode(this.block());
+  }
+
+  /** Skips to the section `id`, and returns the number of its entries. */
+  enterSection(id: number): number {
+    this.at = preambleBytes;
+    while (this.at < this.bytes.length && this.number() !== id) this.block();
+    this.number();
+    return this.number();
+  }
+}
+
+/** Replaces the body of each hook with a call of {@link hookImport}. Works in place, because the binary is large. */
+export function redirectHooks(wasm: Uint8Array): void {
+  assume(wasm.length === pgliteBuild.wasmBytes, `pglite.wasm has ${pgliteBuild.wasmBytes} bytes`);
+  const reader = new Reader(wasm);
+  const imported = readImportedFunctions(reader);
+  const indexes = readExportedFunctions(reader).set('kill', pgliteBuild.killFunction);
+  const target = imported.indexOf(hookImport);
+  assume(target >= 0, `it imports ${hookImport}`);
+  const remaining = new Map(hooks.map((hook) => [indexes.get(hook), hook]));
+  const end = imported.length + reader.enterSection(sections.code);
+  for (let index = imported.length; index < end; index++) {
+    const length = reader.number();
+    const hook = remaining.get(index);
+    if (hook) writeCall(wasm.subarray(reader.at, reader.at + length), hook, target);
+    remaining.delete(index);
+    reader.at += length;
+  }
+  assume(remaining.size === 0, `it exports ${[...remaining.values()].join(', ')}`);
+}
+
+function readImportedFunctions(reader: Reader): string[] {
+  const names: string[] = [];
+  for (let left = reader.enterSection(sections.imports); left > 0; left--) {
+    reader.block();
+    const name = reader.name();
+    const isFunction = reader.number() === functionKind;
+    if (isFunction) names.push(name);
+    // A function has a type. The only other import is the memory, with flags, a minimum and a maximum.
+    for (let fields = isFunction ? 1 : 3; fields > 0; fields--) reader.number();
+  }
+  return names;
+}
+
+function readExportedFunctions(reader: Reader): Map<string, number> {
+  const indexes = new Map<string, number>();
+  for (let left = reader.enterSection(sections.exports); left > 0; left--) {
+    const name = reader.name();
+    const kind = reader.number();
+    const index = reader.number();
+    if (kind === functionKind) indexes.set(name, index);
+  }
+  return indexes;
+}
+
+function writeCall(body: Uint8Array, hook: Hook, target: number): void {
+  const localCount = 0;
+  const code = [localCount, opcodes.i32Const, hooks.indexOf(hook)];
+  for (let parameter = 0; parameter < hookImportParameters - 1; parameter++) {
+    code.push(...(parameter < parameterCounts[hook] ? [opcodes.localGet, parameter] : [opcodes.i32Const, 0]));
+  }
+  code.push(opcodes.call, (target & 0x7f) | 0x80, target >> 7);
+  assume(code.length < body.length, `the body of ${hook} has room for a call`);
+  body.fill(opcodes.nop).set(code);
+  body[body.length - 1] = opcodes.end;
+}

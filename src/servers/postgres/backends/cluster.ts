@@ -1,0 +1,216 @@
+import { assert, present } from '../../../common/base/assert.js';
+import { PrivateImage } from './address-space.js';
+import { Backend } from './backend.js';
+import type { Image } from './image.js';
+import { wrapImports } from './imports.js';
+import { Kernel } from './kernel.js';
+import { type Imports, loadPglite } from './load-pglite.js';
+import { assume, backendTypes, offsets } from './pglite-build.js';
+import { Process, type TransactionEvent } from './process.js';
+import { Recording } from './recording.js';
+
+const dataDirectory = '/pglite/data';
+
+/** The status with which PGlite leaves `main()` when the backend is ready. */
+const readyStatus = 99;
+
+/** Room into which the lock tables can grow. A checkpoint copies only the part that they use. */
+const spareSharedBytes = 16 * 1024 * 1024;
+
+/** The first backend gets this pid, so the second has 42, which is what PGlite alone reports. */
+const firstPid = 41;
+
+/** The values of `XactEvent` and `SubXactEvent`. */
+const transactionEvents: Readonly<Record<number, TransactionEvent>> = { 0: 'commit', 2: 'abort' };
+const subtransactionEvents: readonly TransactionEvent[] = ['start-sub', 'commit-sub', 'abort-sub'];
+
+/** Files by relative path. Null is a folder. The cluster takes over the bytes. */
+export type Files = ReadonlyMap<string, Uint8Array | null>;
+
+export interface ClusterOptions {
+  /** The result of `compilePostgres()`. */
+  readonly module: object;
+  readonly dataFiles: Files;
+  /** Lines of `postgresql.conf`. */
+  readonly settings: readonly string[];
+  readonly maxBackends: number;
+}
+
+/** A PostgreSQL server with several backends, in one instance of PGlite. See README.md. */
+export class Cluster {
+  /** The backend that started the server. It must not be terminated. */
+  readonly first: Backend;
+  readonly #kernel: Kernel;
+  readonly #arguments: readonly string[];
+  /** The state before `main()`, and the system calls from there until shared memory is ready. */
+  readonly #beforeMain = new PrivateImage();
+  readonly #startup: Recording;
+  #inheritedFiles: readonly unknown[] = [];
+  /** The shared memory of the running backends, while a new one replays the startup. */
+  #liveShared: Image | null = null;
+  readonly #transactionCallbacks: readonly [transaction: number, subtransaction: number];
+
+  static async start({ module, dataFiles, settings, maxBackends }: ClusterOptions): Promise<Cluster> {
+    let kernel: Kernel | null = null;
+    const { runtime, space, startArguments, lastLogLine } = await loadPglite(module, (imports) => {
+      endRecoveryBypass(imports, () => kernel);
+      wrapImports(imports, () => kernel);
+    });
+    kernel = new Kernel(runtime, space, lastLogLine);
+    const required = [`max_connections=${maxBackends}`, 'shared_memory_type=sysv', 'dynamic_shared_memory_type=sysv'];
+    const configuration = new TextEncoder().encode([...settings, ...required].join('\n'));
+    writeFiles(kernel, dataDirectory, new Map([...dataFiles, ['postgresql.conf', configuration]]));
+    return new Cluster(kernel, startArguments, maxBackends);
+  }
+
+  private constructor(
+    kernel: Kernel,
+    startArguments: readonly string[],
+    readonly maxBackends: number,
+  ) {
+    const { memory, runtime, space } = kernel;
+    this.#kernel = kernel;
+    this.#arguments = [...startArguments, '-D', dataDirectory, 'postgres'];
+    this.#startup = new Recording(memory);
+    this.#transactionCallbacks = [
+      runtime.addFunction((event) => this.#report(transactionEvents[event]), 'vii'),
+      runtime.addFunction((event) => this.#report(subtransactionEvents[event]), 'viiii'),
+    ];
+    const requestRoom = () => memory.call('RequestAddinShmemSpace', spareSharedBytes);
+    const joinServer = () => this.#joinServer();
+    memory.set('shmem_request_hook', runtime.addFunction(requestRoom, 'v'));
+    memory.set('shmem_startup_hook', runtime.addFunction(joinServer, 'v'));
+    memory.call('pgl_setPGliteActive', 1);
+    space.save(this.#beforeMain);
+    this.first = kernel.guard(() => this.#runMain(new Process(firstPid, runtime.FS.streams)));
+  }
+
+  /** Whether PostgreSQL has crashed. Every call then throws the same error. */
+  get hasFailed(): boolean {
+    return this.#kernel.hasFailed;
+  }
+
+  get isFull(): boolean {
+    return this.#kernel.processes.size >= this.maxBackends;
+  }
+
+  /** The lowest free pid, which the next backend gets. */
+  get nextPid(): number {
+    let pid = firstPid;
+    while (this.#kernel.processes.has(pid)) pid++;
+    return pid;
+  }
+
+  /** The next transaction id that PostgreSQL will assign. */
+  get nextTransactionId(): number {
+    const { memory } = this.#kernel;
+    return memory.read(memory.get('TransamVariables') + offsets.TransamVariablesData.nextXid);
+  }
+
+  /** Starts a backend for the superuser. Check {@link isFull} first. */
+  fork(): Backend {
+    const kernel = this.#kernel;
+    assert(!this.isFull, `more than ${this.maxBackends} backends`);
+    return kernel.guard(() => {
+      kernel.switchTo(null);
+      this.#liveShared = kernel.saveShared();
+      for (const [start, end] of kernel.shared.ranges) kernel.memory.bytes.fill(0, start, end);
+      kernel.space.load(this.#beforeMain);
+      this.#startup.rewind();
+      return this.#runMain(new Process(this.nextPid, [...this.#inheritedFiles]));
+    });
+  }
+
+  /** Adds files to PostgreSQL's installation, such as those of an extension. */
+  install(files: Files): void {
+    writeFiles(this.#kernel, '/pglite', files);
+  }
+
+  #runMain(process: Process): Backend {
+    const kernel = this.#kernel;
+    const { memory, runtime } = kernel;
+    process.request = {
+      input: new Uint8Array(0),
+      signals: [],
+      client: { onData: () => {} },
+      recording: this.#startup,
+      sharedAtStart: null,
+      wakeUps: [],
+      wakeUpsPassed: 0,
+      wait: null,
+    };
+    kernel.current = process;
+    kernel.processes.set(process.pid, process);
+    runtime.FS.streams = process.files;
+    const status = runtime.callMain([...this.#arguments]);
+    assume(status === readyStatus, `main() ends with status ${readyStatus}, not ${status} (${kernel.lastLogLine()})`);
+    memory.call('pgl_startPGlite');
+    // From now on, it reports changed settings.
+    memory.call('pgl_sendConnData');
+    memory.call('pgl_pq_flush');
+    memory.call('RegisterXactCallback', this.#transactionCallbacks[0], 0);
+    memory.call('RegisterSubXactCallback', this.#transactionCallbacks[1], 0);
+    memory.write(memory.get('MyBEEntry') + offsets.PgBackendStatus.st_backendType, backendTypes.client);
+    process.request = null;
+    process.state = 'running';
+    const backend = new Backend(kernel, process);
+    // Its first ReadyForQuery is still due.
+    backend.send(new Uint8Array(0), { onData: () => {} }, false);
+    return backend;
+  }
+
+  /** Runs when `main()` has initialized shared memory. This is where a postmaster would fork. */
+  #joinServer(): void {
+    const kernel = this.#kernel;
+    const { memory } = kernel;
+    const startup = this.#startup;
+    assume(startup.obstacle === null && !startup.isReplaying, `its startup can be replayed (${startup.obstacle})`);
+    kernel.request.recording = null;
+    const { pid } = present(kernel.current, 'process');
+    memory.set('MyProcPid', pid);
+    memory.write(memory.get('MyLatch') + offsets.Latch.owner_pid, pid);
+    if (!this.#liveShared) {
+      this.#inheritedFiles = [...kernel.runtime.FS.streams];
+      return;
+    }
+    this.#liveShared.load(memory);
+    kernel.sharedImages.release(this.#liveShared);
+    // Under a postmaster, it skips recovery. As a checkpointer, it handles its own sync requests.
+    setProcessType(kernel, true, backendTypes.checkpointer);
+  }
+
+  #report(event: TransactionEvent | undefined): void {
+    if (!event) return;
+    const run = () => {
+      this.#kernel.current?.request?.client.onTransaction?.(event);
+      return 0;
+    };
+    this.#kernel.call({ name: event, run }, []);
+  }
+}
+
+/** `InitPostgres()` opens this file after it has skipped recovery. As a standalone backend, it skips authentication too. */
+function endRecoveryBypass(imports: Imports, kernelOf: () => Kernel | null): void {
+  const open = present(imports.__syscall_openat, 'open');
+  const wrapper = (...args: number[]) => {
+    const kernel = kernelOf();
+    if (kernel?.current?.state === 'starting' && kernel.memory.readString(args[1] ?? 0).endsWith('pg_filenode.map')) {
+      setProcessType(kernel, false, backendTypes.standalone);
+    }
+    return open(...args);
+  };
+  imports.__syscall_openat = Object.assign(wrapper, open);
+}
+
+function setProcessType({ memory }: Kernel, isUnderPostmaster: boolean, type: number): void {
+  memory.bytes[memory.addressOf('IsUnderPostmaster')] = Number(isUnderPostmaster);
+  memory.set('MyBackendType', type);
+}
+
+function writeFiles({ runtime: { FS } }: Kernel, folder: string, files: Files): void {
+  for (const [name, bytes] of files) {
+    const path = `${folder}/${name}`;
+    FS.mkdirTree(bytes ? path.slice(0, path.lastIndexOf('/')) : path, 0o700);
+    if (bytes) FS.writeFile(path, bytes, { canOwn: true });
+  }
+}

@@ -1,0 +1,72 @@
+import type { Memory, Range } from './memory.js';
+
+/** The unit in which {@link Image.findChanges} compares. */
+const blockBytes = 1024;
+
+/** A copy of some ranges of the memory. Its buffer is reused, because allocating takes longer than copying. */
+export class Image {
+  #ranges: readonly Range[] = [];
+  #data = new Uint8Array(0);
+
+  /** The capacity of the buffer. */
+  get byteLength(): number {
+    return this.#data.length;
+  }
+
+  /** `slack` is the share of extra room in a new buffer. */
+  save({ bytes }: Memory, ranges: readonly Range[], slack = 0): this {
+    const size = ranges.reduce((sum, [start, end]) => sum + end - start, 0);
+    if (size > this.#data.length || 2 * size < this.#data.length) {
+      this.#data = new Uint8Array(Math.ceil(size * (1 + slack)));
+    }
+    let at = 0;
+    for (const [start, end] of ranges) {
+      this.#data.set(bytes.subarray(start, end), at);
+      at += end - start;
+    }
+    this.#ranges = ranges;
+    return this;
+  }
+
+  load({ bytes }: Memory): void {
+    let at = 0;
+    for (const [start, end] of this.#ranges) {
+      bytes.set(this.#data.subarray(at, at + end - start), start);
+      at += end - start;
+    }
+  }
+
+  /** The ranges in which the memory differs from this image. All saved ranges must be aligned to four bytes. */
+  findChanges({ bytes }: Memory): Range[] {
+    const current = new Int32Array(bytes.buffer);
+    const saved = new Int32Array(this.#data.buffer, 0, this.#data.length >> 2);
+    const changes: Range[] = [];
+    let at = 0;
+    for (const [start, end] of this.#ranges) {
+      const shift = (at - start) / 4;
+      for (let block = start; block < end; block += blockBytes) {
+        const blockEnd = Math.min(block + blockBytes, end);
+        let word = block / 4;
+        while (word < blockEnd / 4 && current[word] === saved[word + shift]) word++;
+        if (word < blockEnd / 4) changes.push([block, blockEnd]);
+      }
+      at += end - start;
+    }
+    return changes;
+  }
+}
+
+/** Keeps a few images of similar size for reuse. */
+export class ImagePool {
+  readonly #free: Image[] = [];
+
+  constructor(readonly capacity: number) {}
+
+  take(): Image {
+    return this.#free.pop() ?? new Image();
+  }
+
+  release(image: Image): void {
+    if (this.#free.length < this.capacity) this.#free.push(image);
+  }
+}

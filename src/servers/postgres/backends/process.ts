@@ -1,0 +1,66 @@
+import type { Instant } from '../../../common/base/time.js';
+import { PrivateImage } from './address-space.js';
+import type { Image } from './image.js';
+import type { Recording } from './recording.js';
+
+export type TransactionEvent = 'commit' | 'abort' | 'start-sub' | 'commit-sub' | 'abort-sub';
+
+/** Receives what a backend produces, once and in order, even if the request is replayed. */
+export interface BackendClient {
+  /** Must not keep the bytes. */
+  onData(bytes: Uint8Array): void;
+  onTransaction?(event: TransactionEvent): void;
+}
+
+/** An error that ends a wait. */
+export interface WaitError {
+  readonly code: string;
+  readonly message: string;
+}
+
+/** What a backend found when it woke up. */
+export interface WakeUp {
+  /** The whole shared memory. After the next replay, only the part that changed during the wait. */
+  shared: Image;
+  isReduced: boolean;
+  readonly signals: readonly number[];
+  readonly error: WaitError | null;
+}
+
+/** Protocol messages that a backend is working on. */
+export interface Request {
+  /** The part that the backend has not read yet. */
+  input: Uint8Array;
+  /** The signals that arrived while the backend was idle. */
+  readonly signals: readonly number[];
+  readonly client: BackendClient;
+  /** Null if the request cannot wait. */
+  recording: Recording | null;
+  /** With the process's image, this is the checkpoint from which a replay starts. */
+  readonly sharedAtStart: Image | null;
+  readonly wakeUps: WakeUp[];
+  /** The number of wake-ups that the current run has passed. */
+  wakeUpsPassed: number;
+  /** Set while the backend sleeps. */
+  wait: { readonly latch: number; readonly isInSubtransaction: boolean } | null;
+}
+
+/** What an operating system would know about a backend. */
+export class Process {
+  /** Its private memory. During a request that may wait, this stays as it was at the start. */
+  readonly image = new PrivateImage();
+  /** Whether the memory has changed since {@link image} was saved. */
+  isDirty = true;
+  request: Request | null = null;
+  /** Signals that were sent, and not delivered yet. */
+  signals: number[] = [];
+  /** The wall clock that it reads; null for the real one. */
+  now: Instant | null = null;
+  state: 'starting' | 'running' | 'exiting' | 'exited' = 'starting';
+
+  constructor(
+    readonly pid: number,
+    /** Its table of file descriptors. */
+    public files: unknown[],
+  ) {}
+}

@@ -1,0 +1,75 @@
+import type { Memory, Range } from './memory.js';
+import { offsets } from './pglite-build.js';
+
+/** Emscripten's error numbers. */
+export const errors = { EEXIST: 20, EINVAL: 28, ENOENT: 44, ENOMEM: 48, ESRCH: 71 } as const;
+
+const flags = { IPC_CREAT: 0o1000, IPC_EXCL: 0o2000 };
+const commands = { IPC_RMID: 0, IPC_STAT: 2 };
+const alignment = 4096;
+
+interface Segment {
+  /** Null once the segment is removed. A later segment of the same size then reuses it. */
+  key: number | null;
+  /** Also serves as the segment's id. */
+  readonly start: number;
+  readonly size: number;
+}
+
+/** System V shared memory. The first segment is PostgreSQL's main one; the others are dynamic, as for statistics. */
+export class SharedMemory {
+  readonly #segments: Segment[] = [];
+  #end: number;
+
+  constructor(
+    readonly memory: Memory,
+    readonly region: Range,
+  ) {
+    this.#end = alignUp(region[0]);
+  }
+
+  /** The ranges in use. The unallocated end of the main segment, into which the lock tables grow, is left out. */
+  get ranges(): Range[] {
+    return this.#segments.flatMap(({ key, start, size }, index): Range[] => {
+      const used = index === 0 ? this.memory.read(start + offsets.PGShmemHeader.freeoffset) : size;
+      return key === null ? [] : [[start, start + alignUp(used)]];
+    });
+  }
+
+  /** Like `shmget()`, but returns an error as a negative number. */
+  get(key: number, size: number, options: number): number {
+    const existing = this.#segments.find((segment) => segment.key === key);
+    if (existing) return options & flags.IPC_EXCL ? -errors.EEXIST : existing.start;
+    if ((options & flags.IPC_CREAT) === 0) return -errors.ENOENT;
+    const removed = this.#segments.find((segment) => segment.key === null && segment.size === size);
+    if (removed) {
+      removed.key = key;
+      this.memory.bytes.fill(0, removed.start, removed.start + size);
+      return removed.start;
+    }
+    const start = this.#end;
+    if (start + alignUp(size) > this.region[1]) return -errors.ENOMEM;
+    this.#end += alignUp(size);
+    this.#segments.push({ key, start, size });
+    return start;
+  }
+
+  /** The range that {@link get} may have filled with zeros. */
+  rangesCreated(id: number, size: number, options: number): Range[] {
+    const isDynamic = id > (this.#segments[0]?.start ?? 0);
+    return isDynamic && options & flags.IPC_CREAT ? [[id, id + size]] : [];
+  }
+
+  /** Like `shmctl()`. */
+  control(id: number, command: number, status: number): number {
+    const segment = this.#segments.find(({ start }) => start === id);
+    if (!segment) return -errors.EINVAL;
+    if (command === commands.IPC_RMID) segment.key = null;
+    if (command === commands.IPC_STAT) this.memory.write(status + offsets.shmid_ds.shm_segsz, segment.size);
+    return 0;
+  }
+}
+
+function alignUp(size: number): number {
+  return Math.ceil(size / alignment) * alignment;
+}

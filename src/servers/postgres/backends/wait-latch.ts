@@ -1,0 +1,67 @@
+import { present } from '../../../common/base/assert.js';
+import { EngineBroken } from '../database.js';
+import { Image } from './image.js';
+import type { Kernel } from './kernel.js';
+import type { Memory } from './memory.js';
+import type { WaitError, WakeUp } from './process.js';
+import { deliverSignal } from './signals.js';
+
+const events = { WL_LATCH_SET: 1, WL_TIMEOUT: 8 };
+const lockWaitClass = 0x03;
+const notYetChecked = 0;
+const errorLevel = 21;
+
+/** Thrown through PostgreSQL's frames to abandon them. */
+export class Sleep {}
+
+/** Replaces `WaitLatch()`, in which a backend sleeps until another one sets its latch. */
+export function waitLatch(kernel: Kernel, latch: number, wakeEvents: number, _timeout: number, info: number): number {
+  const { memory } = kernel;
+  if (memory.read(latch) !== 0) return events.WL_LATCH_SET;
+  if (wakeEvents & events.WL_TIMEOUT) return events.WL_TIMEOUT;
+  if (info >>> 24 === lockWaitClass && memory.get('deadlock_state') === notYetChecked) {
+    // This is all that the timer of `deadlock_timeout` does. So the backend that closes a cycle finds it.
+    memory.set('got_deadlock_timeout', 1);
+    return events.WL_LATCH_SET;
+  }
+  const request = present(kernel.current?.request, 'request');
+  const { recording } = request;
+  if (!recording || recording.obstacle !== null) {
+    throw new EngineBroken(`a statement cannot wait for a lock: ${recording?.obstacle ?? 'it has no checkpoint'}`);
+  }
+  // A replay must arrive at the same wait, through the same frames.
+  recording.call({ name: 'WaitLatch', run: () => 0 }, [latch, info, memory.stackPointer]);
+  const waitEvent = memory.get('my_wait_event_info');
+  memory.write(waitEvent, info);
+  const wakeUp = request.wakeUps[request.wakeUpsPassed++];
+  if (!wakeUp) {
+    request.wait = { latch, isInSubtransaction: memory.call('GetCurrentTransactionNestLevel') > 1 };
+    throw new Sleep();
+  }
+  installSharedMemory(kernel, wakeUp, wakeUp === request.wakeUps.at(-1));
+  memory.write(waitEvent, 0);
+  for (const signal of wakeUp.signals) deliverSignal(kernel, signal);
+  if (wakeUp.error) raiseError(memory, wakeUp.error);
+  return events.WL_LATCH_SET;
+}
+
+/** A statement may wait many times, so each earlier wake-up is reduced to what other backends changed meanwhile. */
+function installSharedMemory({ memory, sharedImages }: Kernel, wakeUp: WakeUp, isLatest: boolean): void {
+  const whole = wakeUp.shared;
+  const changes = isLatest || wakeUp.isReduced ? null : whole.findChanges(memory);
+  whole.load(memory);
+  if (!changes) return;
+  wakeUp.shared = new Image().save(memory, changes);
+  wakeUp.isReduced = true;
+  sharedImages.release(whole);
+}
+
+/** Does what `ereport(ERROR, ...)` does, and so does not return. */
+function raiseError(memory: Memory, { code, message }: WaitError): void {
+  memory.call('errstart', errorLevel, 0);
+  // See MAKE_SQLSTATE.
+  const packed = [...code].reduce((sum, digit, at) => sum + (((digit.charCodeAt(0) - 0x30) & 0x3f) << (6 * at)), 0);
+  memory.call('errcode', packed);
+  memory.call('errmsg_internal', message.replaceAll('%', '%%'), 0);
+  memory.call('errfinish', 0, 0, 0);
+}

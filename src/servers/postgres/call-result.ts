@@ -1,0 +1,32 @@
+import type { RowChange, SqlFailure, SqlResult } from '../../common/model/sql.js';
+import type { BackendReply } from './backend-reply.js';
+import { EngineBroken, LimitExceeded, type ResumedStatement } from './database.js';
+import { driverResult } from './driver/driver-reply.js';
+import type { ReplyLimits } from './reply-reader.js';
+import type { TypedResult } from './server-ids.js';
+
+export const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
+
+/** How an engine makes a reply the same in every run. A driver gets PostgreSQL's own result. */
+interface Normalizer {
+  readonly isDriver: boolean;
+  result(result: TypedResult): SqlResult;
+  failure(failure: SqlFailure): SqlFailure;
+}
+
+/** Builds the result of a finished call. @throws LimitExceeded if the reply was too large. */
+export function toCallResult(
+  { results, failure, status, overflow }: BackendReply,
+  changes: readonly RowChange[],
+  limits: ReplyLimits,
+  normalizer: Normalizer,
+): Omit<ResumedStatement, 'session'> {
+  if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
+  if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
+  const transaction = transactionStates[status];
+  if (failure) return { answer: { kind: 'error', failure: normalizer.failure(failure) }, changes, transaction };
+  const last = results.at(-1);
+  if (!last) throw new EngineBroken('PostgreSQL returned no result for a statement');
+  const result = normalizer.isDriver ? driverResult(last) : normalizer.result(last);
+  return { answer: { kind: 'done', result }, changes, transaction };
+}

@@ -1,0 +1,51 @@
+import { platform } from '#platform';
+import { Bug } from '../../../common/base/assert.js';
+import type { BackendReply, TransactionStatus } from '../backend-reply.js';
+import type { Backend } from '../backends/backend.js';
+import { CaptureLog } from '../changes/capture-log.js';
+import { EngineBroken } from '../database.js';
+import type { ReplyLimits } from '../reply-reader.js';
+import type { TypedResult } from '../server-ids.js';
+import { Exchange, emptyResult, type Query, queries } from './exchange.js';
+
+/** The client's end of a backend. It uses the wire protocol, so that no value is lost or converted. */
+export class Connection {
+  readonly captured = new CaptureLog();
+  /** The transaction status after the last reply. */
+  status: TransactionStatus = 'I';
+  #exchange: Exchange | null = null;
+
+  constructor(readonly backend: Backend) {}
+
+  /** Starts a query. Unless the backend then waits, call {@link takeReply}. */
+  send(query: Query, mayWait: boolean): void {
+    this.#exchange = new Exchange(query, this.captured);
+    this.backend.send(platform.concatBytes(query.messages), this.#exchange, mayWait);
+  }
+
+  takeReply(): BackendReply {
+    const reply = this.#exchange?.reply;
+    this.#exchange = null;
+    if (!reply) throw new EngineBroken('PostgreSQL did not become ready for the next statement');
+    this.status = reply.status;
+    return reply;
+  }
+
+  /** Runs one or more statements that cannot wait for a lock. */
+  script(text: string, limits: ReplyLimits | null = null): BackendReply {
+    this.send(queries.script(text, limits), false);
+    return this.takeReply();
+  }
+
+  /** Runs the simulator's own SQL and returns the last result. A failure is a {@link Bug}. */
+  runInternal(text: string): TypedResult {
+    return this.runInternalBatch([text]).at(-1) ?? emptyResult;
+  }
+
+  /** Like {@link runInternal}, but returns one result per statement. */
+  runInternalBatch(statements: readonly string[]): readonly TypedResult[] {
+    const { failure, results } = this.script(statements.join(';\n'));
+    if (failure) throw new Bug(`PostgreSQL answered ${failure.code}: ${failure.message}`);
+    return results;
+  }
+}

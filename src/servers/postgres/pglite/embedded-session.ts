@@ -1,0 +1,92 @@
+import { present } from '../../../common/base/assert.js';
+import type { Row } from '../../../common/model/sql.js';
+import { EngineRefusal } from '../database.js';
+import { checkedSettings, findChangedSetting, mayResetIdentity } from '../protected-settings.js';
+import type { SessionCall } from '../session-call.js';
+import { identifier, literal } from '../sql/quote.js';
+import { clearSessionSql } from './backend-pool.js';
+import type { Connection } from './connection.js';
+import { type DatabaseState, searchPathOf } from './database-state.js';
+
+/** Selects whether the session has prepared statements or cursors, and then the settings that it has changed. */
+const sessionStateSql = [
+  `SELECT EXISTS (SELECT FROM pg_catalog.pg_prepared_statement()) OR EXISTS (SELECT FROM pg_catalog.pg_cursor())`,
+  `SELECT name, setting FROM pg_catalog.pg_show_all_settings() WHERE source = 'session'
+     AND name !~ '^(search_path|transaction_.*)$'`,
+];
+
+/** A call that waits. */
+export interface BlockedCall {
+  readonly call: SessionCall;
+  /** Orders calls by when they first waited. */
+  readonly order: number;
+  /** Whether it has been woken up, and waits once more. */
+  hasWaitedAgain: boolean;
+}
+
+/** A session inside the worker thread. It gets a backend with its first call. */
+export class EmbeddedSession {
+  connection: Connection | null = null;
+  blocked: BlockedCall | null = null;
+  /** The settings that it had when it gave up its backend while it was idle; null if it never did. */
+  parkedSettings: readonly Row[] | null = null;
+  #expectedSettings: Row = [];
+
+  constructor(
+    readonly id: number,
+    readonly name: string,
+    readonly database: DatabaseState,
+    readonly isDriver: boolean,
+  ) {}
+
+  /** Makes `connection` the session's own, with the role and the search path that confine it to its database. */
+  attach(connection: Connection): void {
+    const settings = [['search_path', searchPathOf(this.database)], ...(this.parkedSettings ?? [])];
+    const calls = settings.map(
+      ([name, value]) => `pg_catalog.set_config(${literal(name ?? '')}, ${literal(value ?? '')}, false)`,
+    );
+    connection.runInternal(`${clearSessionSql}; ${this.#roleSql()}; SELECT ${calls.join(', ')}`);
+    this.connection = connection;
+    this.#expectedSettings = this.#readSettings();
+  }
+
+  /**
+   * Call after each statement. After an explicit SET, RESET or DISCARD, the role and the search path are set again.
+   * @throws EngineRefusal if a protected setting has changed anyway, as by dynamic SQL.
+   */
+  checkSettings(text: string, tag: string): void {
+    const connection = present(this.connection, 'connection');
+    if (connection.status === 'E') return;
+    // Unlike a SELECT, these statements take no snapshot.
+    if (mayResetIdentity(text, tag))
+      connection.runInternal(`SET search_path = ${searchPathOf(this.database)}; ${this.#roleSql()}`);
+    const changed = findChangedSetting(this.#expectedSettings, this.#readSettings(), connection.status, this.isDriver);
+    if (changed !== null) throw new EngineRefusal('setting', [this.name, changed]);
+  }
+
+  /**
+   * The built-in settings that the session has changed. Null if it has other state: a transaction, a lock, a cursor, a
+   * prepared statement or a custom setting. The values of `currval()` cannot be listed, and are ignored.
+   */
+  readPortableState(): readonly Row[] | null {
+    if (!this.connection) return this.parkedSettings ?? [];
+    const { backend } = this.connection;
+    if (backend.holdsLocks || backend.hasCustomSettings) return null;
+    const [objects, settings] = this.connection.runInternalBatch(sessionStateSql);
+    if (objects?.rows[0]?.[0] === 't') return null;
+    const ownSetting = this.database.readOnly ? 'default_transaction_read_only' : null;
+    return present(settings, 'settings').rows.filter(([name]) => name !== ownSetting);
+  }
+
+  /** A session role has no memberships, so SET ROLE cannot leave it. */
+  #roleSql(): string {
+    const { roles, readOnly } = this.database;
+    const mode = readOnly ? '; SET default_transaction_read_only = on' : '';
+    return `SET SESSION AUTHORIZATION ${identifier(roles.session)}${mode}`;
+  }
+
+  #readSettings(): Row {
+    const { backend } = present(this.connection, 'connection');
+    return checkedSettings.map((name) => backend.readSetting(name));
+  }
+}

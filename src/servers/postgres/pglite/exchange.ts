@@ -1,0 +1,129 @@
+import { protocol } from '@electric-sql/pglite';
+import type { ErrorFields, Row, SqlFailure } from '../../../common/model/sql.js';
+import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
+import type { BackendClient, TransactionEvent } from '../backends/process.js';
+import type { CaptureLog } from '../changes/capture-log.js';
+import { bindMessage, withHexColumns } from '../driver/binary-columns.js';
+import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.js';
+import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
+import type { TypedResult } from '../server-ids.js';
+
+const { messages, serialize } = protocol;
+
+type Message = Parameters<Parameters<InstanceType<typeof protocol.Parser>['parse']>[1]>[0];
+
+/** The result of an empty query, which has no command tag. */
+export const emptyResult: TypedResult = { tag: '', columns: [], types: [], rows: [] };
+
+/** Protocol messages that end in one ReadyForQuery. Without `limits`, all rows are kept. */
+export interface Query {
+  readonly messages: readonly Uint8Array[];
+  readonly limits: ReplyLimits | null;
+  readonly binaryColumns?: readonly boolean[];
+}
+
+export const queries = {
+  /** One or more statements without parameters, in the simple query protocol. */
+  script(text: string, limits: ReplyLimits | null = null): Query {
+    return { messages: [serialize.query(text), ...copyFailFor(text)], limits };
+  },
+
+  /** One statement in the extended query protocol. */
+  statement(
+    text: string,
+    values: readonly BoundValue[],
+    limits: ReplyLimits | null = null,
+    types: readonly number[] = [],
+    binaryColumns: readonly boolean[] = [],
+  ): Query {
+    const parse = serialize.parse({ text, types: [...types] });
+    const run = [bindMessage(values, binaryColumns), serialize.describe({ type: 'P' }), serialize.execute({})];
+    return { messages: [parse, ...run, ...copyFailFor(text), serialize.sync()], limits, binaryColumns };
+  },
+
+  describe(text: string, types: readonly number[]): Query {
+    const parse = serialize.parse({ text, types: [...types] });
+    return { messages: [parse, serialize.describe({ type: 'S' }), serialize.sync()], limits: null };
+  },
+};
+
+/** COPY ... FROM STDIN would wait forever for data, so CopyFail follows it. Other statements ignore that message. */
+function copyFailFor(text: string): Uint8Array[] {
+  return /copy/i.test(text) ? [serialize.copyFail('no data')] : [];
+}
+
+/** Collects the reply to one query. Values stay in PostgreSQL's text format. */
+export class Exchange implements BackendClient {
+  /** Null until the backend is ready for the next query. */
+  reply: BackendReply | null = null;
+  readonly #reader: ReplyReader;
+  readonly #results: TypedResult[] = [];
+  #parameterTypes: readonly number[] | null = null;
+  #columns: readonly string[] | null = null;
+  #types: readonly number[] = [];
+  #rows: Row[] = [];
+  #failure: SqlFailure | null = null;
+  #errorFields: ErrorFields = {};
+
+  constructor(
+    { limits, binaryColumns }: Query,
+    readonly captured: CaptureLog,
+  ) {
+    const parser = new protocol.Parser();
+    this.#reader = new ReplyReader(limits, (bytes) =>
+      parser.parse(withHexColumns(bytes, binaryColumns), (message) => this.#receive(message)),
+    );
+  }
+
+  onData(bytes: Uint8Array): void {
+    this.#reader.read(bytes);
+  }
+
+  onTransaction(event: TransactionEvent): void {
+    this.captured.onTransaction(event);
+  }
+
+  #receive(message: Message): void {
+    if (message instanceof messages.RowDescriptionMessage) {
+      this.#columns = message.fields.map((field) => field.name);
+      this.#types = message.fields.map((field) => field.dataTypeID);
+    } else if (message instanceof messages.DataRowMessage) {
+      this.#rows.push(message.fields);
+    } else if (message instanceof messages.CommandCompleteMessage) {
+      this.#results.push({ tag: message.text, columns: this.#columns ?? [], types: this.#types, rows: this.#rows });
+      this.#columns = null;
+      this.#types = [];
+      this.#rows = [];
+    } else if (message instanceof messages.DatabaseError) {
+      this.#recordError(message);
+    } else if (message instanceof messages.NoticeMessage) {
+      this.captured.onNotice(message);
+    } else if (message instanceof messages.ReadyForQueryMessage) {
+      this.#complete(message.status as TransactionStatus);
+    } else if (message instanceof messages.ParameterDescriptionMessage) {
+      this.#parameterTypes = message.dataTypeIDs;
+    } else if (message instanceof messages.ParameterStatusMessage) {
+      recordReportedSetting(this.#results, message.parameterName, message.parameterValue);
+    } else if (message.name === 'emptyQuery') {
+      this.#results.push(emptyResult);
+    }
+  }
+
+  #recordError(error: InstanceType<typeof messages.DatabaseError>): void {
+    if (this.#failure) return;
+    this.#errorFields = copyErrorFields(error);
+    this.#failure = {
+      code: error.code ?? 'XX000',
+      constraint: error.constraint ?? null,
+      message: error.message,
+      position: error.position === undefined ? null : Number(error.position),
+    };
+  }
+
+  #complete(status: TransactionStatus): void {
+    const results = this.#results;
+    if (this.#parameterTypes) results.push(describedResult(this.#parameterTypes, this.#columns, this.#types));
+    const { overflow } = this.#reader;
+    this.reply = { results, failure: this.#failure, errorFields: this.#errorFields, status, overflow };
+  }
+}

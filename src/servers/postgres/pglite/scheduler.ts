@@ -1,0 +1,182 @@
+import { assert, present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { Row, RowChange } from '../../../common/model/sql.js';
+import type { WaitError } from '../backends/process.js';
+import { toCallResult, transactionStates } from '../call-result.js';
+import { EngineRefusal, type ResumedStatement, type SessionResult } from '../database.js';
+import type { ReplyLimits } from '../reply-reader.js';
+import type { ServerIds } from '../server-ids.js';
+import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
+import type { BackendPool } from './backend-pool.js';
+import type { Connection } from './connection.js';
+import type { DatabaseState } from './database-state.js';
+import type { EmbeddedSession } from './embedded-session.js';
+import { queries } from './exchange.js';
+
+/** The final result of a statement that was blocked. It names its session by id, so it can cross threads. */
+export interface ResumedCall extends Omit<ResumedStatement, 'session'> {
+  readonly session: number;
+}
+
+export interface WorkerCallResult extends Omit<SessionResult, 'resumed'> {
+  readonly resumed: readonly ResumedCall[];
+}
+
+export interface SchedulerContext {
+  readonly admin: Connection;
+  readonly pool: BackendPool;
+  readonly ids: ServerIds;
+  readonly limits: ReplyLimits;
+  /** Records the rows that a session has committed, and converts them. */
+  onCommit(database: DatabaseState, captured: readonly Row[]): RowChange[];
+}
+
+/** The SQLSTATE of `currval()` in a session that has not called `nextval()`. */
+const undefinedCurrval = '55000';
+
+/**
+ * Decides which backend runs. A call runs until it finishes or waits. Then the backends that it woke up run, one at a
+ * time and in the order in which they first waited, until all are idle or wait again.
+ */
+export class Scheduler {
+  /** In the order in which they were opened. */
+  readonly sessions = new Map<number, EmbeddedSession>();
+  #lastBlockOrder = 0;
+
+  constructor(readonly context: SchedulerContext) {}
+
+  /** Whether a statement outside `session` could have to wait. */
+  hasLockHolders(session: EmbeddedSession | null = null): boolean {
+    for (const other of this.sessions.values()) {
+      if (other !== session && other.connection?.backend.holdsLocks) return true;
+    }
+    return false;
+  }
+
+  call(session: EmbeddedSession, call: SessionCall, now: Instant): WorkerCallResult {
+    assert(session.blocked === null, `the statement of ${session.name} is blocked`);
+    const connection = this.connect(session);
+    const transaction = transactionStates[connection.status];
+    const canWait = call.kind !== 'begin' && call.kind !== 'rollback' && call.kind !== 'raise';
+    connection.backend.setClock(now);
+    connection.send(sendCall(queries, call, this.context.limits), canWait && this.hasLockHolders(session));
+    if (!connection.backend.isWaiting) {
+      const result = this.#finish(session, call, hasErrorFields(call));
+      return { ...result, resumed: this.#resumeAll() };
+    }
+    session.blocked = { call, order: ++this.#lastBlockOrder, hasWaitedAgain: false };
+    // The deadlock check may have reordered a lock queue, which can end this wait too.
+    const ended = this.#resumeAll();
+    const own = ended.find((result) => result.session === session.id);
+    const resumed = ended.filter((result) => result !== own);
+    if (own) return { answer: own.answer, changes: own.changes, transaction: own.transaction, resumed };
+    return { answer: { kind: 'blocked', by: this.#findBlockers(connection) }, changes: [], transaction, resumed };
+  }
+
+  /** Raises `error` where the session's statement waits. If an EXCEPTION clause catches it, the statement goes on. */
+  cancel(session: EmbeddedSession, error: WaitError): ResumedCall[] {
+    return [...this.#resume(session, error), ...this.#resumeAll()];
+  }
+
+  close(session: EmbeddedSession): ResumedCall[] {
+    this.#disconnect(session);
+    this.sessions.delete(session.id);
+    return this.#resumeAll();
+  }
+
+  /** Ends every transaction and clears all session state. No blocked statement resumes. */
+  disconnectAll(): void {
+    // The newest waiter goes first, so that no lock is granted to a statement that is about to be canceled.
+    for (const session of [...this.#waiters().reverse(), ...this.sessions.values()]) {
+      this.#disconnect(session);
+      session.parkedSettings = null;
+    }
+  }
+
+  /** The names of the sessions whose backends have these pids, oldest first. */
+  namesOf(pids: readonly Row[]): string[] {
+    const wanted = new Set(pids.map(([pid]) => Number(pid)));
+    const sessions = [...this.sessions.values()].filter(({ connection }) => wanted.has(connection?.backend.pid ?? 0));
+    return [...new Set(sessions.map(({ name }) => name))];
+  }
+
+  /** @throws EngineRefusal if every backend belongs to a session that needs it. */
+  connect(session: EmbeddedSession): Connection {
+    if (session.connection) return session.connection;
+    const connection = this.context.pool.take() ?? this.#takeFromIdleSession();
+    if (!connection) throw new EngineRefusal('too-many', [session.name]);
+    session.attach(connection);
+    return connection;
+  }
+
+  #takeFromIdleSession(): Connection | null {
+    for (const session of this.sessions.values()) {
+      const settings = session.connection && session.readPortableState();
+      if (!settings) continue;
+      this.#disconnect(session);
+      session.parkedSettings = settings;
+      return this.context.pool.take();
+    }
+    return null;
+  }
+
+  #disconnect(session: EmbeddedSession): void {
+    if (session.connection) this.context.pool.release(session.connection);
+    session.connection = null;
+    session.blocked = null;
+  }
+
+  #waiters(): EmbeddedSession[] {
+    const waiters: EmbeddedSession[] = [];
+    for (const session of this.sessions.values()) if (session.blocked) waiters.push(session);
+    return waiters.sort((one, other) => (one.blocked?.order ?? 0) - (other.blocked?.order ?? 0));
+  }
+
+  #resumeAll(): ResumedCall[] {
+    const ended: ResumedCall[] = [];
+    for (;;) {
+      const next = this.#waiters().find(({ connection }) => connection?.backend.canResume);
+      if (!next) return ended;
+      ended.push(...this.#resume(next, null));
+    }
+  }
+
+  /** The result is empty if the statement waits again. */
+  #resume(session: EmbeddedSession, error: WaitError | null): ResumedCall[] {
+    const blocked = present(session.blocked, `waiting statement of ${session.name}`);
+    const { backend } = present(session.connection, 'connection');
+    backend.resume(error);
+    if (backend.isWaiting) {
+      blocked.hasWaitedAgain = true;
+      return [];
+    }
+    session.blocked = null;
+    return [{ session: session.id, ...this.#finish(session, blocked.call, error === null) }];
+  }
+
+  #findBlockers({ backend: { pid } }: Connection): string[] {
+    const { rows } = this.context.admin.runInternal(
+      `SELECT unnest(pg_blocking_pids(${pid}) || pg_safe_snapshot_blocking_pids(${pid}))`,
+    );
+    return this.namesOf(rows);
+  }
+
+  #finish(session: EmbeddedSession, call: SessionCall, withFields: boolean): Omit<ResumedStatement, 'session'> {
+    const { ids, limits, onCommit } = this.context;
+    const connection = present(session.connection, 'connection');
+    const reply = connection.takeReply();
+    const { failure, errorFields, results, status } = reply;
+    const captured = connection.captured.takeCommitted();
+    const changes = onCommit(session.database, captured);
+    // On a real server, reading the captured rows takes a transaction id, which `pg_current_snapshot()` can show.
+    if (captured.length > 0 && status === 'I' && this.hasLockHolders(session)) connection.backend.useTransactionId();
+    session.checkSettings(call.text, failure ? '' : (results.at(-1)?.tag ?? ''));
+    if (session.parkedSettings && failure?.code === undefinedCurrval && /currval|lastval/.test(failure.message))
+      throw new EngineRefusal('too-many', [session.name]);
+    return toCallResult(reply, changes, limits, {
+      isDriver: session.isDriver,
+      result: (result) => ids.renumberResult(result),
+      failure: (raised) => (session.isDriver && withFields ? { ...raised, fields: errorFields } : raised),
+    });
+  }
+}

@@ -1,0 +1,27 @@
+import { buildDefinitions } from '../../engine/world/databases.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { SqlTraits } from './server-state.js';
+
+/** Handler code is not SQL, so these match words anywhere. A false match only makes the search slower. */
+const sessionObservers = /\b(?:currval|lastval|pg_(?:locks|lock_status|\w*blocking_pids|backend_pid|stat_\w+))\b/i;
+const cachedSequence = /\bcache\s+(?!1\b)\d/i;
+const tableLock = /\b(?:lock|truncate)\s/i;
+
+export function findSqlTraits(scenario: Scenario): SqlTraits {
+  const queries = scenario.branches.flatMap(({ customInvariants }) => customInvariants.map(({ sql }) => sql));
+  const sql = [...listSqlByDatabase(scenario), ...queries].join('\n');
+  return { observesSessions: sessionObservers.test(sql) || cachedSequence.test(sql), locksTables: tableLock.test(sql) };
+}
+
+/** For each database: its definition, the code of its processes and the statements of its actors. */
+export function listSqlByDatabase(scenario: Scenario): string[] {
+  const { processes, actors, branches } = scenario;
+  const statements = branches.flatMap(({ steps }) => steps.filter((step) => step.action === 'sql'));
+  return (buildDefinitions(scenario, undefined) ?? []).map(([database, definition]) => {
+    const code = processes.filter((each) => each.database === database).map((each) => each.programOptions.code);
+    const steps = statements.filter(({ actor, session }) =>
+      actors.some(({ name, sessions }) => name === actor && sessions[session] === database),
+    );
+    return [definition, ...code, ...steps.map(({ statement }) => statement.text)].join('\n');
+  });
+}

@@ -1,0 +1,136 @@
+// What a statement may do besides what its reply shows. Every answer is conservative: a wrong "may" only costs time.
+
+import { functionNameAt, isDynamicSql, someCodeToken } from '../../../servers/postgres/sql/code.js';
+import type { Token } from '../../../servers/postgres/sql/lexer.js';
+import { settingAt } from '../../../servers/postgres/sql/setting-changes.js';
+import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
+
+export interface StatementEffects {
+  /** Whether it only reads, writes and locks rows, unless the database has functions. */
+  readonly isPlain: boolean;
+  /**
+   * Whether it may leave state that later replies depend on, and that the session's statements do not determine: a
+   * cursor, or anything that outlasts the transaction, such as a session lock.
+   */
+  readonly mayLeaveSessionState: boolean;
+  /** The custom settings that it sets for its transaction. Afterwards, each is empty rather than undefined. */
+  readonly localSettings: readonly string[];
+  /** Whether it may take a value from a sequence, unless the database has functions. */
+  readonly mayUseCounter: boolean;
+  readonly mayLockRows: boolean;
+  /** Whether it writes nothing, or only values that it contains. Other writes depend on when they ran. */
+  readonly hasFixedWrites: boolean;
+  readonly setsSavepoint: boolean;
+  /** Whether PostgreSQL may reject it after the transaction's first query. */
+  readonly maySetModes: boolean;
+}
+
+const dataKeywords = ['select', 'with', 'values', 'table', 'insert', 'update', 'delete', 'merge'];
+const sessionKeywords = ['declare', 'prepare', 'execute', 'deallocate', 'listen', 'discard', 'load'];
+
+const cache = new Map<string, StatementEffects>();
+const maxCacheEntries = 1000;
+
+/** Also works for a database definition, whose function bodies it inspects. */
+export function effectsOf(text: string): StatementEffects {
+  if (cache.size === maxCacheEntries) cache.clear();
+  const effects = cache.get(text) ?? analyze(text);
+  cache.set(text, effects);
+  return effects;
+}
+
+function analyze(text: string): StatementEffects {
+  const first = splitStatements(text)[0]?.tokens.find((token) => !isOperator(token, '('));
+  const hasWord = (...words: string[]) => someCodeToken(text, (tokens, at) => isWord(tokens[at], ...words));
+  const calls = (name: RegExp) => someCodeToken(text, (tokens, at) => name.test(functionNameAt(tokens, at)));
+  const runsCode = isWord(first, 'do', 'call', 'execute', 'fetch', 'move', 'explain');
+  const localSettings = new Set<string>();
+  someCodeToken(text, (tokens, at) => {
+    const name = localSettingAt(tokens, at);
+    if (name?.includes('.')) localSettings.add(name);
+    return false;
+  });
+  const mayLeaveSessionState = someCodeToken(text, leavesSessionState);
+  const computesRows = hasWord('update', 'delete', 'merge') || (hasWord('insert') && hasWord('select', 'table'));
+  return {
+    isPlain: isWord(first, ...dataKeywords) && !mayLeaveSessionState && !calls(/^(?:set_config|pg_notify)$/),
+    mayLeaveSessionState,
+    localSettings: [...localSettings],
+    mayUseCounter: runsCode || hasWord('insert', 'merge', 'default') || calls(/^(?:nextval|setval)$|uuid/),
+    mayLockRows: runsCode || hasWord('update', 'delete', 'merge', 'share') || !isLoneInsertOrLock(text),
+    hasFixedWrites: !runsCode && (!computesRows || isWord(first, 'select')),
+    setsSavepoint: isWord(first, 'savepoint'),
+    maySetModes: isWord(first, 'begin', 'start', 'set', 'reset') || calls(/^set_config$/),
+  };
+}
+
+/** Whether the statement reads no rows before its wait: an INSERT without a query, a LOCK or an advisory lock. */
+function isLoneInsertOrLock(text: string): boolean {
+  const tokens = splitStatements(text)[0]?.tokens ?? [];
+  if (tokens.some((token) => isWord(token, 'from'))) return false;
+  return isWord(tokens[0], 'insert', 'lock') || functionNameAt(tokens, 1).startsWith('pg_advisory');
+}
+
+function leavesSessionState(tokens: readonly Token[], at: number, isBody: boolean): boolean {
+  if (isBody && (isDynamicSql(tokens, at) || isWord(tokens[at], 'open', 'prepare'))) return true;
+  if (!isBody && at === 0 && isWord(tokens[at], ...sessionKeywords)) return true;
+  const called = functionNameAt(tokens, at);
+  if (/^pg_(?:try_)?advisory_(?:un)?lock|^setseed$/.test(called)) return true;
+  if (called === 'set_config') return localSettingAt(tokens, at) === null;
+  if (settingAt(tokens, at) < 0) return false;
+  // A function's SET clause ends with the call. In a body, SET TRANSACTION follows a COMMIT that no reply shows.
+  if (!isBody && at > 0) return isOperator(tokens[at + 2], '.');
+  return !isWord(tokens[at + 1], 'local', 'constraints') && (isBody || !isWord(tokens[at + 1], 'transaction'));
+}
+
+/** The name in `SET LOCAL name` or `set_config('name', ..., true)`, if one starts at `at`. */
+function localSettingAt(tokens: readonly Token[], at: number): string | null {
+  if (settingAt(tokens, at) === at + 2 && isWord(tokens[at + 1], 'local')) {
+    const end = tokens.findIndex((token, index) => index > at && (isWord(token, 'to') || isOperator(token, '=')));
+    const parts = tokens.slice(at + 2, end < 0 ? at + 3 : end);
+    return parts.map(({ value }) => value.toLowerCase()).join('');
+  }
+  const name = tokens[at + 2];
+  if (functionNameAt(tokens, at) !== 'set_config' || name?.kind !== 'string') return null;
+  let depth = 0;
+  const closing = tokens.findIndex((token, index) => {
+    if (index > at && isOperator(token, '(')) depth++;
+    return index > at && isOperator(token, ')') && --depth === 0;
+  });
+  const isLocal = isWord(tokens[closing - 1], 'true') && isOperator(tokens[closing - 2], ',');
+  return isLocal && isOperator(tokens[at + 3], ',') ? name.value.toLowerCase() : null;
+}
+
+/** Whether a definition has functions or rules, which can write or lock without the calling statement showing it. */
+export function definesCode(definition: string): boolean {
+  return splitStatements(definition).some(
+    ({ tokens }) =>
+      isWord(tokens[0], 'do') || tokens.slice(1, 4).some((token) => isWord(token, 'function', 'procedure', 'rule')),
+  );
+}
+
+/** The words of a statement that consists only of keywords and commas; empty for any other statement. */
+function keywordsOf(text: string): string {
+  const [statement, second] = splitStatements(text);
+  if (!statement || second || statement.tokens.some((token) => token.kind !== 'word' && token.text !== ',')) return '';
+  return statement.tokens.map(({ value }) => value).join(' ');
+}
+
+const mode =
+  '(?:isolation level (?:serializable|repeatable read|read (?:un)?committed)|read (?:only|write)|(?:not )?deferrable)';
+const modes = `${mode}(?:(?: ,)? ${mode})*`;
+
+/** The statements whose reply is known without PostgreSQL if the transaction has done nothing, by command tag. */
+const emptyTransactionCommands = Object.entries({
+  BEGIN: new RegExp(`^begin(?: work| transaction)?(?: ${modes})?$`),
+  'START TRANSACTION': new RegExp(`^start transaction(?: ${modes})?$`),
+  SET: new RegExp(`^set transaction ${modes}$`),
+  COMMIT: /^(?:commit|end)(?: work| transaction)?$/,
+  ROLLBACK: /^(?:rollback|abort)(?: work| transaction)?$/,
+});
+
+/** The command tag of a valid BEGIN, SET TRANSACTION, COMMIT or ROLLBACK; null for any other statement. */
+export function transactionCommandOf(text: string): string | null {
+  const keywords = keywordsOf(text);
+  return emptyTransactionCommands.find(([, pattern]) => pattern.test(keywords))?.[0] ?? null;
+}
