@@ -203,6 +203,25 @@ export interface SessionFacts {
   readonly mayHaveSessionState: boolean;
 }
 
+/** `Named` is how a session is referred to: by its object, or by its id between threads. */
+export interface Inspection<Named = Session> {
+  /** In the order of the request. */
+  readonly sessions: readonly SessionFacts[];
+  /** PostgreSQL's record of the SERIALIZABLE transactions that can still affect one another; null if there are none. */
+  readonly serializable: {
+    /** `id` is equal for the same transaction in two reads. `session` is null once the transaction has committed. */
+    readonly transactions: readonly { readonly id: string; readonly session: Named | null }[];
+    /** Their conflicts and their order. It refers to the list by index, and has no real id. */
+    readonly description: string;
+  } | null;
+}
+
+export interface InspectedSession<Named = Session> {
+  readonly session: Named;
+  /** Whether to run the query behind {@link SessionFacts.mayHaveSessionState}. */
+  readonly asksForState: boolean;
+}
+
 /** A PostgreSQL server that serves many scenarios, one after another. */
 export interface DatabaseServer {
   /** @throws DefinitionFailed if the definition is rejected. The partly created database stays until the next reset. */
@@ -211,8 +230,13 @@ export interface DatabaseServer {
   createReplica(name: string, primary: string): Promise<Replica>;
   /** Sets the time of the next statements. As in PostgreSQL, `now()` stays the time of the transaction's start. */
   setClock(now: Instant): void;
-  /** Does not change the session. `asksForSessionState` costs a query. */
-  inspect(session: Session, asksForSessionState: boolean): Promise<SessionFacts>;
+  /**
+   * Says whether the next statements may wait for a lock, which is the default. If not, the embedded engine saves the
+   * cost of preparing for it, and a wait is an {@link EngineBroken}.
+   */
+  allowWaits?(isAllowed: boolean): void;
+  /** Takes no snapshot, and changes no session. */
+  inspect(sessions: readonly InspectedSession[]): Promise<Inspection>;
   save(): Promise<SavedState>;
   /** Rolls back every open transaction, clears all session state, and restores a state from {@link save}. */
   restore(state: SavedState): Promise<void>;

@@ -61,17 +61,14 @@ export const compoundStatements = (id: number, other: number): string[] => [
   `SELECT add_totals(${id}, ${other})`,
   `SELECT try_marks(${id})`,
   `CALL write_notes(${id})`,
+  'DO $$ BEGIN LOCK TABLE marks IN EXCLUSIVE MODE; INSERT INTO marks SELECT count(*) + 10 FROM marks; END $$',
 ];
-
-/** Not for random schedules: it misses the weak table locks that parking drops, as docs/postgresql.md says. */
-const lockInBlock =
-  'DO $$ BEGIN LOCK TABLE marks IN EXCLUSIVE MODE; INSERT INTO marks SELECT count(*) + 10 FROM marks; END $$';
 
 const add = (id: number) => `UPDATE totals SET n = n + 1 WHERE id = ${id}`;
 
 /** Schedules in which a statement waits, and which the embedded engine must run to the end. */
 export const compoundWaits: readonly (readonly [what: string, steps: readonly string[]])[] = [
-  ...[...compoundStatements(1, 2), lockInBlock].flatMap((text) => [
+  ...compoundStatements(1, 2).flatMap((text) => [
     [`after a commit: ${text}`, ['0 BEGIN', `0 ${text}`, `1 ${text}`, '0 COMMIT']] as const,
     [`after a rollback: ${text}`, ['0 BEGIN', `0 ${text}`, '1 BEGIN', `1 ${text}`, '0 ROLLBACK']] as const,
   ]),

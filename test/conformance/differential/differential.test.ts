@@ -53,17 +53,16 @@ describe('the embedded engine and a server give the same replies', () => {
     const property = fc.asyncProperty(schedules, async (schedule) => {
       const found = await compare(schedule, players.ours, players.real, tally);
       if (tally.schedules % 500 === 0) process.stderr.write(`${tally.schedules} of ${count} schedules\n`);
+      if (found && !difference) process.stderr.write(`Shrinking this difference:\n${found}\n`);
       difference = found ?? difference;
       return found === null;
     });
     const { failed, counterexample } = await fc.check(property, { numRuns: count, seed });
     const steps = counterexample?.[0].map(({ session, text }) => `${session} ${text}`);
-    const { refused, ...counts } = tally;
-    console.log(JSON.stringify({ seed, ...counts, refused: Object.fromEntries(refused) }));
+    console.log(JSON.stringify({ seed, ...tally }));
     expect({ failed, difference, steps, seed }).toEqual({ failed: false, difference: null, steps: undefined, seed });
-    // The test would prove nothing if no statement waited, or if the engine rejected most schedules.
-    const refusals = [...refused.values()].reduce((sum, each) => sum + each, 0);
+    // The test would prove nothing if no statement waited, or if chance decided most schedules.
     expect(tally.blocked).toBeGreaterThanOrEqual(Math.floor(count / 10));
-    expect(refusals + tally.leftOpen).toBeLessThan(Math.max(count / 10, 5));
+    expect(tally.leftOpen).toBeLessThan(Math.max(count / 10, 5));
   });
 });

@@ -1,12 +1,11 @@
 import { present } from '../../../src/common/base/assert.js';
 import type { RowChange } from '../../../src/common/model/sql.js';
-import {
-  type Database,
-  type DatabaseServer,
-  EngineRefusal,
-  type ResumedStatement,
-  type Session,
-  type SessionResult,
+import type {
+  Database,
+  DatabaseServer,
+  ResumedStatement,
+  Session,
+  SessionResult,
 } from '../../../src/servers/postgres/database.js';
 import type { Schedule } from './schedule.js';
 import { begin, schema } from './schema.js';
@@ -14,8 +13,8 @@ import { begin, schema } from './schema.js';
 /** The result of a schedule on one engine: a line for each statement, then the rows. */
 export interface Played {
   readonly lines: readonly string[];
-  /** The line at which the engine refused to continue; null if it finished. */
-  readonly refused: { readonly line: number; readonly why: string } | null;
+  /** Why the engine did not finish, a refusal included. */
+  readonly failure: string | null;
   /**
    * The first line at which several statements could resume at once, in an order that PostgreSQL does not define;
    * Infinity if there is none.
@@ -30,6 +29,8 @@ const schedulesPerDatabase = 1000;
 
 /** A session is identified by its index. Blocking sessions are listed in this order. */
 const sessionNames = ['S0', 'S1', 'S2'];
+
+const unlockAll = 'SELECT pg_advisory_unlock_all()';
 
 /** A database and its sessions. */
 interface Stage {
@@ -48,6 +49,7 @@ export class Player {
 
   async play(schedule: Schedule): Promise<Played> {
     const { database, sessions: all } = await this.#begin(schedule);
+    const takesSessionLocks = schedule.some(({ text }) => text.includes('advisory_lock'));
     const sessions = new Set<Session>();
     const blocked = new Map<Session, readonly string[]>();
     const lastSent = new Map<Session, string>();
@@ -60,10 +62,7 @@ export class Player {
     };
     const note = (session: Session, text: string, { answer, changes, transaction, resumed }: SessionResult) => {
       lastSent.set(session, text);
-      const reaches = (from: string): boolean =>
-        from === session.name || [...blocked].some(([{ name }, by]) => name === from && by.some(reaches));
-      if ([...blocked.keys()].filter(({ name }) => name !== session.name && reaches(name)).length > 1)
-        open = Math.min(open, lines.length);
+      if (countWaitersBehind(session.name, blocked) > 1) open = Math.min(open, lines.length);
       if (answer.kind === 'blocked') blocked.set(session, answer.by);
       for (const each of resumed) blocked.delete(each.session);
       lines.push(
@@ -80,21 +79,19 @@ export class Player {
         if (!blocked.has(session)) note(session, text, await session.execute(text));
       }
       // A session that is still blocked at the end resumes after the others have ended.
-      for (let round = 0; round < sessions.size; round++) {
+      for (let round = 0; round <= sessions.size; round++) {
         for (const session of sessions) {
           if (!blocked.has(session)) note(session, 'COMMIT', await session.commit());
+          if (!blocked.has(session) && takesSessionLocks) note(session, unlockAll, await session.execute(unlockAll));
         }
       }
       for (const { table, rows } of await database.tables()) lines.push(`${table}: ${JSON.stringify(rows)}`);
     } catch (error) {
       // The open transactions cannot be finished now, so the next schedule gets a new database.
       this.#stage = null;
-      if (!(error instanceof EngineRefusal)) {
-        return { lines: [...lines, `${(error as Error).stack}`], refused: null, open };
-      }
-      return { lines, refused: { line: lines.length, why: error.reason }, open };
+      return { lines, failure: `${(error as Error).stack}`, open };
     }
-    return { lines, refused: null, open };
+    return { lines, failure: null, open };
   }
 
   /** A database with its initial rows, and its sessions, which all schedules reuse. */
@@ -113,6 +110,15 @@ export class Player {
     this.#written = schedule.map(({ text }) => text).join('\n');
     return this.#stage;
   }
+}
+
+/** The number of other sessions that wait for `name`, directly or in a chain. */
+function countWaitersBehind(name: string, blocked: ReadonlyMap<Session, readonly string[]>): number {
+  const reached = new Set([name]);
+  for (const blocker of reached) {
+    for (const [waiter, by] of blocked) if (by.includes(blocker)) reached.add(waiter.name);
+  }
+  return reached.size - 1;
 }
 
 function shown(

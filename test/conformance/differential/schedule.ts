@@ -1,5 +1,17 @@
 import fc from 'fast-check';
 import { compoundStatements } from './compound.js';
+import {
+  deferrals,
+  jobs,
+  markers,
+  others,
+  relays,
+  rows,
+  savepoints,
+  sessionLocks,
+  skews,
+  takers,
+} from './statements.js';
 
 /** One statement of one session. */
 export interface Step {
@@ -10,291 +22,81 @@ export interface Step {
 
 export type Schedule = readonly Step[];
 
-/** Draws the first of `values` more often than all others, so that sessions collide on it. */
-const mostly = (...values: [string, ...string[]]) =>
-  fc.oneof({ weight: 3, arbitrary: fc.constant(values[0]) }, { weight: 1, arbitrary: fc.constantFrom(...values) });
+/** The statements of each session, in order. */
+export type Workload = readonly (readonly string[])[];
 
-const event = mostly('e3', 'e1', 'e2');
-const product = mostly('p1', 'p2', 'p3');
-const row = mostly('o1', 'o2', 'o5');
-const number = fc.constantFrom(1, 2, 3);
-const savepoint = fc.constantFrom('a', 'b');
-const strength = fc.constantFrom('UPDATE', 'NO KEY UPDATE', 'SHARE', 'KEY SHARE');
-const waitPolicy = fc.constantFrom('', '', '', ' NOWAIT', ' SKIP LOCKED');
+const repeatableRead = 'BEGIN ISOLATION LEVEL REPEATABLE READ';
+const serializable = 'BEGIN ISOLATION LEVEL SERIALIZABLE';
+const readOnly = [`${serializable} READ ONLY`, `${serializable} READ ONLY DEFERRABLE`];
 
-/** A text with random parts. */
-function form(weight: number, write: (...parts: never[]) => string, ...parts: fc.Arbitrary<unknown>[]) {
-  return {
-    weight,
-    arbitrary:
-      parts.length === 0 ? fc.constant(write()) : fc.tuple(...parts).map((drawn) => write(...(drawn as never[]))),
-  };
+/** The BEGIN statements that the transactions of one workload choose from. */
+const anyLevels = fc.constantFrom(
+  ['BEGIN'],
+  ['BEGIN'],
+  [repeatableRead],
+  [serializable],
+  ['BEGIN', 'BEGIN ISOLATION LEVEL READ UNCOMMITTED', repeatableRead, serializable, serializable, ...readOnly],
+);
+const mostlySerializable = fc.constantFrom([serializable], [...Array(6).fill(serializable), ...readOnly, 'BEGIN']);
+
+/** An index into a list that is drawn once for the whole workload. */
+const choice = fc.nat({ max: 1259 });
+
+/** A transaction, or a statement outside one. */
+const unit = fc.record({
+  begin: fc.oneof({ weight: 9, arbitrary: choice }, { weight: 2, arbitrary: fc.constant(null) }),
+  body: fc.array(fc.oneof({ weight: 8, arbitrary: choice }, { weight: 1, arbitrary: fc.oneof(...savepoints) }), {
+    minLength: 1,
+    maxLength: 4,
+    size: 'max',
+  }),
+  end: fc.constantFrom('COMMIT', 'COMMIT', 'COMMIT', 'ROLLBACK'),
+});
+
+/** Two or three sessions. They have few statements to choose from, so that they collide. */
+function workloadsOf(statement: fc.Arbitrary<string>, levels: fc.Arbitrary<readonly string[]> = anyLevels) {
+  const twoOrThree = { minLength: 2, maxLength: 3, size: 'max' } as const;
+  const pool = fc.array(statement, { minLength: 1, maxLength: 5, size: 'max' });
+  const sessions = fc.array(fc.array(unit, twoOrThree), twoOrThree);
+  return fc.tuple(pool, levels, sessions).map(([statements, begins, drawn]): Workload => {
+    const pick = (texts: readonly string[], index: number) => texts[index % texts.length] ?? '';
+    return drawn.map((units) =>
+      units.flatMap(({ begin, body, end }) => {
+        const texts = body.map((each) => (typeof each === 'number' ? pick(statements, each) : each));
+        return begin === null ? texts.slice(0, 1) : [pick(begins, begin), ...texts, end];
+      }),
+    );
+  });
 }
 
-const savepoints = [
-  form(4, (name: string) => `SAVEPOINT ${name}`, savepoint),
-  form(1, (name: string) => `ROLLBACK TO ${name}`, savepoint),
-  form(1, (name: string) => `RELEASE ${name}`, savepoint),
+/** The workloads that need no function or trigger. Most use only a few tables. */
+const plainGroups = [
+  ...[markers, rows, relays, jobs, takers, deferrals].map((forms) => workloadsOf(fc.oneof(...forms))),
+  workloadsOf(fc.oneof(...skews), mostlySerializable),
+  workloadsOf(fc.oneof(...sessionLocks, ...takers)),
+  workloadsOf(fc.oneof(...markers, ...rows, ...relays, ...others)),
 ];
+const compoundGroup = workloadsOf(fc.constantFrom(...compoundStatements(1, 2), ...compoundStatements(2, 1)));
 
-const markers = [
-  form(4, (id: string) => `INSERT INTO inbox VALUES ('${id}') ON CONFLICT DO NOTHING RETURNING event_id`, event),
-  form(2, (id: string) => `INSERT INTO inbox VALUES ('${id}')`, event),
-  form(
-    3,
-    (one: string, two: string, three: string, end: string) =>
-      `INSERT INTO inbox VALUES ('${one}'), ('${two}'), ('${three}')${end}`,
-    ...[event, event, event, fc.constantFrom('', ' ON CONFLICT DO NOTHING RETURNING event_id')],
-  ),
-  form(
-    2,
-    (id: string) => `INSERT INTO inbox SELECT '${id}' WHERE NOT EXISTS (SELECT FROM inbox WHERE event_id = '${id}')`,
-    event,
-  ),
-  form(
-    2,
-    (id: string, rest: string) =>
-      `WITH fresh AS (INSERT INTO inbox VALUES ('${id}') ON CONFLICT DO NOTHING RETURNING event_id) ${rest} FROM fresh`,
-    event,
-    fc.constantFrom('SELECT count(*)', "INSERT INTO history_events SELECT event_id, 't', 'open', 'done', now()"),
-  ),
-  form(2, (id: string) => `DELETE FROM inbox WHERE event_id = '${id}'`, event),
-  form(
-    3,
-    (id: string, to: string) => `INSERT INTO history_events VALUES ('${id}', 't', 'open', '${to}', now())`,
-    event,
-    fc.constantFrom('done', 'closed'),
-  ),
-  form(1, (id: string) => `DELETE FROM history_events WHERE event_id = '${id}' RETURNING to_status`, event),
-  form(1, (id: string) => `UPDATE history_events SET to_status = to_status || '!' WHERE event_id = '${id}'`, event),
-  form(
-    2,
-    (id: string) => `INSERT INTO processed_events VALUES ('${id}', now()) ON CONFLICT (event_id) DO NOTHING`,
-    event,
-  ),
-  form(
-    2,
-    (id: string, condition: string) =>
-      `INSERT INTO processed_events AS p VALUES ('${id}', NULL) ON CONFLICT (event_id)
-         DO UPDATE SET processed_at = NULL${condition} RETURNING p.processed_at`,
-    event,
-    fc.constantFrom('', ' WHERE p.processed_at IS NOT NULL'),
-  ),
-  form(2, (id: string) => `INSERT INTO leases VALUES ('${id}', 'me')`, fc.constantFrom('l1', 'l2')),
-  form(
-    1,
-    (id: string) => `UPDATE leases SET gone = true WHERE name = '${id}' AND NOT gone`,
-    fc.constantFrom('l1', 'l2'),
-  ),
-];
-
-const rows = [
-  form(
-    3,
-    (id: string, more: number) =>
-      `UPDATE inventory SET reserved = reserved + ${more} WHERE product_id = '${id}' RETURNING reserved`,
-    product,
-    number,
-  ),
-  form(
-    2,
-    (id: string, below: number) =>
-      `UPDATE inventory SET reserved = reserved + 1 WHERE product_id = '${id}' AND reserved < ${below}`,
-    product,
-    number,
-  ),
-  form(1, (id: string) => `DELETE FROM inventory WHERE product_id = '${id}'`, product),
-  form(
-    3,
-    (how: string, order: string, count: number) =>
-      `${how} WHERE product_id IN (SELECT product_id FROM inventory WHERE reserved < 9 ORDER BY ${order} LIMIT ${count})`,
-    ...[
-      fc.constantFrom('UPDATE inventory SET reserved = reserved + 1', 'DELETE FROM inventory'),
-      fc.constantFrom('reserved, product_id', 'product_id DESC'),
-      number,
-    ],
-  ),
-  form(
-    1,
-    (id: string) =>
-      `UPDATE inventory SET reserved = (SELECT max(reserved) + 1 FROM inventory) WHERE product_id = '${id}'`,
-    product,
-  ),
-  form(
-    2,
-    (id: string) =>
-      `INSERT INTO inventory VALUES ('${id}', 1) ON CONFLICT (product_id) DO UPDATE SET reserved = inventory.reserved + 1`,
-    product,
-  ),
-  form(
-    3,
-    (id: string, how: string, wait: string) =>
-      `SELECT reserved FROM inventory WHERE product_id = '${id}' FOR ${how}${wait}`,
-    product,
-    strength,
-    waitPolicy,
-  ),
-  form(
-    3,
-    (order: string, count: number, how: string, wait: string) =>
-      `SELECT product_id, reserved FROM inventory WHERE reserved < 9 ORDER BY ${order} LIMIT ${count} FOR ${how}${wait}`,
-    fc.constantFrom('reserved, product_id', 'reserved DESC, product_id', 'product_id DESC'),
-    number,
-    strength,
-    waitPolicy,
-  ),
-  form(
-    1,
-    (id: string, how: string, wait: string) => `SELECT event_id FROM inbox WHERE event_id = '${id}' FOR ${how}${wait}`,
-    event,
-    strength,
-    waitPolicy,
-  ),
-  form(
-    1,
-    (from: string, to: string) => `UPDATE inventory SET product_id = '${to}' WHERE product_id = '${from}'`,
-    product,
-    product,
-  ),
-];
-
-const relays = [
-  form(
-    2,
-    (id: string) => `INSERT INTO outbox (event_id, ticket_id, payload) VALUES ('${id}', 't', '{}') RETURNING seq`,
-    row,
-  ),
-  form(
-    2,
-    (one: string, two: string, end: string) =>
-      `INSERT INTO outbox (event_id, ticket_id, payload) VALUES ('${one}', 't', '{}'), ('${two}', 't', '{}')${end}`,
-    ...[row, row, fc.constantFrom('', ' ON CONFLICT DO NOTHING RETURNING seq')],
-  ),
-  form(
-    2,
-    (how: string) =>
-      `UPDATE outbox SET published_at = now()
-       WHERE event_id = (SELECT event_id FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 1${how}) RETURNING seq`,
-    fc.constantFrom('', ' FOR UPDATE SKIP LOCKED'),
-  ),
-  form(
-    3,
-    (count: number, wait: string) =>
-      `SELECT seq, event_id FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT ${count} FOR UPDATE${wait}`,
-    number,
-    waitPolicy,
-  ),
-  form(
-    2,
-    (id: string) => `UPDATE outbox SET published_at = now() WHERE event_id = '${id}' AND published_at IS NULL`,
-    row,
-  ),
-  form(1, () => 'UPDATE outbox SET published_at = now() WHERE published_at IS NULL RETURNING event_id'),
-  form(1, (id: string) => `DELETE FROM outbox WHERE event_id = '${id}'`, row),
-];
-
-const job = mostly('1', '2', '10');
-const jobs = [
-  form(3, (id: string) => `UPDATE jobs SET tries = tries + 1 WHERE id = ${id}`, job),
-  form(1, (id: string) => `DELETE FROM jobs WHERE id = ${id}`, job),
-  form(
-    4,
-    (below: number, order: string, count: number) =>
-      `SELECT id, tries AS n FROM jobs WHERE tries < ${below} ORDER BY ${order} LIMIT ${count} FOR UPDATE`,
-    number,
-    fc.constantFrom('id', 'n, id', '2 DESC, 1', 'tries * 2, id'),
-    number,
-  ),
-  form(2, () => 'UPDATE jobs SET tries = tries + 1 WHERE code = (SELECT min(code) FROM jobs WHERE tries = 0)'),
-];
-
-const others = [
-  form(1, () => 'SELECT * FROM inbox ORDER BY 1'),
-  form(1, () => 'SELECT * FROM inventory ORDER BY 1'),
-  form(1, () => 'SELECT seq, event_id, published_at FROM outbox ORDER BY seq'),
-  form(
-    2,
-    (table: string, mode: string) => `LOCK TABLE ${table} IN ${mode} MODE`,
-    fc.constantFrom('inbox', 'inventory'),
-    fc.constantFrom('SHARE', 'ROW EXCLUSIVE', 'SHARE ROW EXCLUSIVE', 'EXCLUSIVE', 'ACCESS EXCLUSIVE'),
-  ),
-  form(1, (key: number) => `SELECT pg_advisory_xact_lock(${key})`, number),
-  form(1, (key: number) => `SELECT pg_try_advisory_xact_lock(${key})`, number),
-];
-
-/** Each of these takes one of a few locks and keeps it, so that sessions deadlock. */
-const takers = [
-  form(
-    3,
-    (id: string) => `UPDATE inventory SET reserved = reserved + 1 WHERE product_id = '${id}'`,
-    fc.constantFrom('p1', 'p2'),
-  ),
-  form(1, (id: string) => `DELETE FROM inventory WHERE product_id = '${id}'`, fc.constantFrom('p1', 'p2')),
-  form(2, (id: string) => `INSERT INTO inbox VALUES ('${id}') ON CONFLICT DO NOTHING`, fc.constantFrom('e3', 'e4')),
-  form(1, (key: number) => `SELECT pg_advisory_xact_lock(hashtext('${key}'))`, fc.constantFrom(1, 2)),
-];
-
-/** A statement as its index among the statements of a schedule. */
-const choice = fc.nat({ max: 59 });
-
-/** The work of one session: a transaction, or a statement outside one. */
-const unit: fc.Arbitrary<readonly (string | number)[]> = fc.oneof(
-  {
-    weight: 9,
-    arbitrary: fc
-      .tuple(
-        fc.array(fc.oneof({ weight: 8, arbitrary: choice }, { weight: 1, arbitrary: fc.oneof(...savepoints) }), {
-          minLength: 1,
-          maxLength: 4,
-          size: 'max',
-        }),
-        fc.constantFrom('COMMIT', 'COMMIT', 'COMMIT', 'ROLLBACK'),
-      )
-      .map(([statements, end]) => ['BEGIN', ...statements, end]),
-  },
-  { weight: 2, arbitrary: choice.map((each) => [each]) },
-);
+export const plainWorkloads: fc.Arbitrary<Workload> = fc.noBias(fc.oneof(...plainGroups));
+export const workloads: fc.Arbitrary<Workload> = fc.noBias(fc.oneof(...plainGroups, compoundGroup));
 
 const fewestSteps = 3;
-const mostSteps = 14;
+const mostSteps = 18;
+const turnsOf = (minLength: number) => fc.array(fc.nat({ max: 5 }), { minLength, maxLength: mostSteps, size: 'max' });
 
-/** The session of each turn, for up to 14 turns. */
-const turns = (minLength: number) => fc.array(fc.nat({ max: 2 }), { minLength, maxLength: mostSteps, size: 'max' });
+/** Which session runs next, for each turn. */
+export const turns = fc.noBias(fc.oneof(turnsOf(fewestSteps), turnsOf(mostSteps)));
 
-/**
- * 3 to 14 interleaved statements of two or three sessions. A schedule has few statements to choose from, so that its
- * sessions collide.
- */
-const schedulesOf = (statement: fc.Arbitrary<string>): fc.Arbitrary<Schedule> =>
-  fc
-    .tuple(
-      fc.array(statement, { minLength: 1, maxLength: 5, size: 'max' }),
-      fc.array(fc.array(unit, { minLength: 2, maxLength: 3, size: 'max' }), {
-        minLength: 2,
-        maxLength: 3,
-        size: 'max',
-      }),
-      fc.oneof(turns(fewestSteps), turns(mostSteps)),
-    )
-    .map(([statements, units, order]) => {
-      const left = units.map((each) => each.flat());
-      return order.flatMap((turn) => {
-        const session = turn % left.length;
-        const next = left[session]?.shift();
-        const text = typeof next === 'number' ? statements[next % statements.length] : next;
-        return text === undefined ? [] : [{ session, text }];
-      });
-    });
+export function interleave(workload: Workload, order: readonly number[]): Schedule {
+  const left = workload.map((statements) => [...statements]);
+  return order.flatMap((turn) => {
+    const session = turn % left.length;
+    const text = left[session]?.shift();
+    return text === undefined ? [] : [{ session, text }];
+  });
+}
 
-/** Most schedules use only a few tables. */
-export const schedules: fc.Arbitrary<Schedule> = fc.noBias(
-  fc.oneof(
-    schedulesOf(fc.oneof(...markers)),
-    schedulesOf(fc.oneof(...rows)),
-    schedulesOf(fc.oneof(...relays)),
-    schedulesOf(fc.oneof(...jobs)),
-    schedulesOf(fc.oneof(...takers)),
-    schedulesOf(fc.constantFrom(...compoundStatements(1, 2), ...compoundStatements(2, 1))),
-    schedulesOf(fc.oneof(...markers, ...rows, ...relays, ...others)),
-  ),
-);
+export const schedules: fc.Arbitrary<Schedule> = fc
+  .tuple(workloads, turns)
+  .map(([workload, order]) => interleave(workload, order));

@@ -1,7 +1,7 @@
 import { compoundSchema } from './compound.js';
 
-/** The tables of both seeds in which sessions collide, and a partial unique index. */
-export const schema = `
+/** The tables of both seeds in which sessions collide, a partial unique index, and deferred constraints. */
+export const plainSchema = `
 CREATE TABLE inbox (event_id text PRIMARY KEY);
 CREATE TABLE history_events (
   event_id text PRIMARY KEY REFERENCES inbox (event_id), ticket_id text NOT NULL, from_status text NOT NULL,
@@ -16,7 +16,13 @@ CREATE TABLE inventory (product_id text PRIMARY KEY, reserved int NOT NULL);
 CREATE TABLE jobs (id int PRIMARY KEY, tries int NOT NULL, code char(3) NOT NULL);
 CREATE TABLE leases (name text NOT NULL, owner text NOT NULL, gone boolean NOT NULL DEFAULT false);
 CREATE UNIQUE INDEX one_lease ON leases (name) WHERE NOT gone;
-${compoundSchema}`;
+CREATE TABLE shows (id int PRIMARY KEY);
+CREATE TABLE seats (
+  seat int UNIQUE DEFERRABLE INITIALLY DEFERRED, show int REFERENCES shows DEFERRABLE INITIALLY DEFERRED
+);
+`;
+
+export const schema = `${plainSchema}${compoundSchema}`;
 
 /** The groups of tables that must be truncated together, each with the SQL that restores its initial rows. */
 const groups: readonly (readonly [tables: readonly string[], fill: readonly string[]])[] = [
@@ -43,6 +49,10 @@ const groups: readonly (readonly [tables: readonly string[], fill: readonly stri
     ['INSERT INTO totals VALUES (1, 0), (2, 0)', 'INSERT INTO notes VALUES (1, 0), (2, 0)'],
   ],
   [['leases'], ["INSERT INTO leases VALUES ('l1', 'x')"]],
+  [
+    ['shows', 'seats'],
+    ['INSERT INTO shows VALUES (1), (2)', 'INSERT INTO seats VALUES (1, 1)'],
+  ],
 ];
 
 /**

@@ -7,6 +7,7 @@ import { compilePostgres } from '../../../out/servers/postgres/backends/load-pgl
 import { headerBytes, int32, sizeAt, withHeader } from '../../../out/servers/postgres/framing.js';
 import { serverSettings } from '../../../out/servers/postgres/pglite/bootstrap.js';
 import { readTar } from '../../../out/servers/postgres/pglite/tar.js';
+import { literal } from '../../../out/servers/postgres/sql/quote.js';
 
 const requestCodes = { cancel: 80877102, tls: 80877103, gss: 80877104 };
 
@@ -16,8 +17,8 @@ const alarmMilliseconds = 100;
 const cluster = await Cluster.start({
   module: await compilePostgres(),
   dataFiles: readTar(readFileSync(process.argv[2])),
-  // The last two are what pg_regress sets.
-  settings: [...serverSettings, 'max_prepared_transactions=2', "datestyle='Postgres, MDY'"],
+  // One spec recurses deeply. The last two settings are those of pg_regress.
+  settings: [...serverSettings, 'max_stack_depth=200kB', 'max_prepared_transactions=2', "datestyle='Postgres, MDY'"],
   maxBackends: 20,
 });
 cluster.first.setVisible(false);
@@ -56,6 +57,8 @@ function handleStartup(socket, packet) {
   }
   const backend = cluster.fork();
   sockets.set(backend, socket);
+  const [, name = ''] = /\0application_name\0([^\0]*)/.exec(packet.toString()) ?? [];
+  backend.send(message('Q', Buffer.from(`SET application_name = ${literal(name)}\0`)), { onData: () => {} }, false);
   socket.write(message('R', int32(0)));
   socket.write(message('S', Buffer.from('server_version\x0018.0\0')));
   socket.write(message('K', int32(backend.pid), int32(0)));

@@ -83,6 +83,19 @@ export function describeIsolation(server: ServerOf): void {
     );
   });
 
+  it('it is blocked even if PostgreSQL still tracks an earlier transaction of its session', async () => {
+    const database = await server().createDatabase('d', schema);
+    const [a, b] = [database.session('A'), database.session('B')];
+    for (const session of [b, a]) {
+      await session.execute('BEGIN ISOLATION LEVEL SERIALIZABLE');
+      await session.execute('SELECT v FROM t WHERE id = 1');
+    }
+    await b.commit();
+    await b.execute('BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE');
+    expect(await b.execute('SELECT v FROM t WHERE id = 1')).toEqual(blocked('A'));
+    expect(await a.commit()).toEqual(releasing(done('COMMIT'), resumedWith(b, value('0'))));
+  });
+
   it('tables cannot be read while a session holds an exclusive lock on one, and the error names the session', async () => {
     const database = await server().createDatabase('d', schema);
     const [a, b] = [database.session('A'), database.session('B')];

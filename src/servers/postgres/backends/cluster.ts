@@ -8,6 +8,7 @@ import { type Imports, loadPglite } from './load-pglite.js';
 import { assume, backendTypes, offsets } from './pglite-build.js';
 import { Process, type TransactionEvent } from './process.js';
 import { Recording } from './recording.js';
+import { readSerializableState, type SerializableState } from './serializable.js';
 
 const dataDirectory = '/pglite/data';
 
@@ -105,6 +106,10 @@ export class Cluster {
   get nextTransactionId(): number {
     const { memory } = this.#kernel;
     return memory.read(memory.get('TransamVariables') + offsets.TransamVariablesData.nextXid);
+  }
+
+  readSerializableState(): SerializableState {
+    return readSerializableState(this.#kernel.memory);
   }
 
   /** Starts a backend for the superuser. Check {@link isFull} first. */

@@ -16,6 +16,7 @@ export const pgliteBuild = {
 /** The addresses of C variables that are not exported. */
 export const privateVariables = {
   my_wait_event_info: 2_615_760,
+  PredXact: 2_812_568,
   deadlock_state: 2_812_656,
   got_deadlock_timeout: 2_812_660,
   MyBEEntry: 2_813_056,
@@ -28,6 +29,19 @@ export const offsets = {
   PGPROC: { pid: 44, myProcLocks: 148 },
   PGShmemHeader: { freeoffset: 12 },
   PgBackendStatus: { st_procpid: 4, st_backendType: 8 },
+  PredXactListData: { activeList: 8, OldCommittedSxact: 56 },
+  RWConflictData: { outLink: 0, inLink: 8, sxactOut: 16, sxactIn: 20 },
+  SERIALIZABLEXACT: {
+    procNumber: 0,
+    localTransactionId: 4,
+    prepareSeqNo: 8,
+    SeqNo: 24,
+    outConflicts: 32,
+    inConflicts: 40,
+    xactLink: 64,
+    flags: 108,
+    pid: 112,
+  },
   TransamVariablesData: { nextXid: 8 },
   shmid_ds: { shm_segsz: 36 },
 } as const;

@@ -9,8 +9,9 @@ import {
   type ConversionResult,
   EngineRefusal,
   type InitialTable,
+  type InspectedSession,
+  type Inspection,
   type SavedState,
-  type SessionFacts,
   type TableRows,
 } from '../database.js';
 import { checkDefinition } from '../definition-failed.js';
@@ -30,6 +31,7 @@ import { type DatabaseState, installCapture, newDatabaseState, readTables } from
 import { Definer } from './define.js';
 import { EmbeddedSession } from './embedded-session.js';
 import { queries } from './exchange.js';
+import { inspectSerializable, inspectSession } from './inspect.js';
 import { RestartPolicy } from './restart-policy.js';
 import { createsOnlyTables, ReusableDatabases } from './reusable-databases.js';
 import { SavedRows } from './saved-state.js';
@@ -166,14 +168,10 @@ export class Instance {
     return session ? this.#scheduler.close(session) : [];
   }
 
-  inspect(id: number, asksForSessionState: boolean): SessionFacts {
-    const session = this.#session(id);
-    const facts = session.connection?.backend.facts;
+  inspect(requests: readonly InspectedSession<number>[]): Inspection<number> {
     return {
-      holdsLocks: session.blocked !== null || (facts?.ownsLockTableEntries ?? false),
-      keepsSnapshot: facts?.keepsSnapshot ?? false,
-      hasWaitedAgain: session.blocked?.hasWaitedAgain ?? false,
-      mayHaveSessionState: !asksForSessionState || session.readPortableState()?.length !== 0,
+      sessions: requests.map(({ session, asksForState }) => inspectSession(this.#session(session), asksForState)),
+      serializable: inspectSerializable(this.cluster, [...this.#scheduler.sessions.values()]),
     };
   }
 
@@ -185,6 +183,10 @@ export class Instance {
   setClock(now: Instant): void {
     this.#clock = now;
     this.#admin.backend.setClock(now);
+  }
+
+  allowWaits(isAllowed: boolean): void {
+    this.#scheduler.allowsWaits = isAllowed;
   }
 
   setLimits(limits: ReplyLimits): void {

@@ -9,10 +9,11 @@ import {
   type DatabaseServer,
   type DriverSession,
   EngineBroken,
+  type InspectedSession,
+  type Inspection,
   type Replica,
   type SavedState,
   type Session,
-  type SessionFacts,
   type TableRows,
 } from '../database.js';
 import { DriverSql } from '../driver/driver-sql.js';
@@ -106,6 +107,10 @@ export class PgliteServer implements DatabaseServer {
     this.#request('setClock', now).catch(() => {});
   }
 
+  allowWaits(isAllowed: boolean): void {
+    this.#request('allowWaits', isAllowed).catch(() => {});
+  }
+
   /** Applies to later requests. Omitted limits are reset to their defaults. */
   setLimits(overrides: Partial<EngineLimits>): void {
     const before = this.#startOptions.limits;
@@ -116,9 +121,18 @@ export class PgliteServer implements DatabaseServer {
     this.#request('setLimits', limits).catch(() => {});
   }
 
-  inspect(session: Session, asksForSessionState: boolean): Promise<SessionFacts> {
-    assert(session instanceof PgliteSession, `${session.name} belongs to another server`);
-    return this.#request('inspect', session.id, asksForSessionState);
+  async inspect(requests: readonly InspectedSession[]): Promise<Inspection> {
+    const byId = requests.map(({ session, asksForState }) => {
+      assert(session instanceof PgliteSession, `${session.name} belongs to another server`);
+      return { session: session.id, asksForState };
+    });
+    const { sessions, serializable } = await this.#request('inspect', byId);
+    if (!serializable) return { sessions, serializable };
+    const transactions = serializable.transactions.map(({ id, session }) => ({
+      id,
+      session: session === null ? null : this.#sessionOf(session),
+    }));
+    return { sessions, serializable: { ...serializable, transactions } };
   }
 
   save(): Promise<SavedState> {
@@ -187,11 +201,12 @@ export class PgliteServer implements DatabaseServer {
   #openSession(database: string, name: string, standby: boolean, driver: DriverSql | null): DriverSession {
     const id = ++this.#lastSession;
     this.#request('openSession', id, database, name, driver !== null).catch(() => {});
-    const sessionOf = (other: number) => present(this.#sessions.get(other), 'session');
-    const session = new PgliteSession(name, id, this.#request, sessionOf, standby, driver);
+    const session = new PgliteSession(name, id, this.#request, this.#sessionOf, standby, driver);
     this.#sessions.set(id, session);
     return session;
   }
+
+  readonly #sessionOf = (id: number): Session => present(this.#sessions.get(id), 'session');
 
   readonly #request: SendRequest = (method, ...args) => {
     const id = ++this.#lastRequest;

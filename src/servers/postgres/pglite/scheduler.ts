@@ -5,6 +5,7 @@ import type { WaitError } from '../backends/process.js';
 import { toCallResult, transactionStates } from '../call-result.js';
 import { EngineRefusal, type ResumedStatement, type SessionResult } from '../database.js';
 import type { ReplyLimits } from '../reply-reader.js';
+import { snapshotHoldersSql } from '../safe-snapshot.js';
 import type { ServerIds } from '../server-ids.js';
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
 import type { BackendPool } from './backend-pool.js';
@@ -41,6 +42,7 @@ const undefinedCurrval = '55000';
 export class Scheduler {
   /** In the order in which they were opened. */
   readonly sessions = new Map<number, EmbeddedSession>();
+  allowsWaits = true;
   #lastBlockOrder = 0;
 
   constructor(readonly context: SchedulerContext) {}
@@ -57,7 +59,7 @@ export class Scheduler {
     assert(session.blocked === null, `the statement of ${session.name} is blocked`);
     const connection = this.connect(session);
     const transaction = transactionStates[connection.status];
-    const canWait = call.kind !== 'begin' && call.kind !== 'rollback' && call.kind !== 'raise';
+    const canWait = this.allowsWaits && call.kind !== 'begin' && call.kind !== 'rollback' && call.kind !== 'raise';
     connection.backend.setClock(now);
     connection.send(sendCall(queries, call, this.context.limits), canWait && this.hasLockHolders(session));
     if (!connection.backend.isWaiting) {
@@ -155,10 +157,9 @@ export class Scheduler {
   }
 
   #findBlockers({ backend: { pid } }: Connection): string[] {
-    const { rows } = this.context.admin.runInternal(
-      `SELECT unnest(pg_blocking_pids(${pid}) || pg_safe_snapshot_blocking_pids(${pid}))`,
-    );
-    return this.namesOf(rows);
+    const select = (pids: string) => this.namesOf(this.context.admin.runInternal(`SELECT unnest(${pids})`).rows);
+    const blockers = select(`pg_blocking_pids(${pid}) || pg_safe_snapshot_blocking_pids(${pid})`);
+    return blockers.length > 0 ? blockers : select(snapshotHoldersSql(String(pid)));
   }
 
   #finish(session: EmbeddedSession, call: SessionCall, withFields: boolean): Omit<ResumedStatement, 'session'> {

@@ -31,6 +31,7 @@ export type WorkerMethod =
   | 'closeSession'
   | 'tables'
   | 'setClock'
+  | 'allowWaits'
   | 'setLimits'
   | 'inspect'
   | 'save'

@@ -9,7 +9,6 @@ import {
   EngineRefusal,
   type Replica,
   type SavedState,
-  type SessionFacts,
   type TableRows,
 } from '../database.js';
 import { DriverSql } from '../driver/driver-sql.js';
@@ -150,7 +149,7 @@ export class PostgresServer implements DatabaseServer {
     return Promise.reject(new EngineRefusal('saved-state', []));
   }
 
-  inspect(): Promise<SessionFacts> {
+  inspect(): Promise<never> {
     return Promise.reject(new EngineRefusal('saved-state', []));
   }
 

@@ -1,3 +1,4 @@
+import { snapshotHoldersSql } from '../safe-snapshot.js';
 import type { ServerConnection } from './connection.js';
 import type { RunContext } from './run-context.js';
 
@@ -10,6 +11,9 @@ const checkMarginMilliseconds = 100;
 
 /** The longest wait for a lock notice, because a scenario may have turned the notices off. */
 const noticeTimeoutMilliseconds = 1000;
+
+/** A wait for a safe snapshot that names no blocker may be about to end. After this many polls, it is not. */
+const unexplainedWaitPolls = 100;
 
 /** A statement that has been sent and whose reply has not been processed yet. */
 export interface SentStatement {
@@ -51,7 +55,8 @@ const waitsQuery = `WITH waiting AS MATERIALIZED (
   ), found AS (
     SELECT pid, since, pg_catalog.pg_blocking_pids(pid) AS by, true AS checks FROM waiting WHERE since IS NOT NULL
     UNION ALL
-    SELECT pid, state_change, pg_catalog.pg_safe_snapshot_blocking_pids(pid), false FROM pg_catalog.pg_stat_activity
+    SELECT pid, state_change, CASE WHEN $2 AND named = '{}' THEN ${snapshotHoldersSql('a.pid')} ELSE named END, false
+    FROM pg_catalog.pg_stat_activity a, pg_catalog.pg_safe_snapshot_blocking_pids(pid) named
     WHERE pid = ANY ($1::int[]) AND wait_event = 'SafeSnapshot'
   )
   SELECT pid, since, extract(epoch FROM clock_timestamp() - since) * 1000, array_to_string(by, ' '), checks FROM found`;
@@ -79,7 +84,7 @@ export class WaitDetector {
       await this.#pause(round);
       const unfinished = running.filter(({ sent }) => !sent?.ended);
       if (unfinished.length === 0) continue;
-      const waits = await this.#poll(unfinished, sessions);
+      const waits = await this.#poll(unfinished, sessions, round > unexplainedWaitPolls);
       if (unfinished.some((session) => session.sent?.ended)) continue;
       if (unfinished.every((session) => this.#staysBlocked(session, waits))) {
         for (const [session, wait] of waits) recordWait(session, wait);
@@ -122,10 +127,12 @@ export class WaitDetector {
     });
   }
 
-  async #poll(polled: readonly Waiter[], all: readonly Waiter[]): Promise<Map<Waiter, Wait>> {
+  async #poll(polled: readonly Waiter[], all: readonly Waiter[], guessesBlockers = false): Promise<Map<Waiter, Wait>> {
     const byPid = new Map(all.map((session) => [session.connection.process.pid, session]));
     const pids = `{${polled.map(({ connection }) => connection.process.pid).join(',')}}`;
-    const { rows } = await this.run.aborter.guard(this.run.admin.runInternal(waitsQuery, [pids]));
+    const { rows } = await this.run.aborter.guard(
+      this.run.admin.runInternal(waitsQuery, [pids, String(guessesBlockers)]),
+    );
     const found = new Map<Waiter, Wait>();
     for (const [pid, since, milliseconds, by, checks] of rows) {
       const session = byPid.get(Number(pid));

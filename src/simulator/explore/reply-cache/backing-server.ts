@@ -9,10 +9,10 @@ import type {
   SessionResult,
   TableRows,
 } from '../../../servers/postgres/database.js';
+import { inspectAfter } from './inspection.js';
 import { type Route, routeBetween } from './route.js';
 import {
   emptyReply,
-  type HiddenState,
   type Query,
   type QueryResult,
   type Reply,
@@ -20,7 +20,7 @@ import {
   type SqlTraits,
 } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
-import { definesCode, effectsOf, transactionCommandOf } from './statement-effects.js';
+import { definesCode, effectsOf } from './statement-effects.js';
 import { hideKeys, type SurrogateKey } from './surrogate-keys.js';
 
 interface DefinedDatabase {
@@ -36,11 +36,6 @@ const usesCounter = /uuid|xid|snapshot/i;
 /** Whether the query only ends a wait and has no reply of its own. */
 function isInterruption({ kind }: Query): boolean {
   return kind === 'close' || kind === 'cancel';
-}
-
-/** A COMMIT runs deferred triggers. */
-function mayRunCode({ text }: Query): boolean {
-  return [null, 'COMMIT'].includes(transactionCommandOf(text));
 }
 
 /**
@@ -121,7 +116,7 @@ export class BackingServer {
   /** Puts the server into `state` by the shortest route. */
   async moveTo(state: ServerState): Promise<void> {
     if (this.#isReleased) await this.#recreateDatabases();
-    const { saved, since } = state.baseline;
+    const { saved, since, contended } = state.baseline;
     const route = this.#routeTo(state);
     // The replies are already known, so send all queries without waiting for each.
     const inFlight: Promise<unknown>[] = [];
@@ -131,7 +126,8 @@ export class BackingServer {
       this.#sessions.delete(key);
     }
     for (const query of route ? route.queries : since) {
-      inFlight.push(...(isInterruption(query) ? [this.#interrupt(query)] : this.#execute(query)));
+      const mayWait = contended.includes(query);
+      inFlight.push(...(isInterruption(query) ? [this.#interrupt(query)] : this.#execute(query, mayWait)));
     }
     await Promise.all(inFlight);
     this.markAt(state);
@@ -147,9 +143,10 @@ export class BackingServer {
   /** Runs a query. The server must be in `state`. */
   async run(query: Query, state: ServerState): Promise<QueryResult> {
     const { open } = state;
+    const earlier = state.conflicts && (await this.server.inspect([]));
     const executed = isInterruption(query)
       ? { ...emptyReply(''), resumed: await this.#interrupt(query) }
-      : present((await Promise.all(this.#execute(query))).at(-1), 'reply');
+      : present((await Promise.all(this.#execute(query, true))).at(-1), 'reply');
     const reply = {
       ...executed,
       changes: this.#hideKeys(executed.changes),
@@ -161,33 +158,18 @@ export class BackingServer {
       uncommitted.push(await this.#readWrites(blocked ?? query, each));
     }
     const { hasCode, definition } = this.#definitionOf(query.database);
-    const texts = query.kind !== 'execute' ? [] : [query.text, ...(hasCode && mayRunCode(query) ? [definition] : [])];
-    const effects = texts.map(effectsOf);
-    const usesCounter = effects.length > 1 || effects.some(({ mayUseCounter }) => mayUseCounter);
-    const leavesState = this.traits.observesSessions || effects.some((each) => each.mayLeaveSessionState);
-    const own = query.kind === 'close' ? null : await this.#inspect(query.session, state, leavesState);
-    const hiddenChanges: [string, HiddenState | null][] = [[query.session, own?.hidden ?? null]];
-    for (const key of state.waiting) {
-      if (key !== query.session) hiddenChanges.push([key, (await this.#inspect(key, state, false)).hidden]);
-    }
-    const holdsNothing = own !== null && !own.hidden && !own.holdsLocks && this.#mayHoldNothing(query, reply);
-    if (holdsNothing) await this.#sessionOf(query).execute('ROLLBACK');
-    const localSettings = effects.flatMap((each) => each.localSettings);
-    return { reply, uncommitted, holdsNothing, hiddenChanges, usesCounter, localSettings };
-  }
-
-  /** Asks PostgreSQL what a session holds after a query in `state`. Its session state stays until PostgreSQL has none. */
-  async #inspect(
-    key: string,
-    { hidden }: ServerState,
-    mayHaveNewState: boolean,
-  ): Promise<{ readonly hidden: HiddenState | null; readonly holdsLocks: boolean }> {
-    const mayHaveState = mayHaveNewState || hidden.get(key) === 'session';
-    const session = present(this.#sessions.get(key), `session ${key}`);
-    const facts = await this.server.inspect(session, mayHaveState && !this.traits.observesSessions);
-    const { holdsLocks, keepsSnapshot, hasWaitedAgain } = facts;
-    if (mayHaveState && facts.mayHaveSessionState) return { hidden: 'session', holdsLocks };
-    return { hidden: keepsSnapshot || hasWaitedAgain ? 'transaction' : null, holdsLocks };
+    const inspected = {
+      server: this.server,
+      sessions: this.#sessions,
+      code: hasCode ? definition : null,
+      observesSessions: this.traits.observesSessions,
+    };
+    const effects = await inspectAfter(inspected, query, state, earlier);
+    const own = effects.sessions.find(({ session }) => session === query.session);
+    const isEmpty = own !== undefined && !own.hidden && !own.holdsLocks && !own.keepsSnapshot;
+    const holdsNothing = isEmpty && this.#mayHoldNothing(query, reply);
+    if (holdsNothing) await this.#sessionOf(query).rollback();
+    return { reply, uncommitted, holdsNothing, ...effects };
   }
 
   /** Whether the query began a transaction, and can have left nothing in it that PostgreSQL does not report. */
@@ -206,16 +188,19 @@ export class BackingServer {
   }
 
   /** Sends the deferred BEGIN, if any, and then the statement. Returns the replies in that order. */
-  #execute(query: Query): Promise<SessionResult>[] {
+  #execute(query: Query, mayWait: boolean): Promise<SessionResult>[] {
     const { kind, text, parameters, begin, clock } = query;
     const session = this.#sessionOf(query);
     const replies: Promise<SessionResult>[] = [];
+    this.server.allowWaits?.(false);
     if (begin) {
       this.server.setClock(begin.at);
       replies.push(...begin.statements.map((statement) => session.execute(statement)));
     }
     this.server.setClock(clock);
+    if (mayWait) this.server.allowWaits?.(true);
     replies.push(kind === 'raise' ? session.raise(text) : session.execute(text, parameters));
+    if (!mayWait) this.server.allowWaits?.(true);
     return replies;
   }
 

@@ -9,7 +9,6 @@ import {
   type Replica,
   type ResumedStatement,
   type SavedState,
-  type SessionFacts,
   type SessionResult,
   type TableRows,
 } from '../../../servers/postgres/database.js';
@@ -143,7 +142,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     this.#separatesDatabases = true;
   }
 
-  inspect(): Promise<SessionFacts> {
+  inspect(): Promise<never> {
     throw new EngineRefusal('saved-state', []);
   }
 
@@ -218,8 +217,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   /** Closes a session. This takes a query only if the server has a transaction or session state for it. */
   async end(session: CachingSession): Promise<readonly ResumedStatement[]> {
     const { key } = session;
-    const { open = [], hidden, definedSettings } = this.#current ?? {};
-    const hasServerState = open.some((each) => each.session === key) || hidden?.has(key) || definedSettings?.has(key);
+    const { open = [], sessions } = this.#current ?? {};
+    const hasServerState = open.some((each) => each.session === key) || sessions?.has(key);
     const { resumed } = hasServerState
       ? await this.send(session, { kind: 'close', text: '', parameters: [] })
       : emptyReply('');
@@ -268,13 +267,13 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     const saved = await this.#backing.save();
     const rows = collectInitialRows(this.#backing.databases);
     const start = this.#cache.intern({
-      baseline: { saved, since: [] },
+      baseline: { saved, since: [], contended: [] },
       rows,
       open: [],
       waiting: [],
-      hidden: new Map(),
+      sessions: new Map(),
+      conflicts: null,
       history: null,
-      definedSettings: new Map(),
       counterUses: [],
     });
     if (this.#separatesDatabases) this.#cache.separateDatabases(start);

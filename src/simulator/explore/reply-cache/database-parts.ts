@@ -49,8 +49,7 @@ export class DatabaseParts {
         rows: new Map([...this.initial.rows, ...rows]),
         open: all.flatMap(({ open }) => open),
         waiting: all.flatMap(({ waiting }) => waiting),
-        hidden: new Map(all.flatMap(({ hidden }) => [...hidden])),
-        definedSettings: new Map(all.flatMap(({ definedSettings }) => [...definedSettings])),
+        sessions: new Map(all.flatMap(({ sessions }) => [...sessions])),
       },
       all.map(({ id }) => id).join(),
     );

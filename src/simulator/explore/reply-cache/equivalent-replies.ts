@@ -1,8 +1,9 @@
 import { present } from '../../../common/base/assert.js';
 import type { Answer } from '../../../servers/postgres/database.js';
-import { discardsTransaction } from './hidden-state.js';
+import { abortOf, discardsTransaction } from './history.js';
 import type { NewState, Query, QueryResult, ServerState } from './server-state.js';
 import { databaseOfKey, nameOfKey } from './session-key.js';
+import { describeTransaction } from './state-key.js';
 
 export interface RecordedReply extends QueryResult {
   /** The new baseline, if the query left nothing open. */
@@ -19,17 +20,28 @@ export class EquivalentReplies {
 
   /** Finds the reply to an equivalent query and translates its session names. */
   find(state: ServerState, query: Query): RecordedReply | null {
-    const { text, sessions } = this.#queryKey(state, query);
+    const recorded = this.#get(this.#queryKey(state, query));
+    if (!recorded || !endsOwnTransaction(state, query)) return recorded;
+    if (!state.conflicts) return { ...recorded, conflicts: null };
+    const abort = this.#get(this.#abortKey(state, query));
+    return abort && { ...recorded, conflicts: abort.conflicts };
+  }
+
+  add(state: ServerState, query: Query, recorded: RecordedReply): void {
+    const isAbort = endsOwnTransaction(state, query);
+    const stateless = isAbort ? { ...recorded, baseline: null, conflicts: null } : recorded;
+    this.#set(this.#queryKey(state, query), stateless);
+    if (isAbort && state.conflicts) this.#set(this.#abortKey(state, query), recorded);
+  }
+
+  #get({ text, sessions }: AnonymousKey): RecordedReply | null {
     const cached = this.#replies.get(text);
     return cached ? renameSessions(cached.recorded, cached.sessions, sessions) : null;
   }
 
-  add(state: ServerState, query: Query, recorded: RecordedReply): void {
-    const { text, sessions } = this.#queryKey(state, query);
-    const baseline = endsOwnTransaction(state, query) ? null : recorded.baseline;
+  #set({ text, sessions }: AnonymousKey, recorded: RecordedReply): void {
     // Replies refer to sessions by name, so duplicate names could not be translated.
-    if (new Set(sessions.map(nameOfKey)).size === sessions.length)
-      this.#replies.set(text, { sessions, recorded: { ...recorded, baseline } });
+    if (new Set(sessions.map(nameOfKey)).size === sessions.length) this.#replies.set(text, { sessions, recorded });
   }
 
   #queryKey(state: ServerState, query: Query): AnonymousKey {
@@ -38,6 +50,11 @@ export class EquivalentReplies {
       ? { text: '', sessions: [] }
       : this.#anonymousKey(state);
     return anonymizeQuery({ text: `${own?.isAborted} ${text}`, sessions }, query);
+  }
+
+  /** The conflicts that remain after an abort depend on the state, but not on the cause of the abort. */
+  #abortKey(state: ServerState, query: Query): AnonymousKey {
+    return anonymizeQuery(this.#anonymousKey(state), abortOf(query));
   }
 
   #anonymousKey(state: ServerState): AnonymousKey {
@@ -54,8 +71,8 @@ interface AnonymousKey {
 }
 
 /**
- * Whether the query only discards its session's work, and no statement waits for that. The reply then does not depend on
- * any rows or locks.
+ * Whether the query only discards its session's work, and no waiting statement can notice. The reply then does not
+ * depend on any rows or locks.
  */
 function endsOwnTransaction(state: ServerState, query: Query): boolean {
   return state.waiting.length === 0 && discardsTransaction(state, query);
@@ -72,40 +89,50 @@ function anonymizeQuery(state: AnonymousKey, { session, ...query }: Query): Anon
 function anonymizeState(state: ServerState): AnonymousKey {
   if (!state.history) return anonymizeModel(state, false);
   const { start, events } = state.history;
-  return withSettings(events.reduce(anonymizeQuery, anonymizeModel(start, true)), state);
+  return withSessionStates(events.reduce(anonymizeQuery, anonymizeModel(start, true)), state);
 }
 
 /** An aborted transaction matters only if a later event of the history belongs to it. */
 function anonymizeModel(state: ServerState, keepsAborted: boolean): AnonymousKey {
-  const { rowsId, waiting, counterUses, baseline } = state;
+  const { rowsId, waiting, conflicts, counterUses, baseline } = state;
   const open = state.open.filter(({ isAborted }) => keepsAborted || !isAborted);
   const sessions = [...new Set([...open.map(({ session }) => session), ...waiting])];
   const parts = [
     rowsId,
-    // `blockedBy` is omitted: it follows from the other transactions' statements.
-    open.map(({ statements }) => statements.map(({ text }) => text)),
+    open.map(describeTransaction),
+    conflicts && [
+      conflicts.transactions.map((entry) => (entry && 'session' in entry ? sessions.indexOf(entry.session) : entry)),
+      conflicts.description,
+    ],
     waiting.map((session) => sessions.indexOf(session)),
     [counterUses, baseline.saved.sequences],
     sessions.map(databaseOfKey),
   ];
-  return withSettings({ text: JSON.stringify(parts), sessions }, state);
+  return withSessionStates({ text: JSON.stringify(parts), sessions }, state);
 }
 
-function withSettings(key: AnonymousKey, { definedSettings }: ServerState): AnonymousKey {
-  const sessions = [...new Set([...key.sessions, ...definedSettings.keys()])];
-  const settings = [...definedSettings].map(([session, names]) => [sessions.indexOf(session), names]);
-  return { text: `${key.text} ${JSON.stringify(settings)}`, sessions };
+function withSessionStates(key: AnonymousKey, state: ServerState): AnonymousKey {
+  const sessions = [...new Set([...key.sessions, ...state.sessions.keys()])];
+  const states = sessions.map((session) => [databaseOfKey(session), state.sessions.get(session)]);
+  return { text: `${key.text} ${JSON.stringify(states)}`, sessions };
 }
 
 function renameSessions(recorded: RecordedReply, from: readonly string[], to: readonly string[]): RecordedReply {
-  const { reply } = recorded;
+  const { reply, conflicts } = recorded;
   const keyOf = (key: string) => present(to[from.indexOf(key)], `session ${key}`);
   const names = new Map(from.map((key) => [nameOfKey(key), nameOfKey(keyOf(key))]));
   const renameBlockers = (answer: Answer): Answer =>
     answer.kind === 'blocked' ? { ...answer, by: answer.by.map((name) => names.get(name) ?? name) } : answer;
   return {
     ...recorded,
-    hiddenChanges: recorded.hiddenChanges.map(([session, kind]) => [keyOf(session), kind]),
+    sessions: recorded.sessions.map((report) => ({ ...report, session: keyOf(report.session) })),
+    conflicts: conflicts && {
+      ...conflicts,
+      transactions: conflicts.transactions.map((entry) => ({
+        ...entry,
+        session: entry.session && keyOf(entry.session),
+      })),
+    },
     reply: {
       ...reply,
       answer: renameBlockers(reply.answer),

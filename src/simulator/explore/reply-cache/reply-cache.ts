@@ -13,7 +13,8 @@ import type {
   QueryResult,
   ServerState,
 } from './server-state.js';
-import { fingerprintReply, isAtRest, serverStateKey, stateAfter } from './state-changes.js';
+import { isAtRest, stateAfter } from './state-changes.js';
+import { fingerprintReply, serverStateKey } from './state-key.js';
 
 /** The id of the state before the first query. It is valid even before that state is interned. */
 export const initialStateId = 1;
@@ -147,7 +148,7 @@ export class ReplyCache {
   /** Saves a new baseline if the query leaves no open transaction and no session state. */
   async #saveBaseline(state: ServerState, query: Query, result: QueryResult): Promise<RecordedReply['baseline']> {
     if (result.holdsNothing || !isAtRest(stateAfter(state, query, result))) return null;
-    return { saved: await this.backing.save(), since: [] };
+    return { saved: await this.backing.save(), since: [], contended: [] };
   }
 }
 

@@ -12,7 +12,8 @@ export interface Route {
 /**
  * Finds a route between two states with the same baseline: roll back to their last common query, then run the target's
  * remaining queries. Returns null if closing sessions cannot undo the difference, because a transaction has already
- * ended or began before that common point, or because there is hidden state, which may outlive its session.
+ * ended or began before that common point, or because session state or a SERIALIZABLE transaction may have left a
+ * trace in others.
  */
 export function routeBetween(from: ServerState, to: ServerState): Route | null {
   if (from.baseline.saved !== to.baseline.saved) return null;
@@ -20,7 +21,7 @@ export function routeBetween(from: ServerState, to: ServerState): Route | null {
   let common = 0;
   while (common < current.length && current[common] === target[common]) common++;
   const toUndo = current.slice(common);
-  if (toUndo.length > 0 && (from.history || from.definedSettings.size > 0)) return null;
+  if (toUndo.length > 0 && (from.history || from.conflicts || from.sessions.size > 0)) return null;
   const sessions = [...new Set(toUndo.map(({ session }) => session))];
   const earlierSessions = new Set(current.slice(0, common).map(({ session }) => session));
   const canUndo = sessions.every((session) => {

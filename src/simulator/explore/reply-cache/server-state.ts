@@ -1,10 +1,17 @@
 // A model of PostgreSQL's state: the committed rows, plus the statements of each open transaction in place of its locks
-// and writes, or a history while there is hidden state (see hidden-state.ts). The cache assumes that states with the
-// same key give the same reply to every query.
+// and writes. Above READ COMMITTED, it adds each snapshot and PostgreSQL's record of the conflicts. What it cannot
+// describe is identified by a history (see history.ts). The cache assumes that states with the same key give the same
+// reply to every query.
 
 import type { Instant } from '../../../common/base/time.js';
 import type { RowChange, SqlValue } from '../../../common/model/sql.js';
-import type { EngineRefusal, SavedState, SessionResult, TableRows } from '../../../servers/postgres/database.js';
+import type {
+  EngineRefusal,
+  SavedState,
+  SessionFacts,
+  SessionResult,
+  TableRows,
+} from '../../../servers/postgres/database.js';
 
 /** Facts about all SQL of a scenario that turn off a shortcut of the cache. */
 export interface SqlTraits {
@@ -70,14 +77,50 @@ export interface DeferredBegin {
   readonly statements: readonly string[];
 }
 
-/**
- * What a session has that the model does not show. `transaction` is a snapshot with its predicate locks, or the
- * progress of a statement between two waits. `session` is a session lock, a cursor, a prepared statement or a setting.
- */
-export type HiddenState = 'transaction' | 'session';
+/** What a session has outside its transaction. */
+export interface SessionState {
+  /**
+   * Set if the model cannot describe it. `wait` is the progress of a statement between two waits. `session` is a
+   * cursor, a prepared statement, a setting, or a session lock that no lone call has taken.
+   */
+  readonly hidden: 'wait' | 'session' | null;
+  /** The calls that have taken or released a session lock, with their replies, since it last had no lock. */
+  readonly lockCalls: readonly string[];
+  /** The sorted names of the custom settings that it has defined with SET LOCAL. */
+  readonly settings: readonly string[];
+}
+
+/** What PostgreSQL reports about a session after a query. */
+export interface SessionReport
+  extends Pick<SessionState, 'hidden'>,
+    Pick<SessionFacts, 'holdsLocks' | 'keepsSnapshot'> {
+  readonly session: string;
+}
+
+/** The SERIALIZABLE transactions that PostgreSQL tracks. See `Inspection.serializable`; sessions are given by key. */
+export interface Conflicts {
+  /** A committed transaction is described by its statements, which determine its predicate locks. Null if unknown. */
+  readonly transactions: readonly ({ readonly session: string } | { readonly committed: string } | null)[];
+  readonly description: string;
+}
+
+export interface ConflictReport extends Omit<Conflicts, 'transactions'> {
+  /** `earlierIndex` is the place of the transaction before the query; -1 if it is new. */
+  readonly transactions: readonly { readonly earlierIndex: number; readonly session: string | null }[];
+}
+
+/** The view of a REPEATABLE READ or SERIALIZABLE transaction. */
+export interface Snapshot {
+  /** The committed rows at its first statement. */
+  readonly rowsId: number;
+  /** The changes of each commit since then, in order. */
+  readonly commits: readonly string[];
+  /** False until a statement has certainly taken the snapshot. LOCK TABLE, for example, does not. */
+  readonly isTaken: boolean;
+}
 
 export interface History {
-  /** The last state without hidden state. */
+  /** The last state that the model describes. */
   readonly start: ServerState;
   readonly events: readonly Query[];
 }
@@ -116,8 +159,9 @@ export interface QueryResult {
   readonly usesCounter: boolean;
   /** The custom settings that it may have defined for its transaction. */
   readonly localSettings: readonly string[];
-  /** The hidden state of the query's session, and of each session that was waiting, by key. */
-  readonly hiddenChanges: readonly (readonly [session: string, kind: HiddenState | null])[];
+  /** The query's session unless it was closed, and each session that was waiting. */
+  readonly sessions: readonly SessionReport[];
+  readonly conflicts: ConflictReport | null;
 }
 
 /** A restorable state, saved when no transaction was open. */
@@ -125,6 +169,8 @@ interface Baseline {
   readonly saved: SavedState;
   /** The queries to replay after a restore, in order. */
   readonly since: readonly Query[];
+  /** The queries in `since` that waited, or that ran while another one was waiting. */
+  readonly contended: readonly Query[];
 }
 
 /** `text` is the JSON of a statement and its reply. */
@@ -141,6 +187,8 @@ export interface OpenTransaction {
   readonly statements: readonly ExecutedStatement[];
   readonly firstQuery: Query;
   readonly hasSavepoint: boolean;
+  /** Null at READ COMMITTED. */
+  readonly snapshot: Snapshot | null;
   /** Whether it can only end. It then holds nothing, and `statements` is empty. */
   readonly isAborted: boolean;
   /** The query of the last statement, while it waits for a lock. */
@@ -161,12 +209,11 @@ export interface ServerState {
   readonly open: readonly OpenTransaction[];
   /** The keys of blocked sessions, in the order they blocked and will resume. */
   readonly waiting: readonly string[];
-  /** By session key. */
-  readonly hidden: ReadonlyMap<string, HiddenState>;
-  /** Null unless a session has hidden state. */
+  /** By session key. Sessions without state are left out. */
+  readonly sessions: ReadonlyMap<string, SessionState>;
+  readonly conflicts: Conflicts | null;
+  /** Null if the other fields describe the state. */
   readonly history: History | null;
-  /** The sorted names of the custom settings that each session has defined with SET LOCAL, by session key. */
-  readonly definedSettings: ReadonlyMap<string, readonly string[]>;
   /** Statements since the baseline that may have advanced a counter, such as a sequence, in order. */
   readonly counterUses: readonly string[];
   /** The cache entries of this state, by query. */

@@ -1,20 +1,21 @@
-// Derives the next server state from a query and its reply, and the key that identifies a state.
+// Derives the next server state from a query and its reply.
 
 import { present } from '../../../common/base/assert.js';
-import { compareStrings } from '../../../common/base/compare.js';
 import type { Row, RowChange } from '../../../common/model/sql.js';
-import type { Answer, SessionResult, TableRows } from '../../../servers/postgres/database.js';
-import { extendHistory, hiddenAfter } from './hidden-state.js';
+import type { TableRows } from '../../../servers/postgres/database.js';
+import { historyAfter } from './history.js';
 import type {
   CommittedRows,
-  ExecutedStatement,
+  Conflicts,
   NewState,
   OpenTransaction,
   Query,
   QueryResult,
   Reply,
   ServerState,
+  SessionState,
 } from './server-state.js';
+import { describeTransaction, observablePart } from './state-key.js';
 import { effectsOf } from './statement-effects.js';
 
 export function collectInitialRows(
@@ -27,110 +28,171 @@ export function collectInitialRows(
   );
 }
 
-export function isAtRest({ open, hidden, definedSettings }: NewState): boolean {
-  return open.length === 0 && hidden.size === 0 && definedSettings.size === 0;
+export function isAtRest({ open, sessions }: NewState): boolean {
+  return open.length === 0 && sessions.size === 0;
 }
 
 export function stateAfter(before: ServerState, query: Query, result: QueryResult): NewState {
-  const { reply, uncommitted, usesCounter, localSettings } = result;
-  const { session, kind, text, parameters, database, clock } = query;
-  let { rows, open, waiting, definedSettings, counterUses } = before;
-  const transaction = open.find((each) => each.session === session);
-  if (kind === 'close') {
-    open = open.filter((each) => each !== transaction);
-    definedSettings = new Map([...definedSettings].filter(([each]) => each !== session));
-  } else if (kind !== 'cancel') {
-    const isBlocked = reply.answer.kind === 'blocked';
-    // A blocked statement keeps the snapshot that it started with.
-    const statement = recordStatement(query, reply.answer, [clock, isBlocked ? before.rowsId : uncommitted[0]]);
-    open = replaceTransaction(open, isBlocked ? 'open' : reply.transaction, {
+  const { reply, uncommitted } = result;
+  const change = new StateChange(before, result);
+  if (query.kind === 'close') change.close(query.session);
+  else if (query.kind !== 'cancel') change.send(query, uncommitted[0]);
+  for (const [index, resumed] of reply.resumed.entries()) change.resume(resumed, query, uncommitted[index + 1]);
+  const { rows, open, waiting } = change;
+  const described = { open, sessions: change.sessionsAfter(query), conflicts: change.conflictsAfter() };
+  const counterUse = result.usesCounter ? [JSON.stringify([query.text, query.parameters])] : [];
+  const { saved, since, contended } = before.baseline;
+  const isContended = before.waiting.length > 0 || waiting.length > 0;
+  return {
+    ...described,
+    baseline: { saved, since: [...since, query], contended: isContended ? [...contended, query] : contended },
+    rows,
+    waiting,
+    history: historyAfter(before, query, described),
+    counterUses: [...before.counterUses, ...counterUse],
+  };
+}
+
+type Outcome = Omit<Reply, 'resumed'>;
+
+const noSessionState: SessionState = { hidden: null, lockCalls: [], settings: [] };
+
+/** Applies the statements that one query ran or resumed, in the order in which they finished. */
+class StateChange {
+  rows: CommittedRows;
+  open: readonly OpenTransaction[];
+  waiting: readonly string[];
+  readonly #sessions: Map<string, SessionState>;
+  /** The transactions that have just ended, by session key. */
+  readonly #ended = new Map<string, string>();
+
+  constructor(
+    readonly before: ServerState,
+    readonly result: QueryResult,
+  ) {
+    this.rows = before.rows;
+    this.open = before.open;
+    this.waiting = before.waiting;
+    this.#sessions = new Map(before.sessions);
+  }
+
+  close(session: string): void {
+    this.open = this.open.filter((transaction) => transaction.session !== session);
+    this.waiting = this.waiting.filter((key) => key !== session);
+    this.#sessions.delete(session);
+  }
+
+  send(query: Query, uncommitted: unknown): void {
+    const { session, database, text } = query;
+    const { reply, sessions } = this.result;
+    const { rowsId } = this.before;
+    const earlier = this.#transactionOf(session);
+    const keepsSnapshot = sessions.some((report) => report.session === session && report.keepsSnapshot);
+    const transaction = {
       session,
       database,
       // After COMMIT AND CHAIN, closing the session no longer undoes the earlier queries.
-      firstQuery: transaction && reply.changes.length === 0 ? transaction.firstQuery : query,
-      statements: [...(transaction?.statements ?? []), statement],
-      hasSavepoint: transaction?.hasSavepoint || (effectsOf(text).setsSavepoint && reply.answer.kind === 'done'),
-      ...(isBlocked && { blockedQuery: query }),
-    });
-    if (localSettings.length > 0) {
-      const names = new Set([...(definedSettings.get(session) ?? []), ...localSettings]);
-      definedSettings = new Map([...definedSettings, [session, [...names].sort()]]);
-    }
-    if (usesCounter) counterUses = [...counterUses, JSON.stringify([text, parameters])];
+      firstQuery: earlier && reply.changes.length === 0 ? earlier.firstQuery : query,
+      statements: earlier?.statements ?? [],
+      hasSavepoint: earlier?.hasSavepoint || (effectsOf(text).setsSavepoint && reply.answer.kind === 'done'),
+      snapshot: earlier?.snapshot ?? (keepsSnapshot ? { rowsId, commits: [], isTaken: false } : null),
+      isAborted: false,
+    };
+    const isBlocked = reply.answer.kind === 'blocked';
+    if (isBlocked) this.waiting = [...this.waiting, session];
+    // A blocked statement keeps the snapshot that it started with.
+    this.#record(transaction, query, reply, [query.clock, isBlocked ? rowsId : uncommitted]);
   }
-  // A canceled statement that catches the error may go on waiting.
-  const hasEnded = (key: string) =>
-    (key === session && kind !== 'cancel') || reply.resumed.some((one) => one.session === key);
-  waiting = waiting.filter((key) => !hasEnded(key));
-  if (reply.answer.kind === 'blocked') waiting = [...waiting, session];
-  rows = applyChanges(rows, database, reply.changes);
-  for (const [index, resumed] of reply.resumed.entries()) {
-    const { blockedQuery = query, ...waited } = present(
-      open.find((one) => one.session === resumed.session),
-      `transaction of ${resumed.session}`,
-    );
+
+  resume(resumed: Reply['resumed'][number], { clock }: Query, uncommitted: unknown): void {
+    const { blockedQuery, ...waited } = present(this.#transactionOf(resumed.session), 'waiting transaction');
+    const query = present(blockedQuery, 'waiting query');
+    this.waiting = this.waiting.filter((key) => key !== resumed.session);
     // A finished statement looks the same whether or not it waited, except for locks on rows that it then skipped.
-    const earlier = effectsOf(blockedQuery.text).mayLockRows ? waited.statements : waited.statements.slice(0, -1);
-    const finished = recordStatement(blockedQuery, resumed.answer, [clock, uncommitted[index + 1]]);
-    open = replaceTransaction(open, resumed.transaction, { ...waited, statements: [...earlier, finished] });
-    rows = applyChanges(rows, resumed.database, resumed.changes);
+    const keepsWait = effectsOf(query.text).mayLockRows || waited.snapshot?.isTaken === false;
+    const statements = keepsWait ? waited.statements : waited.statements.slice(0, -1);
+    this.#record({ ...waited, statements }, query, resumed, [clock, uncommitted]);
   }
-  const hidden = hiddenAfter(before, result);
-  const history = hidden.size > 0 ? extendHistory(before, query, result) : null;
-  const baseline = { saved: before.baseline.saved, since: [...before.baseline.since, query] };
-  return { baseline, rows, open, waiting, hidden, history, definedSettings, counterUses };
-}
 
-/**
- * States with the same key are merged. With `hasCounters` the key includes counter use and the order of transactions
- * across databases; otherwise their order matters only within a database.
- */
-export function serverStateKey(
-  { baseline, rows, open, waiting, history, definedSettings, counterUses }: NewState,
-  hasCounters: boolean,
-): string {
-  const settings = [...definedSettings].sort(([one], [other]) => compareStrings(one, other));
-  if (history) {
-    const aborted = open.filter(({ isAborted }) => isAborted).map(({ session }) => session);
-    return JSON.stringify([history.start.id, history.events, aborted.sort(), settings]);
+  sessionsAfter({ session: sender }: Query): NewState['sessions'] {
+    for (const { session, hidden, holdsLocks } of this.result.sessions) {
+      const { lockCalls, settings } = this.#sessions.get(session) ?? noSessionState;
+      const added = session === sender ? this.result.localSettings : [];
+      const state = {
+        hidden,
+        lockCalls: holdsLocks ? lockCalls : [],
+        settings: [...new Set([...settings, ...added])].sort(),
+      };
+      if (hidden || state.lockCalls.length > 0 || state.settings.length > 0) this.#sessions.set(session, state);
+      else this.#sessions.delete(session);
+    }
+    return this.#sessions;
   }
-  const inOrder = hasCounters ? open : open.toSorted((one, other) => compareStrings(one.database, other.database));
-  const transactions = inOrder.map(({ session, statements }) => [session, statements]);
-  const counters = hasCounters ? [baseline.saved.sequences, counterUses] : null;
-  return JSON.stringify([[...rows], transactions, waiting, settings, counters]);
-}
 
-function recordStatement(
-  { kind, text, parameters, begin, clock }: Query,
-  answer: Answer,
-  context: unknown,
-): ExecutedStatement {
-  const blockedBy = answer.kind === 'blocked' ? answer.by.toSorted() : [];
-  return { text: JSON.stringify([kind, text, parameters, begin, clock, context, observablePart(answer)]), blockedBy };
-}
+  conflictsAfter(): Conflicts | null {
+    const { conflicts } = this.result;
+    if (!conflicts) return null;
+    const transactions = conflicts.transactions.map(({ earlierIndex, session }) => {
+      if (session !== null) return this.#transactionOf(session)?.snapshot ? { session } : null;
+      const earlier = this.before.conflicts?.transactions[earlierIndex] ?? null;
+      if (!earlier || 'committed' in earlier) return earlier;
+      const committed = this.#ended.get(earlier.session);
+      return committed === undefined ? null : { committed };
+    });
+    return { ...conflicts, transactions };
+  }
 
-/** The part of a reply that a program acts on. An error's message and position are ignored. */
-function observablePart(answer: Answer): unknown {
-  if (answer.kind === 'done') return [answer.result.tag, answer.result.rows];
-  return answer.kind === 'error' ? [answer.failure.code, answer.failure.constraint] : answer.kind;
-}
+  #transactionOf(session: string): OpenTransaction | undefined {
+    return this.open.find((transaction) => transaction.session === session);
+  }
 
-/** Returns a fingerprint that is equal for replies that neither a program nor an invariant can distinguish. */
-export function fingerprintReply({ answer, changes, transaction }: Reply): string {
-  return JSON.stringify([observablePart(answer), changes, transaction]);
-}
+  /** Adds a statement to `transaction`, and applies its outcome. `context` is what else the statement depended on. */
+  #record(transaction: OpenTransaction, query: Query, outcome: Outcome, context: unknown): void {
+    const { session, database, snapshot } = transaction;
+    const { kind, text, parameters, begin, clock } = query;
+    const { answer, changes } = outcome;
+    const { takesSnapshot, isLoneLockCall } = effectsOf(kind === 'execute' ? text : '');
+    const commitsSeen = snapshot?.isTaken === false ? snapshot.commits.length : null;
+    const statement = {
+      text: JSON.stringify([kind, text, parameters, begin, clock, context, commitsSeen, observablePart(answer)]),
+      blockedBy: answer.kind === 'blocked' ? answer.by.toSorted() : [],
+    };
+    const updated = {
+      ...transaction,
+      statements: [...transaction.statements, statement],
+      snapshot: snapshot && { ...snapshot, isTaken: snapshot.isTaken || (takesSnapshot && answer.kind === 'done') },
+    };
+    if (answer.kind === 'blocked') this.#replace({ ...updated, blockedQuery: query });
+    else if (outcome.transaction === 'none') this.#end(updated);
+    else if (outcome.transaction === 'open' || transaction.hasSavepoint) this.#replace(updated);
+    else this.#replace({ ...updated, statements: [], snapshot: null, isAborted: true });
+    if (isLoneLockCall && answer.kind !== 'blocked') {
+      const state = this.#sessions.get(session) ?? noSessionState;
+      const call = JSON.stringify([text, parameters, observablePart(answer)]);
+      this.#sessions.set(session, { ...state, lockCalls: [...state.lockCalls, call] });
+    }
+    if (changes.length > 0) this.#commit(database, changes);
+  }
 
-/** Adds, replaces or removes a session's transaction. An aborted one loses its statements, unless it has a savepoint. */
-function replaceTransaction(
-  open: readonly OpenTransaction[],
-  status: SessionResult['transaction'],
-  transaction: Omit<OpenTransaction, 'isAborted'>,
-): readonly OpenTransaction[] {
-  const index = open.findIndex(({ session }) => session === transaction.session);
-  if (status === 'none') return open.filter((_, at) => at !== index);
-  const isAborted = status === 'aborted' && !transaction.hasSavepoint;
-  const updated = { ...transaction, isAborted, statements: isAborted ? [] : transaction.statements };
-  return index < 0 ? [...open, updated] : open.with(index, updated);
+  #replace(transaction: OpenTransaction): void {
+    const index = this.open.findIndex(({ session }) => session === transaction.session);
+    this.open = index < 0 ? [...this.open, transaction] : this.open.with(index, transaction);
+  }
+
+  #end(transaction: OpenTransaction): void {
+    this.open = this.open.filter(({ session }) => session !== transaction.session);
+    if (transaction.snapshot) this.#ended.set(transaction.session, describeTransaction(transaction));
+  }
+
+  #commit(database: string, changes: readonly RowChange[]): void {
+    this.rows = applyChanges(this.rows, database, changes);
+    this.open = this.open.map((transaction) => {
+      const { snapshot } = transaction;
+      if (!snapshot) return transaction;
+      const commits = [...snapshot.commits, JSON.stringify([database, changes])];
+      return { ...transaction, snapshot: { ...snapshot, commits } };
+    });
+  }
 }
 
 function serializeRow(row: Row): string {
@@ -138,7 +200,6 @@ function serializeRow(row: Row): string {
 }
 
 function applyChanges(rows: CommittedRows, database: string, changes: readonly RowChange[]): CommittedRows {
-  if (changes.length === 0) return rows;
   const changed = new Map(rows);
   for (const { table, kind, before, after } of changes) {
     const name = `${database}.${table}`;

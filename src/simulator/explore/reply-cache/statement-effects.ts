@@ -10,9 +10,13 @@ export interface StatementEffects {
   readonly isPlain: boolean;
   /**
    * Whether it may leave state that later replies depend on, and that the session's statements do not determine: a
-   * cursor, or anything that outlasts the transaction, such as a session lock.
+   * cursor, a change of snapshots that no reply shows, or anything that outlasts the transaction.
    */
   readonly mayLeaveSessionState: boolean;
+  /** Whether it is one call of a session lock function, whose effect follows from its text and its reply. */
+  readonly isLoneLockCall: boolean;
+  /** Whether it has taken the snapshot of its transaction if it succeeds. */
+  readonly takesSnapshot: boolean;
   /** The custom settings that it sets for its transaction. Afterwards, each is empty rather than undefined. */
   readonly localSettings: readonly string[];
   /** Whether it may take a value from a sequence, unless the database has functions. */
@@ -27,6 +31,8 @@ export interface StatementEffects {
 
 const dataKeywords = ['select', 'with', 'values', 'table', 'insert', 'update', 'delete', 'merge'];
 const sessionKeywords = ['declare', 'prepare', 'execute', 'deallocate', 'listen', 'discard', 'load'];
+
+const sessionLockFunction = /^pg_(?:try_)?advisory_(?:un)?lock/;
 
 const cache = new Map<string, StatementEffects>();
 const maxCacheEntries = 1000;
@@ -50,11 +56,16 @@ function analyze(text: string): StatementEffects {
     if (name?.includes('.')) localSettings.add(name);
     return false;
   });
-  const mayLeaveSessionState = someCodeToken(text, leavesSessionState);
+  const isLoneLockCall = isLoneSessionLockCall(text);
+  const isControl = isWord(first, 'begin', 'start', 'set', 'commit', 'end', 'rollback', 'abort');
+  const changesSnapshot = isControl && splitStatements(text).length === 1 && hasWord('chain', 'deferrable');
+  const mayLeaveSessionState = changesSnapshot || (!isLoneLockCall && someCodeToken(text, leavesSessionState));
   const computesRows = hasWord('update', 'delete', 'merge') || (hasWord('insert') && hasWord('select', 'table'));
   return {
-    isPlain: isWord(first, ...dataKeywords) && !mayLeaveSessionState && !calls(/^(?:set_config|pg_notify)$/),
+    isPlain: isWord(first, ...dataKeywords) && !mayLeaveSessionState && !calls(/^(?:set_config|pg_notify)$|advisory/),
     mayLeaveSessionState,
+    isLoneLockCall,
+    takesSnapshot: isWord(first, ...dataKeywords),
     localSettings: [...localSettings],
     mayUseCounter: runsCode || hasWord('insert', 'merge', 'default') || calls(/^(?:nextval|setval)$|uuid/),
     mayLockRows: runsCode || hasWord('update', 'delete', 'merge', 'share') || !isLoneInsertOrLock(text),
@@ -71,11 +82,23 @@ function isLoneInsertOrLock(text: string): boolean {
   return isWord(tokens[0], 'insert', 'lock') || functionNameAt(tokens, 1).startsWith('pg_advisory');
 }
 
+/** `SELECT pg_advisory_lock(...)`, whose arguments use only values and hash functions. */
+function isLoneSessionLockCall(text: string): boolean {
+  const [statement, second] = splitStatements(text);
+  const tokens = statement?.tokens ?? [];
+  const [call, ...inner] = tokens.flatMap((_, at) => functionNameAt(tokens, at) || []);
+  if (second || !isWord(tokens[0], 'select') || call !== tokens[1]?.value) return false;
+  const hasQuery = tokens.slice(1).some((token) => isWord(token, 'select', 'from', 'where', 'table', 'case', 'limit'));
+  return (
+    sessionLockFunction.test(call ?? '') && !hasQuery && inner.every((name) => /^(?:hashtext|md5|concat)/.test(name))
+  );
+}
+
 function leavesSessionState(tokens: readonly Token[], at: number, isBody: boolean): boolean {
   if (isBody && (isDynamicSql(tokens, at) || isWord(tokens[at], 'open', 'prepare'))) return true;
   if (!isBody && at === 0 && isWord(tokens[at], ...sessionKeywords)) return true;
   const called = functionNameAt(tokens, at);
-  if (/^pg_(?:try_)?advisory_(?:un)?lock|^setseed$/.test(called)) return true;
+  if (sessionLockFunction.test(called) || called === 'setseed') return true;
   if (called === 'set_config') return localSettingAt(tokens, at) === null;
   if (settingAt(tokens, at) < 0) return false;
   // A function's SET clause ends with the call. In a body, SET TRANSACTION follows a COMMIT that no reply shows.

@@ -166,7 +166,7 @@ function breaking(server: DatabaseServer, statement: RegExp): DatabaseServer {
     },
     createReplica: (name, primary) => server.createReplica(name, primary),
     setClock: (now) => server.setClock(now),
-    inspect: (session, asks) => server.inspect(session, asks),
+    inspect: (sessions) => server.inspect(sessions),
     save: () => server.save(),
     restore: (state) => server.restore(state),
     reset: () => server.reset(),

@@ -1,0 +1,94 @@
+// Reads the state of Serializable Snapshot Isolation, which no view shows. The structs are in predicate_internals.h.
+
+import type { Memory } from './memory.js';
+import { offsets } from './pglite-build.js';
+
+const { PredXactListData: list, SERIALIZABLEXACT: xact, RWConflictData: conflict } = offsets;
+const flagBits = { committed: 0x01, doomed: 0x08, conflictOut: 0x10, readOnly: 0x20 };
+const nextOffset = 4;
+
+export interface SerializableState {
+  /** `id` is equal for the same transaction in two reads. `pid` is null once the transaction has committed. */
+  readonly transactions: readonly { readonly id: string; readonly pid: number | null }[];
+  /** Their flags, their read/write conflicts, and the order of their snapshots and commits. It has no real id. */
+  readonly description: string;
+}
+
+interface Transaction {
+  readonly address: number;
+  readonly flags: number;
+  /** The commit number at which it started to commit. */
+  readonly preparedAt: number;
+  /** The last commit number before its snapshot. After a commit with a conflict out, the earliest such conflict. */
+  readonly horizon: number;
+}
+
+/**
+ * Lists the running transactions, and the committed ones that can still make one of them fail. A failure takes two
+ * read/write conflicts, T1 → T2 → T3, where T3 commits first, and before the snapshot of T1 if T1 only reads (see
+ * PostgreSQL's README-SSI). A doomed transaction fails anyway, and the others ignore its conflicts.
+ */
+export function readSerializableState(memory: Memory): SerializableState {
+  const all = readTransactions(memory);
+  const running = all.filter((each) => !has(each, 'committed'));
+  const viable = running.filter((each) => !has(each, 'doomed'));
+  const oldestSnapshot = Math.min(...viable.map(({ horizon }) => horizon));
+  const writers = all
+    .filter((each) => has(each, 'committed') && !has(each, 'readOnly') && each.preparedAt > oldestSnapshot)
+    .sort((one, other) => one.preparedAt - other.preparedAt);
+  const countWritersBefore = ({ horizon }: Transaction) => writers.filter((each) => each.preparedAt <= horizon).length;
+  const readers = all.filter((each) => has(each, 'committed') && has(each, 'readOnly') && countWritersBefore(each) > 0);
+  const peers = [...writers, ...readers, ...viable].map(({ address }) => address);
+  const readPeers = (head: number, link: number, peer: number) =>
+    readList(memory, head, link)
+      .map((entry) => peers.indexOf(memory.read(entry + peer)))
+      .filter((index) => index >= 0);
+  const describeRunning = (transaction: Transaction) => {
+    const { address } = transaction;
+    const outgoing = readPeers(address + xact.outConflicts, conflict.outLink, conflict.sxactIn);
+    const incoming = readPeers(address + xact.inConflicts, conflict.inLink, conflict.sxactOut);
+    // A commit dooms its running readers in this order.
+    const runningReaders = incoming.filter((index) => index >= writers.length + readers.length);
+    return [transaction.flags, countWritersBefore(transaction), outgoing.sort(), incoming.sort(), runningReaders];
+  };
+  const description = JSON.stringify([
+    writers.map((each) => (has(each, 'conflictOut') ? countWritersBefore(each) : null)),
+    readers.map(countWritersBefore),
+    running.map((each) => (has(each, 'doomed') ? null : describeRunning(each))),
+  ]);
+  const transactions = [...writers, ...readers, ...running].map((each) => {
+    const field = (name: keyof typeof xact) => memory.read(each.address + xact[name]);
+    return {
+      id: `${field('procNumber')}/${field('localTransactionId')}/${each.address}`,
+      pid: has(each, 'committed') ? null : field('pid'),
+    };
+  });
+  return { transactions, description };
+}
+
+function has({ flags }: Transaction, flag: keyof typeof flagBits): boolean {
+  return (flags & flagBits[flag]) !== 0;
+}
+
+/** In the order of their snapshots. Only the low half of a commit number is read. */
+function readTransactions(memory: Memory): Transaction[] {
+  const head = memory.get('PredXact');
+  const placeholder = memory.read(head + list.OldCommittedSxact);
+  return readList(memory, head + list.activeList, xact.xactLink)
+    .filter((address) => address !== placeholder)
+    .map((address) => ({
+      address,
+      flags: memory.read(address + xact.flags),
+      preparedAt: memory.read(address + xact.prepareSeqNo),
+      horizon: memory.read(address + xact.SeqNo),
+    }));
+}
+
+/** The structs in a `dlist`, whose node is at `linkOffset` in each. */
+function readList(memory: Memory, head: number, linkOffset: number): number[] {
+  const items: number[] = [];
+  for (let node = memory.read(head + nextOffset); node !== head; node = memory.read(node + nextOffset)) {
+    items.push(node - linkOffset);
+  }
+  return items;
+}

@@ -1,0 +1,38 @@
+// Some state affects later replies, and neither the model nor a view shows it: a cursor, a prepared statement, a setting,
+// the progress of a statement between two waits. While there is any, a server state is identified by the ordered
+// history that led to it.
+
+import type { History, NewState, Query, ServerState } from './server-state.js';
+import { transactionCommandOf } from './statement-effects.js';
+
+/**
+ * Whether the query does nothing but discard the work of its session's transaction. A savepoint or session state could
+ * keep some of it.
+ */
+export function discardsTransaction({ open, sessions }: ServerState, { session, kind, text }: Query): boolean {
+  const own = sessions.get(session);
+  if (own?.hidden === 'session' || own?.lockCalls.length) return false;
+  if (kind === 'raise') return !open.some((each) => each.session === session && each.hasSavepoint);
+  return kind === 'close' || (kind === 'execute' && transactionCommandOf(text) === 'ROLLBACK');
+}
+
+/** Null if the model describes `after`. It does not describe the snapshots that were taken during a history. */
+export function historyAfter(
+  before: ServerState,
+  query: Query,
+  { sessions, open, conflicts }: Pick<NewState, 'sessions' | 'open' | 'conflicts'>,
+): History | null {
+  const isHidden = [...sessions.values()].some(({ hidden }) => hidden) || conflicts?.transactions.includes(null);
+  const continues = before.history && (conflicts || open.some(({ snapshot }) => snapshot));
+  if (!isHidden && !continues) return null;
+  const history = before.history ?? { start: before, events: [] };
+  if (!discardsTransaction(before, query)) return { ...history, events: [...history.events, query] };
+  const own = before.open.find((each) => each.session === query.session);
+  if (!own || own.isAborted) return history;
+  return { ...history, events: [...history.events, abortOf(query)] };
+}
+
+/** It makes no difference to others whether an error, a ROLLBACK or a disconnect ends a transaction. */
+export function abortOf({ session, database }: Query): Query {
+  return { session, database, kind: 'close', text: '', parameters: [], begin: null, clock: 0 };
+}

@@ -1,0 +1,70 @@
+// Asks PostgreSQL what a query has left in the server, besides the rows that its reply reports.
+
+import { present } from '../../../common/base/assert.js';
+import type { DatabaseServer, Inspection, Session } from '../../../servers/postgres/database.js';
+import type { ConflictReport, Query, QueryResult, ServerState, SessionReport } from './server-state.js';
+import { effectsOf, transactionCommandOf } from './statement-effects.js';
+
+export interface InspectedServer {
+  readonly server: DatabaseServer;
+  /** By session key. */
+  readonly sessions: ReadonlyMap<string, Session>;
+  /** The definition of the query's database, if it has functions or rules. */
+  readonly code: string | null;
+  readonly observesSessions: boolean;
+}
+
+export type QueryEffects = Pick<QueryResult, 'sessions' | 'conflicts' | 'usesCounter' | 'localSettings'>;
+
+/** `state` and `earlier` are from before the query. `earlier` is needed only if that state has conflicts. */
+export async function inspectAfter(
+  { server, sessions, code, observesSessions }: InspectedServer,
+  query: Query,
+  state: ServerState,
+  earlier: Inspection | null,
+): Promise<QueryEffects> {
+  // A COMMIT runs deferred triggers.
+  const runsCode =
+    code !== null && query.kind === 'execute' && [null, 'COMMIT'].includes(transactionCommandOf(query.text));
+  const effects = [query.kind === 'execute' ? query.text : '', runsCode ? code : ''].map(effectsOf);
+  const leavesState =
+    observesSessions ||
+    effects.some(({ mayLeaveSessionState }) => mayLeaveSessionState) ||
+    (query.begin?.statements.some((text) => effectsOf(text).mayLeaveSessionState) ?? false);
+  const mayHaveState = (key: string) =>
+    state.sessions.get(key)?.hidden === 'session' || (key === query.session && leavesState);
+  const keys = [...new Set([query.session, ...state.waiting])].filter((key) => sessions.has(key));
+  const sessionOf = (key: string) => present(sessions.get(key), `session ${key}`);
+  const facts = await server.inspect(
+    keys.map((key) => ({ session: sessionOf(key), asksForState: mayHaveState(key) && !observesSessions })),
+  );
+  const reports = keys.map((key, index): SessionReport => {
+    const { holdsLocks, keepsSnapshot, hasWaitedAgain, mayHaveSessionState } = present(facts.sessions[index], 'facts');
+    const waitState = hasWaitedAgain ? 'wait' : null;
+    const hidden = mayHaveState(key) && mayHaveSessionState ? 'session' : waitState;
+    return { session: key, hidden, holdsLocks, keepsSnapshot };
+  });
+  return {
+    sessions: reports,
+    conflicts: reportConflicts(facts, earlier, sessions),
+    usesCounter: runsCode || effects.some(({ mayUseCounter }) => mayUseCounter),
+    localSettings: effects.flatMap(({ localSettings }) => localSettings),
+  };
+}
+
+function reportConflicts(
+  { serializable }: Inspection,
+  earlier: Inspection | null,
+  sessions: InspectedServer['sessions'],
+): ConflictReport | null {
+  if (!serializable) return null;
+  const keyOf = (session: Session) => present([...sessions].find(([, other]) => other === session)?.[0], session.name);
+  const earlierIds = earlier?.serializable?.transactions.map(({ id }) => id) ?? [];
+  return {
+    transactions: serializable.transactions.map(({ id, session }) => ({
+      earlierIndex: earlierIds.indexOf(id),
+      session: session && keyOf(session),
+    })),
+    description: serializable.description,
+  };
+}

@@ -1,0 +1,41 @@
+// The keys that identify a server state. States with the same key are merged.
+
+import { compareStrings } from '../../../common/base/compare.js';
+import type { Answer } from '../../../servers/postgres/database.js';
+import type { NewState, OpenTransaction, Reply } from './server-state.js';
+
+/**
+ * With `hasCounters` the key includes counter use and the order of transactions across databases; otherwise their order
+ * matters only within a database.
+ */
+export function serverStateKey(state: NewState, hasCounters: boolean): string {
+  const { baseline, rows, open, waiting, history, conflicts, counterUses } = state;
+  const sessions = [...state.sessions].sort(([one], [other]) => compareStrings(one, other));
+  if (history) {
+    const aborted = open.filter(({ isAborted }) => isAborted).map(({ session }) => session);
+    return JSON.stringify([history.start.id, history.events, aborted.sort(), sessions]);
+  }
+  const inOrder = hasCounters ? open : open.toSorted((one, other) => compareStrings(one.database, other.database));
+  const transactions = inOrder.map(({ session, statements, snapshot }) => [session, statements, snapshot]);
+  const counters = hasCounters ? [baseline.saved.sequences, counterUses] : null;
+  return JSON.stringify([[...rows], transactions, waiting, sessions, conflicts, counters]);
+}
+
+/** What a transaction has read, written and locked. It omits who blocks it, which follows from the others. */
+export function describeTransaction({
+  statements,
+  snapshot,
+}: Pick<OpenTransaction, 'statements' | 'snapshot'>): string {
+  return JSON.stringify([statements.map(({ text }) => text), snapshot]);
+}
+
+/** The part of a reply that a program acts on. An error's message and position are ignored. */
+export function observablePart(answer: Answer): unknown {
+  if (answer.kind === 'done') return [answer.result.tag, answer.result.rows];
+  return answer.kind === 'error' ? [answer.failure.code, answer.failure.constraint] : answer.kind;
+}
+
+/** Returns a fingerprint that is equal for replies that neither a program nor an invariant can distinguish. */
+export function fingerprintReply({ answer, changes, transaction }: Reply): string {
+  return JSON.stringify([observablePart(answer), changes, transaction]);
+}

@@ -1,0 +1,70 @@
+import fc from 'fast-check';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
+import { interleave, plainWorkloads, turns, workloads } from '../../../conformance/differential/schedule.js';
+import { plainSchema, schema } from '../../../conformance/differential/schema.js';
+import { openServer } from '../../../support/server.js';
+import { definitionOf, failure, repliesIn, repliesTo } from './replies.js';
+
+/** The number of workloads and their seed. docs/testing.md shows how to draw more. */
+const count = Number(process.env.INBOX_SIM_SCHEDULES ?? 6);
+const seed = Number(process.env.INBOX_SIM_SEED ?? 20261229);
+
+let plain: DatabaseServer;
+let backing: DatabaseServer;
+beforeAll(() => {
+  const limits = { scenarioMilliseconds: 3_600_000 };
+  plain = openServer({ limits });
+  backing = openServer({ limits });
+});
+afterAll(async () => {
+  await plain.close();
+  await backing.close();
+});
+
+/** Each order swaps two neighboring turns of the one before, so many of them pass through equal states. */
+function similarOrders(first: readonly number[], swaps: readonly number[]): number[][] {
+  let order = [...first];
+  return swaps.map((swap) => {
+    const at = swap % (order.length - 1);
+    order = order.toSpliced(at, 2, ...order.slice(at, at + 2).reverse());
+    return order;
+  });
+}
+
+describe('the reply cache answers as PostgreSQL does, and from the cache the second time', () => {
+  it.for([
+    ['with tables only', plainSchema, plainWorkloads],
+    ['with functions and triggers', schema, workloads],
+  ] as const)('%s', { tags: 'slow', timeout: 60_000 * count }, async ([, tables, drawn]) => {
+    const definition = definitionOf(tables);
+    const swaps = fc.noBias(fc.array(fc.nat(), { minLength: 25, maxLength: 25 }));
+    const totals = { replies: 0, misses: 0 };
+    const property = fc.asyncProperty(drawn, turns, swaps, fc.boolean(), async (workload, first, drawnSwaps, fails) => {
+      const statements = workload.map((texts) =>
+        texts.flatMap((text) => (fails && text === 'ROLLBACK' ? [failure, text] : text)),
+      );
+      const caching = new CachingServer(backing);
+      await plain.reset();
+      const database = await plain.createDatabase('d', definition);
+      const initial = await plain.save();
+      for (const order of similarOrders(first, drawnSwaps)) {
+        const schedule = interleave(statements, order);
+        await plain.restore(initial);
+        const wanted = await repliesIn(database, schedule);
+        expect({ schedule, replies: await repliesTo(caching, definition, schedule) }).toEqual({
+          schedule,
+          replies: wanted,
+        });
+        const misses = caching.queries;
+        expect(await repliesTo(caching, definition, schedule)).toEqual(wanted);
+        expect(caching.queries).toBe(misses);
+        totals.replies += wanted.length;
+      }
+      totals.misses += caching.queries;
+    });
+    await fc.assert(property, { numRuns: count, seed, endOnFailure: true });
+    expect(totals.misses).toBeLessThan(totals.replies / 2);
+  });
+});
