@@ -1,5 +1,5 @@
 // Runs after `tsc` and writes `dist`, all of which is shipped: the bundles, the type declarations, the lesson index, the
-// course, the trials, the JSON Schemas and the PostgreSQL archive.
+// course, the trials, the JSON Schemas and the PostgreSQL archive. Then it checks PGlite.
 
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -8,6 +8,7 @@ import { bundledPath } from './app/catalog.js';
 import { copyDeclarations, removeOrphanedModules } from './build/compiler-output.js';
 import { writeNodeBundle } from './build/node-bundle.js';
 import { writePageBundles } from './build/page-bundles.js';
+import { checkPglite } from './build/pglite-check.js';
 import { Bug } from './common/base/assert.js';
 import { collectLessonTexts } from './output/explain/lesson-search.js';
 import { traceSchema } from './output/json-trace/document-schema.js';
@@ -43,6 +44,7 @@ writeJson('service.schema.json', serviceSchema());
 writeJson('trace.schema.json', traceSchema);
 await Promise.all([writeNodeBundle(), writePageBundles()]);
 await writeArchive();
+await checkPglite();
 
 /** Deletes everything in `dist` except the PostgreSQL archive, which takes seconds to create. */
 async function emptyDist(): Promise<void> {

@@ -39,9 +39,7 @@ const twice = own('  - A: INSERT INTO t VALUES (1)\n  - A: INSERT INTO t VALUES 
   end: '[[1]]',
 });
 
-const isolated = own('  - A: BEGIN ISOLATION LEVEL REPEATABLE READ\n  - A: SELECT 1\n  - B: SELECT 1', {
-  actors: ['A', 'B'],
-});
+const refused = own('  - A: SELECT set_config(lower($$SEARCH_PATH$$), $$x$$, false)');
 
 /** Saves a text to a file and plays it. */
 function played(text: string, options?: ScenarioOptions): Promise<ScenarioResult> {
@@ -188,7 +186,7 @@ describe('a scenario that cannot be run', () => {
     ['is invalid', 'id: own\nstpes: []\nactors: 1\n', {}, []],
     ['has no such variant', bundledText('duplicate-900'), { variant: 'inbx' }, ['--variant', 'inbx']],
     ['has no variants', twice, { variant: 'inbox' }, ['--variant', 'inbox']],
-    ['needs a snapshot while other sessions run', isolated, {}, []],
+    ['changes a protected setting', refused, {}, []],
     ['has a schema that PostgreSQL rejects', own('  - A: SELECT 1', { schema: 'CREATE TABLE t(a itn)' }), {}, []],
     [
       ...(['has a schema that never ends', own('  - A: SELECT 1', { schema: loop })] as const),
@@ -203,7 +201,7 @@ describe('a scenario that cannot be run', () => {
       'is invalid',
       'has no such variant',
       'has no variants',
-      'needs a snapshot while other sessions run',
+      'changes a protected setting',
       'has a schema that PostgreSQL rejects',
     ],
   }).each(cases)("because it %s rejects with the command's message", async (_what, text, options, flags) => {
@@ -228,7 +226,7 @@ describe('a scenario that cannot be run', () => {
   });
 
   test('does not affect the next run', async () => {
-    const [broken, next] = await Promise.allSettled([played(isolated), played(twice)]);
+    const [broken, next] = await Promise.allSettled([played(refused), played(twice)]);
     expect([broken.status, next.status === 'fulfilled' && next.value.verdict]).toEqual(['rejected', 'as-announced']);
   });
 });

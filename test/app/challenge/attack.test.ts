@@ -8,7 +8,7 @@ import { runBranch } from '../../../src/simulator/engine/run.js';
 import { root } from '../../project/docs/pages.js';
 import { openServer } from '../../support/server.js';
 import { renderFeedback } from './feedback-text.js';
-import { billing, charge, mark, solutions, usual } from './solutions.js';
+import { billing, charge, checkThenInsert, mark, solutions, usual } from './solutions.js';
 
 const server = openServer();
 const folder = `${root}/scenarios/challenges`;
@@ -132,33 +132,20 @@ test('code typed on a phone wins, and is never interpreted as YAML', { tags: 'sl
   });
 });
 
-test('reports a solution that the embedded PostgreSQL cannot run', { tags: 'slow', timeout: 60_000 }, async () => {
-  const code = [
-    'BEGIN ISOLATION LEVEL SERIALIZABLE',
-    'SELECT 1 FROM inbox WHERE event_id = :event_id',
-    'if no row',
-    mark,
-    charge,
-    'end',
-    'COMMIT',
-    'commit offset',
-  ];
-  expect(await attacked('two-billings', billing(code))).toEqual({
-    kind: 'undecided',
-    why: { en: expect.stringContaining('only at READ COMMITTED'), ru: expect.any(String) },
-  });
-});
-
 test('an interrupted search does not count as a win', async () => {
   const end = await attack(load('save-boris'), billing(usual), server, { signal: AbortSignal.abort() });
   expect(end.kind).toBe('undecided');
 });
 
-test('a win names the races that the embedded PostgreSQL cannot run', { tags: 'slow', timeout: 60_000 }, async () => {
-  const schema = 'CREATE TABLE payments (event_id text UNIQUE INITIALLY DEFERRED, customer text, amount integer)';
-  const texts = billing([charge, 'commit offset', 'on duplicate', 'commit offset'], schema);
-  expect(await attacked('two-billings', texts)).toMatchObject({
-    kind: 'won',
-    tried: { en: expect.stringContaining('between an autocommit write and its commit') },
+describe('two-billings is won with', { tags: 'slow', timeout: 180_000 }, () => {
+  const lock = (name: string) => `SELECT pg_advisory_${name}(hashtext(:event_id))`;
+  const deferredKey = 'CREATE TABLE payments (event_id text UNIQUE INITIALLY DEFERRED, customer text, amount integer)';
+
+  test.each([
+    ['SERIALIZABLE', billing(checkThenInsert('BEGIN ISOLATION LEVEL SERIALIZABLE'))],
+    ['a session lock', billing(checkThenInsert(lock('lock'), 'BEGIN').toSpliced(-1, 0, lock('unlock')))],
+    ['a deferred key', billing([charge, 'commit offset', 'on duplicate', 'commit offset'], deferredKey)],
+  ])('%s', async (_, texts) => {
+    expect((await attacked('two-billings', texts)).kind).toBe('won');
   });
 });

@@ -9,7 +9,7 @@ import { findConcurrencyLesson } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { openServer } from '../../support/server.js';
 import { renderFeedback } from './feedback-text.js';
-import { billing, charge, mark, usual } from './solutions.js';
+import { billing, charge, checkThenInsert, mark, usual } from './solutions.js';
 
 const server = openServer();
 const slow = { tags: 'slow', timeout: 120_000 };
@@ -78,6 +78,12 @@ test.each<[string, string, PartTexts]>([
 
 test.each<[string, string, PartTexts]>([
   ['a race between lines', 'two-billings', {}],
+  ['a race under REPEATABLE READ', 'two-billings', billing(checkThenInsert('BEGIN ISOLATION LEVEL REPEATABLE READ'))],
+  [
+    'a snapshot that was taken before a lock was granted',
+    'two-billings',
+    billing(checkThenInsert('BEGIN ISOLATION LEVEL REPEATABLE READ', 'SELECT pg_advisory_xact_lock(1)')),
+  ],
   ['an offset commit inside the transaction', 'work-and-bookmark', {}],
   [
     'an instance that skips a locked event',

@@ -23,6 +23,8 @@ const oneStatement = [
 ];
 const catching = ['BEGIN', charge, mark, 'COMMIT', 'commit offset', 'on duplicate', 'commit offset'];
 const selectFirst = ['BEGIN', look, 'if no row', mark, charge, 'end', 'COMMIT', 'commit offset'];
+/** `opening` replaces the BEGIN. */
+export const checkThenInsert = (...opening: string[]) => [...opening, ...selectFirst.slice(1)];
 const withInbox = `${payments}\n${inbox}`;
 
 const once = {

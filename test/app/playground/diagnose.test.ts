@@ -95,15 +95,14 @@ end:
     `);
   });
 
-  it('point to the step that the embedded PostgreSQL does not support', async () => {
+  it('point to the step that the engine rejects', async () => {
     const text = fromWindows(`${shop.replace('{ A:', '{ B: { database: d }, A:')}steps:
-  - A: BEGIN ISOLATION LEVEL SERIALIZABLE
   - A: SELECT * FROM t
-  - B: INSERT INTO t VALUES (1)
-  - A: COMMIT`);
+  - B: SELECT set_config(lower($$SEARCH_PATH$$), $$x$$, false)
+  - A: SELECT 1`);
     expect(underlined(text, await diagnoseRun({ source: { text }, variant: null }, context))).toMatchInlineSnapshot(`
       [
-        "error «B: INSERT INTO t VALUES (1)» B sends a statement while A has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. Run it on a real server: --postgres local.",
+        "error «B: SELECT set_config(lower($$SEARCH_PATH$$), $$x$$, false)» B changed search_path, which the simulator manages: it keeps each session's database and clock in settings. Do not change search_path.",
       ]
     `);
   });

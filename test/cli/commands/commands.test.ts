@@ -126,16 +126,16 @@ describe('run', () => {
     });
   });
 
-  test('rejects SQL that the embedded PostgreSQL cannot run, and reports the reason and the step', async () => {
+  test('rejects a change of a protected setting, and reports the reason and the step', async () => {
     await inFolder(async (folder) => {
       const steps =
-        '  - publisher: {produce: e1}\n  - publisher: {produce: e2}\n  - run: {process: p, until: idle}\n  - A: BEGIN ISOLATION LEVEL REPEATABLE READ\n  - A: SELECT * FROM inbox\n  - B: SELECT * FROM inbox\n  - A: COMMIT';
+        '  - publisher: {produce: e1}\n  - publisher: {produce: e2}\n  - run: {process: p, until: idle}\n  - A: BEGIN\n  - A: SELECT * FROM inbox\n  - B: SELECT set_config(lower($$SEARCH_PATH$$), $$x$$, false)\n  - A: COMMIT';
       const actors = 'actors: {A: {database: history}, B: {database: history}}\ninvariants: [one-row-per-event]';
       writeFileSync(join(folder, 'two.yaml'), smallWorld(steps, actors));
       const { code, err } = await cli(['run', './two.yaml'], { cwd: folder });
       expect(code).toBe(2);
       expect(err).toBe(
-        'inbox-sim: ./two.yaml:19: step 6: B sends a statement while A has a transaction above READ COMMITTED open; the embedded PostgreSQL would lose its snapshot. Run it on a real server: --postgres local.\n',
+        "inbox-sim: ./two.yaml:19: step 6: B changed search_path, which the simulator manages: it keeps each session's database and clock in settings. Do not change search_path.\n",
       );
     });
   });

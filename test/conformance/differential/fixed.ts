@@ -3,6 +3,17 @@ import type { Schedule } from './schedule.js';
 /** Schedules in which the embedded engine once differed from a server, each named after the bug. */
 export const fixed: readonly (readonly [what: string, steps: readonly string[]])[] = [
   [
+    'a cycle through a wait for a safe snapshot stays blocked',
+    [
+      '0 BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE',
+      '0 LOCK TABLE inventory IN SHARE MODE',
+      '1 BEGIN ISOLATION LEVEL SERIALIZABLE',
+      '1 SELECT 1',
+      '1 DELETE FROM inventory',
+      '0 SELECT 1',
+    ],
+  ],
+  [
     'a table without a key: its row is found again after a deadlock of another session',
     [
       '0 BEGIN',

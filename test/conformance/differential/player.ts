@@ -85,6 +85,11 @@ export class Player {
           if (!blocked.has(session) && takesSessionLocks) note(session, unlockAll, await session.execute(unlockAll));
         }
       }
+      // PostgreSQL does not detect a deadlock that includes a wait for a safe snapshot.
+      if (blocked.size > 0) {
+        this.#stage = null;
+        return { lines, failure: null, open };
+      }
       for (const { table, rows } of await database.tables()) lines.push(`${table}: ${JSON.stringify(rows)}`);
     } catch (error) {
       // The open transactions cannot be finished now, so the next schedule gets a new database.

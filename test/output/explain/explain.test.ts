@@ -40,7 +40,7 @@ describe('examples', () => {
   });
 
   test.each(REFUSAL_CODES)('the example statement for %s is rejected for that reason', (code) => {
-    expect(describeStatement(refusalExamples[code]).refusal?.code).toBe(code);
+    expect(describeStatement(refusalExamples[code], 'invariant').refusal?.code).toBe(code);
   });
 });
 
@@ -48,6 +48,10 @@ describe.each(LANGUAGES)('in %s', (language) => {
   test('everything that a message, a step or a report names can be explained', () => {
     const names = [...DIAGNOSTIC_CODES, ...FAULT_KINDS, ...INVARIANTS, ...OUTCOMES, ...REFUSAL_CODES, ...WORDS];
     for (const name of names) expect(findTerms(name, language), name).not.toEqual([]);
+  });
+
+  test('a warning that only earlier releases print can be explained', () => {
+    expect(findTerms('server-only', language)).toMatchObject([{ kind: 'warning', name: 'server-only' }]);
   });
 
   test('the explanation of a category lists all its members', () => {

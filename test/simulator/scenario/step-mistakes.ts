@@ -172,8 +172,8 @@ export const stepMistakes: readonly (readonly [step: string, english: string, ru
   ],
   [
     'W1: SET statement_timeout = 100',
-    '16:9 error refused-statement: SET statement_timeout is not allowed in a step: it outlives the transaction, and one backend serves all sessions; use SET LOCAL within the transaction',
-    '16:9 ошибка refused-statement: команда SET statement_timeout в шаге запрещена: такая настройка переживает транзакцию, а backend здесь один на все сессии; используйте SET LOCAL внутри транзакции',
+    '16:9 error refused-statement: SET statement_timeout is not allowed in a step: it outlives the transaction, and the simulator manages the settings of a session; use SET LOCAL within the transaction',
+    '16:9 ошибка refused-statement: команда SET statement_timeout в шаге запрещена: такая настройка переживает транзакцию, а настройками сессии управляет симулятор; используйте SET LOCAL внутри транзакции',
   ],
   [
     'W1: CREATE INDEX ON orders (status)',
@@ -187,8 +187,8 @@ export const stepMistakes: readonly (readonly [step: string, english: string, ru
   ],
   [
     "W1: PREPARE TRANSACTION 'x'",
-    '16:9 error refused-statement: PREPARE TRANSACTION is not allowed in a step: the simulator reserves prepared transactions for switching between sessions; use two ordinary transactions, whose commits can fail independently',
-    '16:9 ошибка refused-statement: команда PREPARE TRANSACTION в шаге запрещена: подготовленные транзакции нужны самому симулятору, чтобы переключать сессии; напишите две обычные транзакции: один commit может пройти без другого',
+    '16:9 error refused-statement: PREPARE TRANSACTION is not allowed in a step: prepared transactions are disabled, as they are by default in PostgreSQL; use two ordinary transactions, whose commits can fail independently',
+    '16:9 ошибка refused-statement: команда PREPARE TRANSACTION в шаге запрещена: подготовленные транзакции выключены, как и по умолчанию в PostgreSQL; напишите две обычные транзакции: один commit может пройти без другого',
   ],
   [
     'C1: fetch\n    fault: {delay: 5s}',

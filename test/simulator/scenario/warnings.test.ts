@@ -199,10 +199,6 @@ const rows: Row[] = [
     ),
   ],
   [
-    'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT pg_advisory_lock(1)',
-    '10:16 server-only: pg_advisory_lock runs only on a real server (--postgres URL): it belongs to one backend, which all sessions share here; or use pg_advisory_xact_lock, which ends with the transaction',
-  ],
-  [
     'title: Lesson #3\nsteps:\n  - run: history',
     '2:15 lost-words: YAML takes "#3" for a comment, because a blank stands before it; if it belongs to the text, quote the whole text; if not, put a blank behind the "#"',
   ],

@@ -89,7 +89,7 @@ function explainOtherHarm(narrator: Narrator, tables: readonly string[]): string
   for (const [at, second] of writes.entries()) {
     const first = writes[at - 1];
     const race = first && explainRace(narrator, first, second);
-    if (race) return [race];
+    if (race) return race;
   }
   if (tables.length === 0) return [];
   const unapplied = passes.filter(

@@ -4,6 +4,10 @@ import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { findFailure, findGuard, isQuery, listWrites, sqlWords, type Write } from './writes.js';
 
+const transactionBoundaries = ['begin', 'start', 'commit', 'end', 'abort'];
+/** The commands that can precede the snapshot of a transaction. */
+const setupCommands = ['begin', 'start', 'set', 'lock', 'savepoint'];
+
 export function explainDuplicate(narrator: Narrator, first: Write, second: Write): string[] {
   const { texts, event } = narrator;
   if (first.pass === second.pass)
@@ -11,9 +15,7 @@ export function explainDuplicate(narrator: Narrator, first: Write, second: Write
       texts.twiceInOnePass(narrator.mention(first.line), narrator.mention(second.line), event, second.change.table),
     ];
   const race = explainRace(narrator, first, second);
-  return race
-    ? [race]
-    : [explainRedelivery(narrator, first.pass, second.pass), explainSecondWrite(narrator, first, second)];
+  return race ?? [explainRedelivery(narrator, first.pass, second.pass), explainSecondWrite(narrator, first, second)];
 }
 
 const readsRows = (line: ExecutedLine) =>
@@ -30,21 +32,41 @@ function findCheck({ pass, line }: Write): ExecutedLine | undefined {
   );
 }
 
-/** Returns null unless one instance read the data before the other one committed its change to it. */
-export function explainRace(narrator: Narrator, first: Write, second: Write): string | null {
-  const { texts } = narrator;
-  const [ownCheck, check] = [findCheck(first), findCheck(second)];
+/** The statement that took the snapshot of `check`; undefined unless its transaction is REPEATABLE READ. */
+function findSnapshot({ lines }: Pass, check: ExecutedLine): ExecutedLine | undefined {
+  const commandOf = (line: ExecutedLine) => sqlWords(line.instruction)[0] ?? '';
+  const earlier = lines.slice(0, lines.indexOf(check) + 1);
+  const boundary = earlier.findLastIndex((line) => transactionBoundaries.includes(commandOf(line)));
+  const transaction = earlier.slice(Math.max(boundary, 0));
+  const isSetup = (line: ExecutedLine) => setupCommands.includes(commandOf(line));
+  const isRepeatable = transaction.some((line) => isSetup(line) && sqlWords(line.instruction).includes('repeatable'));
+  return isRepeatable ? transaction.find((line) => !isSetup(line)) : undefined;
+}
+
+/** Returns null unless one instance read the data, or took its snapshot, before the other one committed its change. */
+export function explainRace(narrator: Narrator, first: Write, second: Write): string[] | null {
+  const { race } = narrator.texts;
+  const ownCheck = findCheck(first);
+  const check = findCheck(second);
   if (first.pass.actor === second.pass.actor || !check) return null;
   const findCommit = (write: Write) =>
     (listWrites([write.pass]).find(({ change }) => sqlWords(check.instruction).includes(change.table)) ?? write).commit;
-  const [commit, otherCommit] = [findCommit(first), findCommit(second)];
-  if (check.sentAt >= commit.endedAt) return null;
-  const [checkLine, commitLine] = [narrator.mention(check), narrator.mention(commit)];
+  const commit = findCommit(first);
+  const otherCommit = findCommit(second);
+  const snapshot = findSnapshot(second.pass, check);
+  if ((snapshot ?? check).sentAt >= commit.endedAt) return null;
+  const reader = second.pass.actor;
+  const writer = first.pass.actor;
+  const checkLine = narrator.mention(check);
+  const commitLine = narrator.mention(commit);
+  if (snapshot && check.sentAt >= commit.endedAt)
+    return [race.oldSnapshot(reader, narrator.mention(snapshot), writer, commitLine, checkLine), race.snapshot];
+  const remarks = snapshot ? [race.snapshot] : [];
   if (ownCheck?.instruction !== check.instruction || ownCheck.sentAt >= otherCommit.endedAt)
-    return texts.race.oneSided(second.pass.actor, checkLine, first.pass.actor, commitLine);
-  if (commit.instruction === check.instruction) return texts.race.inStatement(checkLine);
+    return [race.oneSided(reader, checkLine, writer, commitLine), ...remarks];
+  if (commit.instruction === check.instruction) return [race.inStatement(checkLine)];
   const isBeforeBoth = Math.max(check.sentAt, ownCheck.sentAt) < Math.min(commit.sentAt, otherCommit.sentAt);
-  return (isBeforeBoth ? texts.race.beforeLine : texts.race.beforeCommit)(checkLine, commitLine);
+  return [(isBeforeBoth ? race.beforeLine : race.beforeCommit)(checkLine, commitLine), ...remarks];
 }
 
 /** Explains why the code ran for the same event again. */

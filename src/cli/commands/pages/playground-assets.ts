@@ -22,7 +22,7 @@ export function playgroundAssets(): PlaygroundAssets {
     .sort()
     .map((name) => [name, packagePath(`dist/lab/assets/${name}`)] as const);
   const paths = [...bundles, ['data.tar.gz', packagePath(archive)] as const, ...pglitePaths()];
-  const texts = ['dist/scenarios.json', 'dist/course.json', archive.replace(/tar$/, 'json')];
+  const texts = ['dist/scenarios.json', 'dist/course.json'];
   const read = (name: string) => readFileSync(packagePath(name), 'utf8');
   const scenarios = catalog().map(bundledPath);
   const manifest = JSON.stringify({
@@ -33,9 +33,8 @@ export function playgroundAssets(): PlaygroundAssets {
       ...scenarios.map((name) => [name, withoutTestSolutions(read(name))]),
     ]),
   });
-  // The manifest already contains the PGlite version and the archive's hashed name, so their contents need not be
-  // hashed.
-  const hash = createHash('sha256').update(manifest);
+  // The PGlite version and the archive's name identify their contents, which therefore need not be hashed.
+  const hash = createHash('sha256').update(manifest).update(archive);
   for (const [, path] of bundles) hash.update(readFileSync(path));
   const files = new Map<string, () => Promise<Uint8Array>>([['files.json.gz', () => compress(manifest)]]);
   for (const [name, path] of paths) {

@@ -66,6 +66,10 @@ export const challengeFeedback = {
       inStatement: (line: number) => `both instances ran line ${line} before either committed it, ${unseen}`,
       oneSided: (reader: string, check: number, writer: string, commit: number) =>
         `${reader} ran line ${check} before ${writer} committed on line ${commit}, so it did not see that change`,
+      oldSnapshot: (reader: string, snapshot: number, writer: string, commit: number, check: number) =>
+        `${reader} took its snapshot on line ${snapshot}, before ${writer} committed on line ${commit}, so line ${check} did not see that change`,
+      snapshot:
+        "REPEATABLE READ does not help here: its snapshot hides the other transaction's rows, and it reports a conflict only if both change or lock the same row",
     },
     again: {
       handled: (event: string) => `the code ran for ${event} again`,

@@ -61,6 +61,10 @@ export const challengeFeedback: FeedbackWording = {
         `оба инстанса выполнили строку ${line} раньше, чем хоть один закоммитил её результат, ${unseen}`,
       oneSided: (reader, check, writer, commit) =>
         `${reader} выполнил строку ${check} раньше, чем ${writer} сделал коммит в строке ${commit}, поэтому не увидел его изменений`,
+      oldSnapshot: (reader, snapshot, writer, commit, check) =>
+        `${reader} взял снапшот в строке ${snapshot} раньше, чем ${writer} сделал коммит в строке ${commit}, поэтому строка ${check} не увидела его изменений`,
+      snapshot:
+        'REPEATABLE READ здесь не помогает: снапшот скрывает строки другой транзакции, а конфликт возникает, только если обе меняют или блокируют одну и ту же строку',
     },
     again: {
       handled: (event) => `код обработал событие ${event} ещё раз`,

@@ -2,10 +2,10 @@ import type * as en from '../en/refusals.js';
 
 const defineInSchema = 'опишите это в "schema" базы';
 const removeIt = 'уберите это';
-const sessionState = {
-  why: 'здесь используется состояние сессии, а запрос инварианта может только читать строки',
+const sessionState = (what: string) => ({
+  why: `${what} принадлежит сессии, а запрос инварианта может только читать строки`,
   instead: 'перенесите это в шаг или обработчик: там это разрешено',
-};
+});
 
 export const refusals = {
   copy: {
@@ -33,10 +33,10 @@ export const refusals = {
     why: 'уведомления не симулируются',
     instead: 'опрашивайте базу через SELECT или отправьте запись в Kafka',
   },
-  'prepared-statement': sessionState,
-  'cursor-with-hold': sessionState,
-  'session-lock': sessionState,
-  'sequence-memory': sessionState,
+  'prepared-statement': sessionState('prepared statement'),
+  'cursor-with-hold': sessionState('курсор WITH HOLD'),
+  'session-lock': sessionState('эта блокировка'),
+  'sequence-memory': sessionState('последнее значение sequence'),
   'transaction-id': {
     why: 'номер транзакции в виде числа или текста зависит от того, что выполнялось раньше',
     instead: 'возьмите pg_current_xact_id() и pg_current_snapshot() и не приводите их к другому типу',

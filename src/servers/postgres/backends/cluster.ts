@@ -5,7 +5,7 @@ import type { Image } from './image.js';
 import { wrapImports } from './imports.js';
 import { Kernel } from './kernel.js';
 import { type Imports, loadPglite } from './load-pglite.js';
-import { assume, backendTypes, offsets } from './pglite-build.js';
+import { assume, backendTypes, offsets, pgliteBuild } from './pglite-build.js';
 import { Process, type TransactionEvent } from './process.js';
 import { Recording } from './recording.js';
 import { readSerializableState, type SerializableState } from './serializable.js';
@@ -110,6 +110,11 @@ export class Cluster {
 
   readSerializableState(): SerializableState {
     return readSerializableState(this.#kernel.memory);
+  }
+
+  /** A copy of the memory that no context switch saves, and that must therefore never change. */
+  copyConstants(): Uint8Array {
+    return this.#kernel.memory.bytes.slice(0, pgliteBuild.globalsStart);
   }
 
   /** Starts a backend for the superuser. Check {@link isFull} first. */

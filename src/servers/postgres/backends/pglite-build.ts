@@ -54,9 +54,12 @@ export const emscriptenPid = 42;
 
 /** @throws EngineBroken unless `condition` is true. */
 export function assume(condition: unknown, assumption: string): asserts condition {
-  if (condition) return;
-  throw new EngineBroken(
+  if (!condition) throw new EngineBroken(falseAssumptionMessage(assumption));
+}
+
+export function falseAssumptionMessage(assumption: string): string {
+  return (
     `inbox-sim needs PGlite ${pgliteBuild.version}. This assumption about it is false: ${assumption}. ` +
-      'See src/servers/postgres/backends/README.md',
+    'See src/servers/postgres/backends/README.md'
   );
 }

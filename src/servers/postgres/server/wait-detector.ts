@@ -165,15 +165,19 @@ function recordWait(session: Waiter, { since, waitsFor }: Wait): void {
   sent.checksBefore = connection.deadlockChecks;
 }
 
-/** Whether `from` waits for `to`, directly or indirectly. */
+/** Whether `from` waits for `to` through a chain of locks. PostgreSQL detects no other kind of deadlock. */
 function reaches(from: Waiter, to: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
   const seen = new Set<Waiter>();
-  const open = [...(waits.get(from)?.waitsFor ?? [])];
+  const holdersOf = (waiter: Waiter) => {
+    const wait = waits.get(waiter);
+    return wait?.isLockWait ? wait.waitsFor : [];
+  };
+  const open = [...holdersOf(from)];
   for (let next = open.pop(); next; next = open.pop()) {
     if (next === to) return true;
     if (seen.has(next)) continue;
     seen.add(next);
-    open.push(...(waits.get(next)?.waitsFor ?? []));
+    open.push(...holdersOf(next));
   }
   return false;
 }

@@ -80,17 +80,17 @@ describe('play', () => {
     });
   });
 
-  test('reports SQL that the embedded PostgreSQL cannot run, and continues without it', async () => {
+  test('reports SQL that the engine rejects, and continues without it', async () => {
     await inFolder(async (cwd) => {
       const lines = [
         'produce event-ticket-1',
         'run: { process: history, until: commit }',
-        'SELECT count(*) FROM pg_locks',
+        'SELECT set_config(lower($$SEARCH_PATH$$), $$x$$, false)',
         'run history',
       ];
       const { code, out, err } = await typed(cwd, lines);
       expect([code, err]).toEqual([0, '']);
-      expect(out).toMatch(/history has a transaction\sopen[\s\S]*3 {2}history continues[\s\S]*commit · /);
+      expect(out).toMatch(/changed\ssearch_path[\s\S]*3 {2}history continues[\s\S]*commit · /);
     });
   });
 

@@ -191,24 +191,24 @@ describe('an unresponsive PostgreSQL', () => {
   });
 });
 
-/** A session holds a snapshot while another session sends a statement. */
-const isolated = scenario(
-  '  - A: BEGIN ISOLATION LEVEL REPEATABLE READ\n  - A: SELECT id FROM t\n  - B: SELECT 1',
+/** The last step changes a protected setting. */
+const refused = scenario(
+  '  - A: BEGIN\n  - A: SELECT id FROM t\n  - B: SELECT set_config(lower($$SEARCH_PATH$$), $$x$$, false)',
 ).replace('actors: {A: {database: shop}}', 'actors: {A: {database: shop}, B: {database: shop}}');
 
-test('the error for SQL that the embedded PostgreSQL cannot run is translated into Russian', async () => {
-  const { code, out, err } = await run(isolated, '--lang', 'ru');
+test('the error for SQL that the engine rejects is translated into Russian', async () => {
+  const { code, out, err } = await run(refused, '--lang', 'ru');
   expect(code).toBe(2);
-  expect(out).toContain('\n3  B выполняет запрос\n   SELECT 1\n   B обращается к PostgreSQL');
-  expect(out).toMatch(/\n\nПрогон остановлен на шаге 3; ничего не проверено\.\n$/);
-  expect(err).toMatch(
-    /^inbox-sim: own\.yaml:12: шаг 3: B обращается к PostgreSQL, пока у A открыта транзакция с изоляцией/,
+  expect(out).toContain(
+    '\n3  B выполняет запрос\n   SELECT set_config(lower($$SEARCH_PATH$$), $$x$$, false)\n   B изменил настройку search_path',
   );
+  expect(out).toMatch(/\n\nПрогон остановлен на шаге 3; ничего не проверено\.\n$/);
+  expect(err).toMatch(/^inbox-sim: own\.yaml:12: шаг 3: B изменил настройку search_path/);
 });
 
 test('a stopped run writes its partial report to the file', async () => {
   await inFolder(async (folder) => {
-    writeFileSync(join(folder, 'own.yaml'), isolated);
+    writeFileSync(join(folder, 'own.yaml'), refused);
     const { code } = await cli(['run', 'own.yaml', '--out', 'report.txt'], { cwd: folder });
     expect([code, readFileSync(join(folder, 'report.txt'), 'utf8')]).toEqual([
       2,

@@ -8,14 +8,15 @@ import { smallWorld } from '../../../support/play.js';
 const cwd = mkdtempSync(join(tmpdir(), 'inbox-sim-refused-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
+const changeSetting = 'SELECT set_config(lower($$SEARCH_PATH$$), $$x$$, false)';
 const scenario = (
   count: number,
 ) => `${smallWorld('  - run: p', 'actors: {A: {database: history}, B: {database: history}}')}
 branches:
   one: {steps: [{A: SELECT 1, expect: {count: 1}}]}
-  two: {steps: [A: BEGIN ISOLATION LEVEL SERIALIZABLE, B: SELECT 2]}
+  two: {steps: [A: BEGIN, B: "${changeSetting}"]}
   three: {steps: [{A: SELECT 3, expect: {count: ${count}}}]}
-  four: {steps: [A: BEGIN, B: TABLE pg_locks]}
+  four: {steps: [A: BEGIN, B: "${changeSetting}"]}
 `;
 writeFileSync(join(cwd, 'right.yaml'), scenario(1));
 writeFileSync(join(cwd, 'wrong.yaml'), scenario(2));

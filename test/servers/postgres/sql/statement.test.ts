@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SESSION_STATE_CODES } from '../../../../src/common/model/refusal.js';
 import { parseRowCount, textOffset } from '../../../../src/common/model/sql.js';
 import { findDefinedTables } from '../../../../src/servers/postgres/sql/defined-tables.js';
 import { tokenize } from '../../../../src/servers/postgres/sql/lexer.js';
@@ -160,8 +161,9 @@ describe('describeStatement', () => {
     ["SELECT dblink('x', 'y')", 'other-server', 'dblink'],
     ['SELECT 1; COPY t TO STDOUT', 'copy', 'COPY'],
   ])('rejects %s with a named reason: %s', (text, code, words) => {
-    const { refusal } = describeStatement(text);
+    const { refusal } = describeStatement(text, 'invariant');
     expect(refusal).toMatchObject({ code, words });
+    expect(describeStatement(text).refusal).toEqual(SESSION_STATE_CODES.some((each) => each === code) ? null : refusal);
     const last = words.split(' ').at(-1) ?? '';
     expect(text.slice(refusal?.start, refusal?.end).toLowerCase()).toMatch(new RegExp(`${last.toLowerCase()}$`));
   });

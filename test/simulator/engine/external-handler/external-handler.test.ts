@@ -191,15 +191,15 @@ test.each<[string, FakeHandler]>([
 test('a rejection reaches the handler with a hint, and stops the run even if the handler ignores it', async () => {
   const seen: string[] = [];
   const run = playOwn(world('run: p'), async (record, context) => {
-    await context.query('SELECT pg_advisory_lock(1)').catch(({ message }) => seen.push(message, ...context.log));
+    await context.query('SELECT pg_sleep(1)').catch(({ message }) => seen.push(message, ...context.log));
     return inboxHandler(record, context);
   });
   await expect(run).rejects.toMatchObject({
     name: 'StepRefused',
     step: 2,
-    refusal: { sessions: ['p', 'pg_advisory_lock'] },
+    refusal: { sessions: ['p', 'pg_sleep', 'sleep'] },
   });
-  expect(seen).toEqual(['0A000', expect.stringMatching(/pg_advisory_lock.*--postgres/)]);
+  expect(seen).toEqual(['0A000', expect.stringMatching(/pg_sleep/)]);
 });
 
 test('only a consumer process can be replaced', () => {

@@ -1,12 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
-import { prepareSetup } from '../../../../src/simulator/explore/free-run/setup.js';
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
-import type { StateTracker } from '../../../../src/simulator/explore/reply-cache/server-state.js';
 import type { FaultBound } from '../../../../src/simulator/explore/search/bound.js';
-import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
-import { collectUnavoidable, countSchedules, postOrder } from '../../../../src/simulator/explore/search/state-graph.js';
 import { consumer, outbox, steps } from '../../../support/actor-services.js';
 import {
   copiedOnce,
@@ -16,60 +12,17 @@ import {
   produce,
   rightCopier,
 } from '../../../support/kafka-services.js';
-import { loadValidScenario, smallWorld } from '../../../support/play.js';
+import { smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 import { withSlowRows } from '../../../support/slow.js';
 import * as timed from '../../../support/timed-scenarios.js';
+import { explored, naively, noFaults } from './exhaustive.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
   server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
 });
 afterAll(() => server.close());
-
-const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
-
-/** A server whose states never merge, so every schedule is run separately to its end. */
-function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
-  let states = 0;
-  const told: StateTracker = {
-    get state() {
-      return ++states;
-    },
-    openSessions: [],
-    takeQueries: () => null,
-    cachedReply: () => null,
-    loadReplies: async () => {},
-    setSqlTraits: () => {},
-    stopClock: () => {},
-    separateDatabases: () => {},
-    rowsIdOf: () => ++states,
-  };
-  return new Proxy(plain, {
-    get: (target, name) => {
-      const value: unknown = Reflect.get(name in told ? told : target, name);
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
-  }) as DatabaseServer & StateTracker;
-}
-
-async function explored(source: string, bound: FaultBound, on: DatabaseServer & StateTracker, processes = 1) {
-  const scenario = loadValidScenario(source);
-  const [branch] = scenario.branches;
-  const world = { source, scenario, branch: branch?.name ?? null, variant: null, processes };
-  const explorer = await Explorer.open(prepareSetup(world), on, bound);
-  while (await explorer.explore());
-  const { size: states, refused, endless } = explorer.space;
-  const unavoidable = collectUnavoidable(explorer.root, postOrder(explorer.root));
-  return {
-    ends: countSchedules(explorer.root),
-    unavoidable,
-    played: explorer.played.schedules,
-    states,
-    refused,
-    endless,
-  };
-}
 
 /** The number of ways to interleave sequences of these lengths. */
 function multinomial(...counts: readonly number[]): bigint {

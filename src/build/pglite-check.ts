@@ -1,0 +1,33 @@
+// Fails the build if the installed PGlite breaks an assumption of src/servers/postgres/backends. The probes run in a
+// thread, so that one that hangs can be stopped.
+
+import { Worker } from 'node:worker_threads';
+import { falseAssumptionMessage } from '../servers/postgres/backends/pglite-build.js';
+
+const probeMilliseconds = 60_000;
+
+/** `probes` is a module that posts each assumption before it checks it, and null at the end. */
+export async function checkPglite(
+  probes = new URL('./pglite-probes.js', import.meta.url),
+  timeout = probeMilliseconds,
+): Promise<void> {
+  const worker = new Worker(probes);
+  let assumption = 'it can be loaded';
+  let timer: NodeJS.Timeout | undefined;
+  try {
+    await new Promise<void>((resolve, reject) => {
+      const fail = (cause: string) => reject(new Error(`${falseAssumptionMessage(assumption)}\n${cause}`));
+      timer = setTimeout(() => fail(`The check did not end within ${timeout / 1000} s.`), timeout);
+      worker.on('error', (error) => fail(Object(error).message));
+      worker.on('exit', () => fail('The thread exited.'));
+      worker.on('message', (next: string | null) => {
+        if (next === null) resolve();
+        else assumption = next;
+        timer?.refresh();
+      });
+    });
+  } finally {
+    clearTimeout(timer);
+    await worker.terminate();
+  }
+}

@@ -1,0 +1,51 @@
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+import { prepareSetup } from '../../../../src/simulator/explore/free-run/setup.js';
+import type { StateTracker } from '../../../../src/simulator/explore/reply-cache/server-state.js';
+import type { FaultBound } from '../../../../src/simulator/explore/search/bound.js';
+import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
+import { collectUnavoidable, countSchedules, postOrder } from '../../../../src/simulator/explore/search/state-graph.js';
+import { loadValidScenario } from '../../../support/play.js';
+
+export const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
+
+/** A server whose states never merge, so every schedule is run separately to its end. */
+export function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
+  let states = 0;
+  const told: StateTracker = {
+    get state() {
+      return ++states;
+    },
+    openSessions: [],
+    takeQueries: () => null,
+    cachedReply: () => null,
+    loadReplies: async () => {},
+    setSqlTraits: () => {},
+    stopClock: () => {},
+    separateDatabases: () => {},
+    rowsIdOf: () => ++states,
+  };
+  return new Proxy(plain, {
+    get: (target, name) => {
+      const value: unknown = Reflect.get(name in told ? told : target, name);
+      return typeof value === 'function' ? value.bind(target) : value;
+    },
+  }) as DatabaseServer & StateTracker;
+}
+
+export async function explored(source: string, bound: FaultBound, on: DatabaseServer & StateTracker, processes = 1) {
+  const scenario = loadValidScenario(source);
+  const [branch] = scenario.branches;
+  const world = { source, scenario, branch: branch?.name ?? null, variant: null, processes };
+  const explorer = await Explorer.open(prepareSetup(world), on, bound);
+  while (await explorer.explore());
+  const { size: states, refused, endless } = explorer.space;
+  const unavoidable = collectUnavoidable(explorer.root, postOrder(explorer.root));
+  return {
+    ends: countSchedules(explorer.root),
+    unavoidable,
+    played: explorer.played.schedules,
+    states,
+    refused,
+    endless,
+  };
+}
