@@ -111,7 +111,3 @@ export function keepBuiltInTypes(types: readonly number[] = []): number[] {
 function holdsIds(types: readonly number[]): boolean {
   return types.some((type) => kindOfType.has(type));
 }
-
-export function holdsTransactionIds(types: readonly number[]): boolean {
-  return types.some((type) => kindOfType.get(type) === 'transaction');
-}

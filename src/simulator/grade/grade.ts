@@ -34,8 +34,6 @@ export interface LessonGrade {
   readonly schedules: number;
   /** Why some rows were not compared with those of the built-in variant. */
   readonly notCompared?: CheckedInvariant;
-  /** Set if a race with an autocommit write was skipped, because it needs a real server. */
-  readonly skippedOverlap?: boolean;
 }
 
 export interface Failure {
@@ -83,14 +81,11 @@ export async function gradeLesson(
   const queue = written.filter((each) => !keyless.includes(each));
   const seen = new Map<BugPatternKind, Variation>();
   const executed: Pick<Failure, 'variation' | 'run'>[] = [];
-  const summary = () => ({ schedules, ...notComparedIn(executed), ...(skippedOverlap && { skippedOverlap }) });
+  const summary = () => ({ schedules, ...notComparedIn(executed) });
   let schedules = 0;
-  let skippedOverlap = false;
   for (let variation = queue.shift(); variation; variation = queue.shift()) {
     onSchedule?.(schedules, schedules + queue.length + 1);
-    const run = await runUnlessUnsupported(own, variation, server);
-    skippedOverlap ||= !run;
-    if (!run) continue;
+    const run = await runVariation(own, variation, server);
     schedules++;
     const failure = await findFailure(own, variation, run, server);
     const mistakes = findBugPatterns({ trace: run.trace, invariants: failure?.violated ?? [] }).map(
@@ -130,20 +125,6 @@ function planVariations(lesson: Scenario, branch: number, run: Run, options: Gra
   ];
 }
 
-/** Returns null if the embedded PostgreSQL cannot run other sessions while the variation pauses a write. */
-async function runUnlessUnsupported(
-  scenario: Scenario,
-  variation: Variation,
-  server: DatabaseServer,
-): Promise<Run | null> {
-  try {
-    return await runVariation(scenario, variation, server);
-  } catch (error) {
-    if (variation.pausedWrite && error instanceof StepRefused) return null;
-    throw error;
-  }
-}
-
 function runVariation(scenario: Scenario, variation: Variation, server: DatabaseServer): Promise<Run> {
   const processes = scenario.processes.filter(({ name }) => !variation.withDrain?.without.includes(name));
   const branch = applyVariation(present(scenario.branches[variation.branch], 'branch'), variation);
@@ -169,7 +150,7 @@ async function findFailure(
 
 /**
  * Runs the variation with the built-in consumer. If that consumer never sends the statement with the added fault, the
- * fault moves to its BEGIN. Returns null if the embedded PostgreSQL cannot run the steps with that consumer.
+ * fault moves to its BEGIN. Returns null if the database engine rejects the steps with that consumer.
  */
 async function runReference(own: Scenario, variation: Variation, server: DatabaseServer): Promise<Run | null> {
   const { added } = variation;

@@ -28,7 +28,7 @@ export async function runBranchWithReference(
   return { ...run, invariants, verdict: runVerdict(run.trace, invariants) };
 }
 
-/** Runs the branch with the built-in programs. Returns null if the embedded PostgreSQL cannot run it. */
+/** Runs the branch with the built-in programs. Returns null if the database engine rejects it. */
 async function runBuiltIn(
   scenario: Scenario,
   branch: BranchSpec,

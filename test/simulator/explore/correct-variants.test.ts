@@ -127,7 +127,7 @@ const correct: readonly Correct[] = [
   { variant: 'inbox', world: tickets, ends: [[holds(605n)], [holds(98_024n)]] },
   { variant: 'park-unreadable', world: parking, ends: [[holds(605n)], [holds(98_024n)]] },
   { variant: 'after-ack', world: relays, ends: [[holds(43n)], [holds(46_008n)]] },
-  { variant: 'xmin', world: relays, ends: [[holds(43n)], [holds(34_440n)]] },
+  { variant: 'xmin', world: relays, ends: [[holds(43n)], [holds(46_008n)]] },
   { variant: 'claim', world: relays, ends: [[holds(71n)], [holds(1_587_746n)]] },
   { variant: 'cdc', world: relays, ends: [[holds(36n)], [holds(12_456n)]] },
   { variant: 'outbox', world: orders, ends: [[holds(121_396n)], [holds(3_206_912n)]] },

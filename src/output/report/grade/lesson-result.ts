@@ -42,7 +42,7 @@ const codes = {
 /** Converts a grade to a test case result. `commandFor` returns the shell command that shows a schedule. */
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
-  { failure, mistakes, seenIn, schedules, notCompared, skippedOverlap }: LessonGrade,
+  { failure, mistakes, seenIn, schedules, notCompared }: LessonGrade,
   commandFor: (variation: Variation) => string,
   lang: Language,
 ): LessonResult {
@@ -58,7 +58,6 @@ export function toLessonResult(
       };
     }),
     ...notes.map((text) => finding('note', escapeControlChars(text))),
-    ...(skippedOverlap ? [finding('note', gradeMessages[lang].skippedOverlap)] : []),
   ];
   if (!failure) return { ...common, status: 'passed', findings: others };
   const brief = [

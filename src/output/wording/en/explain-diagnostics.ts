@@ -133,7 +133,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   'refused-statement': {
     means:
       'The statement is valid PostgreSQL, but inbox-sim cannot simulate it correctly or does not allow it in a step.',
-    why: 'All sessions here share one PostgreSQL backend. State of the backend, the server or the machine would leak between sessions or make runs differ. The message gives the reason and an alternative; "explain" describes each reason in detail.',
+    why: 'The simulator controls the schema, the clock and the settings of each session. Such a statement would bypass it, affect other scenarios or make runs differ. The message gives the reason and an alternative; "explain" describes each reason in detail.',
   },
   'several-statements': {
     means: 'The SQL has a second statement after a semicolon.',

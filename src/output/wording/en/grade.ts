@@ -39,8 +39,6 @@ export const grade = {
   shownIn: (name: string, others: number) => `Seen in ${name}${others > 0 ? ` and ${others} more` : ''}:`,
   addedFault: (step: number, fault: string) => `Fault injected in step ${step}: ${fault}.`,
   pausedWrite: (step: number) => `The handler was paused in step ${step}, between an autocommit write and its commit.`,
-  skippedOverlap:
-    'Not tested: a second consumer runs between an autocommit write and its commit. For this SQL, that needs a real server: --postgres local.',
   lastUnknown: (reason: string) => `The handler answered "unknown: ${reason}".`,
   lastLines: 'Last lines of output:',
   parted: (step: number) =>

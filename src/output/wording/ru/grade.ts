@@ -31,8 +31,6 @@ export const grade = {
   shownIn: (name, others) => `Проявляется в ${name}${others > 0 ? ` и ещё в ${others}` : ''}:`,
   addedFault: (step, fault) => `На шаге ${step} внесён сбой: ${fault}.`,
   pausedWrite: (step) => `На шаге ${step} обработчик приостановлен между autocommit-запросом и его коммитом.`,
-  skippedOverlap:
-    'Не проверено: второй консьюмер вклинивается между autocommit-запросом и его коммитом. Для такого SQL нужен настоящий сервер: --postgres local.',
   lastUnknown: (reason) => `Обработчик ответил "unknown: ${reason}".`,
   lastLines: 'Последние строки вывода:',
   parted: (step) => `Повторный прогон закончился иначе. Прогоны разошлись на шаге ${step} (- первый, + второй):`,

@@ -12,8 +12,9 @@ const refusedFunctions = ['lo_create(oid)', 'lo_creat(integer)', 'lo_from_bytea(
  *
  * - The server's own clock cannot be set, so the functions that read it are shadowed.
  * - Changes are written to a table, from which a rollback removes them. Each session has its own, `capture_<pid>`,
- *   because a shared table would cause false serialization failures. The sequence `written` numbers the changes of all sessions, which shows
- *   who wrote a row first. `pending()` returns a session's uncommitted changes.
+ *   because a shared table would cause false serialization failures. The WAL position numbers the changes of all
+ *   sessions, which shows who wrote a row first; a sequence would change `lastval()`. `pending()` returns a session's
+ *   uncommitted changes.
  * - The engine must not change anything outside its schemas on the user's server. Functions that are revoked in PGlite
  *   are therefore shadowed here too.
  */
@@ -24,7 +25,7 @@ CREATE FUNCTION ${schema}.${signature} RETURNS oid LANGUAGE plpgsql AS $$
 BEGIN RAISE insufficient_privilege USING MESSAGE = 'permission denied for function ${signature.split('(')[0]}'; END $$;`,
   );
   const writeDown = `EXECUTE pg_catalog.format('INSERT INTO ${schema}.capture_%s(seq, database, relation, kind, before, after)
-    VALUES (pg_catalog.nextval(''${schema}.written''), $1, $2, $3, $4, $5)', pg_catalog.pg_backend_pid())
+    VALUES (pg_catalog.pg_current_wal_insert_lsn() - ''0/0'', $1, $2, $3, $4, $5)', pg_catalog.pg_backend_pid())
     USING $1, $2, $3, $4, $5;`;
   return `
 CREATE SCHEMA ${schema};
@@ -34,7 +35,6 @@ ${uuidSql(schema)}
 CREATE TABLE ${schema}.capture (
   seq bigint NOT NULL, database text NOT NULL, relation text NOT NULL, kind text NOT NULL, before text, after text
 );
-CREATE SEQUENCE ${schema}.written;
 ${captureSql(schema, writeDown)}
 CREATE FUNCTION ${schema}.pending() RETURNS SETOF ${schema}.capture LANGUAGE plpgsql SECURITY DEFINER
 SET search_path = pg_catalog, pg_temp AS $$

@@ -87,8 +87,3 @@ export function functionNameAt(tokens: readonly Token[], index: number): string 
   // A parenthesis after a table name starts a column list, not a call.
   return isWord(tokens[index - 1], 'into', 'table', 'exists', 'references', 'view') ? '' : token.value;
 }
-
-/** Whether `text` may call a function whose name matches. */
-export function mayCall(text: string, name: RegExp): boolean {
-  return someCodeToken(text, (tokens, index) => name.test(functionNameAt(tokens, index)));
-}

@@ -122,7 +122,8 @@ describe('with piped lines', () => {
   });
 
   it('code that cannot run is neither a win nor a loss', { tags: 'slow', timeout: 120_000 }, async () => {
-    const out = await play('two-billings', '2', '1', '1', 'BEGIN ISOLATION LEVEL SERIALIZABLE', '', '1');
+    const line = "SELECT set_config(lower('SEARCH_PATH'), 'x', false)";
+    const out = await play('two-billings', '2', '1', '1', line, '', '1');
     expect(out).toContain(attack.undecided);
   });
 

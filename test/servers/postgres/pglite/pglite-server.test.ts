@@ -249,7 +249,7 @@ describe('a bug', () => {
   });
 });
 
-// PGlite has one backend, and no client that could send data or end a wait. So it must reject these or survive them.
+// No client can send data or receive a notification. So the engine must reject these or survive them.
 describe('a statement that could poison the backend', () => {
   it.each(['COPY t TO STDOUT', 'LISTEN a', 'NOTIFY a', 'CHECKPOINT', 'SELECT pg_notify($$a$$, $$b$$)'])(
     'leaves it working: %s',
