@@ -4,10 +4,6 @@ import type { Narrator } from './narrator.js';
 import { type ExecutedLine, type Pass, rowCount } from './passes.js';
 import { findFailure, findGuard, isQuery, listWrites, sqlWords, type Write } from './writes.js';
 
-const transactionBoundaries = ['begin', 'start', 'commit', 'end', 'abort'];
-/** The commands that can precede the snapshot of a transaction. */
-const setupCommands = ['begin', 'start', 'set', 'lock', 'savepoint'];
-
 export function explainDuplicate(narrator: Narrator, first: Write, second: Write): string[] {
   const { texts, event } = narrator;
   if (first.pass === second.pass)
@@ -32,15 +28,23 @@ function findCheck({ pass, line }: Write): ExecutedLine | undefined {
   );
 }
 
+/** The commands that can precede the snapshot of a transaction. */
+const setupCommands = ['set', 'lock', 'savepoint'];
+
 /** The statement that took the snapshot of `check`; undefined unless its transaction is REPEATABLE READ. */
 function findSnapshot({ lines }: Pass, check: ExecutedLine): ExecutedLine | undefined {
-  const commandOf = (line: ExecutedLine) => sqlWords(line.instruction)[0] ?? '';
   const earlier = lines.slice(0, lines.indexOf(check) + 1);
-  const boundary = earlier.findLastIndex((line) => transactionBoundaries.includes(commandOf(line)));
-  const transaction = earlier.slice(Math.max(boundary, 0));
-  const isSetup = (line: ExecutedLine) => setupCommands.includes(commandOf(line));
-  const isRepeatable = transaction.some((line) => isSetup(line) && sqlWords(line.instruction).includes('repeatable'));
-  return isRepeatable ? transaction.find((line) => !isSetup(line)) : undefined;
+  const start = earlier.findLastIndex(({ instruction }) => ['begin', 'commit', 'rollback'].includes(instruction.kind));
+  const transaction = earlier.slice(Math.max(start, 0));
+  const first = transaction.findIndex(
+    ({ instruction }) => instruction.kind === 'sql' && !setupCommands.includes(sqlWords(instruction)[0] ?? ''),
+  );
+  const isRepeatable = transaction
+    .slice(0, first)
+    .some(({ instruction }) =>
+      /repeatable/i.test(instruction.kind === 'begin' ? `${instruction.modes}` : sqlWords(instruction).join()),
+    );
+  return isRepeatable ? transaction[first] : undefined;
 }
 
 /** Returns null unless one instance read the data, or took its snapshot, before the other one committed its change. */

@@ -123,7 +123,7 @@ describe('with piped lines', () => {
 
   it('code that cannot run is neither a win nor a loss', { tags: 'slow', timeout: 120_000 }, async () => {
     const line = "SELECT set_config(lower('SEARCH_PATH'), 'x', false)";
-    const out = await play('two-billings', '2', '1', '1', line, '', '1');
+    const out = await play('two-billings', '2', '1', '2', line, '', '', '1');
     expect(out).toContain(attack.undecided);
   });
 
