@@ -102,6 +102,18 @@ export function sqlRun(statements: readonly string[], schema = 'CREATE TABLE t (
   return { source: { text: `id: mine\ntitle: Mine\n${setup}\nsteps:\n${steps}` }, variant: null };
 }
 
+/** A scenario in which each statement names its actor. */
+export function sessionsRun(statements: readonly (readonly [actor: string, sql: string])[]) {
+  const scenario = {
+    id: 'mine',
+    title: 'Mine',
+    databases: { db: { schema: 'CREATE TABLE t (v text)' } },
+    actors: Object.fromEntries(statements.map(([actor]) => [actor, { database: 'db' }])),
+    steps: statements.map(([actor, sql]) => ({ [actor]: sql })),
+  };
+  return { source: { text: JSON.stringify(scenario) }, variant: null };
+}
+
 /** Runs a text in the page and on the command line, compares the reports, and returns them. */
 export async function expectPlays(page: Page, run = sqlRun(['SELECT 6 * 7']), lang: Language = 'en'): Promise<string> {
   const cwd = tempFolder();

@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { limits } from '../../../src/common/base/limits.js';
 import { extensionBundles } from '../../../src/servers/postgres/sql/extensions.js';
 import { axeFindings, useBrowser } from './browser.js';
 import {
@@ -12,6 +13,7 @@ import {
   patiently,
   report,
   serveEngine,
+  sessionsRun,
   sqlRun,
   statusOf,
 } from './engine-page.js';
@@ -62,12 +64,24 @@ it('ends endless recursion with the same error as the command line', async () =>
   expect(await expectPlays(page, sqlRun(['SELECT f()'], schema))).toContain('54001');
 });
 
+it('runs 16 writing transactions, and a wait in a statement that needs 100 MB', async () => {
+  const { page } = await started();
+  const writers = Array.from({ length: 16 }, (_, number) => `W${number}`);
+  const large = `WITH big AS MATERIALIZED (SELECT array_agg(repeat('x', 1000000)) AS texts FROM generate_series(1, 100))
+    SELECT pg_advisory_lock(1), cardinality(texts) + 4200 AS total FROM big`;
+  const run = sessionsRun([
+    ...writers.flatMap((name) => [[name, 'BEGIN'] as const, [name, `INSERT INTO t VALUES ('${name}')`] as const]),
+    ['W0', 'SELECT pg_advisory_xact_lock(1)'],
+    ['B', large],
+    ...writers.map((name) => [name, 'COMMIT'] as const),
+  ]);
+  expect(await expectPlays(page, run)).toContain('4300');
+});
+
 it('does not present CLI flags as options of the page', async () => {
   const { page } = await started();
   expect(await report(page, sqlRun(['SELECT generate_series(1, 100001)']))).toMatch(/more than \d+ rows\n/);
-  const run = sqlRun(['SELECT pg_advisory_lock(1)']);
-  const problems = await page.evaluate(`client.call('diagnose', ${JSON.stringify(run)}, { lang: 'en' })`);
-  expect(JSON.stringify(problems)).toContain('(“inbox-sim run FILE --postgres local” in a terminal)');
+  const run = sessionsRun(Array.from({ length: limits.backends + 1 }, (_, number) => [`A${number}`, 'BEGIN']));
   expect(JSON.stringify(await report(page, run, 'ru'))).toContain('«inbox-sim run ФАЙЛ --postgres local» в терминале.');
 });
 
