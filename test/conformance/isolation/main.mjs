@@ -14,10 +14,10 @@ const usage = `Usage: npm run test:isolation -- PATH [SPEC...] [--tester FILE] [
   PATH           src/test/isolation in PostgreSQL's source
   --tester FILE  the isolationtester program (default: Debian's)
   --native URL   a PostgreSQL 18 server, for the specs that differ from their expected file.
-                 It needs a superuser, who creates and drops the database inbox_sim_isolation`;
+                 It needs a superuser, who creates and drops the database isolation_regression`;
 
 const specMilliseconds = 600_000;
-const nativeDatabase = 'inbox_sim_isolation';
+const nativeDatabase = 'isolation_regression';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -42,7 +42,7 @@ function runTester(spec, url) {
 }
 
 async function runEmbedded(spec, archive) {
-  const server = fork(new URL('server.mjs', import.meta.url), [archive]);
+  const server = fork(new URL('server.mjs', import.meta.url), [archive], { execArgv: ['--stack-size=6000'] });
   const [port] = await once(server, 'message', { signal: AbortSignal.timeout(specMilliseconds) });
   const output = await runTester(spec, `postgres://postgres@127.0.0.1:${port}/postgres`);
   const hasCrashed = !(await answers(port));

@@ -18,7 +18,7 @@ const cluster = await Cluster.start({
   module: await compilePostgres(),
   dataFiles: readTar(readFileSync(process.argv[2])),
   // One spec recurses deeply. The last two settings are those of pg_regress.
-  settings: [...serverSettings, 'max_stack_depth=200kB', 'max_prepared_transactions=2', "datestyle='Postgres, MDY'"],
+  settings: [...serverSettings, 'max_stack_depth=500kB', 'max_prepared_transactions=2', "datestyle='Postgres, MDY'"],
   maxBackends: 20,
 });
 cluster.first.setVisible(false);
