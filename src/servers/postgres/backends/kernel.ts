@@ -14,7 +14,7 @@ import { rangeAt } from './system-calls.js';
 export class Kernel {
   readonly memory: Memory;
   readonly shared: SharedMemory;
-  readonly sharedImages = new ImagePool(4);
+  readonly sharedImages = new ImagePool(8);
   readonly processes = new Map<number, Process>();
   /** The process whose private memory is loaded. */
   current: Process | null = null;

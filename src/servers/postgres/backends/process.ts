@@ -20,7 +20,7 @@ export interface WaitError {
 
 /** What a backend found when it woke up. */
 export interface WakeUp {
-  /** The whole shared memory. After the next replay, only the part that changed during the wait. */
+  /** The whole shared memory. After a few more waits, only the part that changed during the wait. */
   shared: Image;
   isReduced: boolean;
   readonly signals: readonly number[];

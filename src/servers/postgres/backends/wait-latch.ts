@@ -11,6 +11,9 @@ const lockWaitClass = 0x03;
 const notYetChecked = 0;
 const errorLevel = 21;
 
+/** The latest wake-ups that keep all shared memory, because comparing it takes longer than copying it. */
+const wholeWakeUps = 3;
+
 /** Thrown through PostgreSQL's frames to abandon them. */
 export class Sleep {}
 
@@ -38,7 +41,7 @@ export function waitLatch(kernel: Kernel, latch: number, wakeEvents: number, _ti
     request.wait = { latch, isInSubtransaction: memory.call('GetCurrentTransactionNestLevel') > 1 };
     throw new Sleep();
   }
-  installSharedMemory(kernel, wakeUp, wakeUp === request.wakeUps.at(-1));
+  installSharedMemory(kernel, wakeUp, request.wakeUps.length - request.wakeUpsPassed < wholeWakeUps);
   memory.write(waitEvent, 0);
   for (const signal of wakeUp.signals) deliverSignal(kernel, signal);
   if (wakeUp.error) raiseError(memory, wakeUp.error);
@@ -46,9 +49,9 @@ export function waitLatch(kernel: Kernel, latch: number, wakeEvents: number, _ti
 }
 
 /** A statement may wait many times, so each earlier wake-up is reduced to what other backends changed meanwhile. */
-function installSharedMemory({ memory, sharedImages }: Kernel, wakeUp: WakeUp, isLatest: boolean): void {
+function installSharedMemory({ memory, sharedImages }: Kernel, wakeUp: WakeUp, isRecent: boolean): void {
   const whole = wakeUp.shared;
-  const changes = isLatest || wakeUp.isReduced ? null : whole.findChanges(memory);
+  const changes = isRecent || wakeUp.isReduced ? null : whole.findChanges(memory);
   whole.load(memory);
   if (!changes) return;
   wakeUp.shared = new Image().save(memory, changes);
