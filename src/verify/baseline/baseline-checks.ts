@@ -6,7 +6,7 @@ import { duplicatesEntry } from '../compare/roles/comparison-rules.js';
 import type { StateChecker } from '../compare/state-checker.js';
 import type { Lag } from '../harness/kafka-view.js';
 import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
-import { inputValues } from '../model/inputs.js';
+import { carriesInput, inputValues } from '../model/inputs.js';
 import type { BaselineWarning } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { State } from '../model/state.js';
@@ -105,10 +105,15 @@ function findRepublishedEvents({ input, ignore }: Service, start: State, end: St
  * it is repeating work. Anything else may be background activity.
  */
 export function neverIdleError(service: Service, input: number, differences: readonly Difference[]): CannotVerify {
+  const copiedTexts = differences.flatMap((difference) =>
+    difference.kind === 'extra' && difference.isCopy ? difference.item.map(([, text]) => text) : [],
+  );
   const values = inputValues(service.input[input]).filter((value) => Number.isNaN(Number(value)));
-  const isRepeat = (each: Difference) =>
-    each.kind === 'extra' && each.isCopy && each.item.some(([, text]) => values.includes(text ?? ''));
-  return new CannotVerify({ kind: differences.some(isRepeat) ? 'work-repeats' : 'never-quiet', input, differences });
+  if (!values.some((value) => copiedTexts.includes(value)))
+    return new CannotVerify({ kind: 'never-quiet', input, differences });
+  // A stall longer than the quiet time lets an earlier input pass as handled, although its work already repeats.
+  const first = service.input.findIndex((_, index) => index === input || carriesInput(copiedTexts, service, index));
+  return new CannotVerify({ kind: 'work-repeats', input: first, differences });
 }
 
 /**

@@ -3,7 +3,7 @@ import type * as en from '../en/refusals.js';
 const defineInSchema = 'опишите это в "schema" базы';
 const removeIt = 'уберите это';
 const sessionState = (what: string) => ({
-  why: `${what} принадлежит сессии, а запрос инварианта может только читать строки`,
+  why: `запрос инварианта может только читать строки, а ${what} принадлежит сессии`,
   instead: 'перенесите это в шаг или обработчик: там это разрешено',
 });
 

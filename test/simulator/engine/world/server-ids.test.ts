@@ -76,7 +76,7 @@ describe('ids that the server assigns', () => {
     expect(said(await play(server, scenario))).toEqual(said(await play(server, scenario)));
   });
 
-  it('are rejected rather than given to a transaction that began before others', async () => {
+  it("keep their real order in SQL if an older transaction's id appears last", async () => {
     const steps = `id: late
 title: late
 teaches: late
@@ -88,7 +88,9 @@ steps:
   - A: BEGIN
   - A: INSERT INTO note VALUES (1)
   - B: INSERT INTO outbox (n) VALUES (2)
-  - A: INSERT INTO outbox (n) VALUES (1)`;
-    await expect(play(server, steps)).rejects.toMatchObject({ refusal: { reason: 'comes-back', sessions: ['A'] } });
+  - A: INSERT INTO outbox (n) VALUES (1)
+  - A: SELECT n, xid FROM outbox ORDER BY xid
+    expect: { rows: [[1, 2], [2, 1]] }`;
+    expect((await play(server, steps)).verdict).toEqual('as-announced');
   });
 });
