@@ -1,6 +1,7 @@
 import { escapeControlChars } from '../common/text/visible.js';
 import { findSimilarNames } from '../common/yaml/nearest.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
+import { InvalidSqlFound } from '../simulator/engine/expectations/invalid-sql.js';
 import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
 import { selectedBranch } from '../simulator/explore/free-run/setup.js';
@@ -51,6 +52,7 @@ export async function withOriginalLineNumbers<T>(
   try {
     return await search;
   } catch (error) {
+    if (error instanceof InvalidSqlFound) throw new InvalidSqlFound(error.found, base.scenario);
     if (error instanceof ScenarioFailed)
       await runBranch(base.scenario, selectedBranch(base), server, { variant: base.variant ?? undefined });
     throw error;

@@ -85,6 +85,8 @@ export function fakeOutside(script: OutsideScript): { ports: Ports; calls: strin
     },
     newId: () => `id-${++ids}`,
     consumer: { fetch: unused, commitOffset: unused, seek: unused },
+    producerTo: unused,
+    respond: unused,
     conclude: unused,
   };
   return { ports, calls, records };

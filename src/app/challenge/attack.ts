@@ -18,13 +18,7 @@ import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js'
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { resolveBound } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
-import {
-  explainStuckRun,
-  findCodeError,
-  openTransactionRemark,
-  StudentCodeError,
-  setupCodeError,
-} from './code-errors.js';
+import { explainStuckRun, findCodeError, openTransactionRemark, StudentCodeError, toCodeError } from './code-errors.js';
 import { applyPartTexts, type EditedChallenge, normalizeTypography, type PartTexts } from './edited-challenge.js';
 import { explainLoss, type LossFeedback } from './feedback/loss.js';
 import { describeCoverage } from './feedback/win.js';
@@ -81,7 +75,7 @@ export async function attack(
     const onProgress = (executed: number) => options.onProgress?.(attacker.runCount + executed);
     return (await attackWithBlockingLocks(loaded, texts, server, { ...options, onProgress })) ?? result;
   } catch (thrown) {
-    const error = thrown instanceof ScenarioFailed && edited ? setupCodeError(thrown, edited.scenario) : thrown;
+    const error = thrown instanceof ScenarioFailed && edited ? toCodeError(thrown, edited.scenario) : thrown;
     if (error instanceof StudentCodeError)
       return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
     if (error instanceof StepRefused || error instanceof EngineRefusal) return cannotRun;
@@ -160,7 +154,8 @@ class Attacker {
   /** Attacks one branch. Returns null if no attack succeeds. */
   async #attackBranch(branch: BranchSpec): Promise<AttackResult | null> {
     const { source, scenario } = this.edited;
-    const { faults, maxFaults, copies } = this.#challenge;
+    const { faults, maxFaults, copies, concurrent } = this.#challenge;
+    const scaled = concurrent?.filter((entry) => entry.branch === branch.name).map(({ process }) => process);
     const lost = async (
       text: string,
       name: string | null,
@@ -179,7 +174,7 @@ class Attacker {
       return lost(source, branch.name, withoutFaults, stuck);
     this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return requireExercised(withoutFaults);
-    const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
+    const base = { source, scenario, branch: branch.name, variant: null, processes: copies, scaled };
     const { signal } = this.options;
     const search = await explore(base, this.server, {
       bound: resolveBound({ faults, maxFaults }),

@@ -4,22 +4,24 @@ import { textOffset } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
 import { problemText } from '../../output/report/errors/failures.js';
 import { wordings } from '../../output/wording/wordings.js';
+import { InvalidSqlFound, invalidStatementCodes } from '../../simulator/engine/expectations/invalid-sql.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
 import {
   type Code,
   type CodeRole,
+  findStatement,
   leavesTransactionOpen,
-  listSqlStatements,
   parseCode,
 } from '../../simulator/programs/written/code.js';
 import { codeTexts } from '../../simulator/programs/written/code-texts.js';
 import { findErrorSection } from '../../simulator/programs/written/pass.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { findInstanceSpec } from '../../simulator/scenario/setup.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { availableFields } from './fields.js';
-import { explainParameterError, explainParameterInSchema, placeholders } from './parameter-errors.js';
+import { explainParameterError, explainParameterInSchema } from './parameter-errors.js';
 import { challengeTexts } from './texts.js';
 
 /** Thrown if the student's code cannot run at all. `line` is 1-based within the part. */
@@ -48,11 +50,15 @@ export function asSchemaMessage({ en, ru }: LocalText): LocalText {
   return { en: challengeTexts.needed(en, false), ru: challengeTexts.needed(ru, true) };
 }
 
+/** Builds the error for a failure that stopped a run or a search. */
+export function toCodeError(failure: ScenarioFailed, scenario: Scenario): StudentCodeError {
+  if (!(failure instanceof InvalidSqlFound)) return setupCodeError(failure, scenario);
+  const { operation, message } = failure.found;
+  return codeErrorAt(operation, new Map([[operation.id, message]]), scenario) ?? setupCodeError(failure, scenario);
+}
+
 /** Builds the error for a schema that PostgreSQL rejected, or a table that an invariant could not find. */
-export function setupCodeError(
-  { subject, problem, statement }: ScenarioFailed,
-  { databases }: Scenario,
-): StudentCodeError {
+function setupCodeError({ subject, problem, statement }: ScenarioFailed, { databases }: Scenario): StudentCodeError {
   const why = { en: problemText(problem, wordings.en), ru: problemText(problem, wordings.ru) };
   const database = databases.find(({ name }) => subject === `databases: ${name}`);
   if (database?.schema.kind !== 'custom' || problem.kind.startsWith('no-'))
@@ -67,10 +73,6 @@ export function setupCodeError(
     (offset !== null && explainParameterInSchema(sql, offset)) || why,
   );
 }
-
-/** These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. */
-const invalidStatementCodes = /^(?:42|0A|3F)/;
-const normalizePlaceholders = (text: string) => text.replace(placeholders, '?');
 
 /** PostgreSQL's error messages, by operation id. */
 type Messages = ReadonlyMap<number, string>;
@@ -108,17 +110,14 @@ function asSentence({ en, ru }: LocalText): LocalText {
 }
 
 function findProcessCode(actor: string, { processes }: Scenario) {
-  // An additional instance is named after its process, with a numeric suffix.
-  const process = processes.findLast(({ name }) => actor === name || actor.startsWith(`${name}-`));
+  const process = findInstanceSpec(actor, processes);
   if (process?.programOptions.code === undefined) return null;
   const role = process.program as CodeRole;
   return { name: process.name, role, code: parseCode(process.programOptions.code, role) };
 }
 
 function statementAt({ sql }: OperationDone, code: Code) {
-  return listSqlStatements(code).find(
-    ({ text }) => normalizePlaceholders(text) === normalizePlaceholders(sql?.text ?? ''),
-  );
+  return findStatement(code, sql?.text ?? '');
 }
 
 function codeErrorAt(failed: OperationDone, messages: Messages, scenario: Scenario): StudentCodeError | null {

@@ -1,3 +1,4 @@
+import type { CodeCommand, CodeVocabulary } from '../../output/report/challenge/keywords.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 
 /** Returns the field names that a process's code can read from its records or requests. */
@@ -11,4 +12,16 @@ export function availableFields(process: string, { branches, processes, events }
   } catch {
     return ['value'];
   }
+}
+
+/** The help mentions `send` and `respond` only if the challenge has a use for them. */
+export function describeVocabulary(process: string, scenario: Scenario): CodeVocabulary {
+  const spec = scenario.processes.find(({ name }) => name === process);
+  const part = scenario.challenge?.parts.find(({ id }) => id === `code:${process}`);
+  const authorsCode = `${part?.start}\n${part?.solution}`;
+  const commands: CodeCommand[] = [];
+  if (spec?.consumer) commands.push('commit offset');
+  if (spec?.topic || /^\s*send\b/im.test(authorsCode)) commands.push('send');
+  if (/^\s*respond\b/im.test(authorsCode)) commands.push('respond 201');
+  return { fields: availableFields(process, scenario), commands };
 }

@@ -2,6 +2,7 @@
 
 import type { LocalText } from '../../common/model/text.js';
 import { tokenize } from '../../servers/postgres/sql/lexer.js';
+import { placeholders } from '../../simulator/programs/written/code.js';
 import { challengeTexts } from './texts.js';
 
 const messages = {
@@ -26,9 +27,6 @@ const messages = {
     ru: `синтаксическая ошибка около ${name}; проверьте текст перед ним. Параметр — это значение: он не заменяет имя таблицы или колонки и не ставится после имени типа вроде INTERVAL`,
   }),
 };
-
-/** Matches a parameter as the student writes it, or as it is sent. */
-export const placeholders = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
 
 const commandsWithoutParameters = /^(?:do|lock|release|rollback|savepoint|set|truncate)$/;
 

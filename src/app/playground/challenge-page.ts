@@ -6,7 +6,7 @@ import { findConcurrencyLesson } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
 import { type Point, pointKey } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun } from '../../simulator/stepping/edited-run.js';
-import { availableFields } from '../challenge/fields.js';
+import { describeVocabulary } from '../challenge/fields.js';
 import { type BreakChallenge, findMoveTargets, moveToEdit } from '../challenge/moves.js';
 import type { LoadedScenario } from '../load.js';
 import { indexMoments } from './choices.js';
@@ -27,7 +27,7 @@ export function toPageChallenge(
     start: part.start.trimEnd(),
     solution: part.solution?.trimEnd() ?? null,
     program: (part.kind === 'code' && processes.find(({ name }) => name === part.of)?.program) || null,
-    fields: part.kind === 'code' ? availableFields(part.of, scenario) : [],
+    ...(part.kind === 'code' ? describeVocabulary(part.of, scenario) : { fields: [], commands: [] }),
   }));
   const shared = { goal: challenge.goal, hints: challenge.hints, teaches, parts };
   if (challenge.kind === 'mend')

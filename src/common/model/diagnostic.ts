@@ -43,6 +43,7 @@ export type ImpossibleFault =
   | 'fetch-delay'
   | 'member-delay'
   | 'no-request'
+  | 'response'
   | 'noticed';
 
 /** Why a file that a scenario refers to cannot be used. */

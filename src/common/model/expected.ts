@@ -84,6 +84,7 @@ export const PLAIN_EXPECTATIONS = [
   'topic-with-replicas',
   'topic-without-replicas',
   'broker-or-none',
+  'response-status',
   'offsets-of-partitions',
 ] as const;
 export type PlainExpectation = (typeof PLAIN_EXPECTATIONS)[number];

@@ -69,6 +69,10 @@ export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescr
   effect: {
     done: { en: 'executed the call', ru: 'выполнил вызов' },
   },
+  respond: {
+    done: { en: 'sent the response', ru: 'отправил ответ' },
+    isFollowUp: true,
+  },
 };
 
 /** The kinds of a program's named statements. Reports use the same texts for all statements of one kind. */

@@ -114,6 +114,8 @@ export type ResultDocument =
   | { readonly group: string; readonly offsets: readonly Omit<RecordRefDocument, 'event'>[] }
   | { readonly transactions: number; readonly position: number | null }
   | { readonly position: number }
+  /** An endpoint's response. It reached the client only if the operation's `client` is `ok`. */
+  | { readonly status: number; readonly body: Readonly<Record<string, string | null>> | null }
   | { readonly topic: string; readonly partition: number; readonly offset: number }
   | {
       readonly error: string;

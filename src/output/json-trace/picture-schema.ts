@@ -63,7 +63,7 @@ export const pictureDefinitions = {
     {
       participant: {
         ...member,
-        role: { enum: ['producer', 'relay', 'consumer', 'client'] },
+        role: { enum: ['producer', 'relay', 'consumer', 'client', 'service'] },
         group: textOrNull,
         variant: textOrNull,
       },

@@ -3,6 +3,8 @@ import type { Message, Moment, Picture, PictureNode } from './picture.js';
 
 export const brokerId = ':kafka';
 export const externalSystemId = ':outside';
+/** The client of all endpoints. Its node has the kind `outside`. */
+export const clientId = ':client';
 
 export function databaseId(name: string): string {
   return `db:${name}`;
@@ -10,6 +12,7 @@ export function databaseId(name: string): string {
 
 export function serverOf(operation: Operation, database: string): string {
   if (operation === 'effect') return externalSystemId;
+  if (operation === 'respond') return clientId;
   return isKafkaOperation(operation) ? brokerId : databaseId(database);
 }
 

@@ -54,8 +54,8 @@ export interface PictureTerm {
 }
 
 /**
- * A participant or server in a picture. A participant's id is its name. Server ids are `:kafka`, `:outside` and
- * `db:<name>`.
+ * A participant or server in a picture. A participant's id is its name. Server ids are `:kafka`, `:outside`,
+ * `:client` and `db:<name>`.
  */
 export type PictureNode = { readonly id: string; readonly name: string } & (
   | {

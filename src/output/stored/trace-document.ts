@@ -133,6 +133,8 @@ function resultDocument({ result, error }: OperationDone): ResultDocument | null
       return { transactionalId: result.transactionalId };
     case 'offsets':
       return { group: result.group, offsets: result.offsets };
+    case 'response':
+      return { status: result.status, body: result.body };
     case 'effect':
     case undefined:
       return null;

@@ -1,3 +1,4 @@
+import { clientId, externalSystemId } from '../../output/picture/nodes.js';
 import type { Moment, PictureNode } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { clientStatus, Slot, type SlotStatus, serverStatus } from './slot.js';
@@ -37,7 +38,7 @@ export function Card({ view, member, isLater }: CardProps & { readonly isLater?:
       {member.kind === 'participant' ? <Memory view={view} member={member} /> : <Result view={view} member={member} />}
       {member.kind === 'broker' && <Broker view={view} member={member} />}
       {member.kind === 'database' && <Database view={view} member={member} />}
-      {member.kind === 'outside' && <Ledger view={view} />}
+      {member.id === externalSystemId && <Ledger view={view} />}
     </div>
   );
 }
@@ -47,6 +48,7 @@ function describeRole(view: View, member: PictureNode): string {
   if (member.kind === 'database' && member.replicaOf) return words.replica(member.replicaOf);
   if (member.kind === 'database')
     return titleOf(view, member) === member.name ? words.database : `${words.database}: ${member.name}`;
+  if (member.id === clientId) return words.sendsRequests;
   if (member.kind !== 'participant') return member.kind === 'broker' ? words.broker : words.noRollback;
   const groups = new Set(picture.cast.flatMap((other) => (other.kind === 'participant' && other.group) || []));
   const group = member.group && member.group !== member.name && groups.size > 1 && words.group(member.group);

@@ -1,5 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import type { Language } from '../../common/model/text.js';
+import { clientId } from '../../output/picture/nodes.js';
 import type { Moment, Picture, PictureNode } from '../../output/picture/picture.js';
 import { type Scene, sceneAt } from '../../output/picture/scene.js';
 import { arrangeColumns } from './columns.js';
@@ -47,6 +48,7 @@ export function nameOf(view: View, id: string | null | undefined): string | unde
 
 export function titleOf({ cast, words }: View, member: PictureNode): string {
   if (member.kind === 'participant') return member.name;
+  if (member.id === clientId) return words.apiClient;
   if (member.kind !== 'database') return member.kind === 'broker' ? 'Kafka' : words.outside;
   return cast.some((other) => other.kind === 'database' && other !== member) || !cast.includes(member)
     ? member.name

@@ -157,12 +157,15 @@ export interface InitialTable extends TableRows {
   readonly types: readonly number[];
 }
 
+export type SessionScope = 'own-database' | 'all-databases';
+
 /** A scenario's database, implemented as a schema. Its sessions own nothing and cannot access other databases. */
 export interface Database {
   readonly name: string;
   /** The result of {@link tables} right after the definition ran, with the column types. */
   readonly initial: readonly InitialTable[];
-  session(name: string): Session;
+  /** With the scope `all-databases`, the session can also read `database.table` in any other database. */
+  session(name: string, scope?: SessionScope): Session;
   driverSession(name: string): DriverSession;
   /** The committed rows of all tables, as a new session sees them. Tables come in creation order. */
   tables(): Promise<readonly TableRows[]>;

@@ -27,13 +27,14 @@ export function listTestedPrograms({
   const tested = processes.filter(
     ({ name, database }) => editable.includes(`code:${name}`) || editable.includes(`schema:${database}`),
   );
-  return tested.map(({ program, database, consumer }) => {
+  return tested.map(({ name: process, program, database, consumer }) => {
     const peers = tested.filter(
       (each) => each.program === program && each.database === database && each.consumer?.group === consumer?.group,
     );
     // The search adds no instances of a program that handles requests.
     const takesRequests = programs.some(({ name, request }) => name === program && request);
-    return { program, instances: Math.max(peers.length, takesRequests ? 1 : challenge.copies) };
+    const isScaled = !takesRequests && (challenge.concurrent?.some((entry) => entry.process === process) ?? true);
+    return { program, instances: Math.max(peers.length, isScaled ? challenge.copies : 1) };
   });
 }
 

@@ -221,6 +221,12 @@ export function runVerdict(trace: readonly TraceEvent[], invariants: readonly Ch
   return incomplete || unexercised ? 'inconclusive' : 'as-announced';
 }
 
+/** The run as it would be if the scenario declared its invalid SQL. */
+export function acceptingInvalidSql(run: Run): Run {
+  const trace = run.trace.filter((event) => event.kind !== 'expectation' || !event.isInvalidSql);
+  return trace.length === run.trace.length ? run : { ...run, trace, verdict: runVerdict(trace, run.invariants) };
+}
+
 /** The worst verdict of any branch. */
 export function overallVerdict(runs: readonly Run[]): RunVerdict {
   const verdicts = runs.map(({ verdict }) => verdict);

@@ -4,9 +4,10 @@ import { type EngineBroken, EngineRefusal, LimitExceeded } from '../../servers/p
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import type { Step } from '../scenario/scenario.js';
 import { toStepSubject } from '../scenario/steps/registry.js';
-import type { StepBegan, StepSubject } from '../trace/event.js';
+import type { StepBegan, StepSubject, TraceEvent } from '../trace/event.js';
 import { errorNotes } from './expectations/error-notes.js';
 import type { ExpectationChecker } from './expectations/expectation-checker.js';
+import { findCodeLine, findInvalidSql } from './expectations/invalid-sql.js';
 import { checkStep, findStepOperations } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
 import { ProgramStopped } from './external-handler/program-stopped.js';
@@ -47,6 +48,10 @@ export class StepRunner {
   #open: OpenStep[] = [];
   /** The running step; null between steps. */
   #current: StepBegan | null = null;
+  /** The index of the running step's first event. */
+  #firstEvent = 0;
+  /** Each invalid statement is reported once, however often a process retries it. */
+  readonly #reportedSql = new Set<string>();
 
   constructor(
     readonly world: World,
@@ -194,10 +199,33 @@ export class StepRunner {
 
   #begin(step: Omit<StepBegan, 'kind' | 'step'>): void {
     this.#current = { kind: 'step-began', step: ++this.#step, ...step };
+    this.#firstEvent = this.world.recorder.events.length;
     this.world.recorder.emit(this.#current);
   }
 
+  /** Fails the run for invalid SQL in the running step, unless an expectation has already failed with that error. */
+  #checkSql(): void {
+    const { recorder, options } = this.world;
+    const events = recorder.events.slice(this.#firstEvent);
+    for (const { operation, code, message } of findInvalidSql(events, this.world)) {
+      const key = `${operation.actor} ${code} ${operation.sql?.text}`;
+      const isReported = (event: TraceEvent) =>
+        event.kind === 'expectation' && !event.met && event.found.includes(code);
+      if (this.#reportedSql.has(key) || events.some(isReported)) continue;
+      this.#reportedSql.add(key);
+      const codeLine = findCodeLine(operation, options.scenario);
+      const line = codeLine ?? this.#current?.line ?? options.branch.steps.at(-1)?.line ?? 1;
+      const expectation = { line, subject: 'error', expected: ['-'], found: [code], met: false };
+      recorder.emit({ kind: 'expectation', ...expectation, isInvalidSql: true });
+      const note = { step: this.#step, line, message, statement: null, position: null };
+      const earlier = recorder.notes.findIndex((other) => other.step === note.step && other.message === message);
+      if (earlier < 0) recorder.notes.push(note);
+      else if (codeLine !== null) recorder.notes[earlier] = note;
+    }
+  }
+
   async #end(): Promise<void> {
+    this.#checkSql();
     this.world.recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: await this.world.uncommitted() });
     this.#current = null;
   }

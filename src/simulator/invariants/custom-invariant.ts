@@ -4,10 +4,13 @@ import { addEvidence, newFindings, toVerdict } from './findings.js';
 import type { EvidenceTexts, Invariant } from './invariant.js';
 
 export const customEvidence = {
-  'query-found-rows': ({ en = '', ru = '', row }) => ({
-    en: `${toOneLine(en)} (${row})`,
-    ru: `${toOneLine(ru).replace(/\.$/, '')} (проверочный запрос вернул ${row}).`,
-  }),
+  'query-found-rows': ({ en = '', ru = '', row }) => {
+    if (!row) return { en: toOneLine(en), ru: toOneLine(ru) };
+    return {
+      en: `${toOneLine(en)} (${row})`,
+      ru: `${toOneLine(ru).replace(/\.$/, '')} (проверочный запрос вернул ${row}).`,
+    };
+  },
 } satisfies EvidenceTexts;
 
 type Code = keyof typeof customEvidence;
@@ -39,9 +42,18 @@ export function createCustomInvariant({ name, message }: CustomInvariantInfo): I
       findings.exercised = true;
       const { columns, rows } = last;
       for (const row of rows) {
-        const rowText = columns.map((column, index) => `${column}=${row[index] ?? 'NULL'}`).join(', ');
+        const cells = columns.map((column, index) => `${column}=${row[index] ?? 'NULL'}`);
+        const args = { ...message, row: cells.join(', ') };
+        // `SELECT 1` returns a value that tells the reader nothing. Stored output keeps it.
+        const shown = cells.filter((cell) => cell !== '?column?=1').map((cell) => cell.replace(/^\?column\?=/, ''));
+        const shownArgs = { ...message, row: shown.join(', ') };
         // A query result does not show which step caused the violation.
-        addEvidence(findings, { code: 'query-found-rows', step: 0, args: { ...message, row: rowText } });
+        addEvidence(findings, {
+          code: 'query-found-rows',
+          step: 0,
+          args,
+          ...(shownArgs.row !== args.row && { shownArgs }),
+        });
       }
       return toVerdict(findings);
     },

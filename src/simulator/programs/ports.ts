@@ -6,6 +6,7 @@ import type { ProgramAnswer } from '../../common/model/external-handler.js';
 import type { Outcome, StatementName } from '../../common/model/names.js';
 import type { OutboxRow } from '../../common/model/outbox-records.js';
 import type { Headers, NewRecord } from '../../common/model/record.js';
+import type { Response } from '../../common/model/response.js';
 import type { SqlResult, SqlValue } from '../../common/model/sql.js';
 
 export type { OutboxRow };
@@ -161,6 +162,10 @@ export interface Ports {
   readonly requests: RequestQueue;
   readonly clock: Clock;
   readonly ownHandler?: ExternalHandlerPort | undefined;
+  /** Returns the producer for a topic. Null means the process's own topic. */
+  producerTo(topic: string | null): ProducerClient;
+  /** Sends a response. The process cannot tell whether the client receives it. */
+  respond(response: Response): Promise<void>;
   /** Generates a UUID. */
   newId(): string;
   /** Reports the outcome of handling a record. */

@@ -6,10 +6,11 @@ import type { Ports } from './ports.js';
 import type { SchemaAddition, SchemaDefinition } from './schemas.js';
 
 /**
- * The ports that a program can declare. Three of them add YAML keys to its processes: `database` adds `database`,
- * `consumer` adds `group` and the consumer settings, and `producer` adds `topic` and the producer settings.
+ * The ports that a program can declare. Some add YAML keys to its processes: `database` adds `database`, `consumer`
+ * adds `group` and the consumer settings, and `producer` adds `topic` and the producer settings. With `producerTo`, the
+ * program names its topics, and `topic` is optional.
  */
-export type PortName = 'database' | 'consumer' | 'producer' | 'requests' | 'changes' | 'effects';
+export type PortName = 'database' | 'consumer' | 'producer' | 'producerTo' | 'requests' | 'changes' | 'effects';
 
 /** How a unit of work ended: it handled something, it found no work, or the program has stopped taking work. */
 export type WorkResult = 'handled' | 'idle' | 'stopped';

@@ -58,6 +58,8 @@ export type Challenge = {
       readonly kind: 'mend';
       readonly maxFaults: number;
       readonly copies: number;
+      /** The processes that run in `copies` instances, in each branch; null means all of them in every branch. */
+      readonly concurrent: readonly { readonly branch: string; readonly process: string }[] | null;
       /** The branches that run only as written, without a search. */
       readonly scripted: readonly string[];
       readonly losses: readonly LossMessage[];

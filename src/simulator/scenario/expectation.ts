@@ -90,9 +90,17 @@ export interface StateExpectation extends KafkaExpectation {
   readonly violates: ExpectedViolations | null;
 }
 
+export interface ExpectedResponse {
+  /** A code such as `201`, a class such as `2xx`, or `none`. */
+  readonly status: string;
+  /** Only these fields are compared. */
+  readonly body: Readonly<Record<string, SqlValue>>;
+}
+
 /** The `expect` of a step. A null field is not compared. */
 export interface StepExpectation {
   readonly outcome: ExpectedValue<string> | null;
+  readonly response: ExpectedValue<ExpectedResponse> | null;
   readonly rows: ExpectedValue<readonly ExpectedRow[]> | null;
   readonly count: ExpectedValue<number> | null;
   readonly tag: ExpectedValue<string> | null;

@@ -54,6 +54,8 @@ export interface SeedRow {
 
 /** An invariant that the scenario defines: a query on the committed state that must return no rows. */
 export interface CustomInvariantSpec {
+  /** Set if the query names a database, as in `shop.orders`. */
+  readonly scope?: 'all-databases';
   readonly name: string;
   readonly line: number;
   readonly database: string;
@@ -131,11 +133,26 @@ export interface ProcessSpec {
   readonly consumer: ConsumerSpec | null;
   /** The topic that the process writes to. */
   readonly topic: string | null;
+  /** The topics that its code sends to. */
+  readonly sendsTo: readonly string[];
+  /** For each line of its code, the line in the scenario. */
+  readonly codeLines: readonly number[];
+  /** The SQLSTATEs of invalid SQL that it runs on purpose. */
+  readonly expectedErrors: readonly string[];
   readonly producer: ConfigValues;
   /** Only the options that the scenario sets. The variant or the program supplies the rest. */
   readonly programOptions: OptionValues;
   /** Replaces the handler of `program`. Only `withExternalHandlers` sets it, never a file. */
   readonly externalHandler?: ExternalHandler;
+}
+
+/** Finds a process by name. An additional instance is named after its process, with a numeric suffix. */
+export function findInstanceSpec<Spec extends { readonly name: string }>(
+  instance: string,
+  processes: readonly Spec[],
+): Spec | undefined {
+  const withName = (wanted: string) => processes.find(({ name }) => name === wanted);
+  return withName(instance) ?? withName(instance.replace(/-\d+$/, ''));
 }
 
 /** A participant without a program: the steps script each of its operations. */

@@ -1,6 +1,6 @@
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../engine/run.js';
-import { overallVerdict } from '../engine/run.js';
+import { acceptingInvalidSql, overallVerdict } from '../engine/run.js';
 import type { SuiteCase } from './cases.js';
 import { runAllBranches } from './run-all-branches.js';
 import { compareSnapshot, type SnapshotFile, type SnapshotPolicy, type SnapshotResult } from './snapshot.js';
@@ -12,6 +12,8 @@ export interface ExecutedCase {
   readonly snapshot: SnapshotResult;
   /** The first difference between repeated runs, if any. */
   readonly mismatch: RepeatMismatch | null;
+  /** The runs with invalid SQL that the stored snapshot accepts. In `runs`, that SQL is no failure. */
+  readonly acceptedFailures?: readonly Run[];
 }
 
 export interface RepeatMismatch {
@@ -48,6 +50,15 @@ export async function executeCase(
     const inText = firstDifference(text.split('\n'), (await render(suiteCase, again)).split('\n'));
     const difference = inText ?? firstDifference(serializeRuns(runs), serializeRuns(again));
     mismatch = difference && { ...difference, run, line: inText?.line ?? null };
+  }
+  const accepted = runs.map(acceptingInvalidSql);
+  const acceptedFailures = runs.filter((run) => !accepted.includes(run));
+  if (acceptedFailures.length > 0) {
+    // Someone has reviewed the stored snapshot, so its errors may be deliberate.
+    const acceptedText = await render(suiteCase, accepted);
+    const snapshot = await compareSnapshot(acceptedText, snapshotFile, policy, false);
+    if (snapshot.kind === 'matched')
+      return { runs: accepted, text: acceptedText, mismatch, snapshot, acceptedFailures };
   }
   const isAsExpected = overallVerdict(runs) === 'as-announced' && mismatch === null;
   return { runs, text, mismatch, snapshot: await compareSnapshot(text, snapshotFile, policy, isAsExpected) };

@@ -3,6 +3,7 @@ import type { Fault } from '../../common/model/fault.js';
 import type { ItemRead, ItemWrite } from '../../common/model/item.js';
 import type { ActorStep, Operation, Outcome, WorldStep } from '../../common/model/names.js';
 import type { PartitionOffset } from '../../common/model/record.js';
+import type { Response } from '../../common/model/response.js';
 import type { RowChange, SentSql, SqlValue } from '../../common/model/sql.js';
 import type { LocalText, Quiz } from '../../common/model/text.js';
 import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event.js';
@@ -175,6 +176,8 @@ export type OperationResult =
   /** The offsets that `send-offsets` has added to a transaction. */
   | { readonly kind: 'offsets'; readonly group: string; readonly offsets: readonly PartitionOffset[] }
   | { readonly kind: 'effect' }
+  /** The client received it only if the operation's `client` is `ok`. */
+  | ({ readonly kind: 'response' } & Response)
   /** A read from a replication slot. `position` is the last transaction's log position; null if none was read. */
   | { readonly kind: 'changes'; readonly transactions: number; readonly position: number | null }
   | { readonly kind: 'position'; readonly position: number }
@@ -280,4 +283,6 @@ export interface Expectation {
   readonly met: boolean;
   /** The group of an `assignment` expectation, if it was rebalancing. */
   readonly rebalancing?: string;
+  /** Set for invalid SQL that the scenario does not declare. `test` only warns about it if the snapshot matches. */
+  readonly isInvalidSql?: true;
 }

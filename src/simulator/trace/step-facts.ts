@@ -2,8 +2,9 @@
 
 import { present } from '../../common/base/assert.js';
 import { isApplied } from '../../common/model/names.js';
+import type { Response } from '../../common/model/response.js';
 import type { Row } from '../../common/model/sql.js';
-import type { RecordConcluded, TraceEvent } from './event.js';
+import type { OperationDone, RecordConcluded, TraceEvent } from './event.js';
 import { fetchedRecords } from './fetched-records.js';
 import type { EmptyFetchReason, GroupChanged } from './group-event.js';
 import type { PartitionState } from './partition-state.js';
@@ -141,4 +142,9 @@ export function countOutcomes(events: readonly TraceEvent[]): { readonly total: 
 export function unchangedGroups(world: WorldState, events: readonly TraceEvent[]): GroupChanged[] {
   const changed = new Set(eventsOf(events, 'group-changed').map(({ group }) => group));
   return [...world.memberships.values()].filter(({ group, state }) => !changed.has(group) && state !== 'Dead');
+}
+
+/** Returns the response of a `respond` operation if it reached the client, otherwise null. */
+export function receivedResponse({ result, client }: OperationDone): Response | null {
+  return result?.kind === 'response' && client === 'ok' ? result : null;
 }

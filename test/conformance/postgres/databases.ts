@@ -29,6 +29,21 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
       expect(await tickets.tables()).toEqual([{ table: 'outbox', columns, rows: [['e1', '2']] }]);
     });
 
+    it('can both be read by a session with the scope all-databases', async () => {
+      const { history, inHistory, inTickets } = await two();
+      await inHistory.execute("INSERT INTO outbox VALUES ('e1', 1)");
+      await inTickets.execute("INSERT INTO outbox VALUES ('e1', 2)");
+      const reader = history.session('R', 'all-databases');
+      const join = 'SELECT history.v, t.v FROM history.outbox history JOIN "tickets".outbox t USING (event_id)';
+      expect(await reader.execute(join)).toEqual(done('SELECT 1', { columns: ['v', 'v'], rows: [['1', '2']] }));
+      expect(await reader.execute('SELECT v FROM outbox')).toEqual(done('SELECT 1', { columns: ['v'], rows: [['1']] }));
+      expect((await reader.execute('SELECT FROM history.outbox, tickets.nope')).answer).toMatchObject({
+        failure: { code: '42P01', position: 29, message: 'relation "tickets.nope" does not exist' },
+      });
+      await reader.close();
+      expect(await history.session('H2').execute('SELECT FROM tickets.outbox')).toEqual(failed('42501'));
+    });
+
     it('know their names', async () => {
       const { history, tickets } = await two();
       expect([history.name, tickets.name]).toEqual(['history', 'tickets']);

@@ -54,7 +54,7 @@ test.each(examples)('%s runs as expected', async (_, part) => {
 });
 
 test('the reference has examples', () => {
-  expect(examples).toHaveLength(37);
+  expect(examples).toHaveLength(38);
 });
 
 test('the first example of the guide runs as written, without a warning', async () => {

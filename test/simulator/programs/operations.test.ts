@@ -10,8 +10,8 @@ describe('the statements of programs', () => {
     ).toMatchInlineSnapshot(`
       {
         "billing": "begin tryInbox commit rollback fetch commit-offset join effect",
-        "endpoint": "begin commit rollback sql produce",
-        "handler": "begin commit rollback sql fetch commit-offset join",
+        "endpoint": "begin commit rollback sql produce respond",
+        "handler": "begin commit rollback sql fetch commit-offset produce join",
         "history": "begin tryInbox saveHistory commit rollback sql fetch commit-offset produce join",
         "inventory": "begin tryInbox reserve mark commit rollback sql fetch commit-offset join",
         "order-service": "begin saveOrder saveOutbox commit rollback produce",

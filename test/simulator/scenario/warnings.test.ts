@@ -254,6 +254,9 @@ test('the maximum number of sends of each operation in one unit of work, for eac
         database: 'd',
         consumer,
         topic: null,
+        sendsTo: [],
+        codeLines: [],
+        expectedErrors: [],
         producer: {},
         programOptions: {},
       };

@@ -29,6 +29,7 @@ const kinds: Partial<Record<EvidenceCode, LossKind>> = {
   'rows-of-one-event': 'duplicated',
   'copy-repeats-row': 'duplicated',
   'fact-without-row': 'missing',
+  'response-without-row': 'missing',
   'copy-lacks-row': 'missing',
   'lost-behind-offset': 'missing',
   'lost-before-publish': 'missing',

@@ -7,6 +7,7 @@ import { type Ports, SqlError } from '../../../simulator/programs/ports.js';
 import { type Code, type CodeRole, type Instruction, parseCode } from '../../../simulator/programs/written/code.js';
 import { CodeExecution } from '../../../simulator/programs/written/pass.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { findInstanceSpec } from '../../../simulator/scenario/setup.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 
@@ -71,9 +72,7 @@ export async function tracePasses(trace: readonly TraceEvent[], processes: reado
     const [first] = operations;
     if (!first || first.operation.unit === 0) continue;
     const { actor } = first.operation;
-    // An additional instance is named after its process, with a numeric suffix.
-    const process =
-      processes.find(({ name }) => name === actor) ?? processes.find(({ name }) => name === actor.replace(/-\d+$/, ''));
+    const process = findInstanceSpec(actor, processes);
     const [record] = operations.flatMap(({ operation }) =>
       operation.client === 'ok' ? fetchedRecords(operation) : [],
     );
@@ -150,15 +149,20 @@ async function replay(
     if (name !== 'rollback' || instruction.kind === 'rollback') lines.push({ ...traced, instruction });
     const { client, error, result } = traced.operation;
     if (client === 'crashed' || client === 'waiting') throw new EndOfRecording();
-    if (client !== 'ok' && name !== 'commit-offset') throw new SqlError(error?.code ?? '', null, '');
+    if (client !== 'ok' && name !== 'commit-offset' && name !== 'respond')
+      throw new SqlError(error?.code ?? '', null, '');
     return result?.kind === 'sql' ? result : { tag: '', columns: [], rows: [] };
   };
   const perform = (name: OperationDone['name']) => async () => void (await answer(name)());
-  const ports: Pick<Ports, 'sql' | 'producer'> = {
+  const ports: Pick<Ports, 'sql' | 'producerTo'> = {
     sql: { begin: perform('begin'), query: answer('sql'), commit: perform('commit'), rollback: perform('rollback') },
-    producer: { topic: '', send: perform('produce'), enqueue: () => ({ deliver: perform('produce') }) },
+    producerTo: () => ({ topic: '', send: perform('produce'), enqueue: () => ({ deliver: perform('produce') }) }),
   };
-  const execution = new CodeExecution(ports, {}, perform('commit-offset'));
+  const execution = new CodeExecution(ports, {
+    fields: {},
+    commitOffset: perform('commit-offset'),
+    respond: perform('respond'),
+  });
   execution.onInstruction = (block) => {
     instruction = block;
     const tested = lines.findLast(

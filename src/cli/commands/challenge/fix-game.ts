@@ -1,8 +1,8 @@
 import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
-import { availableFields } from '../../../app/challenge/fields.js';
+import { describeVocabulary } from '../../../app/challenge/fields.js';
 import { solutionTexts } from '../../../app/challenge/soundness.js';
 import { meaningLines } from '../../../output/report/challenge/keywords.js';
-import { goalLines, partLines, roleOf } from '../../../output/report/challenge/parts.js';
+import { goalLines, partLines } from '../../../output/report/challenge/parts.js';
 import type { ChallengePart, FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import { attackWithProgress } from './attack-progress.js';
@@ -145,7 +145,7 @@ export class FixGame implements Game {
     const { format, texts } = screen;
     const { scenario } = loaded;
     const words = this.#editableParts.flatMap((part) =>
-      part.kind === 'code' ? meaningLines(roleOf(part, scenario), availableFields(part.of, scenario), format) : [],
+      part.kind === 'code' ? meaningLines(describeVocabulary(part.of, scenario), format) : [],
     );
     const notes = [this.challenge.goal[format.language], texts.editor.fileNote].flatMap((text) =>
       format.prose(text, 0),

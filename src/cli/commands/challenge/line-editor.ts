@@ -1,7 +1,7 @@
 import { normalizeTypography } from '../../../app/challenge/edited-challenge.js';
-import { availableFields } from '../../../app/challenge/fields.js';
+import { describeVocabulary } from '../../../app/challenge/fields.js';
 import { meaningLines, reminderLines } from '../../../output/report/challenge/keywords.js';
-import { lineMargin, partLines, roleOf, splitLines } from '../../../output/report/challenge/parts.js';
+import { lineMargin, partLines, splitLines } from '../../../output/report/challenge/parts.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { GameContext } from './game.js';
@@ -114,9 +114,7 @@ export class LineEditor {
   #helpLines(write: typeof reminderLines): string[] {
     const { part, context } = this;
     const { scenario } = context.loaded;
-    return part.kind === 'code'
-      ? write(roleOf(part, scenario), availableFields(part.of, scenario), context.screen.format)
-      : [];
+    return part.kind === 'code' ? write(describeVocabulary(part.of, scenario), context.screen.format) : [];
   }
 
   #setLines(lines: readonly string[], cursor: number): void {

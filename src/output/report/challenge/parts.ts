@@ -15,7 +15,7 @@ export function goalLines({ title }: Scenario, { kind, goal }: Challenge, format
   return [...format.prose(heading, 0).map(paint.heading), ...format.prose(goal[language], 0)];
 }
 
-export function roleOf({ of }: ChallengePart, { processes }: Scenario): CodeRole {
+function roleOf({ of }: ChallengePart, { processes }: Scenario): CodeRole {
   return processes.find(({ name }) => name === of)?.program as CodeRole;
 }
 

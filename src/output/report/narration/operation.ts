@@ -35,6 +35,7 @@ export function operationMoment(request: Request, context: StepContext, caused: 
     request,
     label: () => (name === 'effect' && subject?.split(' ')[0]) || operationKeyword(operation),
     sentences: (format) => {
+      if (name === 'respond') return [responseSentence(request, format)];
       if (isOneWay(operation)) return [format.wording.moments.does.produceOneWay(session, subject ?? '')];
       return [(isImmediateSuccess(operation) ? successSentence : failureSentence)(request, format)];
     },
@@ -122,7 +123,7 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
  * Whether a failed operation aborts an inline program. False for a consumer, whose retry moment already reports this.
  */
 function abortsInlineProgram({ operation: { actor, name, client }, world }: Request): boolean {
-  const hasFailed = (client === 'error' || client === 'no-reply') && name !== 'rollback';
+  const hasFailed = (client === 'error' || client === 'no-reply') && name !== 'rollback' && name !== 'respond';
   return hasFailed && runsInlineProgram(actor, world) && world.processes.get(actor)?.group === null;
 }
 
@@ -130,6 +131,12 @@ function abortsInlineProgram({ operation: { actor, name, client }, world }: Requ
 function fullName({ operation, world }: Request): string {
   const { actor, sql } = operation;
   return sql && runsInlineProgram(actor, world) ? sqlText(sql) : operationName(operation);
+}
+
+function responseSentence({ operation: { client, subject }, session }: Request, { wording }: Formatter): string {
+  const { sent, sentAndLost, crashesFirst } = wording.moments.response;
+  if (client === 'crashed') return crashesFirst(session);
+  return (client === 'ok' ? sent : sentAndLost)(session, subject ?? '');
 }
 
 function successSentence(request: Request, format: Formatter): string {

@@ -40,7 +40,7 @@ export function operationName(operation: OperationDone): string {
 }
 
 function plainName({ name, sql, subject }: OperationDone): string {
-  if ((name === 'produce' || name === 'effect') && subject !== null) return `${name} ${subject}`;
+  if ((name === 'produce' || name === 'effect' || name === 'respond') && subject !== null) return `${name} ${subject}`;
   return name === 'sql' && sql ? statementName(sql.text) : name;
 }
 
@@ -157,6 +157,7 @@ export function clientRefusalText(operation: OperationDone, { wording: { kafka }
 
 export function describeCause(operation: OperationDone, { words, wording, language }: Formatter): string {
   const { fault, server, client, arrived } = operation;
+  if (operation.name === 'respond' && client === 'no-reply') return wording.moments.response.lost;
   if (fault && 'connection' in fault) return words.timedOut;
   if (fault && isLocalCall(operation.name))
     return effectOnRequest(fault.kind) === 'unsent' ? words.crashesBeforeCall : words.crashesAfterCall;

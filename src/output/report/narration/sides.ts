@@ -38,6 +38,7 @@ export function serverView({ operation, appended, wasExecuted }: Request): Serve
 
 /** Describes the client's and the server's view of a failed operation in one line. */
 export function describeBothViews(operation: OperationDone, format: Formatter): string {
+  if (operation.name === 'respond') return format.wording.moments.response.clientUnsure;
   return `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
 }
 

@@ -112,6 +112,7 @@ export function describeViolation(
 }
 
 /** Describes a custom invariant's evidence without repeating the author's message. Null for any other evidence. */
-export function describeFoundRow({ code, args }: LocatedViolation['evidence'], { words }: Formatter): string | null {
-  return code === 'query-found-rows' ? words.foundRow(args.row ?? '') : null;
+export function describeFoundRow(evidence: LocatedViolation['evidence'], { words }: Formatter): string | null {
+  const { row } = evidence.shownArgs ?? evidence.args;
+  return evidence.code === 'query-found-rows' ? words.foundRow(row ?? '') : null;
 }

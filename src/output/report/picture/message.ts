@@ -22,7 +22,7 @@ export function buildMessage(facts: OperationFacts, database: string): Message {
   const request = sql
     ? sqlText(sql)
     : operationName(operation) + (result?.kind === 'offset' ? ` ${result.offset}` : '');
-  return {
+  const message: Message = {
     id,
     late: arrived,
     operation: name,
@@ -38,6 +38,26 @@ export function buildMessage(facts: OperationFacts, database: string): Message {
     ...(isOneWay(operation) && { oneWay: true }),
     ...(record && { record: { key: record.key, value: shownValue(record.value) } }),
     ...(locks && { locks }),
+  };
+  return name === 'respond' ? asResponse(message, operation) : message;
+}
+
+/** A response is a single arrow, so in a picture a lost response is a message that did not arrive. */
+function asResponse(message: Message, { client, subject }: OperationDone): Message {
+  const isReceived = client === 'ok';
+  const serverHas = localText((format) => {
+    const { moments } = format.wording;
+    return isReceived ? moments.client.got(format.truncate(subject ?? '')) : moments.response.clientHasNothing;
+  });
+  if (client === 'crashed') return { ...message, serverHas };
+  return {
+    ...message,
+    client: 'ok',
+    server: isReceived ? 'done' : 'nothing',
+    clientKnows: localText(({ wording }) => wording.moments.response.senderKnows),
+    serverHas,
+    differs: !isReceived,
+    oneWay: true,
   };
 }
 

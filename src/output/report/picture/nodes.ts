@@ -2,7 +2,7 @@ import type { Run } from '../../../simulator/engine/run.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
-import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
+import { brokerId, clientId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { Moment, PictureNode } from '../../picture/picture.js';
 import { findUnusedTopics } from '../narration/unused-topics.js';
 
@@ -18,8 +18,7 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
     const info = world.processes.get(name);
     if (!info) return [];
     const { group, variant, program, readsCommitted } = info;
-    const role =
-      group !== null ? 'consumer' : program === 'relay' ? 'relay' : used.has(brokerId) ? 'producer' : 'client';
+    const role = group === null ? inferRole(program, used) : 'consumer';
     return {
       id: name,
       name,
@@ -32,7 +31,11 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
   });
   const withRole = (...roles: string[]) => participants.filter(({ role }) => roles.includes(role));
   const uses = (users: readonly PictureNode[], server: string) => users.some(({ id }) => servers.get(id)?.has(server));
-  const [senders, consumers, clients] = [withRole('producer', 'relay'), withRole('consumer'), withRole('client')];
+  const [senders, consumers, clients] = [
+    withRole('service', 'producer', 'relay'),
+    withRole('consumer'),
+    withRole('client'),
+  ];
   const databases = buildDatabaseNodes(world);
   const sources = databases.filter(({ name, replicaOf }) => {
     const id = databaseId(replicaOf ?? name);
@@ -48,6 +51,7 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
   const unusedTopics = findUnusedTopics({ world, trace });
   const broker = { id: brokerId, name: 'Kafka', kind: 'broker', groups } as const;
   const ordered: PictureNode[] = [
+    ...(uses(participants, clientId) ? [{ id: clientId, name: 'client', kind: 'outside' } as const] : []),
     ...clients.filter((client) => sources.some(({ id }) => uses([client], id))),
     ...sources,
     ...senders,
@@ -62,6 +66,12 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
       : []),
   ];
   return [...new Set(ordered)];
+}
+
+function inferRole(program: string | null, servers: ReadonlySet<string>) {
+  if (program === 'relay') return 'relay';
+  if (servers.has(clientId)) return 'service';
+  return servers.has(brokerId) ? 'producer' : 'client';
 }
 
 function buildDatabaseNodes({ databases, replicas }: WorldState): (PictureNode & { kind: 'database' })[] {

@@ -158,7 +158,8 @@ function sqlQuestions(
 
 /** Builds questions about a lost request or reply, after which the client's and the server's views may differ. */
 function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
-  const faulted = operations.find(({ fault }) => isLoss(fault?.kind));
+  // A response has no server that could have executed it.
+  const faulted = operations.find(({ name, fault }) => name !== 'respond' && isLoss(fault?.kind));
   if (!faulted?.fault) return [];
   const { name: subject, server, client } = faulted;
   const known = client === 'ok' ? 'done' : client === 'error' ? 'refused' : 'nothing';

@@ -6,6 +6,7 @@ import type { CaseStatus } from '../../../simulator/suite/case-status.js';
 import type { SuiteCase } from '../../../simulator/suite/cases.js';
 import type { ExecutedCase } from '../../../simulator/suite/execute-case.js';
 import type { SnapshotResult } from '../../../simulator/suite/snapshot.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 import { lineDifference } from '../../stored/problems/line-difference.js';
 import type { RunFinding } from '../../stored/problems/run-findings.js';
 import { scenarioLine } from '../../stored/snapshot/snapshot.js';
@@ -85,6 +86,7 @@ export function toCaseResult(source: CaseSource, executed: ExecutedCase, wording
   if (snapshotProblem) findings.push(snapshotProblem);
   const [note] = runs.flatMap(({ invariants }) => comparisonNotes(invariants, wording));
   if (note) findings.push({ code: 'note', line: null, text: escapeControlChars(note) });
+  findings.push(...invalidSqlWarnings(executed, wording));
   const hint = violatesHint(suiteCase, executed, wording);
   return {
     ...(hint && { hint }),
@@ -94,6 +96,19 @@ export function toCaseResult(source: CaseSource, executed: ExecutedCase, wording
     snapshot: snapshot.kind === 'ignored' ? null : snapshot.kind,
     findings: findings.map((finding) => ({ ...finding, frame: finding.line === null ? [] : frame(finding.line) })),
   };
+}
+
+function invalidSqlWarnings({ acceptedFailures = [] }: ExecutedCase, wording: Wording): Omit<Finding, 'frame'>[] {
+  const warnings = acceptedFailures.flatMap(({ trace, notes }) =>
+    eventsOf(trace, 'expectation')
+      .filter(({ isInvalidSql }) => isInvalidSql)
+      .map(({ line, found: [code = ''] }) => {
+        const message = notes.find((note) => note.line === line)?.message ?? code;
+        const text = escapeControlChars(wording.suite.invalidSqlAccepted(line, message, code));
+        return { code: 'note', line, text } as const;
+      }),
+  );
+  return [...new Map(warnings.map((warning) => [warning.text, warning])).values()];
 }
 
 /**

@@ -61,6 +61,7 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
     if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
     if (process?.topic && processVariant(process, undefined).variant.sends?.produce !== 0)
       add(node, `topic ${process.topic}`);
+    for (const topic of process?.sendsTo ?? []) add(node, `topic ${topic}`);
     const deadLetter = process && groups.get(process.consumer?.group ?? '')?.deadLetter;
     if (deadLetter) add(node, `topic ${deadLetter}`);
     if (step.action === 'produce' || step.action === 'enqueue') add(node, `topic ${step.record.topic}`);

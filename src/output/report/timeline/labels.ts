@@ -1,6 +1,7 @@
 // The page bundles these labels, so they are kept out of the large message tables in ../wording.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
+import { clientId } from '../../picture/nodes.js';
 import type { PictureNode } from '../../picture/picture.js';
 
 /** Symbol labels, in legend order. */
@@ -39,6 +40,7 @@ const roleLabels = {
   service: { en: 'service', ru: 'сервис' },
   broker: { en: 'broker', ru: 'брокер' },
   replica: { en: 'Replica', ru: 'Реплика' },
+  apiClient: { en: 'Client', ru: 'Клиент' },
   outside: { en: 'External', ru: 'Внешние системы' },
 } satisfies Record<string, LocalText>;
 
@@ -52,6 +54,6 @@ export function laneTitle(member: PictureNode, lang: Language): { name: string; 
     case 'database':
       return { name: member.replicaOf === null ? 'PostgreSQL' : roleLabels.replica[lang], detail: member.name };
     case 'outside':
-      return { name: roleLabels.outside[lang], detail: '' };
+      return { name: (member.id === clientId ? roleLabels.apiClient : roleLabels.outside)[lang], detail: '' };
   }
 }

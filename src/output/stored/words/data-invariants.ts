@@ -15,6 +15,9 @@ export const dataEvidenceEn: Pick<EvidenceSentences, DataEvidenceCode> = {
     `${source} has several rows for ${key}; name the column that orders them in "version".`,
   'no-shared-columns': ({ copy, source }) =>
     `${copy} and ${source} share only the key; name what to compare in "columns".`,
+  'response-without-row': ({ table, fact, endpoint }) =>
+    `${endpoint} responded with success to ${fact}, but ${table} has no row for it.`,
+  'request-without-fact': ({ endpoint, names }) => `A request to ${endpoint} has no value for ${names}.`,
   'records-of-one-fact': ({ output, fact, count }) => `${output} has ${count} committed records for ${fact}.`,
   'fact-without-record': ({ output, fact, topic, events }) =>
     `${fact} is in ${topic} (events: ${events}), but has no committed record in ${output}.`,
@@ -58,6 +61,9 @@ export const dataEvidenceRu: Pick<EvidenceSentences, DataEvidenceCode> = {
     `В ${source} несколько строк с ${key}; укажите в "version" колонку, которая задаёт их порядок.`,
   'no-shared-columns': ({ copy, source }) =>
     `У ${copy} и ${source} общий только ключ; укажите в "columns", что сравнивать.`,
+  'response-without-row': ({ table, fact, endpoint }) =>
+    `${endpoint} ответил успехом на запрос с ${fact}, а в ${table} такой строки нет.`,
+  'request-without-fact': ({ endpoint, names }) => `В запросе к ${endpoint} нет значения ${names}.`,
   'records-of-one-fact': ({ output, fact, count }) =>
     `Факт ${fact} попал в ${output} несколько раз (закоммиченных записей: ${count}).`,
   'fact-without-record': ({ output, fact, topic, events }) =>

@@ -1,6 +1,7 @@
 import { type BuiltInOperation, isSqlOperation, type Operation } from '../../../common/model/names.js';
 import type { StatementKind } from '../../../common/model/operations.js';
 import { recordName } from '../../../common/model/record.js';
+import { responseText } from '../../../common/model/response.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
@@ -29,6 +30,7 @@ const results: Readonly<Record<BuiltInOperation | StatementKind, string>> = {
   'read-changes': 'answered',
   confirm: 'the position',
   effect: 'the effect',
+  respond: 'responded',
   marker: 'done, not committed',
   insert: 'done, not committed',
   update: 'done, not committed',
@@ -50,6 +52,8 @@ export function replyOf(event: OperationDone): Reply {
   // The violated constraint, or else the Kafka client's exception unless it repeats the error code.
   const errorDetail = error?.constraint ?? (error?.exception === error?.code ? '' : (error?.exception ?? ''));
   const producerState = error?.producerState && `producer state: ${error.producerState}`;
+  if (result?.kind === 'response')
+    return event.client === 'ok' ? [responseText(result)] : ['lost', `the client does not get ${responseText(result)}`];
   switch (event.client) {
     case 'ok':
       return error?.exception === null

@@ -109,9 +109,12 @@ export const challenge = {
     values: (names: string) => `Values: ${names}`,
     columns: 'A column returned by an earlier statement is also available, as :name.',
     besidesSql: (words: string) => `Besides SQL: ${words}`,
-    words: {
+    commands: {
       'commit offset': 'tells Kafka that this record is processed',
       send: 'sends the request, or the current loop row, to Kafka',
+      'respond 201': 'answers the client with this status and the last row; the code ends with that block',
+    },
+    words: {
       'if row … else … end':
         'checks whether the last statement returned or changed a row; "if no row" checks the opposite',
       'for each row … end': 'repeats the enclosed lines for each row that the last statement returned',

@@ -92,6 +92,7 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'topic-with-replicas': 'a topic that declares "replicas"',
   'topic-without-replicas':
     'a topic without "replicas"; for this one, name a broker: {stall: 2}, {catch-up: 2}, {stop: 1} or {start: 1}',
+  'response-status': 'a status such as 201, a class such as 2xx, or none',
   'broker-or-none': 'the number of a broker, or "-" if there is no leader',
   'offsets-of-partitions': '{topic: {partition: offset}}, such as {t: {0: 1}}',
   'smaller-record': 'a record that fits into the segment.bytes of its topic',
@@ -165,6 +166,7 @@ const impossible: Readonly<Record<ImpossibleFault, (detail: string) => string>> 
     'a group member blocks until it gets this reply; move the step to the point where the reply should arrive',
   'no-request': () =>
     'it sends no request, so only crash-before and crash-after apply; put this fault on the first produce or send-offsets of the transaction',
+  response: () => 'a response fails in two ways: lost-reply loses it, and crash-before keeps it from being sent',
   noticed: () => '"noticed" applies only to a PostgreSQL session, and this operation has none; remove "noticed"',
 };
 

@@ -102,6 +102,15 @@ export const moments = {
     markerNew: 'The event is new',
     markerKnown: 'The event was seen before',
   },
+  response: {
+    sent: (name: string, response: string) => `${name} responds with ${response}`,
+    sentAndLost: (name: string, response: string) => `${name} responds with ${response}, but the response is lost`,
+    crashesFirst: (name: string) => `${name} crashes before it responds`,
+    lost: 'the response is lost in the network',
+    clientUnsure: 'the client gets no response, and cannot tell whether its request was executed',
+    senderKnows: 'Responded, but cannot tell whether the response arrived',
+    clientHasNothing: 'No response, so the result is unknown',
+  },
   server: {
     nothing: (operation: string) => `Never received this ${operation}`,
     pending: 'The request has not arrived yet',

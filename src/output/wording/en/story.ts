@@ -106,7 +106,7 @@ export const story = {
   /** Reports an invariant violation. `step` is null if the current step caused it. */
   breaks: (name: string, step: number | null, what: string) =>
     `Invariant ${name} ${step === null ? 'fails here' : `failed at step ${step}`}: ${what}`,
-  foundRow: (row: string) => `the invariant's query returned ${row}`,
+  foundRow: (row: string) => `the invariant's query returned ${row || 'a row'}`,
   isLost: (event: string) => `${event} is lost.`,
   newTerms: (command: string, count: number) => `New ${count === 1 ? 'term' : 'terms'}? ${command}`,
   comparedColumns: (name: string, compared: string) => `${name} compared: ${compared}.`,

@@ -44,6 +44,8 @@ export const suite = {
 
   /** Printed between a cause and the findings grouped with it. */
   consequences: 'Probably for the same reason:',
+  invalidSqlAccepted: (line: number, message: string, code: string) =>
+    `line ${line}: PostgreSQL says: ${message}. The test passes only because its snapshot has this error. Fix the SQL, or declare the error with "expected-errors: ${code}" on the process or "expect: {error: ${code}}" on the step.`,
   violatesHint: (yaml: string) =>
     `If the scenario is meant to show this violation, list it in end.violates, as in "${yaml}".`,
   failures: 'not passed',

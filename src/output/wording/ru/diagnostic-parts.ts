@@ -89,6 +89,7 @@ const plain = {
   'topic-with-replicas': 'топик, у которого указан ключ "replicas"',
   'topic-without-replicas':
     'топик без "replicas"; для этого топика укажите брокер: {stall: 2}, {catch-up: 2}, {stop: 1} или {start: 1}',
+  'response-status': 'статус вроде 201, класс вроде 2xx или none',
   'broker-or-none': 'номер брокера или "-", если лидера нет',
   'offsets-of-partitions': '{топик: {партиция: offset}}, например {t: {0: 1}}',
   'smaller-record': 'запись не больше segment.bytes этого топика',
@@ -218,6 +219,7 @@ export const parts = {
       'участник группы заблокирован, пока не получит ответ; перенесите шаг туда, где ответ должен прийти',
     'no-request': () =>
       'она не отправляет запроса, поэтому возможны только crash-before и crash-after; перенесите сбой на первый produce или send-offsets транзакции',
+    response: () => 'с ответом бывает два сбоя: lost-reply теряет его, а при crash-before он не отправляется',
     noticed: () => '"noticed" относится только к сессии PostgreSQL, а у этой операции её нет; уберите этот ключ',
   },
   notSimulated: {

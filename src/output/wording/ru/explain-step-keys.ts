@@ -121,6 +121,10 @@ export const stepKeys: Readonly<Record<string, string>> = {
     'Когда PostgreSQL заметит обрыв после lost-request или lost-reply: длительность, метка шага или "later". До этого транзакция держит блокировки.',
   'fault.connection': 'При "kept" commit со сбоем lost-reply завершается таймаутом 08007, а сессия остаётся открытой.',
   'fault.occurrence': 'На какой по счёту такой операции шага сработает сбой, начиная с 1.',
+  'expect.response': 'Что получит клиент endpoint: статус или статус вместе с телом.',
+  'response.status': 'Статус, который получит клиент: код вроде 201, класс вроде 2xx или none.',
+  'response.body': 'Некоторые поля тела ответа и их значения.',
+  'steps.request': 'То же, что "request" внутри "run".',
   'expect.outcome': 'Ожидаемый результат обработки: applied, already-applied, unknown или rejected.',
   'expect.rows':
     'Какие строки должен вернуть запрос, по порядку. Значения пишутся так, как их печатает PostgreSQL, NULL — как ~.',

@@ -93,6 +93,15 @@ export const moments = {
     markerNew: 'Событие новое',
     markerKnown: 'Событие уже было',
   },
+  response: {
+    sent: (name, response) => `${name} отвечает клиенту: ${response}`,
+    sentAndLost: (name, response) => `${name} отвечает клиенту: ${response}, но ответ теряется`,
+    crashesFirst: (name) => `${name} падает, не успев ответить клиенту`,
+    lost: 'ответ потерялся в сети',
+    clientUnsure: 'клиент не получил ответа и не знает, выполнен ли его запрос',
+    senderKnows: 'Ответил, но не знает, дошёл ли ответ',
+    clientHasNothing: 'Ответа нет, результат неизвестен',
+  },
   server: {
     nothing: (operation) => (operation === 'produce' ? 'Запись не пришла' : `${operation} не пришёл`),
     pending: 'Запрос ещё не дошёл',

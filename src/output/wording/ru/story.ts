@@ -104,7 +104,7 @@ export const story = {
   violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
   breaks: (name, step, what) =>
     `${step === null ? 'Здесь' : `На шаге ${step}`} нарушен инвариант ${name}: ${afterColon(what)}`,
-  foundRow: (row) => `проверочный запрос вернул ${row}`,
+  foundRow: (row) => `проверочный запрос вернул ${row || 'строку'}`,
   isLost: (event) => `событие ${event} потеряно.`,
   newTerms: (command, count) => `${count === 1 ? 'Термин' : 'Термины'}: ${command}`,
   comparedColumns: (name, compared) => `${name} сравнил колонки: ${compared}.`,

@@ -27,6 +27,8 @@ export const suite = {
   sameId: (id, other) => `id "${id}" уже занят в ${other}; поменяйте один из них, иначе результаты не различить`,
 
   consequences: 'Вероятно, по той же причине:',
+  invalidSqlAccepted: (line, message, code) =>
+    `строка ${line}: PostgreSQL отвечает: ${message}. Тест проходит только потому, что эта ошибка есть в снапшоте. Исправьте SQL или объявите ошибку: "expected-errors: ${code}" у процесса либо "expect: {error: ${code}}" у шага.`,
   violatesHint: (yaml) =>
     `Если сценарий и должен показать это нарушение, укажите его в end.violates, например: "${yaml}".`,
   failures: 'не прошли',

@@ -85,11 +85,9 @@ export function SyntaxReference({ game: { words }, parts }: { game: Game; parts:
   const programs = [...new Set(parts.flatMap(({ program }) => program ?? []))];
   const fields = [...new Set(parts.flatMap((part) => part.fields))];
   if (programs.length === 0) return null;
-  const { sql, offset, send, ifRow, loop, on, onBadData } = words.lines;
-  const own = [
-    ...(programs.includes('handler') ? [offset] : []),
-    ...(programs.some((each) => each !== 'handler') ? [send] : []),
-  ];
+  const { sql, offset, send, respond, ifRow, loop, on, onBadData } = words.lines;
+  const commandLines = { 'commit offset': offset, send, 'respond 201': respond };
+  const own = [...new Set(parts.flatMap(({ commands }) => commands))].map((command) => commandLines[command]);
   return (
     <details class="challenge-reminder" data-part="reminder">
       <summary>{words.reminder}</summary>

@@ -9,6 +9,9 @@ export const databaseRoles: readonly DatabaseRoles[] = Array.from({ length: limi
   session: `inbox_sim_session_${index + 1}`,
 }));
 
+/** The role of a session that reads all databases. */
+export const readerRole = 'inbox_sim_session_0';
+
 /**
  * Prepares a new PGlite: the roles, and the schema `inbox_sim`, which precedes `pg_catalog` on the search path.
  *
@@ -18,6 +21,7 @@ export const databaseRoles: readonly DatabaseRoles[] = Array.from({ length: limi
  */
 export const bootstrapSql = `
 ${databaseRoles.map(roleSql).join('\n')}
+CREATE ROLE ${readerRole} NOLOGIN IN ROLE ${databaseRoles.map(({ session }) => session).join(', ')};
 REVOKE TEMPORARY ON DATABASE postgres FROM PUBLIC;
 REVOKE EXECUTE ON FUNCTION lo_create, lo_creat, lo_from_bytea FROM PUBLIC;
 

@@ -12,6 +12,7 @@ import {
   type InspectedSession,
   type Inspection,
   type SavedState,
+  type SessionScope,
   type TableRows,
 } from '../database.js';
 import { checkDefinition } from '../definition-failed.js';
@@ -25,7 +26,7 @@ import { identifier } from '../sql/quote.js';
 import { usesTransactionIds } from '../sql/transaction-ids.js';
 import { exclusiveLockersQuery } from '../table.js';
 import { BackendPool, endScenarioSql } from './backend-pool.js';
-import { databaseRoles } from './bootstrap.js';
+import { databaseRoles, readerRole } from './bootstrap.js';
 import { Connection } from './connection.js';
 import { type DatabaseState, installCapture, newDatabaseState, readTables } from './database-state.js';
 import { Definer } from './define.js';
@@ -124,8 +125,10 @@ export class Instance {
     return commits.map((captured) => this.#toChanges(this.#database(primary), captured));
   }
 
-  openSession(id: number, database: string, name: string, isDriver: boolean): void {
-    this.#scheduler.sessions.set(id, new EmbeddedSession(id, name, this.#database(database), isDriver));
+  openSession(id: number, database: string, name: string, isDriver: boolean, scope?: SessionScope): void {
+    const own = this.#database(database);
+    const state = scope === 'all-databases' ? { ...own, roles: { ...own.roles, session: readerRole } } : own;
+    this.#scheduler.sessions.set(id, new EmbeddedSession(id, name, state, isDriver));
   }
 
   /** Conversions use a separate session per database, outside any transaction. */

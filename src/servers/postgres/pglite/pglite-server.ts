@@ -14,6 +14,7 @@ import {
   type Replica,
   type SavedState,
   type Session,
+  type SessionScope,
   type TableRows,
 } from '../database.js';
 import { DriverSql } from '../driver/driver-sql.js';
@@ -97,7 +98,7 @@ export class PgliteServer implements DatabaseServer {
     return {
       name,
       initial,
-      session: (session) => this.#openSession(name, session, standby, null),
+      session: (session, scope) => this.#openSession(name, session, standby, null, scope),
       driverSession: (session) => this.#openSession(name, session, standby, new DriverSql(name, initial)),
       tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),
     };
@@ -198,9 +199,15 @@ export class PgliteServer implements DatabaseServer {
   }
 
   /** The main thread assigns the id, so the session's requests need not wait for a reply and stay in order. */
-  #openSession(database: string, name: string, standby: boolean, driver: DriverSql | null): DriverSession {
+  #openSession(
+    database: string,
+    name: string,
+    standby: boolean,
+    driver: DriverSql | null,
+    scope?: SessionScope,
+  ): DriverSession {
     const id = ++this.#lastSession;
-    this.#request('openSession', id, database, name, driver !== null).catch(() => {});
+    this.#request('openSession', id, database, name, driver !== null, scope).catch(() => {});
     const session = new PgliteSession(name, id, this.#request, this.#sessionOf, standby, driver);
     this.#sessions.set(id, session);
     return session;

@@ -19,6 +19,7 @@ import type { ServerReplicas } from './replicas.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
 import { captureTable } from './run-schema.js';
 import { translateSchemaError } from './schema-errors.js';
+import { withSchemaNames } from './schema-names.js';
 import { endsTransaction, type SentCall, type ServerDatabase, ServerSession } from './server-session.js';
 import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor } from './session-setup.js';
 import { withVirtualClock } from './virtual-clock.js';
@@ -196,11 +197,12 @@ export class CallExecutor {
     };
     session.sent = sent;
     session.waitsFor = [];
-    const { text, restorePosition } = withVirtualClock(call.text, this.run.names.shared);
+    const named = withSchemaNames(call.text, session.database.readable ?? []);
+    const { text, restorePosition } = withVirtualClock(named.text, this.run.names.shared);
     sendCall(connection, { ...call, text }, this.run.limits)
       .then(
         (reply) => {
-          sent.reply = { ...reply, failure: reply.failure && restorePosition(reply.failure) };
+          sent.reply = { ...reply, failure: reply.failure && named.restorePosition(restorePosition(reply.failure)) };
         },
         (error: Error) => {
           sent.error = error;
@@ -250,7 +252,8 @@ export class CallExecutor {
       isDriver: session.driver !== null,
       result: (result) => normalizer.result(result),
       failure: (raised) => {
-        const { name: own } = session.database;
+        const { name: own, readable } = session.database;
+        if (readable) return normalizer.failure(raised);
         const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
         const translated = translateSchemaError(text, raised, { own, others });
         if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);

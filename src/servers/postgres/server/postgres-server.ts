@@ -134,7 +134,8 @@ export class PostgresServer implements DatabaseServer {
     return {
       name: state.name,
       initial,
-      session: (session) => this.#newSession(session, state, null),
+      session: (session, scope) =>
+        this.#newSession(session, scope === 'all-databases' ? this.#asReader(state) : state, null),
       driverSession: (session) => this.#newSession(session, state, new DriverSql(state.schema, initial)),
       tables: () => this.#request(() => this.#readTables(state)),
     };
@@ -226,6 +227,18 @@ export class PostgresServer implements DatabaseServer {
       connect: (opening) => this.#connect(opening),
     };
     return new CallExecutor(context, new ServerReplicas(context));
+  }
+
+  /** Gives the database a session role that has the rights of all session roles. */
+  #asReader(database: ServerDatabase): ServerDatabase {
+    const { run } = this.#executor;
+    const databases = [...this.#databases.values()];
+    const reader = run.names.roles(0).session;
+    const sessionRoles = databases.flatMap(({ roles }) => roles?.session ?? []);
+    const createRole = `DROP ROLE IF EXISTS ${reader}; CREATE ROLE ${reader} NOLOGIN IN ROLE ${sessionRoles.join(', ')}`;
+    // Requests run in order, and a failure shows when the session takes the role.
+    if (database.roles) this.#request(() => this.#aborter.guard(run.admin.runInternal(createRole))).catch(() => {});
+    return { ...database, readable: databases, roles: database.roles && { ...database.roles, session: reader } };
   }
 
   #newSession(name: string, database: ServerDatabase, driver: DriverSql | null): DriverSession {

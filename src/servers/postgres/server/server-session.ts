@@ -26,6 +26,8 @@ export interface ServerDatabase {
   readonly readOnly: boolean;
   /** Null if the URL's user is not a superuser. Sessions then run as that user, who also owns the tables. */
   readonly roles: DatabaseRoles | null;
+  /** Set for a session that reads all databases by their names in the scenario. */
+  readonly readable?: readonly ServerDatabase[];
   tables: readonly ServerTable[];
   /** The OIDs of each table's column types, in `SELECT *` order. */
   readonly columnTypes: Map<string, readonly number[]>;

@@ -3,15 +3,11 @@
 // such as 'now'.
 
 import { type Instant, isoInstant } from '../../../common/base/time.js';
-import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
 import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from '../sql/code.js';
-import type { Span, Token } from '../sql/lexer.js';
+import type { Token } from '../sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { clockFunctions, clockKeywords } from './clock-functions.js';
-
-interface Edit extends Span {
-  readonly text: string;
-}
+import { applyEdits, type Edit, type RewrittenSql } from './rewritten-sql.js';
 
 interface Scope {
   /** The schema of the clock functions. */
@@ -21,12 +17,6 @@ interface Scope {
   /** Whether the code is in a function that has its own search path. */
   readonly hasOwnPath: boolean;
   readonly depth: number;
-}
-
-export interface RewrittenSql {
-  readonly text: string;
-  /** Makes the position of an error refer to the original text. */
-  restorePosition(failure: SqlFailure): SqlFailure;
 }
 
 /** A quick filter that lets most statements skip the lexer. */
@@ -45,27 +35,7 @@ export function withVirtualClock(sql: string, schema: string, definedAt: Instant
       return [...editsIn(tokens, scope), ...findBodies(tokens).flatMap((body) => editsInString(body, inBody))];
     })
     .toSorted((one, other) => one.start - other.start);
-  const text =
-    edits.map((edit, index) => sql.slice(edits[index - 1]?.end ?? 0, edit.start) + edit.text).join('') +
-    sql.slice(edits.at(-1)?.end ?? 0);
-  return {
-    text,
-    restorePosition(failure) {
-      if (failure.position === null || edits.length === 0) return failure;
-      const offset = originalOffset(edits, textOffset(text, failure.position));
-      return { ...failure, position: [...sql.slice(0, offset)].length + 1 };
-    },
-  };
-}
-
-function originalOffset(edits: readonly Edit[], offset: number): number {
-  let growth = 0;
-  for (const { start, end, text } of edits) {
-    if (offset - growth < start) break;
-    if (offset - growth < start + text.length) return start;
-    growth += text.length - (end - start);
-  }
-  return offset - growth;
+  return applyEdits(sql, edits);
 }
 
 function editsIn(tokens: readonly Token[], scope: Scope): Edit[] {

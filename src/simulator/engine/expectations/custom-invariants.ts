@@ -13,7 +13,7 @@ const readOnlySqlState = '25006';
  * @throws ScenarioFailed if PostgreSQL rejects the statement, or if it is not a query.
  */
 export async function queryInvariant(invariant: CustomInvariantSpec, database: Database): Promise<QueryAnswered> {
-  const session = database.session(`invariant ${invariant.name}`);
+  const session = database.session(`invariant ${invariant.name}`, invariant.scope);
   await session.execute('BEGIN READ ONLY');
   const { answer, transaction } = await session.execute(invariant.sql);
   await session.close();

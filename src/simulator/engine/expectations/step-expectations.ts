@@ -1,8 +1,10 @@
+import { toJson } from '../../../common/model/response.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import { exceptionOf } from '../../../servers/kafka/errors.js';
-import type { ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
+import type { ExpectedResponse, ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, OperationError, RecordRef, TraceEvent } from '../../trace/event.js';
+import { receivedResponse } from '../../trace/step-facts.js';
 import { isActorStep } from '../steps/actor-steps.js';
 import { printRecords, printRows, recordFields } from './comparison-text.js';
 import type { ExpectationChecker } from './expectation-checker.js';
@@ -41,6 +43,7 @@ function checkResults(
   const failed = operations.find(({ error }) => error !== null)?.error;
   const counts = results.flatMap(({ tag }) => parseRowCount(tag) ?? []);
   checkField('outcome', outcome);
+  if (expect.response) checkResponse(checker, expect.response, operations);
   checkField('tag', results.at(-1)?.tag ?? null);
   checkField('count', counts.length > 0 ? String(counts.reduce((sum, count) => sum + count, 0)) : null);
   if (expect.error) checkExpectedErrors(checker, step, expect.error, operations);
@@ -59,6 +62,22 @@ function checkResults(
       .map((record) => recordFields(record, world.partition(record.topic, record.partition).at(record.offset)));
     checker.compare(expect.records.line, 'records', ...printRecords(expect.records.value, records));
   }
+}
+
+function checkResponse(
+  checker: ExpectationChecker,
+  { line, value: expected }: ExpectedValue<ExpectedResponse>,
+  operations: readonly OperationDone[],
+): void {
+  const received = operations.flatMap((operation) => receivedResponse(operation) ?? []).at(-1);
+  const status = String(received?.status ?? 'none');
+  const isInClass = expected.status === `${status[0]}xx`;
+  checker.compare(line, 'response', [expected.status], [isInClass ? expected.status : status]);
+  const names = Object.keys(expected.body);
+  if (names.length === 0 || !received) return;
+  const fields = Object.entries(received.body ?? {});
+  const found = names.flatMap((name) => fields.filter(([field]) => field === name));
+  checker.compare(line, 'body', [toJson(expected.body)], [toJson(Object.fromEntries(found))]);
 }
 
 /**

@@ -19,6 +19,7 @@ import type { ProducerSession } from '../clients/producer-session.js';
 import { commitOne, fetchOne } from '../operations/consumer-calls.js';
 import { EffectCall } from '../operations/effect-call.js';
 import { ProduceCall } from '../operations/produce-call.js';
+import { respondCall } from '../operations/respond-call.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { ConfirmCall, ReadChangesCall } from '../operations/slot-calls.js';
 import { SqlCall, type SqlRequest, transactionRequest } from '../operations/sql-call.js';
@@ -59,6 +60,8 @@ export function createPorts(owner: PortOwner, clients: Clients, send: Send): Omi
     consumer: consumerClient(owner, clients, send),
     producer: producerClient(owner, clients, send),
     deadLetters: deadLetter === undefined ? undefined : producerClient({ ...owner, topic: deadLetter }, clients, send),
+    producerTo: (topic) => producerClient({ ...owner, topic: topic ?? owner.topic }, clients, send),
+    respond: async (response) => void (await send(respondCall(response))),
     changes: changeStream(owner, clients, send),
     effects: { perform: async (effect, event) => void (await send(new EffectCall(world, name, effect, event))) },
     requests: {

@@ -63,6 +63,7 @@ export class Process extends Participant<ProcessIncarnation> {
   protected createLife({ consumer, connections, gate }: Incarnation): ProcessIncarnation {
     const { spec, world } = this;
     const database = this.databases.get('');
+    const produces = spec.topic !== null || spec.sendsTo.length > 0 || this.group?.deadLetter !== undefined;
     return {
       consumer,
       connections,
@@ -72,7 +73,7 @@ export class Process extends Participant<ProcessIncarnation> {
         spec.externalHandler && database
           ? new ProgramHost(world, spec, spec.externalHandler, database, this.group?.deadLetter)
           : null,
-      producer: (spec.topic ?? this.group?.deadLetter) ? new ProducerSession(world, spec.name, spec.producer) : null,
+      producer: produces ? new ProducerSession(world, spec.name, spec.producer) : null,
       request: null,
       stream: { slot: null, position: 0 },
       ids: [],

@@ -4,6 +4,7 @@ import { sessionName } from '../../../common/model/session-name.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
 import type { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
+import { findInvalidSql, InvalidSqlFound } from '../../engine/expectations/invalid-sql.js';
 import { Actor } from '../../engine/participants/actor.js';
 import { NoValue } from '../../engine/participants/memory.js';
 import { StepExecutor } from '../../engine/steps/step-executor.js';
@@ -209,6 +210,9 @@ export class FreeRun {
       await loop.runToNextOperation();
     }
     const events = world.recorder.events.slice(from);
+    // Code that fails on every attempt changes nothing, so it could pass the search.
+    const [invalid] = findInvalidSql(events, world);
+    if (invalid) throw new InvalidSqlFound(invalid, world.options.scenario);
     for (const event of events) {
       this.#replies.record(event);
       for (const loop of this.#loops.values()) loop.observe(event);

@@ -212,8 +212,8 @@ export class BackingServer {
     return session.close();
   }
 
-  #sessionOf({ session: key, database }: Query): Session {
-    const session = this.#sessions.get(key) ?? this.database(database).session(nameOfKey(key));
+  #sessionOf({ session: key, database, scope }: Query): Session {
+    const session = this.#sessions.get(key) ?? this.database(database).session(nameOfKey(key), scope);
     this.#sessions.set(key, session);
     return session;
   }

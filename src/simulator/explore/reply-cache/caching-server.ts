@@ -104,7 +104,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     return {
       name,
       initial,
-      session: (session) => new CachingSession(session, name, this),
+      session: (session, scope) => new CachingSession(session, name, this, scope),
       driverSession: () => {
         throw new Bug('the reply cache cannot serve an external handler');
       },
@@ -189,11 +189,11 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     const current = await this.#currentState();
     const handled = this.#handleEmptyTransaction(session, request, current);
     if (handled) return handled;
-    const { key, database, deferredBegin, hasQueried } = session;
+    const { key, database, scope, deferredBegin, hasQueried } = session;
     let begin = deferredBegin;
     if (begin && hasQueried && effectsOf(request.text).maySetModes)
       begin = { ...begin, statements: [...begin.statements, 'SELECT'] };
-    const query = { ...request, session: key, database, begin, clock: this.#clock };
+    const query = { ...request, session: key, database, begin, clock: this.#clock, ...(scope && { scope }) };
     this.#recentQueries.push(query);
     const found = this.#cache.find(current, query) ?? (await this.#cache.load(current, query));
     if ('refusal' in found) throw found.refusal;

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { RowChange, SqlValue } from '../../../common/model/sql.js';
-import type { ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
+import type { ResumedStatement, Session, SessionResult, SessionScope } from '../../../servers/postgres/database.js';
 import type { DeferredBegin, Query, SessionTimes } from './server-state.js';
 
 /** The part of the caching server that its sessions call. */
@@ -24,6 +24,7 @@ export class CachingSession implements Session {
     readonly name: string,
     readonly database: string,
     readonly server: SessionHost,
+    readonly scope?: SessionScope,
   ) {
     this.key = server.open(this);
   }

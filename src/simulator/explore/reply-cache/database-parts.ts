@@ -15,7 +15,8 @@ export function hasIndependentDatabases(scenario: Scenario): boolean {
   const sqlByDatabase = listSqlByDatabase(scenario);
   const countUsers = (pattern: RegExp) => sqlByDatabase.filter((sql) => pattern.test(sql)).length;
   const sharesNothing = countUsers(serverWideValues) === 0 && sharedResources.every((each) => countUsers(each) <= 1);
-  return sqlByDatabase.length > 1 && sharesNothing && !findSqlTraits(scenario).observesSessions;
+  const joinsDatabases = scenario.branches.some(({ customInvariants }) => customInvariants.some(({ scope }) => scope));
+  return sqlByDatabase.length > 1 && sharesNothing && !joinsDatabases && !findSqlTraits(scenario).observesSessions;
 }
 
 export class DatabaseParts {

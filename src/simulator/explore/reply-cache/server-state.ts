@@ -10,6 +10,7 @@ import type {
   SavedState,
   SessionFacts,
   SessionResult,
+  SessionScope,
   TableRows,
 } from '../../../servers/postgres/database.js';
 
@@ -130,6 +131,7 @@ export interface Query {
   /** A key from `sessionKey`, not a session name. */
   readonly session: string;
   readonly database: string;
+  readonly scope?: SessionScope;
   readonly kind: 'execute' | 'raise' | 'cancel' | 'close';
   readonly text: string;
   readonly parameters: readonly SqlValue[];

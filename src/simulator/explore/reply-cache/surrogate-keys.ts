@@ -5,7 +5,7 @@ import type { Row } from '../../../common/model/sql.js';
 import { blockTokens, codeTokens } from '../../../servers/postgres/sql/code.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
-import { listSqlStatements, parseCode } from '../../programs/written/code.js';
+import { listInstructions, parseCode } from '../../programs/written/code.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 export interface SurrogateKey {
@@ -32,9 +32,11 @@ export function findUnusedSurrogateKeys({ databases, processes, branches }: Scen
   if (database?.schema.kind !== 'custom' || other || hasActorSql || database.rows.length > 0) return [];
   if (processes.some(({ program }) => program !== 'handler')) return [];
   const { keys, rest } = splitSchema(database.schema.sql);
-  const statements = processes.flatMap(({ programOptions }) =>
-    listSqlStatements(parseCode(programOptions.code ?? '', 'handler')),
-  );
+  // A `send` in a loop passes on every column of the row.
+  if (processes.some(({ sendsTo }) => sendsTo.length > 0)) return [];
+  const statements = processes
+    .flatMap(({ programOptions }) => listInstructions(parseCode(programOptions.code ?? '', 'handler')))
+    .filter((instruction) => instruction.kind === 'sql');
   // A handler can use a column of its query's result only by name.
   const code = statements.map(({ text }) => text.replace(/^select\s+\*/i, 'SELECT'));
   const queries = branches.flatMap(({ customInvariants }) => customInvariants.map(({ sql }) => sql));

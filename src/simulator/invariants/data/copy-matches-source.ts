@@ -4,14 +4,14 @@ import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invari
 import { placeText, withPlaceKind } from '../place-kind.js';
 import { fieldsKey, isCopied, isOlder, keyTypes, pairType } from './comparison.js';
 import { type FieldReader, type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
-import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
+import { findInTransit, type InTransit } from './in-transit.js';
 import { type ColumnPair, type CopySpec, tableName } from './spec.js';
 import { changesTopic, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
 
 export const copyTexts = {
   explanation: {
-    en: 'At the end of the run, a copy such as a cache or a read model has the newest state of its source: no row is stale, missing or left over. The source is a table ("source") or a "topic". Differences are not reported while events are still in flight.',
-    ru: 'В конце прогона копия (кэш, read model) совпадает с последним состоянием источника: нет устаревших, пропавших и лишних строк. Источник — таблица ("source") или топик ("topic"). Пока события ещё в пути, расхождение не считается нарушением.',
+    en: 'At the end of the run, a copy such as a cache or a read model has the newest state of its source: no row is stale, missing or left over. The source is a table ("source") or a "topic". With "allow-missing", the copy may lack rows. Differences are not reported while events are still in flight.',
+    ru: 'В конце прогона копия (кэш, read model) совпадает с последним состоянием источника: нет устаревших, пропавших и лишних строк. Источник — таблица ("source") или топик ("topic"). С "allow-missing" в копии может не хватать строк. Пока события ещё в пути, расхождение не считается нарушением.',
   },
   example: 'invariants:\n  - copy-matches-source: { copy: cache.items, source: shop.items, key: id }',
   evidence: {
@@ -115,7 +115,8 @@ function checkCopy(spec: CopySpec, state: State, world: WorldState): Verdict<Cod
   differences.sort((one, other) => codes.indexOf(one.code) - codes.indexOf(other.code));
   for (const evidence of differences) addEvidence(findings, evidence);
   if (findings.exercised) {
-    const inTransit = findInTransit(spec, state, world);
+    const databases = 'table' in source ? [spec.copy.database, source.database] : [spec.copy.database];
+    const inTransit = findInTransit(databases, state, world);
     return inTransit ? notExercisedVerdict(inTransit) : toVerdict(findings);
   }
   if (newest.size === 0 && (all.length > 0 || !state.sourceHadRows))
@@ -219,7 +220,7 @@ function* findDifferences(
   }
   const keyNames = spec.key.map(({ from }) => from);
   for (const [key, { fields, step, isDeleted }] of newest) {
-    if (isDeleted || copied.has(key)) continue;
+    if (isDeleted || copied.has(key) || spec.allowsMissing) continue;
     yield { code: 'copy-lacks-row', step, args: { ...describeSides(spec), key: valuesText(fields, keyNames) } };
   }
 }
@@ -238,14 +239,4 @@ function compareRow(
   if (differing.length === 0) return null;
   const [inCopy, inSource] = [differing.map(({ column }) => column), differing.map(({ from }) => from)];
   return { found: valuesText(copy, inCopy), newest: valuesText(source, inSource) };
-}
-
-function findInTransit({ copy, source }: CopySpec, state: State, world: WorldState): InTransit | undefined {
-  return [
-    unfinishedClient(state.unfinished ?? [], world),
-    replicaLag(world, copy.database),
-    'table' in source ? replicaLag(world, source.database) : undefined,
-    ...[...world.databases.keys()].map((database) => unpublishedEvent(world, database, state.isDrained)),
-    ...unreadEvents(world).values(),
-  ].find((each) => each !== undefined);
 }

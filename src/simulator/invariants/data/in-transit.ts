@@ -74,3 +74,17 @@ export function unfinishedClient(unfinished: readonly string[], world: WorldStat
   const actor = unfinished[0] ?? openTransactions(world).find(({ isAbandoned }) => !isAbandoned)?.actor;
   return actor === undefined ? undefined : { code: 'waits-for-client', step: 0, args: { actor } };
 }
+
+/** Finds any work that may still change one of the databases. */
+export function findInTransit(
+  databases: readonly string[],
+  end: { readonly unfinished: readonly string[] | null; readonly isDrained: boolean },
+  world: WorldState,
+): InTransit | undefined {
+  return [
+    unfinishedClient(end.unfinished ?? [], world),
+    ...databases.map((database) => replicaLag(world, database)),
+    ...[...world.databases.keys()].map((database) => unpublishedEvent(world, database, end.isDrained)),
+    ...unreadEvents(world).values(),
+  ].find((work) => work !== undefined);
+}

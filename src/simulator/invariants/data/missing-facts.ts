@@ -1,4 +1,5 @@
 import { recordName } from '../../../common/model/record.js';
+import { receivedResponse } from '../../trace/step-facts.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { CheckedEvent } from '../checked-event.js';
 import { isAbortedOrAbandoned } from '../transactions.js';
@@ -13,6 +14,8 @@ export interface FactHistory extends TopicHistory {
   readonly initialOffsets: Record<number, number>;
   /** The topic that must have one record for each fact, if that is the target. */
   readonly output: TopicHistory;
+  /** The facts of the requests that the endpoint has acknowledged, as sorted JSON texts. */
+  acknowledged: readonly string[];
   isDrained: boolean;
   /** The participants with unfinished work; null until the run ends. */
   unfinished: readonly string[] | null;
@@ -29,17 +32,24 @@ export function changesFacts(event: CheckedEvent): boolean {
   return changesTopic(event) || ['offset-committed', 'drain-began', 'run-ended'].includes(event.kind);
 }
 
-export function trackFacts(
-  { source, target }: FactSpec,
-  state: FactHistory,
-  event: CheckedEvent,
-  world: WorldState,
-): void {
+/** Returns the fact of the request, as JSON, if this event tells its client that it succeeded. */
+export function acknowledgedFact({ requests }: FactSpec, event: CheckedEvent): string | null {
+  if (event.kind !== 'operation' || event.actor !== requests?.endpoint) return null;
+  const response = receivedResponse(event);
+  if (!response || response.status >= 300) return null;
+  return JSON.stringify(Object.fromEntries(requests.fields.map((name) => [name, response.request[name]])));
+}
+
+export function trackFacts(spec: FactSpec, state: FactHistory, event: CheckedEvent, world: WorldState): void {
+  const { source, target, requests } = spec;
   if ('output' in target) trackTopic(state.output, target.output, event);
-  if (!source) return;
-  trackTopic(state, source.topic, event);
+  if (!source && !requests) return;
   if (event.kind === 'drain-began') state.isDrained = true;
   if (event.kind === 'run-ended') state.unfinished = event.unfinished;
+  const fact = acknowledgedFact(spec, event);
+  if (fact !== null) state.acknowledged = [...new Set([...state.acknowledged, fact])].sort();
+  if (!source) return;
+  trackTopic(state, source.topic, event);
   if (event.kind === 'offset-committed' && event.process === null && event.topic === source.topic) {
     if (world.consumersOf(event.group).some(({ database }) => !('table' in target) || database === target.database))
       state.initialOffsets[event.partition] = Math.max(event.offset, state.initialOffsets[event.partition] ?? 0);

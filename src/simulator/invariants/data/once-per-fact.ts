@@ -4,9 +4,10 @@ import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
 import { timesInRussian } from '../russian-times.js';
 import { fieldsKey, keyTypes } from './comparison.js';
 import { type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
-import type { InTransit } from './in-transit.js';
+import { findInTransit, type InTransit } from './in-transit.js';
 import {
   abortedFacts,
+  acknowledgedFact,
   changesFacts,
   collectFacts,
   createDelayLookup,
@@ -19,8 +20,8 @@ import { committedEvents, deadLetteredEvents } from './topic-events.js';
 
 export const factTexts = {
   explanation: {
-    en: 'A business fact, such as the payment of one order, has at most one row in a "table", one external call ("effect") or one committed record in an "output" topic. An inbox does not ensure this: a sender that retries with a new event id bypasses deduplication. With "topic", each fact in that topic must have exactly one row, call or record by the end of the run.',
-    ru: 'На один бизнес-факт, например оплату заказа, приходится не больше одной строки в таблице ("table"), одного внешнего вызова ("effect") или одной закоммиченной записи в топике ("output"). Inbox этого не гарантирует: повтор с новым event_id он пропустит. Если указан "topic", к концу прогона на каждый факт из топика нужна ровно одна строка, вызов или запись.',
+    en: 'A business fact, such as the payment of one order, has at most one row in a "table", one external call ("effect") or one committed record in an "output" topic. An inbox does not ensure this: a sender that retries with a new event id bypasses deduplication. With "topic", each fact in that topic must have exactly one row, call or record by the end of the run. With "endpoint", so must each request that got a 2xx response.',
+    ru: 'На один бизнес-факт, например оплату заказа, приходится не больше одной строки в таблице ("table"), одного внешнего вызова ("effect") или одной закоммиченной записи в топике ("output"). Inbox этого не гарантирует: повтор с новым event_id он пропустит. Если указан "topic", к концу прогона на каждый факт из топика нужна ровно одна строка, вызов или запись. Если указан "endpoint", строка нужна и на каждый запрос, получивший ответ 2xx.',
   },
   example: 'invariants:\n  - once-per-fact: { table: shop.payments, fact: order_id }',
   evidence: {
@@ -35,6 +36,14 @@ export const factTexts = {
     'fact-without-row': ({ table, fact, topic, events }) => ({
       en: `${fact} is in topic ${topic} (events: ${events}), but has no row in table ${table}.`,
       ru: `В топике ${topic} есть ${fact}${eventsInRussian(events)}, а в таблице ${table} такой строки нет.`,
+    }),
+    'response-without-row': ({ table, fact, endpoint }) => ({
+      en: `${endpoint} told its client that the request with ${fact} succeeded, but table ${table} has no row for it.`,
+      ru: `${endpoint} ответил клиенту, что запрос с ${fact} выполнен, а в таблице ${table} такой строки нет.`,
+    }),
+    'request-without-fact': ({ endpoint, names }) => ({
+      en: `A request to ${endpoint} has no value for ${names}.`,
+      ru: `В запросе к ${endpoint} нет значения ${names}.`,
     }),
     'fact-without-call': ({ effect, fact, topic, events }) => ({
       en: `${fact} is in topic ${topic} (events: ${events}), but ${effect} was never called for it.`,
@@ -101,9 +110,19 @@ interface Occurrence extends NamedRow {
 export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
   return {
     name: spec.name,
-    initial: () => ({ appended: [], output: { appended: [] }, initialOffsets: {}, isDrained: false, unfinished: null }),
+    initial: () => ({
+      appended: [],
+      output: { appended: [] },
+      initialOffsets: {},
+      acknowledged: [],
+      isDrained: false,
+      unfinished: null,
+    }),
     step: (state, event, world) => trackFacts(spec, state, event, world),
-    interest: (event) => ((spec.source || 'output' in spec.target) && changesFacts(event) ? 'event' : 'nothing'),
+    interest: (event) => {
+      const hasHistory = spec.source || spec.requests || 'output' in spec.target;
+      return (hasHistory && changesFacts(event)) || acknowledgedFact(spec, event) !== null ? 'event' : 'nothing';
+    },
     verdict: (state, world) => checkFacts(spec, state, world),
   };
 }
@@ -122,7 +141,8 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
   }
   // Before the run ends, the next step may still supply a missing row or call.
   const source = state.unfinished === null ? null : spec.source;
-  if (byFact.size === 0 && !source)
+  const acknowledged = state.unfinished === null ? [] : state.acknowledged;
+  if (byFact.size === 0 && !source && acknowledged.length === 0)
     return notExercisedVerdict({ code: none, args: { ...where, names: fact.join(', ') } });
   const findings = newFindings<Code>();
   findings.exercised = true;
@@ -147,9 +167,36 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
     };
     addEvidence(findings, { code: 'fact-of-aborted', step: first.step, args });
   }
-  const undecided = source && addMissing({ ...spec, source }, new Set(byFact.keys()), findings, state, world);
+  const handled = new Set(byFact.keys());
+  const ofEvents = source && addMissing({ ...spec, source }, handled, findings, state, world);
+  const ofRequests = acknowledged.length > 0 && addUnstoredRequests(spec, handled, findings, state, world);
+  const undecided = ofEvents || ofRequests;
   const verdict = toVerdict(findings);
   return undecided && verdict.verdict !== 'violated' ? undecided : verdict;
+}
+
+/** Adds evidence for each acknowledged request without a row. Returns a verdict only if one cannot be checked. */
+function addUnstoredRequests(
+  spec: FactSpec,
+  handled: ReadonlySet<string>,
+  findings: Findings<Code>,
+  state: FactHistory,
+  world: WorldState,
+): Verdict<Code> | undefined {
+  const { requests, target } = spec;
+  if (!requests || !('table' in target)) return undefined;
+  const { endpoint, fields: names } = requests;
+  for (const fields of state.acknowledged.map(parseFields)) {
+    const key = fieldsKey(fields, names, keyTypes(spec, world));
+    if (key === null)
+      return notExercisedVerdict({ code: 'request-without-fact', args: { endpoint, names: names.join(', ') } });
+    if (handled.has(key)) continue;
+    const inTransit = findInTransit([target.database], state, world);
+    if (inTransit) return notExercisedVerdict(inTransit);
+    const args = { table: tableName(target), fact: valuesText(fields, names), endpoint };
+    addEvidence(findings, { code: 'response-without-row', step: 0, args });
+  }
+  return undefined;
 }
 
 /** Adds evidence for each fact that was never handled. Returns a verdict only if a fact cannot be checked. */

@@ -27,6 +27,7 @@ export interface CopySpec extends Declaration<'copy-matches-source'> {
   /** The columns to compare; null compares all columns that both sides have. */
   readonly columns: readonly ColumnPair[] | null;
   readonly version: string | null;
+  readonly allowsMissing: boolean;
 }
 
 export interface FactSpec extends Declaration<'once-per-fact'> {
@@ -34,6 +35,8 @@ export interface FactSpec extends Declaration<'once-per-fact'> {
   readonly fact: readonly string[];
   /** The facts that must be handled. If null, a fact may have no row, call or record. */
   readonly source: FactSource | null;
+  /** The endpoint whose acknowledged requests must have a row, and the fields that identify a fact in a request. */
+  readonly requests: { readonly endpoint: string; readonly fields: readonly string[] } | null;
 }
 
 /** The topic whose facts must all be handled, and the fields that identify a fact in its events. */

@@ -5,6 +5,8 @@ const forms: Readonly<Record<string, string>> = {
   for: '"for each row"',
   on: '"on duplicate", "on bad data", "on any error"',
   commit: '"COMMIT", "commit offset"',
+  send: '"send", "send to TOPIC"',
+  respond: '"respond", "respond 201" (200-599)',
 };
 
 /** Error messages for invalid program code. */
@@ -21,10 +23,18 @@ export const codeTexts = {
     en: 'this program reads no records, so it has no offset to commit',
     ru: 'эта программа не читает записи, поэтому коммитить offset ей незачем',
   },
-  noSend: {
-    en: 'this program only reads from Kafka, and cannot send',
-    ru: 'эта программа только читает из Kafka и не умеет отправлять',
+  noClient: {
+    en: 'only an endpoint has a client to respond to',
+    ru: 'отвечать клиенту может только endpoint',
   },
+  noTopic: {
+    en: 'this process has no "topic" to send to; add that key, or write "send to TOPIC"',
+    ru: 'у этого процесса нет "topic", куда отправлять; добавьте этот ключ или напишите "send to ТОПИК"',
+  },
+  unknownTopic: (topic: string, known: string) => ({
+    en: `there is no topic "${topic}"; the topics are: ${known}`,
+    ru: `топика "${topic}" нет; есть топики: ${known}`,
+  }),
   wrongForm: (word: string) => ({
     en: `write only this on the line: ${forms[word] ?? `"${word}"`}`,
     ru: `в строке должно быть только одно из этого: ${forms[word] ?? `"${word}"`}`,
@@ -35,4 +45,4 @@ export const codeTexts = {
     en: `the code may have at most ${max} lines`,
     ru: `в коде может быть не больше ${max} строк`,
   }),
-} satisfies Record<string, LocalText | ((arg: never) => LocalText)>;
+} satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;

@@ -20,7 +20,10 @@ export type Instruction = { readonly line: number } & (
       readonly savepoint?: SavepointCommand;
     }
   | { readonly kind: 'begin'; readonly modes: string | null }
-  | { readonly kind: 'commit' | 'rollback' | 'commit-offset' | 'send' }
+  | { readonly kind: 'commit' | 'rollback' | 'commit-offset' }
+  /** `topic` is null for the process's own topic. */
+  | { readonly kind: 'send'; readonly topic: string | null }
+  | { readonly kind: 'respond'; readonly status: number }
   | { readonly kind: 'if'; readonly withRow: Instruction[]; readonly without: Instruction[] }
   | { readonly kind: 'each'; readonly body: Instruction[] }
 );
@@ -44,6 +47,10 @@ export class CodeProblem extends Error {
 }
 
 const maxLines = 60;
+/** The start of a line that is not SQL. */
+const commandWords = /^(?:if|for|on|send|respond|else|end)\b|^commit (?!work$|transaction$|and |prepared)/;
+/** Matches a parameter as the code has it, or as it is sent. */
+export const placeholders = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
 
 interface OpenBlock {
   readonly line: Line;
@@ -104,11 +111,14 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
     if (role !== 'handler') throw problem(codeTexts.noOffset);
     return { line, kind: 'commit-offset' };
   }
-  if (words === 'send') {
-    if (role === 'handler') throw problem(codeTexts.noSend);
-    return { line, kind: 'send' };
+  const send = /^send(?:\s+to\s+([\w.-]+))?$/i.exec(text);
+  if (send) return { line, kind: 'send', topic: send[1] ?? null };
+  const respond = /^respond(?: ([2-5]\d\d))?$/.exec(words);
+  if (respond) {
+    if (role !== 'endpoint') throw problem(codeTexts.noClient);
+    return { line, kind: 'respond', status: Number(respond[1] ?? 200) };
   }
-  const word = /^(?:if|for|on|send|else|end)\b|^commit (?!work$|transaction$|and |prepared)/.exec(words)?.[0].trim();
+  const word = commandWords.exec(words)?.[0].trim();
   if (word !== undefined) throw problem(codeTexts.wrongForm(word));
   if (tokens.some(({ closed }) => !closed)) throw problem(codeTexts.unclosed);
   const { kind, chain, refusal } = describeStatement(text);
@@ -120,13 +130,22 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
   return { line, kind, modes: text.replace(/^\w+(?:\s+(?:work|transaction))?\s*/i, '') || null };
 }
 
-/** Returns all SQL statements, including those nested in blocks. */
-export function listSqlStatements({ main, catches }: Code): (Instruction & { readonly kind: 'sql' })[] {
-  const flat = (instructions: readonly Instruction[]): Instruction[] =>
-    instructions.flatMap((each) =>
-      each.kind === 'if' ? flat([...each.withRow, ...each.without]) : each.kind === 'each' ? flat(each.body) : each,
-    );
-  return flat([...main, ...catches.flatMap(({ body }) => body)]).filter((each) => each.kind === 'sql');
+/** Returns all instructions except `if` and loops, including those nested in blocks. */
+export function listInstructions({ main, catches }: Code): Instruction[] {
+  const flatten = (instructions: readonly Instruction[]): Instruction[] =>
+    instructions.flatMap((instruction) => {
+      if (instruction.kind === 'if') return flatten([...instruction.withRow, ...instruction.without]);
+      return instruction.kind === 'each' ? flatten(instruction.body) : instruction;
+    });
+  return flatten([...main, ...catches.flatMap(({ body }) => body)]);
+}
+
+/** Finds the statement that was sent to PostgreSQL as `sent`. */
+export function findStatement(code: Code, sent: string): (Instruction & { readonly kind: 'sql' }) | undefined {
+  const withoutParameters = (text: string) => text.replace(placeholders, '?');
+  return listInstructions(code)
+    .filter((instruction) => instruction.kind === 'sql')
+    .find(({ text }) => withoutParameters(text) === withoutParameters(sent));
 }
 
 /** Whether any error-free path through the code ends inside a transaction. */

@@ -12,7 +12,7 @@ export interface Line {
   readonly words: string;
 }
 
-const keywords = ['if', 'else', 'end', 'for', 'on', 'send', 'commit', 'begin', 'rollback'];
+const keywords = ['if', 'else', 'end', 'for', 'on', 'send', 'respond', 'commit', 'begin', 'rollback'];
 const queries = ['select', 'insert', 'update', 'delete', 'merge'];
 const otherVerbs = ['with', 'lock', 'savepoint', 'release', 'start', 'call', 'create', 'alter', 'drop', 'truncate'];
 
@@ -48,6 +48,12 @@ function continuesDo({ kind, value }: Token): boolean {
   return kind === 'dollar-string' || kind === 'string' || value === 'language';
 }
 
+/** Whether a statement cannot end with this token. */
+function continuesExpression(token: Token | undefined): boolean {
+  if (token?.kind === 'operator') return ![')', ']', '*'].includes(token.value);
+  return token?.kind === 'word' && ['select', 'set', 'where', 'and', 'or', 'by', 'returning'].includes(token.value);
+}
+
 /** Whether `token`, the first token on its line, starts a new instruction. */
 function startsInstruction(before: readonly Token[], token: Token, next: Token | undefined): boolean {
   let [depth, cases] = [0, 0];
@@ -60,6 +66,8 @@ function startsInstruction(before: readonly Token[], token: Token, next: Token |
   const [verb = '', word] = [outside[0], token.kind === 'word' ? token.value : ''];
   if (verb === 'do') return !continuesDo(token);
   if (![...queries, ...otherVerbs].includes(verb)) return true;
+  // `respond` is also a valid name, such as a column on a line of its own.
+  if (word === 'respond' && (depth > 0 || continuesExpression(before.at(-1)))) return false;
   // An unclosed parenthesis must not swallow the COMMIT, or the error would point at a correct line.
   if (depth > 0) return ['commit', 'begin', 'send'].includes(word);
   if (word === 'on') return ['duplicate', 'bad', 'any', 'error'].includes(next?.value ?? '');

@@ -2,8 +2,9 @@
 
 import { withEventId } from '../../../common/model/event-id.js';
 import type { NewRecord } from '../../../common/model/record.js';
+import { toJson } from '../../../common/model/response.js';
 import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
-import { KafkaError, type Ports, SqlError } from '../ports.js';
+import { type ConsumedRecord, KafkaError, type Ports, SqlError } from '../ports.js';
 import type { Code, ErrorKind, Instruction } from './code.js';
 
 /** The values of the `:name` placeholders. */
@@ -15,9 +16,21 @@ const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
   'any error': () => true,
 };
 
+/** What the code runs for: a record, a request or a poll. */
+export interface Trigger {
+  readonly fields: Fields;
+  readonly record?: ConsumedRecord;
+  /** `isLast` is true if no instruction follows. */
+  commitOffset?(isLast: boolean): Promise<void>;
+  respond?(status: number, body: Fields | null): Promise<void>;
+}
+
 export class CodeExecution {
   /** The rows changed and the records sent in this pass. */
   readonly work: unknown[] = [];
+  /** The topics that have acknowledged a record. */
+  readonly sentTo = new Set<string>();
+  hasResponded = false;
   /** Called before each instruction, including an `if` or a loop. */
   onInstruction: ((instruction: Instruction) => void) | undefined;
   #inTransaction = false;
@@ -26,10 +39,8 @@ export class CodeExecution {
   #columns: Fields = {};
 
   constructor(
-    private readonly ports: Pick<Ports, 'sql' | 'producer'>,
-    private readonly fields: Fields,
-    /** Commits the offset. `isLast` is true if no instruction follows. */
-    private readonly commitOffset: (isLast: boolean) => Promise<void> = async () => {},
+    private readonly ports: Pick<Ports, 'sql' | 'producerTo'>,
+    private readonly trigger: Trigger,
   ) {}
 
   /**
@@ -68,17 +79,30 @@ export class CodeExecution {
     );
   }
 
-  async #runBlock(body: readonly Instruction[], row: Fields | null, last?: Instruction): Promise<void> {
-    for (const each of body) {
-      this.onInstruction?.(each);
-      if (each.kind === 'if') await this.#runBlock(rowCount(this.#last) > 0 ? each.withRow : each.without, row);
-      else if (each.kind === 'each') for (const one of toNamedRows(this.#last)) await this.#runBlock(each.body, one);
-      else if (each.kind === 'sql') await this.#query(each, row);
-      else if (each.kind === 'begin') await this.#begin(each.modes);
-      else if (each.kind === 'send') await this.#send(row);
-      else if (each.kind === 'commit-offset') await this.commitOffset(each === last);
-      else await this.#end(each.kind);
+  /** Returns true if the code ends with this block, because the block has responded. */
+  async #runBlock(body: readonly Instruction[], row: Fields | null, last?: Instruction): Promise<boolean> {
+    for (const instruction of body) {
+      this.onInstruction?.(instruction);
+      if (instruction.kind === 'if') {
+        if (await this.#runBlock(rowCount(this.#last) > 0 ? instruction.withRow : instruction.without, row))
+          return true;
+      } else if (instruction.kind === 'each') {
+        for (const loopRow of toNamedRows(this.#last)) if (await this.#runBlock(instruction.body, loopRow)) return true;
+      } else if (instruction.kind === 'sql') await this.#query(instruction, row);
+      else if (instruction.kind === 'begin') await this.#begin(instruction.modes);
+      else if (instruction.kind === 'send') await this.#send(instruction.topic, row);
+      else if (instruction.kind === 'respond') await this.#respond(instruction.status);
+      else if (instruction.kind === 'commit-offset') await this.trigger.commitOffset?.(instruction === last);
+      else await this.#end(instruction.kind);
     }
+    return body.some(({ kind }) => kind === 'respond');
+  }
+
+  /** A request gets only one response. Its body is the first row of the last statement. */
+  async #respond(status: number): Promise<void> {
+    if (this.hasResponded) return;
+    this.hasResponded = true;
+    await this.trigger.respond?.(status, toNamedRows(this.#last)[0] ?? null);
   }
 
   /** As in PostgreSQL, a second BEGIN has no effect, and neither does a COMMIT outside a transaction. */
@@ -97,7 +121,7 @@ export class CodeExecution {
 
   /** Runs a statement. A placeholder without a value is left in the text, so that PostgreSQL rejects it. */
   async #query({ text, tokens, savepoint }: Instruction & { readonly kind: 'sql' }, row: Fields | null): Promise<void> {
-    const known = { ...this.fields, ...this.#columns, ...row };
+    const known = { ...this.trigger.fields, ...this.#columns, ...row };
     const values: SqlValue[] = [];
     let [sent, from] = ['', 0];
     for (const [at, colon] of tokens.entries()) {
@@ -117,19 +141,18 @@ export class CodeExecution {
   }
 
   /**
-   * Sends a record built from the current loop row, or else from the request, or else from the most recently returned
-   * row.
+   * Sends the current loop row. Outside a loop, it forwards the record unchanged, or sends the request, or else the
+   * most recently returned row.
    */
-  async #send(row: Fields | null): Promise<void> {
-    const { producer } = this.ports;
-    const fields = row ?? (Object.keys(this.fields).length > 0 ? this.fields : this.#columns);
-    const isWhole = (value: unknown) => typeof value === 'string' && /^(?:0|-?[1-9]\d{0,14})$/.test(value);
-    const value = JSON.stringify(fields, (key, each: unknown) =>
-      isWhole(each) && key !== 'event_id' ? Number(each) : each,
-    );
-    const record: NewRecord = { topic: producer.topic, partition: null, key: null, value, headers: [] };
-    const id = fields.event_id;
+  async #send(topic: string | null, row: Fields | null): Promise<void> {
+    const { fields: own, record: consumed } = this.trigger;
+    const producer = this.ports.producerTo(topic);
+    const fields = row ?? (Object.keys(own).length > 0 ? own : this.#columns);
+    const { key, value, headers } = (!row && consumed) || { key: null, value: toJson(fields), headers: [] };
+    const record: NewRecord = { topic: producer.topic, partition: null, key, value, headers };
+    const id = row || !consumed ? fields.event_id : null;
     await producer.send(typeof id === 'string' ? withEventId(record, producer.eventId, id) : record);
+    this.sentTo.add(producer.topic);
     this.work.push(value);
   }
 }

@@ -4,7 +4,7 @@ import { present } from '../../../common/base/assert.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { ConsumedRecord, Ports } from '../ports.js';
 import { asVariant, type Program, type WorkResult } from '../program.js';
-import { type Code, type CodeRole, parseCode } from './code.js';
+import { type Code, type CodeRole, listInstructions, parseCode } from './code.js';
 import { CodeExecution, type Fields } from './pass.js';
 
 interface Memory {
@@ -29,13 +29,17 @@ async function handleRecord(ports: Ports, code: Code): Promise<WorkResult> {
   if (!record) return 'idle';
   const { topic, partition, offset } = record;
   let hasConcluded = false;
+  const isDeadLettered = () => ports.deadLetters !== undefined && execution.sentTo.has(ports.deadLetters.topic);
+  const concludeAsDone = () => ports.conclude(record, isDeadLettered() ? 'rejected' : 'applied');
   const commitOffset = async (isLast: boolean) => {
     hasConcluded = isLast;
-    if (isLast) ports.conclude(record, 'applied');
+    if (isLast) concludeAsDone();
     await consumer.commitOffset(topic, partition, offset + 1).catch(() => {});
   };
-  const error = await new CodeExecution(ports, recordFields(record), commitOffset).run(code);
-  if (!hasConcluded) ports.conclude(record, error ? 'unknown' : 'applied', error ?? undefined);
+  const execution: CodeExecution = new CodeExecution(ports, { fields: recordFields(record), record, commitOffset });
+  const error = await execution.run(code);
+  if (error && !hasConcluded) ports.conclude(record, 'unknown', error);
+  else if (!hasConcluded) concludeAsDone();
   try {
     if (error) consumer.seek(topic, partition, offset);
   } catch {
@@ -56,16 +60,21 @@ function recordFields({ value, key, partition, offset }: ConsumedRecord): Fields
   return { value, key, partition: String(partition), offset: String(offset), ...own };
 }
 
-/** Handles one request. If it fails, the client gets an error and does not retry. */
+/** Handles one request. If the code uses `respond` at all, an unhandled error gives status 500. */
 async function handleRequest(ports: Ports, code: Code): Promise<WorkResult> {
   const request = ports.requests.next();
-  if (request) await new CodeExecution(ports, request).run(code);
-  return request ? 'handled' : 'idle';
+  if (!request) return 'idle';
+  const respond = (status: number, body: Fields | null) => ports.respond({ request, status, body });
+  const execution = new CodeExecution(ports, { fields: request, respond });
+  const error = await execution.run(code);
+  if (error && !execution.hasResponded && listInstructions(code).some(({ kind }) => kind === 'respond'))
+    await respond(500, null);
+  return 'handled';
 }
 
 async function poll(ports: Ports, code: Code, memory: Memory): Promise<WorkResult> {
   if (memory.busyPasses > maxBusyPasses) return 'stopped';
-  const pass = new CodeExecution(ports, {});
+  const pass = new CodeExecution(ports, { fields: {} });
   const error = await pass.run(code);
   const work = pass.work.length === 0 || error ? '' : JSON.stringify(pass.work);
   const passes = work === memory.lastWork ? maxBusyPasses : memory.busyPasses;
@@ -112,19 +121,19 @@ export const writtenPrograms: readonly Program[] = [
   defineWrittenProgram(
     'handler',
     { en: 'runs its code for each record', ru: 'выполняет свой код для каждой записи' },
-    { ports: ['database', 'consumer'], sends: { fetch: 1, 'commit-offset': null } },
+    { ports: ['database', 'consumer', 'producerTo'], sends: { fetch: 1, 'commit-offset': null, produce: null } },
     handleRecord,
   ),
   defineWrittenProgram(
     'endpoint',
     { en: 'runs its code for each request', ru: 'выполняет свой код для каждого запроса' },
-    { ports: ['database', 'producer', 'requests'], sends: { produce: null }, request: [] },
+    { ports: ['database', 'producerTo', 'requests'], sends: { produce: null, respond: 1 }, request: [] },
     handleRequest,
   ),
   defineWrittenProgram(
     'poller',
     { en: 'runs its code in a loop', ru: 'выполняет свой код в цикле' },
-    { ports: ['database', 'producer'], sends: { produce: null } },
+    { ports: ['database', 'producerTo'], sends: { produce: null } },
     poll,
   ),
 ];

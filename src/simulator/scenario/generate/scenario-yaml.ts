@@ -35,6 +35,8 @@ export interface BaseScenario {
   readonly guestGroup?: string | undefined;
   /** The minimum number of processes that read the same topic or outbox. Extra instances are added to reach it. */
   readonly processes: number;
+  /** If given, only these processes get extra instances. */
+  readonly scaled?: readonly string[] | undefined;
 }
 
 /** The parts of a generated scenario that do not come from the setup. */
@@ -169,7 +171,7 @@ function overrideGroups(groups: YAMLMap, changes: YAMLMap): void {
 
 function setProcesses(
   processes: YAMLMap,
-  { scenario, variant, useCorrectVariants = false, asWritten = false, processes: count }: BaseScenario,
+  { scenario, variant, useCorrectVariants = false, asWritten = false, processes: count, scaled }: BaseScenario,
   without: readonly string[],
   document: Document<Node>,
 ): void {
@@ -187,9 +189,10 @@ function setProcesses(
   const items = processes.items as Pair<Node, Node>[];
   processes.items = items.flatMap((pair) => {
     const spec = scenario.processes.find(({ name }) => isScalar(pair.key) && pair.key.value === name);
-    const copies = spec
-      ? nameExtraInstances(spec, scenario.processes, count).filter((name) => !without.includes(name))
-      : [];
+    const copies =
+      spec && (scaled?.includes(spec.name) ?? true)
+        ? nameExtraInstances(spec, scenario.processes, count).filter((name) => !without.includes(name))
+        : [];
     return [pair, ...copies.map((name) => document.createPair(name, (pair.value as Node).clone()))];
   }) as typeof processes.items;
 }

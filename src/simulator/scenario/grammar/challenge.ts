@@ -73,6 +73,10 @@ export const challenge = mapping({
       integer(1, 3),
     ),
   ),
+  concurrent: key(
+    'Limits "instances" to some branches and processes, to keep the search small: {race: [billing]}.',
+    entries(text, oneOrMore(text)),
+  ),
   scripted: key(
     "Branches that run the student's code only once, as written, without a search. Use them for long inputs.",
     oneOrMore(text),

@@ -1,7 +1,7 @@
 import { isMap, isScalar } from 'yaml';
 import { entries, mapping, oneOrMore, optional, required } from '../../../common/yaml/collections.js';
 import { pairsOf, sourceOf, spanOf } from '../../../common/yaml/reader.js';
-import { described, type Read, type Rule, text, textMatching } from '../../../common/yaml/rules.js';
+import { described, type Read, type Rule, text, textMatching, trueOrFalse } from '../../../common/yaml/rules.js';
 import { type ColumnPair, DATA_INVARIANTS } from '../../invariants/data/spec.js';
 import { topicName } from './names.js';
 
@@ -35,6 +35,12 @@ const copy = mapping({
     ),
   ),
   version: optional(described("The source's column or field whose highest value marks the newest state.", text)),
+  'allow-missing': optional(
+    described(
+      'Allows the copy to lack rows, as a cache does after an eviction. Its rows must still match.',
+      trueOrFalse,
+    ),
+  ),
   name,
 });
 
@@ -55,6 +61,9 @@ const fact = mapping({
       'Requires exactly-once processing: each fact in this topic must have its row, call or record by the end of the run.',
       topicName,
     ),
+  ),
+  endpoint: optional(
+    described('Each request that this endpoint has answered with 2xx must have its row by the end of the run.', text),
   ),
   name,
 });

@@ -9,7 +9,9 @@ import {
   mapping,
   oneOrMore,
   optional,
+  required,
   scalarOr,
+  shorthand,
   withSpan,
 } from '../../../common/yaml/collections.js';
 import { expectedRow } from '../../../common/yaml/expected-row.js';
@@ -152,9 +154,21 @@ const stateFields = {
 /** The value of `check` and `end`. */
 export const stateExpectation = mapping(stateFields);
 
+const status = described(
+  'The status that the client receives: a code such as 201, a class such as 2xx, or none.',
+  textMatching(/^(?:[2-5](?:\d\d|xx)|none)$/, 'response-status'),
+);
+const body = described('Some fields of the response body, with their values.', entries(text, sqlValue));
+
 /** The value of `expect`. */
 export const stepExpectation = mapping({
   outcome: optional(oneOf('outcome', OUTCOMES)),
+  response: optional(
+    described(
+      "What an endpoint's client receives: a status, or a status and a body.",
+      withSpan(shorthand('status', mapping({ status: required(status), body: optional(body) }))),
+    ),
+  ),
   rows: optional(withSpan(list(expectedRow))),
   count: optional(integer(0, limits.engine.rowsPerAnswer)),
   tag: optional(text),

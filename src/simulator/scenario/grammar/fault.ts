@@ -240,6 +240,10 @@ function checkPossible(planned: PlannedFault, span: Span, reader: Reader): Plann
 export function whyImpossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
   const kafka = isKafkaOperation(operation);
   if (operation === 'begin-transaction') return isCrash(fault.kind) ? null : { why: 'no-request', detail: '' };
+  if (operation === 'respond') {
+    const isPlainLoss = fault.kind === 'lost-reply' && !fault.noticed && !fault.connection;
+    return isPlainLoss || fault.kind === 'crash-before' ? null : { why: 'response', detail: '' };
+  }
   if (operation === 'effect') {
     if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };
     return fault.kind === 'error' && !/^[A-Za-z0-9_]{1,60}$/.test(fault.code)

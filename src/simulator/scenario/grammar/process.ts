@@ -1,6 +1,14 @@
 import { isMap, isScalar, type Node } from 'yaml';
 import type { Span } from '../../../common/model/diagnostic.js';
-import { type Entry, type Field, list, mapping, optional, required } from '../../../common/yaml/collections.js';
+import {
+  type Entry,
+  type Field,
+  list,
+  mapping,
+  oneOrMore,
+  optional,
+  required,
+} from '../../../common/yaml/collections.js';
 import { type Located, pairsOf, sourceOf } from '../../../common/yaml/reader.js';
 import {
   described,
@@ -33,11 +41,17 @@ export const consumerFields = {
   consumer: optional(config),
 };
 
+const expectedErrors = described(
+  'The SQLSTATEs of invalid SQL that the process runs on purpose, such as 42P01. Any other invalid SQL fails the run.',
+  oneOrMore(text),
+);
+
 /** The keys that each port of a program adds to its process. */
 const fieldsByPort: Readonly<Record<PortName, Readonly<Record<string, Field<unknown, boolean>>>>> = {
-  database: { database: required(databaseName) },
+  database: { database: required(databaseName), 'expected-errors': optional(expectedErrors) },
   consumer: { ...consumerFields, group: required(name) },
   producer: { topic: required(topicName), producer: optional(config) },
+  producerTo: { topic: optional(topicName), producer: optional(config) },
   requests: {},
   changes: {},
   effects: {},
@@ -48,6 +62,7 @@ export interface ParsedProcess {
   readonly program: Located<string>;
   readonly variant?: Located<string> | undefined;
   readonly database?: Located<string> | undefined;
+  readonly 'expected-errors'?: readonly Located<string>[] | undefined;
   readonly group?: Located<string> | undefined;
   readonly partitions?: readonly Located<number>[] | undefined;
   readonly subscribe?: Located<boolean> | undefined;

@@ -1,4 +1,4 @@
-import { isMap, isScalar, type Node } from 'yaml';
+import { isMap, isScalar, type Node, Pair, Scalar, YAMLMap } from 'yaml';
 import type { Span } from '../../../common/model/diagnostic.js';
 import { ACTOR_STEPS, type ActorStep, OUTCOMES, WORLD_STEPS, type WorldStep } from '../../../common/model/names.js';
 import { list, localText, mapping, optional, required, shorthand } from '../../../common/yaml/collections.js';
@@ -68,6 +68,9 @@ export interface ParsedStep {
   readonly modifiers: Modifiers;
 }
 
+/** The keys of `run` that may also stand beside it. They are not reserved, so an actor may have such a name. */
+const runKeys = ['request', 'until'];
+
 /** The words that can follow an actor's name. SQL is written as plain text instead. */
 export const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
 
@@ -100,7 +103,7 @@ export const step: Rule<ParsedStep> = {
   read: (node, reader) => {
     if (!isMap(node)) return reader.wrongType(node, step.expects);
     const modifiers: Record<string, unknown> = {};
-    const actions: { key: Located<string>; pair: NodePair }[] = [];
+    const keys: StepKey[] = [];
     for (const pair of pairsOf(node)) {
       const key = text.read(pair.key, reader);
       if (!key) continue;
@@ -112,8 +115,9 @@ export const step: Rule<ParsedStep> = {
         const rule: Rule<unknown> = modifierRules[key.value as keyof typeof modifierRules];
         const read = rule.read(valueNode(pair), reader);
         if (read !== undefined) modifiers[key.value] = { key, read };
-      } else actions.push({ key, pair });
+      } else keys.push({ key, pair });
     }
+    const actions = foldRunKeys(keys);
     const [first] = actions;
     return {
       node,
@@ -124,6 +128,25 @@ export const step: Rule<ParsedStep> = {
     };
   },
 };
+
+interface StepKey {
+  readonly key: Located<string>;
+  readonly pair: NodePair;
+}
+
+/** Reads `run: api` with `request` or `until` beside it as `run: {process: api, request: ...}`. */
+function foldRunKeys(keys: readonly StepKey[]): readonly StepKey[] {
+  const run = keys.find(({ key }) => key.value === 'run');
+  const beside = keys.filter(({ key }) => runKeys.includes(key.value));
+  if (!run || beside.length === 0) return keys;
+  const written = valueNode(run.pair);
+  const range = written.range ?? null;
+  const name = Object.assign(new Scalar('process'), { range, source: 'process' });
+  const own = isMap(written) ? written.items : [new Pair(name, written)];
+  const folded = Object.assign(new YAMLMap(), { range, items: [...own, ...beside.map(({ pair }) => pair)] });
+  const others = keys.filter((key) => key !== run && !beside.includes(key));
+  return [{ key: run.key, pair: new Pair(run.pair.key, folded) as NodePair }, ...others];
+}
 
 function readAction(key: Located<string>, node: Node, reader: Reader): ParsedAction | undefined {
   const span = spanOf(node);
@@ -158,9 +181,13 @@ function stepSchema(): JsonSchema {
     key,
     { description: rule.schema.description, anyOf: [text.schema, { type: 'object' }] },
   ]);
+  const besideRun = runKeys.map((key) => [
+    key,
+    { description: `The same as "${key}" inside "run".`, anyOf: [text.schema, { type: 'object' }] },
+  ]);
   return {
     type: 'object',
-    properties: { ...schemas(WORLD_STEPS), ...modifiers, ...Object.fromEntries(useKeys) },
+    properties: { ...schemas(WORLD_STEPS), ...modifiers, ...Object.fromEntries([...besideRun, ...useKeys]) },
     additionalProperties: {
       description: 'An actor with one SQL statement, or with one operation.',
       oneOf: [

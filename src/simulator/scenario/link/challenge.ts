@@ -3,10 +3,12 @@ import { FAULT_KINDS, type FaultKind, isDelay } from '../../../common/model/faul
 import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
-import { type Challenge, type ChallengePart, LOSS_KINDS, type LossMessage } from '../challenge.js';
+import { programOf } from '../../programs/registry.js';
+import { type Challenge, type ChallengePart, type FixChallenge, LOSS_KINDS, type LossMessage } from '../challenge.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
-import { checkCode, linkMoves, linkTestSolutions } from './solution.js';
+import { readCode } from './code.js';
+import { linkMoves, linkTestSolutions } from './solution.js';
 
 const allFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !isDelay(kind));
 /** Kept small because `test` tries every shorter list of moves. */
@@ -32,6 +34,14 @@ const why = {
   notLaterBranch: (known: string) => ({
     en: `"scripted" accepts only the branches after the first one: ${known || '-'}`,
     ru: `в "scripted" можно указать только ветки после первой: ${known || '-'}`,
+  }),
+  needsInstances: {
+    en: '"concurrent" needs "instances" of 2 or more',
+    ru: 'для "concurrent" нужен "instances" не меньше 2',
+  },
+  notSearched: (known: string) => ({
+    en: `"concurrent" accepts only the branches that are not "scripted": ${known || '-'}`,
+    ru: `в "concurrent" можно указать только ветки не из "scripted": ${known || '-'}`,
   }),
   noPart: (name: string, known: string) => ({
     en: `"${name}" has no code or schema that a student could edit; editable: ${known || '-'}`,
@@ -69,6 +79,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       kind: 'mend',
       maxFaults: parsed['max-faults']?.value ?? 1,
       copies: parsed.instances?.value ?? 1,
+      concurrent: linkConcurrent(parsed, scenario, reader),
       scripted: linkScripted(parsed, scenario, reader),
       losses: linkLosses(parsed, scenario, reader),
     };
@@ -89,6 +100,22 @@ function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, rea
   return (scripted ?? []).map(({ value, span }) => {
     if (!names.includes(value)) reader.report('wrong-challenge', span, { why: why.notLaterBranch(names.join(', ')) });
     return value;
+  });
+}
+
+function linkConcurrent(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): FixChallenge['concurrent'] {
+  const { concurrent, instances, scripted = [] } = parsed;
+  if (!concurrent) return null;
+  const branches = scenario.branches.flatMap(({ name }) => name ?? []);
+  const searched = branches.filter((name) => scripted.every(({ value }) => value !== name));
+  const scalable = scenario.processes.filter((process) => !programOf(process).request).map(({ name }) => name);
+  return concurrent.flatMap(({ name: branch, value: processes }) => {
+    if ((instances?.value ?? 1) === 1) reader.report('wrong-challenge', branch.span, { why: why.needsInstances });
+    if (!searched.includes(branch.value))
+      reader.report('wrong-challenge', branch.span, { why: why.notSearched(searched.join(', ')) });
+    for (const process of processes)
+      if (!scalable.includes(process.value)) reader.unknownName('process', process, scalable);
+    return processes.map(({ value }) => ({ branch: branch.value, process: value }));
   });
 }
 
@@ -120,7 +147,7 @@ function linkParts({ solution }: ParsedChallenge, { databases, processes }: Scen
         reader.report('wrong-challenge', name.span, {
           why: why.noPart(name.value, [...starts[kind].keys()].join(', ')),
         });
-      else if (kind === 'code' && value && program) checkCode(value, program, reader);
+      else if (kind === 'code' && value && program) readCode(value, program, reader);
     }
   const partOf = (kind: ChallengePart['kind'], of: string | null): ChallengePart[] => {
     const start = starts[kind].get(of ?? '')?.trim();

@@ -40,11 +40,12 @@ function linkCopy(parsed: Declared<'copy-matches-source'>, symbols: SymbolTable)
     key,
     columns: parsed.columns ?? null,
     version: parsed.version?.value ?? null,
+    allowsMissing: parsed['allow-missing']?.value ?? false,
   };
 }
 
 function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): DataInvariantSpec | undefined {
-  const { table, effect, output, fact, topic, span } = parsed;
+  const { table, effect, output, fact, topic, endpoint, span } = parsed;
   const [, second] = [table, effect, output].filter((each) => each !== undefined);
   if (second) return symbols.reader.wrongValue(second.span, 'table-or-effect');
   if (output) symbols.topic(output);
@@ -56,13 +57,21 @@ function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): Data
   if (!target) return reportMissing(span, ['table', 'effect', 'output'], symbols);
   if (fact.length === 0) return reportMissing(span, ['fact'], symbols);
   if (topic) symbols.topic(topic);
+  if (endpoint && !table) return reportMissing(span, ['table'], symbols);
+  if (endpoint) checkEndpoint(endpoint, symbols);
   const fields = fact.map(({ from }) => from);
   return {
     ...declaration('once-per-fact', parsed, symbols),
     target,
     fact: effect ? fields : fact.map(({ column }) => column),
     source: topic ? { topic: topic.value, fields } : null,
+    requests: endpoint ? { endpoint: endpoint.value, fields } : null,
   };
+}
+
+function checkEndpoint(name: Located<string>, { processes, reader }: SymbolTable): void {
+  const endpoints = processes.filter(({ program }) => program === 'endpoint').map((process) => process.name);
+  if (!endpoints.includes(name.value)) reader.unknownName('process', name, endpoints);
 }
 
 function linkCounter(parsed: Declared<'counter-matches-events'>, symbols: SymbolTable): DataInvariantSpec {

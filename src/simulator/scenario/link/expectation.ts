@@ -71,6 +71,10 @@ export function linkStepExpectation(parsed: ParsedStepExpectation, symbols: Symb
   for (const each of parsed.resumed?.value ?? []) checkSession('name' in each ? each.name : each, symbols);
   return {
     outcome: toExpected(parsed.outcome, reader, identity<string>),
+    response: toExpected(parsed.response, reader, ({ status, body }) => ({
+      status: status.value,
+      body: Object.fromEntries((body ?? []).map(({ name, value }) => [name.value, value.sql])),
+    })),
     rows: toExpected(parsed.rows, reader, (rows) => rows.map(toExpectedRow)),
     count: toExpected(parsed.count, reader, identity),
     tag: toExpected(parsed.tag, reader, identity),

@@ -1,5 +1,4 @@
 import type { Entry } from '../../../common/yaml/collections.js';
-import type { Reader } from '../../../common/yaml/reader.js';
 import { formatOptionValue, type OptionValues } from '../../programs/option.js';
 import type { Program } from '../../programs/program.js';
 import { programOf, programs } from '../../programs/registry.js';
@@ -8,10 +7,10 @@ import type { ParsedProcess } from '../grammar/process.js';
 import type { ParsedScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import { checkReserved, linkConsumer } from './actors.js';
+import { type LinkedCode, linkCode, noCode } from './code.js';
 import { linkConfig } from './config.js';
 import { requireDeadLetter } from './groups.js';
 import { checkSharedDatabases } from './shared-databases.js';
-import { checkCode } from './solution.js';
 import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
 export function linkProcesses(parsed: ParsedScenario, symbols: SymbolTable): ProcessSpec[] {
@@ -73,7 +72,8 @@ function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: SymbolTable
   );
   const resolved = resolveVariant(program, value.variant?.value ?? null, programOptions);
   checkOptions(value, program, resolved, symbols);
-  if (program.programOptions.some(({ range }) => range.kind === 'code')) requireCode(value, reader);
+  const hasCode = program.programOptions.some(({ range }) => range.kind === 'code');
+  const code = hasCode ? requireCode(value, symbols) : noCode;
   if (value.variant && consumer && resolved.variant.sends?.produce)
     requireDeadLetter(value.variant, name.value, consumer.group, symbols);
   return {
@@ -83,15 +83,17 @@ function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: SymbolTable
     database: value.database?.value ?? null,
     consumer: consumer ?? null,
     topic: value.topic?.value ?? null,
+    ...code,
+    expectedErrors: (value['expected-errors'] ?? []).map((error) => error.value),
     producer: linkConfig('producer', value.producer, reader),
     programOptions,
   };
 }
 
-function requireCode({ programOptions, program }: ParsedProcess, reader: Reader): void {
-  const code = programOptions.find(({ name }) => name.value === 'code')?.value;
-  if (code) checkCode(code, program.value, reader);
-  else reader.report('missing-key', program.span, { keys: ['code'] });
+function requireCode(process: ParsedProcess, symbols: SymbolTable): LinkedCode {
+  const code = process.programOptions.find(({ name }) => name.value === 'code')?.value;
+  if (code) return linkCode(code, process, symbols);
+  return symbols.reader.report('missing-key', process.program.span, { keys: ['code'] }) ?? noCode;
 }
 
 function checkVariant(

@@ -5,6 +5,7 @@ import type { Headers } from '../../../common/model/record.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
 import { unsignedInteger } from '../../../common/yaml/rules.js';
+import { findDatabaseQualifiers } from '../../../servers/postgres/sql/qualifiers.js';
 import { isQuery } from '../../../servers/postgres/sql/statement.js';
 import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/spec.js';
 import { programOf } from '../../programs/registry.js';
@@ -28,7 +29,7 @@ import { linkProcesses, withAddedTables } from './processes.js';
 import { warnOfOddEventId } from './record.js';
 import { linkStatement } from './statement.js';
 import { StepLinker } from './steps.js';
-import { SymbolTable } from './symbol-table.js';
+import { findByName, SymbolTable } from './symbol-table.js';
 import { linkTopics } from './topics.js';
 
 type ParsedInvariant = NonNullable<ParsedBranch['invariants']>[number];
@@ -222,7 +223,12 @@ export class Linker {
       return reader.report('reserved-name', name.span, { name: name.value });
     }
     const [only, ...others] = symbols.databases;
-    const found = database ? symbols.database(database) : others.length === 0 ? only : undefined;
+    const [qualifier] = findDatabaseQualifiers(
+      sql.value,
+      symbols.databases.map((known) => known.name),
+    );
+    const implied = others.length === 0 ? only : findByName(symbols.databases, qualifier?.token.value ?? '');
+    const found = database ? symbols.database(database) : implied;
     if (!found) {
       return database
         ? undefined
@@ -238,6 +244,7 @@ export class Linker {
       name: name.value,
       line: reader.lineOf(name),
       database: found.name,
+      ...(qualifier && { scope: 'all-databases' }),
       sql: found.unqualify(sql.value),
       message: toLocalText(message),
     };

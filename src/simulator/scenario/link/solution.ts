@@ -2,8 +2,7 @@
 
 import type { Span } from '../../../common/model/diagnostic.js';
 import type { LocalText } from '../../../common/model/text.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { CodeProblem, type CodeRole, parseCode } from '../../programs/written/code.js';
+import type { Reader } from '../../../common/yaml/reader.js';
 import type { Challenge, ChallengeMove, Solution, TestSolution } from '../challenge.js';
 import type { ParsedChallenge, ParsedSolution } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';
@@ -29,15 +28,6 @@ const why = {
   }),
   noProcess: (step: number) => ({ en: `step ${step} runs no process`, ru: `шаг ${step} не запускает процесс` }),
 } satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;
-
-export function checkCode({ value, span }: Located<string>, program: string, reader: Reader): void {
-  try {
-    parseCode(value, program as CodeRole);
-  } catch (error) {
-    if (!(error instanceof CodeProblem)) throw error;
-    reader.report('wrong-code', span, { line: error.line, why: error.why });
-  }
-}
 
 export function linkMoves({ moves }: ParsedSolution, { branches }: Scenario, reader: Reader): ChallengeMove[] {
   return (moves?.value ?? []).flatMap(({ step, operation, occurrence, fault }): ChallengeMove[] => {

@@ -25,6 +25,7 @@ export type RestrictedModifier = (typeof RESTRICTED_MODIFIERS)[number];
 /** The keys of `expect` that describe the step's result. State keys, such as `tables`, are allowed on every step. */
 export const RESULT_KEYS = [
   'outcome',
+  'response',
   'rows',
   'count',
   'tag',

@@ -1,5 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { storedWords } from '../../../../src/output/stored/words/en.js';
+import { wordings } from '../../../../src/output/wording/wordings.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+import type { Evidence } from '../../../../src/simulator/invariants/invariant.js';
 import { play } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 
@@ -21,6 +24,15 @@ describe('a custom invariant', () => {
     server = openServer();
   });
   afterAll(() => server.close());
+
+  it.each([
+    ['SELECT 1', 'there is a row', 'there is a row (?column?=1)'],
+    ['SELECT 2 + 2, 5 AS a', 'there is a row (4, a=5)', 'there is a row (?column?=4, a=5)'],
+  ])('shows no ?column? for %s, except in stored output', async (sql, shown, stored) => {
+    const { invariants } = await play(server, scenario('  - A: SELECT 1').replace('SELECT a FROM t', `"${sql}"`));
+    const [{ code, args, shownArgs }] = invariants[0]!.evidence as [Evidence<'query-found-rows'>];
+    expect([wordings.en, storedWords].map(({ evidence }) => evidence[code](args, shownArgs))).toEqual([shown, stored]);
+  });
 
   const summaryOf = async (steps: string) => {
     const { trace, verdict, invariants } = await play(server, scenario(steps));

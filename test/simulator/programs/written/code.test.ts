@@ -30,7 +30,7 @@ test.each<[string, CodeRole, string]>([
   ['SELECT 1\non error', 'handler', '2: write only this on the line: "on duplicate", "on bad data", "on any error"'],
   ['BEGIN\ncommit ofset', 'handler', '2: write only this on the line: "COMMIT", "commit offset"'],
   ['SELECT 1\nCOMMIT', 'handler', '2: COMMIT needs a BEGIN above it'],
-  ['send', 'handler', '1: this program only reads from Kafka, and cannot send'],
+  ['respond', 'handler', '1: only an endpoint has a client to respond to'],
   ['commit offset', 'endpoint', '1: this program reads no records, so it has no offset to commit'],
   ["SELECT 'a\ncommit offset", 'handler', '1: a quote or a comment is not closed'],
   ['SELECT 1\n'.repeat(61), 'handler', '61: the code may have at most 60 lines'],

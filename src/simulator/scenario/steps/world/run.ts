@@ -84,13 +84,14 @@ export function headingFetch(step: StepEvents): OperationDone | undefined {
 
 /**
  * The operations that a fault or a pause can name. An external handler may replace any consumer, send any SQL and
- * reject records. A consumer produces only to the dead-letter topic of its group.
+ * reject records. A consumer produces only if its code does, or to the dead-letter topic of its group.
  */
 function targetableOperations(process: ProcessSpec, { groups }: SymbolTable): readonly Operation[] {
   const sent = programOperations(programOf(process));
   if (!process.consumer) return sent;
   const parks = findByName(groups, process.consumer.group)?.deadLetter !== undefined;
-  return [...new Set([...sent, 'sql', 'produce'])].filter((operation) => operation !== 'produce' || parks);
+  const produces = parks || process.sendsTo.length > 0;
+  return [...new Set([...sent, 'sql', 'produce'])].filter((operation) => operation !== 'produce' || produces);
 }
 
 function findProcess(name: Located<string>, { symbols, reader }: LinkContext): ProcessSpec | undefined {

@@ -1,0 +1,85 @@
+// Invalid SQL is an error in the scenario, even if a program handles the error like any other.
+
+import { isSqlOperation } from '../../../common/model/names.js';
+import { textOffset } from '../../../common/model/sql.js';
+import { type CodeRole, findStatement, parseCode } from '../../programs/written/code.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { findInstanceSpec } from '../../scenario/setup.js';
+import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import { ScenarioFailed } from '../scenario-failed.js';
+import type { World } from '../world/world.js';
+
+/** These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. */
+export const invalidStatementCodes = /^(?:42|0A|3F)/;
+
+export interface InvalidStatement {
+  readonly operation: OperationDone;
+  readonly code: string;
+  readonly message: string;
+}
+
+/** Invalid SQL stopped a search. */
+export class InvalidSqlFound extends ScenarioFailed {
+  constructor(
+    readonly found: InvalidStatement,
+    scenario: Scenario,
+  ) {
+    const { actor, sql, error } = found.operation;
+    const statement = sql ? { text: sql.text, position: error?.position ?? null } : null;
+    const line = findCodeLine(found.operation, scenario) ?? findStepLine(found.operation, scenario);
+    super(actor, line, { kind: 'postgres', message: found.message }, statement);
+  }
+}
+
+/** Returns the statements that PostgreSQL rejected as invalid, unless a fault or the scenario accounts for that. */
+export function findInvalidSql(events: readonly TraceEvent[], world: World): InvalidStatement[] {
+  return events.flatMap((operation) => {
+    if (operation.kind !== 'operation' || !operation.error || !isSqlOperation(operation.name)) return [];
+    const { code } = operation.error;
+    if (!invalidStatementCodes.test(code) || operation.fault?.kind === 'error') return [];
+    const spec = world.processes.get(operation.actor)?.spec;
+    if (spec?.externalHandler || isDeclared(operation, code, world) || lacksKnownField(operation, world)) return [];
+    const message = world.recorder.serverMessages.get(operation.id) ?? code;
+    return { operation, code, message };
+  });
+}
+
+function isDeclared({ actor }: OperationDone, code: string, world: World): boolean {
+  if (world.processes.get(actor)?.spec.expectedErrors.includes(code)) return true;
+  return world.options.branch.steps.some(
+    (step) => 'actor' in step && step.actor === actor && step.expect?.error?.value.includes(code),
+  );
+}
+
+/**
+ * A `:name` without a value is a syntax error. If another input of the scenario has that field, the input is malformed
+ * and the code is fine.
+ */
+function lacksKnownField({ sql, error }: OperationDone, { options: { scenario, branch } }: World): boolean {
+  const rest = sql && error?.position ? sql.text.slice(textOffset(sql.text, error.position)) : '';
+  const name = /^:(\w+)/.exec(rest)?.[1];
+  if (name === undefined) return false;
+  const inputs = branch.steps.map((step) => {
+    if (step.action === 'run') return step.request;
+    return step.action === 'produce' || step.action === 'enqueue' ? step.record : null;
+  });
+  return new RegExp(`\\b${name}\\b`, 'i').test(JSON.stringify([scenario.events, scenario.topics, inputs]));
+}
+
+/** The line in the scenario, if the statement is in a process's code. */
+export function findCodeLine({ actor, sql, error }: OperationDone, { processes }: Scenario): number | null {
+  const spec = findInstanceSpec(actor, processes);
+  const code = spec?.programOptions.code;
+  if (!sql || !spec || code === undefined) return null;
+  const statement = findStatement(parseCode(code, spec.program as CodeRole), sql.text);
+  const linesAbove = sql.text.slice(0, textOffset(sql.text, error?.position ?? 1)).split('\n').length - 1;
+  return (statement && spec.codeLines[statement.line - 1 + linesAbove]) ?? null;
+}
+
+function findStepLine({ actor, subject }: OperationDone, { branches, processes }: Scenario): number {
+  const name = findInstanceSpec(actor, processes)?.name ?? actor;
+  const ownSteps = branches.flatMap(({ steps }) => steps).filter((step) => 'actor' in step && step.actor === name);
+  return (
+    (ownSteps.find((step) => step.action === 'sql' && step.statement.source === subject) ?? ownSteps[0])?.line ?? 1
+  );
+}

@@ -1,0 +1,23 @@
+import { Bug } from '../../../common/base/assert.js';
+import { type Response, responseText } from '../../../common/model/response.js';
+import { type ServerCall, successResult } from './server-call.js';
+
+/**
+ * An endpoint's response. Here the endpoint is the server, so `lost-reply` means that its client gets nothing. The
+ * endpoint does not notice that.
+ */
+export function respondCall(response: Response): ServerCall {
+  const impossible = () => {
+    throw new Bug('a response can only be lost');
+  };
+  return {
+    name: 'respond',
+    subject: responseText(response),
+    client: { errorFor: impossible, noReply: () => ({ value: undefined }) },
+    isServerDown: () => false,
+    apply: async () => successResult({ kind: 'response', ...response }),
+    refuse: impossible,
+    loseConnection: async () => {},
+    setInFlight: impossible,
+  };
+}

@@ -1,0 +1,59 @@
+// Checks the code of a handler, an endpoint or a poller, and maps its lines to the scenario's.
+
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { type Code, CodeProblem, type CodeRole, listInstructions, parseCode } from '../../programs/written/code.js';
+import { codeTexts } from '../../programs/written/code-texts.js';
+import type { ParsedProcess } from '../grammar/process.js';
+import type { ProcessSpec } from '../setup.js';
+import type { SymbolTable } from './symbol-table.js';
+
+export type LinkedCode = Pick<ProcessSpec, 'sendsTo' | 'codeLines'>;
+
+export const noCode: LinkedCode = { sendsTo: [], codeLines: [] };
+
+/** Parses the code, and reports a syntax error at its line. */
+export function readCode(text: Located<string>, program: string, reader: Reader): Code | undefined {
+  try {
+    return parseCode(text.value, program as CodeRole);
+  } catch (error) {
+    if (!(error instanceof CodeProblem)) throw error;
+    return reportLine(text, error.line, error.why, reader);
+  }
+}
+
+function reportLine(text: Located<string>, line: number, why: LocalText, reader: Reader): undefined {
+  return reader.report('wrong-code', locateLines(text, reader)[line - 1] ?? text.span, { line, why });
+}
+
+export function linkCode(text: Located<string>, process: ParsedProcess, symbols: SymbolTable): LinkedCode {
+  const { reader } = symbols;
+  const code = readCode(text, process.program.value, reader);
+  if (!code) return noCode;
+  const topics = symbols.topics.map(({ name }) => name);
+  const sendsTo = new Set<string>();
+  for (const instruction of listInstructions(code)) {
+    if (instruction.kind !== 'send') continue;
+    const { line, topic: named } = instruction;
+    const topic = named ?? process.topic?.value;
+    if (topic === undefined) reportLine(text, line, codeTexts.noTopic, reader);
+    else if (named === null || topics.includes(named) || reader.isBroken(named)) sendsTo.add(topic);
+    else reportLine(text, line, codeTexts.unknownTopic(named, topics.join(', ') || '-'), reader);
+  }
+  return { sendsTo: [...sendsTo], codeLines: locateLines(text, reader).map(({ start }) => reader.lineAt(start)) };
+}
+
+/** Finds each line of a YAML text in the source. A line that YAML has unescaped or folded gets the whole text's span. */
+function locateLines({ value, span }: Located<string>, reader: Reader): Span[] {
+  const source = reader.text.slice(span.start, span.end);
+  // The header of a block may have a comment.
+  let from = /^[|>].*/.exec(source)?.[0].length ?? 0;
+  return value.split('\n').map((line) => {
+    const words = line.trim();
+    const at = source.indexOf(words, from);
+    if (at < 0) return span;
+    from = at + words.length;
+    return { start: span.start + at, end: span.start + from };
+  });
+}

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
+import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
+import { openServer } from '../../../support/server.js';
+import { explored, naively, noFaults } from './exhaustive.js';
+
+const server = openServer();
+const oneFault = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
+
+const endpoint = (code: string) => `id: endpoint
+databases: { d: { schema: CREATE TABLE t (n int PRIMARY KEY) } }
+processes: { api: { program: endpoint, database: d, code: "${code}" } }
+invariants: [once-per-fact: { table: d.t, fact: n, endpoint: api }]
+steps: [{ run: api, request: { n: 1 } }]`;
+
+const forwarder = (code: string) => `id: forwarder
+databases: { d: { schema: CREATE TABLE t (n int) } }
+topics: { in: { partitions: 1 }, out: { partitions: 1 } }
+groups: { g: { topic: in, reset: earliest, committed: { 0: 0 } } }
+processes: { p: { program: handler, database: d, group: g, topic: out, code: "${code}" } }
+invariants: [once-per-fact: { output: out, fact: event_id, topic: in }]
+steps: [shop: { produce: { topic: in, value: { event_id: e1 } } }, run: p]`;
+
+const twoDatabases = `id: join
+databases:
+  main: { schema: "CREATE TABLE t (n int); INSERT INTO t VALUES (0)" }
+  cache: { schema: "CREATE TABLE t (n int)" }
+actors:
+  reader: { sessions: { db: main, cache: cache } }
+  writer: { sessions: { db: main, cache: cache } }
+invariants: [{ name: fresh, sql: "SELECT FROM cache.t c, main.t m WHERE c.n <> m.n", message: stale }]
+steps:
+  - { reader.db: SELECT n FROM t, as: n }
+  - reader.cache: INSERT INTO t VALUES (\${n})
+  - writer.db: UPDATE t SET n = 1
+  - writer.cache: DELETE FROM t`;
+
+test.each([
+  ['a response after the write', endpoint('INSERT INTO t VALUES (:n); respond'), oneFault, []],
+  ['a response before the write', endpoint('respond; INSERT INTO t VALUES (:n)'), oneFault, ['once-per-fact']],
+  [
+    'a success after any error',
+    endpoint('INSERT INTO t VALUES (:n); respond; on any error; respond'),
+    oneFault,
+    ['once-per-fact'],
+  ],
+  ['a send without faults', forwarder('send; commit offset'), noFaults, []],
+  ['a send that a fault repeats', forwarder('send; commit offset'), oneFault, ['once-per-fact']],
+  ['an invariant that joins two databases', twoDatabases, noFaults, ['fresh']],
+])('the search agrees with an exhaustive run: %s', async (_, text, bound, violated) => {
+  const naive = await explored(text, bound, naively(server));
+  const { ends } = await explored(text, bound, new CachingServer(server));
+  expect(ends).toEqual(naive.ends);
+  expect(ends.flatMap((end) => end.violated)).toEqual(violated);
+});
+
+test('the search stops at invalid SQL, even if only a fault leads to it', async () => {
+  const text = endpoint('INSERT INTO t VALUES (:n); respond; on any error; SELECT nope');
+  await expect(explored(text, oneFault, new CachingServer(server))).rejects.toMatchObject({
+    subject: 'api',
+    problem: { kind: 'postgres', message: 'column "nope" does not exist' },
+  });
+});
