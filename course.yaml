@@ -188,6 +188,7 @@ chapters:
     lessons:
       - processed-events
       - reserved-twice
+      - idempotency-key
 
   - id: kafka-answers
     title:
