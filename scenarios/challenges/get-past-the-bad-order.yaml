@@ -68,6 +68,20 @@ challenge:
         on bad data
           INSERT INTO bad_orders VALUES (:event_id, :value) ON CONFLICT DO NOTHING
           commit offset
+  must-lose:
+    every-order-set-aside:
+      code:
+        billing: |
+          INSERT INTO bad_orders VALUES (:event_id, :value) ON CONFLICT DO NOTHING
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+          on bad data
+            commit offset
 
 databases:
   billing:
@@ -120,6 +134,11 @@ invariants:
     message:
       en: bad_orders does not contain the full record, so nobody can fix the order later.
       ru: В bad_orders лежит не вся запись, и заказ потом не получится исправить.
+  - name: only-bad-orders-are-set-aside
+    sql: SELECT event_id FROM bad_orders WHERE event_id IN (SELECT event_id FROM payments)
+    message:
+      en: A paid order is also in bad_orders, which is only for orders that cannot be paid.
+      ru: Оплаченный заказ попал ещё и в bad_orders, хотя там место только тем, которые оплатить нельзя.
   - drained
 
 branches:

@@ -45,6 +45,15 @@ challenge:
           send
           UPDATE outbox SET sent = true WHERE event_id = :event_id
         end
+  must-lose:
+    sent-rows-selected-again:
+      code:
+        relay: |
+          SELECT event_id, customer, amount FROM outbox ORDER BY event_id
+          for each row
+            send
+            UPDATE outbox SET sent = true WHERE event_id = :event_id
+          end
 
 databases:
   shop:

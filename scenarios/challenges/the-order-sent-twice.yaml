@@ -14,10 +14,11 @@ challenge:
   goal:
     en: >-
       shop sent Boris's order twice. billing has an inbox, but Boris still pays twice. Make sure that every order is
-      paid exactly once. Ids can arrive out of order, and a duplicate can be a day late.
+      paid exactly once. Ids can arrive out of order, and a duplicate can be a day late, or have an extra field.
     ru: >-
       shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
-      каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки.
+      каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки или
+      с лишним полем.
   scripted: [late-duplicate, busy-day]
   losses:
     every-order-is-paid-once:
@@ -56,6 +57,35 @@ challenge:
         end
         COMMIT
         commit offset
+  must-lose:
+    kafka-key:
+      schema:
+        billing: |
+          CREATE TABLE payments (event_id text, customer text, amount integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        billing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:key) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+    whole-record:
+      schema:
+        billing: |
+          CREATE TABLE payments (event_id text, customer text, amount integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        billing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:value) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
 
 databases:
   billing:
@@ -66,10 +96,11 @@ databases:
 topics:
   orders: { partitions: 1 }
 events:
-  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
-  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
-  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
-  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
+  order-1: { topic: orders, key: Anna, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, key: Boris, value: { event_id: order-2, customer: Boris, amount: 300 } }
+  resent: { topic: orders, key: Boris, value: { event_id: order-2, customer: Boris, amount: 300, attempt: 2 } }
+  vera-1: { topic: orders, key: Vera, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, key: Vera, value: { event_id: order-2, customer: Vera, amount: 200 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -126,7 +157,7 @@ branches:
       # A new order first, because the code may clean its inbox after it handles a record.
       - shop: { produce: vera-1 }
       - run: billing
-      - shop: { produce: order-2 }
+      - shop: { produce: resent }
       - run: billing
     end:
       violates: [every-order-is-paid-once, one-row-per-event]

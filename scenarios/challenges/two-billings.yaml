@@ -57,6 +57,108 @@ challenge:
         end
         COMMIT
         commit offset
+  must-lose:
+    offset-first:
+      schema:
+        billing: |
+          CREATE TABLE payments (event_id text, customer text, amount integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        billing: |
+          commit offset
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+    offset-before-the-marker:
+      schema:
+        billing: |
+          CREATE TABLE payments (event_id text, customer text, amount integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        billing: |
+          BEGIN
+          commit offset
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+    offset-before-the-payment:
+      schema:
+        billing: |
+          CREATE TABLE payments (event_id text, customer text, amount integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        billing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          commit offset
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+    offset-before-commit:
+      schema:
+        billing: |
+          CREATE TABLE payments (event_id text, customer text, amount integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        billing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          commit offset
+          COMMIT
+    error-ignored:
+      schema:
+        billing: |
+          CREATE TABLE payments (event_id text, customer text, amount integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        billing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+          on any error
+    error-commits-the-offset:
+      schema:
+        billing: |
+          CREATE TABLE payments (event_id text, customer text, amount integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        billing: |
+          BEGIN
+          INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+          if row
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          commit offset
+          on any error
+            commit offset
+    # An error skips the unlock, so the other instance waits until this one restarts.
+    session-lock:
+      code:
+        billing: |
+          SELECT pg_advisory_lock(hashtext(:event_id))
+          BEGIN
+          SELECT 1 FROM inbox WHERE event_id = :event_id
+          if no row
+            INSERT INTO inbox VALUES (:event_id)
+            INSERT INTO payments VALUES (:event_id, :customer, :amount)
+          end
+          COMMIT
+          SELECT pg_advisory_unlock(hashtext(:event_id))
+          commit offset
 
 databases:
   billing:

@@ -20,7 +20,7 @@ import { resolveBound } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
 import { explainStuckRun, findCodeError, openTransactionRemark, StudentCodeError, toCodeError } from './code-errors.js';
 import { applyPartTexts, type EditedChallenge, normalizeTypography, type PartTexts } from './edited-challenge.js';
-import { explainLoss, type LossFeedback } from './feedback/loss.js';
+import { explainLoss, type LossFeedback, sendsForever } from './feedback/loss.js';
 import { describeCoverage } from './feedback/win.js';
 import { challengeTexts } from './texts.js';
 
@@ -154,46 +154,68 @@ class Attacker {
   /** Attacks one branch. Returns null if no attack succeeds. */
   async #attackBranch(branch: BranchSpec): Promise<AttackResult | null> {
     const { source, scenario } = this.edited;
-    const { faults, maxFaults, copies, concurrent } = this.#challenge;
-    const scaled = concurrent?.filter((entry) => entry.branch === branch.name).map(({ process }) => process);
-    const lost = async (
-      text: string,
-      name: string | null,
-      run: Run,
-      whyStuck: LocalText | null,
-    ): Promise<AttackResult> => ({
-      ...{ kind: 'lost', source: this.#asPlainScenario(text), branch: name },
-      isOtherInput: branch !== scenario.branches[0],
-      ...(await explainLoss(run, whyStuck, scenario, this.#challenge)),
-    });
     // `violates` describes the author's starting code, not the student's.
     const [withoutFaults, stuck] = await this.#run(scenario, { ...branch, end: { ...branch.end, violates: null } });
     if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return endless;
     const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
-    if (lacksWork || withoutFaults.invariants.some(({ verdict }) => verdict === 'violated'))
-      return lost(source, branch.name, withoutFaults, stuck);
+    const isViolated = withoutFaults.invariants.some(({ verdict }) => verdict === 'violated');
+    if (lacksWork || isViolated || (await sendsForever(withoutFaults, scenario, this.#challenge)))
+      return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, stuck);
     this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return requireExercised(withoutFaults);
-    const base = { source, scenario, branch: branch.name, variant: null, processes: copies, scaled };
+    const { copies, concurrent } = this.#challenge;
+    const scaled = concurrent?.filter((entry) => entry.branch === branch.name).map(({ process }) => process);
+    const maxInstances = scaled?.length === 0 ? 1 : copies;
+    let open: AttackResult | null = null;
+    // Every instance gets every record, so a second one would repair what the first one loses.
+    for (let instances = 1; instances <= maxInstances; instances++) {
+      const end = await this.#search(branch, instances, scaled);
+      if (end?.kind === 'lost') return end;
+      open ??= end;
+    }
+    return open ?? requireExercised(withoutFaults);
+  }
+
+  /** Returns null if the search is complete, and every schedule passes. */
+  async #search(branch: BranchSpec, instances: number, scaled: string[] | undefined): Promise<AttackResult | null> {
+    const { source, scenario } = this.edited;
+    const { faults, maxFaults } = this.#challenge;
+    const base = { source, scenario, branch: branch.name, variant: null, processes: instances, scaled };
     const { signal } = this.options;
     const search = await explore(base, this.server, {
       bound: resolveBound({ faults, maxFaults }),
       shouldStop: this.#createStopCheck(),
       signal,
+      findsStall: true,
     });
     [this.runCount, this.#schedules] = [this.runCount + search.played, this.#schedules + search.schedules];
     for (const kind of search.fired) this.#firedFaults.add(kind);
     this.skipsInnerRaces ||= search.skipsInnerRaces;
-    const { counterexample } = search;
-    if (counterexample) {
-      const [run, whyStuck] = await this.#run(counterexample.scenario, counterexample.run.branch);
-      return lost(counterexample.text, null, run, whyStuck);
+    const failure = search.counterexample ?? search.stall;
+    if (failure) {
+      const [run, whyStuck] = await this.#run(failure.scenario, failure.run.branch);
+      return this.#toLoss(branch, { source: failure.text, branch: null }, run, whyStuck);
     }
     const [refusal] = search.refused.keys();
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
     if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotRun;
-    if (!search.complete) return { kind: 'undecided', why: challengeTexts.tooLarge };
-    return requireExercised(withoutFaults);
+    return search.complete ? null : { kind: 'undecided', why: challengeTexts.tooLarge };
+  }
+
+  async #toLoss(
+    attacked: BranchSpec,
+    replay: { readonly source: string; readonly branch: string | null },
+    run: Run,
+    whyStuck: LocalText | null,
+  ): Promise<AttackResult> {
+    const { scenario } = this.edited;
+    return {
+      kind: 'lost',
+      source: this.#asPlainScenario(replay.source),
+      branch: replay.branch,
+      isOtherInput: attacked !== scenario.branches[0],
+      ...(await explainLoss(run, whyStuck, scenario, this.#challenge)),
+    };
   }
 
   /** @throws StudentCodeError */

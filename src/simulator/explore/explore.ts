@@ -11,6 +11,7 @@ import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { Counterexample } from './counterexample/counterexample.js';
 import { findCounterexample } from './counterexample/find-counterexample.js';
+import { findStall } from './counterexample/find-stall.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
 import { notGuaranteedBy, prepareSetup, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.js';
 import { CachingServer } from './reply-cache/caching-server.js';
@@ -50,6 +51,8 @@ export interface ExploreOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called when the search has ended and a violating schedule is about to be shortened. */
   readonly onShorten?: () => void;
+  /** Whether to look for {@link Exploration.stall} if no invariant is violated. */
+  readonly findsStall?: boolean;
 }
 
 /** The result of a complete or partial search. */
@@ -97,6 +100,8 @@ export interface Exploration {
   /** Invariants that the running variants do not guarantee, even if they are correct. */
   readonly notGuaranteed: readonly InvariantName[];
   readonly counterexample: Counterexample | null;
+  /** A schedule that leaves a process waiting for a lock until the holder restarts. */
+  readonly stall?: Counterexample;
   /** Present if every schedule was run from the start, without the caches. */
   readonly stateless?: StatelessFacts;
 }
@@ -128,7 +133,7 @@ export interface StatelessFacts {
 export async function explore(
   base: BaseScenario,
   server: DatabaseServer,
-  { bound, shouldStop, chooser, signal, onShorten }: ExploreOptions,
+  { bound, shouldStop, chooser, signal, onShorten, findsStall }: ExploreOptions,
 ): Promise<Exploration> {
   const setup = prepareSetup(base);
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
@@ -145,8 +150,10 @@ export async function explore(
   const counterexample = foundViolation
     ? await findCounterexample(setup, root, states, cachingServer, server, signal)
     : null;
+  const stall = findsStall && !foundViolation && (await findStall(explorer, states, cachingServer, server));
   return {
     ...summarizeGraph(setup, bound, root, states, ends, counterexample),
+    ...(stall && { stall }),
     complete: root.done && space.refused.size === 0 && space.endless === 0,
     hitStateLimit: !root.done && space.size >= limits.explore.states,
     states: space.size,

@@ -139,11 +139,13 @@ test('an interrupted search does not count as a win', async () => {
 
 describe('two-billings is won with', { tags: 'slow', timeout: 180_000 }, () => {
   const lock = (name: string) => `SELECT pg_advisory_${name}(hashtext(:event_id))`;
+  const withSessionLock = checkThenInsert(lock('lock'), 'BEGIN').toSpliced(-1, 0, lock('unlock'));
+  const unlockAndRetry = ['on any error', 'SELECT pg_advisory_unlock_all()', 'SELECT 1 / 0'];
   const deferredKey = 'CREATE TABLE payments (event_id text UNIQUE INITIALLY DEFERRED, customer text, amount integer)';
 
   test.each([
     ['SERIALIZABLE', billing(checkThenInsert('BEGIN ISOLATION LEVEL SERIALIZABLE'))],
-    ['a session lock', billing(checkThenInsert(lock('lock'), 'BEGIN').toSpliced(-1, 0, lock('unlock')))],
+    ['a session lock that is also released after an error', billing([...withSessionLock, ...unlockAndRetry])],
     ['a deferred key', billing([charge, 'commit offset', 'on duplicate', 'commit offset'], deferredKey)],
   ])('%s', async (_, texts) => {
     expect((await attacked('two-billings', texts)).kind).toBe('won');

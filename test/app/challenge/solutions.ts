@@ -25,7 +25,7 @@ const catching = ['BEGIN', charge, mark, 'COMMIT', 'commit offset', 'on duplicat
 const selectFirst = ['BEGIN', look, 'if no row', mark, charge, 'end', 'COMMIT', 'commit offset'];
 /** `opening` replaces the BEGIN. */
 export const checkThenInsert = (...opening: string[]) => [...opening, ...selectFirst.slice(1)];
-const withInbox = `${payments}\n${inbox}`;
+export const withInbox = `${payments}\n${inbox}`;
 
 const once = {
   'the usual inbox': billing(usual, withInbox),

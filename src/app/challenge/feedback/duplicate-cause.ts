@@ -65,12 +65,22 @@ export function explainRace(narrator: Narrator, first: Write, second: Write): st
   const commitLine = narrator.mention(commit);
   if (snapshot && check.sentAt >= commit.endedAt)
     return [race.oldSnapshot(reader, narrator.mention(snapshot), writer, commitLine, checkLine), race.snapshot];
-  const remarks = snapshot ? [race.snapshot] : [];
+  const remarks = [...(snapshot ? [race.snapshot] : []), ...explainEmptyLock(narrator, second)];
   if (ownCheck?.instruction !== check.instruction || ownCheck.sentAt >= otherCommit.endedAt)
     return [race.oneSided(reader, checkLine, writer, commitLine), ...remarks];
   if (commit.instruction === check.instruction) return [race.inStatement(checkLine)];
   const isBeforeBoth = Math.max(check.sentAt, ownCheck.sentAt) < Math.min(commit.sentAt, otherCommit.sentAt);
   return [(isBeforeBoth ? race.beforeLine : race.beforeCommit)(checkLine, commitLine), ...remarks];
+}
+
+/** Returns a clause if a row lock before the write found nothing to lock. */
+function explainEmptyLock(narrator: Narrator, { pass, line: write }: Write): string[] {
+  for (const line of pass.lines) {
+    const clause = /\bfor (?:no key |key )?(?:update|share)\b/.exec(sqlWords(line.instruction).join(' '))?.[0];
+    if (clause && line.sentAt < write.sentAt && rowCount(line) === 0)
+      return [narrator.texts.race.missingRow(clause.toUpperCase(), narrator.mention(line))];
+  }
+  return [];
 }
 
 /** Explains why the code ran for the same event again. */

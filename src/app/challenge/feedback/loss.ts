@@ -9,7 +9,9 @@ import type { Run } from '../../../simulator/engine/run.js';
 import type { Instruction } from '../../../simulator/programs/written/code.js';
 import type { FixChallenge } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 import { describeFaults, explainCause, explainWayToStuck } from './cause.js';
+import { findEndlessSend, findEndlessWait } from './endless-work.js';
 import { affectedRows, findHarm, type Harm } from './harm.js';
 import { Narrator } from './narrator.js';
 import { type CodeProcess, listCodeProcesses, type Pass, tracePasses } from './passes.js';
@@ -36,17 +38,19 @@ export async function explainLoss(
   const harm = findHarm(run, challenge.losses);
   const processes = listCodeProcesses(scenario);
   const passes = await tracePasses(run.trace, processes);
-  const editable = processes.filter(({ name }) =>
-    challenge.parts.some(({ id, solution }) => id === `code:${name}` && solution !== null),
-  );
-  const process = findResponsible(editable.length > 0 ? editable : processes, harm, run, passes);
+  const editable = listEditable(processes, challenge);
+  const hasHarm = harm.evidence
+    ? harm.evidence.code !== 'unfinished'
+    : eventsOf(run.trace, 'expectation').some(({ met }) => !met);
+  const endless = hasHarm ? null : (findEndlessWait(passes) ?? findEndlessSend(run, passes));
+  const process = endless?.process ?? findResponsible(editable.length > 0 ? editable : processes, harm, run, passes);
   const mentioned = new Set<Instruction>();
   const why = localText(({ language }) => {
     const texts = feedbackWordings[language].why;
     if (!process) return texts.unknown;
     const narrator = new Narrator(run, harm, process, passes, language, mentioned);
-    const stuck = harm.invariant === 'drained' && whyStuck?.[language];
-    const cause = stuck ? explainWayToStuck(narrator) : explainCause(narrator);
+    const stuck = !endless && harm.invariant === 'drained' && whyStuck?.[language];
+    const cause = stuck ? explainWayToStuck(narrator) : (endless?.explain ?? explainCause)(narrator);
     const isKnown = stuck || cause.length > 0;
     const names = [...run.world.processes.keys(), narrator.event];
     return [
@@ -59,12 +63,25 @@ export async function explainLoss(
   });
   const numbers = [...new Set([...mentioned].flatMap(listLineNumbers))].sort((one, other) => one - other);
   return {
-    what: localText((format) => describeHarm(harm, run, challenge, format)),
+    what: localText(
+      (format) =>
+        endless?.describe(feedbackWordings[format.language].what) ?? describeHarm(harm, run, challenge, format),
+    ),
     why,
     faults: countFaults(run, passes),
     lines: numbers.map((line) => ({ part: `code:${process?.name}`, line })),
     violations: listViolations(run, harm),
   };
+}
+
+/** Whether a poller that the student wrote repeats a send on every poll. */
+export async function sendsForever(run: Run, scenario: Scenario, challenge: FixChallenge): Promise<boolean> {
+  const pollers = listEditable(listCodeProcesses(scenario), challenge).filter(({ role }) => role === 'poller');
+  return pollers.length > 0 && findEndlessSend(run, await tracePasses(run.trace, pollers)) !== null;
+}
+
+function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge): CodeProcess[] {
+  return processes.filter(({ name }) => parts.some(({ id, solution }) => id === `code:${name}` && solution !== null));
 }
 
 function countFaults({ trace }: Run, passes: readonly Pass[]): number {

@@ -32,7 +32,25 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
     if (first) return explainSkippedWork(narrator, first, work);
     return process.role === 'endpoint' ? [texts.noWork(event, work.tables, work.maySend)] : [];
   }
-  return explainInterruption(narrator, failed, failure, work);
+  return explainLostRecovery(narrator, failed, failure, work) ?? explainInterruption(narrator, failed, failure, work);
+}
+
+/** Returns null unless an `on` section did the work after an expected error, and then failed to commit it. */
+function explainLostRecovery(narrator: Narrator, pass: Pass, failure: ExecutedLine, work: MissingWork) {
+  const { texts, event, process } = narrator;
+  const later = pass.lines.filter(({ sentAt }) => sentAt > failure.sentAt);
+  if (failure.operation.fault || later.some(({ operation }) => operation.error)) return null;
+  const recovery = later.findLast((line) => isWork(line.instruction, work) && rowCount(line));
+  const isStored = listWrites([pass]).some(({ line }) => line === recovery);
+  const [rollback] = recovery && !isStored ? explainRollback(narrator, pass, recovery) : [];
+  if (!rollback) return null;
+  const effects = later.flatMap((line) => describeEffect(narrator, pass, line) ?? []);
+  const isRetried = narrator.attempts.length > 1;
+  return [
+    texts.forEvent(event, rollback),
+    ...(effects.length > 0 ? [texts.regardless(effects)] : []),
+    ...(isRetried ? [] : [texts.noRetry[process.role](event)]),
+  ];
 }
 
 function explainInterruption(narrator: Narrator, failed: Pass, failure: ExecutedLine, work: MissingWork): string[] {
@@ -128,8 +146,30 @@ function explainSkippedWork(
   if (tried) return explainRollback(narrator, pass, tried).flatMap(say);
   const instruction = flatten(pass.process.code.main).find(doesWork);
   const guard = instruction && findGuard(pass, instruction);
-  if (guard) return say(texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction })));
-  return [texts.noWork(event, tables, maySend)];
+  if (!guard) return [texts.noWork(event, tables, maySend)];
+  return [
+    ...say(texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction }))),
+    ...explainSharedKey(narrator, pass, guard),
+  ];
+}
+
+/** Returns clauses if the check mistook the event for an earlier one, because both have the same parameter values. */
+function explainSharedKey(narrator: Narrator, { record }: Pass, check: ExecutedLine): string[] {
+  const { sharedKey } = narrator.texts;
+  const valuesOf = ({ operation }: ExecutedLine) => operation.sql?.values.map((value) => value ?? 'NULL').join(', ');
+  const values = valuesOf(check);
+  const isSameCheck = (line: ExecutedLine) =>
+    line.instruction === check.instruction &&
+    line.sentAt < check.sentAt &&
+    valuesOf(line) === values &&
+    Boolean(rowCount(line)) !== Boolean(rowCount(check));
+  const other = narrator.passes.find((pass) => pass.record?.event !== record?.event && pass.lines.some(isSameCheck));
+  if (!values || !other?.record?.event) return [];
+  const usesKafkaKey = check.instruction.kind === 'sql' && /(?<!:):key\b/i.test(check.instruction.text);
+  return [
+    sharedKey.sameValue(narrator.mention(check), values, other.record.event),
+    ...(usesKafkaKey ? [sharedKey.kafkaKey] : []),
+  ];
 }
 
 /** Returns a clause if the line's transaction was rolled back. */

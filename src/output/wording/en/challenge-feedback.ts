@@ -24,6 +24,8 @@ export const challengeFeedback = {
     lost: (event: string) => `${event} was lost.`,
     pending: (event: string, table: string) => `${event} stays pending in the table ${table} forever.`,
     offsetBehind: (event: string) => `Kafka never learns that ${event} was processed.`,
+    endlessWait: (waiter: string, holder: string) => `${waiter} hangs on a lock that ${holder} never releases.`,
+    endlessSend: (process: string, event: string) => `${process} never stops sending ${event} to Kafka.`,
   },
 
   why: {
@@ -70,6 +72,19 @@ export const challengeFeedback = {
         `${reader} took its snapshot on line ${snapshot}, before ${writer} committed on line ${commit}, so line ${check} did not see that change`,
       snapshot:
         "REPEATABLE READ does not help here: its snapshot hides the other transaction's rows, and it reports a conflict only if both change or lock the same row",
+      missingRow: (clause: string, line: number) =>
+        `${clause} does not help here: line ${line} found no row, and a missing row cannot be locked`,
+    },
+    lock: {
+      taken: (line: number) => `line ${line} took a session-level lock`,
+      neverReleased: 'the code ended without releasing it',
+      outlivesTransaction:
+        'neither COMMIT nor ROLLBACK releases such a lock; use pg_advisory_xact_lock inside the transaction',
+    },
+    sharedKey: {
+      sameValue: (line: number, values: string, other: string) =>
+        `line ${line} had already used the same value (${values}) for a different event, ${other}`,
+      kafkaKey: 'one Kafka key carries several events, so it cannot identify a duplicate',
     },
     again: {
       handled: (event: string) => `the code ran for ${event} again`,
@@ -103,6 +118,7 @@ export const challengeFeedback = {
     soRolledBack: (failure: string, line: number) => `${failure}, so line ${line} was rolled back`,
     meanwhile: (actor: string, clause: string) => `meanwhile, in ${actor}, ${clause}`,
     continued: (effects: readonly string[]) => `after that, ${list(effects)}`,
+    regardless: (effects: readonly string[]) => `${list(effects)} anyway`,
     noRetry: {
       handler: (event: string) => `Kafka never redelivered ${event}`,
       endpoint: (event: string) => `the client does not retry ${event}`,
@@ -119,6 +135,8 @@ export const challengeFeedback = {
     wrote: (line: number, values: string, table: string) => `line ${line} wrote (${values}) to ${table}`,
     sent: (line: number, value: string) => `line ${line} sent ${value}`,
     sentAgain: (line: number, event: string) => `line ${line} sent ${event} a second time`,
+    selectedAgain: (line: number, event: string) => `line ${line} still returns ${event} after it was sent`,
+    sentOnEveryPoll: (line: number) => `line ${line} sends it again on every poll`,
     sentUnmarked: (line: number, event: string) => `line ${line} sent ${event}, but its row was never marked as sent`,
     storedAfterQuery: (event: string, line: number) => `${event} was committed after line ${line} had read the table`,
     markedUnsent: (line: number, event: string, table: string) =>

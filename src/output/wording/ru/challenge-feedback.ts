@@ -18,6 +18,8 @@ export const challengeFeedback: FeedbackWording = {
     lost: (event) => `Событие ${event} потерялось.`,
     pending: (event, table) => `Событие ${event} так и числится неотправленным в таблице ${table}.`,
     offsetBehind: (event) => `Kafka так и не узнает, что событие ${event} обработано.`,
+    endlessWait: (waiter, holder) => `${waiter} завис на блокировке, которую ${holder} так и не отпустил.`,
+    endlessSend: (process, event) => `${process} бесконечно отправляет ${event} в Kafka.`,
   },
 
   why: {
@@ -65,6 +67,19 @@ export const challengeFeedback: FeedbackWording = {
         `${reader} взял снапшот в строке ${snapshot} раньше, чем ${writer} сделал коммит в строке ${commit}, поэтому строка ${check} не увидела его изменений`,
       snapshot:
         'REPEATABLE READ здесь не помогает: снапшот скрывает строки другой транзакции, а конфликт возникает, только если обе меняют или блокируют одну и ту же строку',
+      missingRow: (clause, line) =>
+        `${clause} здесь не помогает: запрос в строке ${line} ничего не нашёл, а заблокировать то, чего ещё нет в таблице, нельзя`,
+    },
+    lock: {
+      taken: (line) => `строка ${line} взяла сессионную блокировку`,
+      neverReleased: 'код завершился, не отпустив её',
+      outlivesTransaction:
+        'такую блокировку не снимают ни COMMIT, ни ROLLBACK; берите pg_advisory_xact_lock внутри транзакции',
+    },
+    sharedKey: {
+      sameValue: (line, values, other) =>
+        `то же значение (${values}) строка ${line} уже использовала для другого события, ${other}`,
+      kafkaKey: 'с одним ключом Kafka приходят разные события, поэтому искать по нему дубли нельзя',
     },
     again: {
       handled: (event) => `код обработал событие ${event} ещё раз`,
@@ -95,6 +110,7 @@ export const challengeFeedback: FeedbackWording = {
     soRolledBack: (failure, line) => `${failure}, поэтому результат строки ${line} откатился`,
     meanwhile: (actor, clause) => `тем временем у ${actor} ${clause}`,
     continued: (effects) => `после этого ${effects.join(', а ')}`,
+    regardless: (effects) => `при этом ${effects.join(', а ')}`,
     noRetry: {
       handler: (event) => `повторно событие ${event} уже не пришло`,
       endpoint: (event) => `клиент запрос ${event} не повторяет`,
@@ -111,6 +127,8 @@ export const challengeFeedback: FeedbackWording = {
     wrote: (line, values, table) => `строка ${line} записала в ${table} значения (${values})`,
     sent: (line, value) => `строка ${line} отправила ${value}`,
     sentAgain: (line, event) => `строка ${line} отправила ${event} второй раз`,
+    selectedAgain: (line, event) => `запрос в строке ${line} возвращает ${event} и после отправки`,
+    sentOnEveryPoll: (line) => `строка ${line} отправляет это событие заново при каждом опросе`,
     sentUnmarked: (line, event) => `строка ${line} отправила ${event}, но отметка об отправке так и не появилась`,
     storedAfterQuery: (event, line) => `событие ${event} закоммитили уже после выборки в строке ${line}`,
     markedUnsent: (line, event, table) =>

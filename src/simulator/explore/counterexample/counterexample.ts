@@ -192,7 +192,8 @@ export async function toScenario(
   const first = await rerun(scheduleToYaml(base, schedule, {}), server);
   // An invariant that the schedule does not exercise would make the scenario inconclusive.
   const notExercised = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
-  const without = { ...schedule.without, invariants: notExercised.map(({ name }) => name) };
+  const invariants = [...(schedule.without.invariants ?? []), ...notExercised.map(({ name }) => name)];
+  const without = { ...schedule.without, invariants };
   const steps = schedule.steps.map((step, index) => {
     const outcome = 'run' in step ? findStepOutcome(first.run, index + 1) : null;
     const errors = 'step' in step || 'yaml' in step ? findStepErrors(first.run, index + 1) : null;

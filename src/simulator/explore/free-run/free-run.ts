@@ -160,6 +160,7 @@ export class FreeRun {
     return {
       fingerprint: [loop.fingerprint, common],
       next,
+      waits: loop.process.state === 'waiting',
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
       occurrence: this.#replies.count(name, loop.process.unit, next) + 1,
       fetchPositions: next === 'fetch' ? consumerPositions(state, name) : null,

@@ -37,6 +37,8 @@ export interface LocalState {
   readonly next: MoveAction | null;
   /** An extra move that is offered when nothing but the clock can move. */
   readonly atRest?: OptionalAction;
+  /** Whether a process waits for a reply. It is implied by `fingerprint`. */
+  readonly waits?: boolean;
   /** Present if `next` is a step that faults can hit. */
   readonly sends?: StepFaultPoint;
   /** The 1-based occurrence of `next` within the unit of work. It is implied by `fingerprint`, so it adds no states. */

@@ -1,0 +1,34 @@
+// The drain restarts every process, which releases all locks. So no invariant notices a lock that is never released.
+
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { startRun } from '../free-run/setup.js';
+import type { CachingServer } from '../reply-cache/caching-server.js';
+import type { Explorer } from '../search/explorer.js';
+import type { State } from '../search/state-graph.js';
+import type { SearchState } from '../search/state-space.js';
+import { type Counterexample, toScenario } from './counterexample.js';
+import { ScheduleRecorder } from './schedule-recorder.js';
+import { shortestPaths } from './shortest-paths.js';
+
+/**
+ * Finds the shortest schedule after which a process waits for a lock, and nobody else can move. The scenario has no
+ * drain, so it ends with that wait. A poller may wait forever: it is then a standby, and the holder does its work.
+ */
+export async function findStall(
+  { setup, root, space }: Explorer,
+  states: readonly State[],
+  cachingServer: CachingServer,
+  server: DatabaseServer,
+): Promise<Counterexample | null> {
+  const pollers = setup.scenario.processes.filter(({ program }) => program === 'poller').map(({ name }) => name);
+  const mayWait = space.transitions.participants.map(({ name }) => pollers.includes(name));
+  const isStalled = (end: State) =>
+    end.edges?.length === 0 &&
+    (end as SearchState).globalState.locals.some(({ state }, at) => state.waits && !mayWait[at]);
+  if (!states.some(isStalled)) return null;
+  const [moves = []] = shortestPaths(root, isStalled);
+  const recorder = new ScheduleRecorder(await startRun(setup, cachingServer));
+  for (const move of moves) await recorder.take(move);
+  cachingServer.release();
+  return toScenario(setup.base, { steps: recorder.steps(), without: { invariants: ['drained'] } }, server);
+}
