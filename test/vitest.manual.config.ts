@@ -27,6 +27,7 @@ const projects: TestUserConfig[] = [
     // A verification starts the JVM about a hundred times.
     testTimeout: 60 * minute,
   },
+  { name: 'mutants', include: ['test/mutants/matrix.ts'], testTimeout: 120 * minute },
   // This generator needs vitest to load the TypeScript test helpers.
   { name: 'races', include: ['scripts/record-races.ts'] },
 ];

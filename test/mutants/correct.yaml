@@ -1,0 +1,99 @@
+# The generated solutions that win because they are correct. The reasons are model-written. See docs/testing.md.
+
+- reason: >-
+    A duplicate skips the COMMIT, but has written nothing, and the transaction is rolled back at the end of the code.
+    The win has a warning about the open transaction.
+  challenges:
+    [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, get-past-the-bad-order]
+  mutants:
+    code:billing:
+      - move [end] below [COMMIT]
+
+- reason: The section never runs, because ON CONFLICT DO NOTHING covers the only unique key that the code can violate.
+  challenges:
+    [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, get-past-the-bad-order]
+  mutants:
+    code:billing:
+      - add an empty [on duplicate]
+      - add [on duplicate] with [commit offset]
+
+- reason: >-
+    The section never runs, because every order is valid, and no transient error counts as bad data. Invalid orders are
+    the subject of get-past-the-bad-order.
+  challenges: [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings]
+  mutants:
+    code:billing:
+      - add an empty [on bad data]
+      - add [on bad data] with [commit offset]
+
+- reason: The section never runs, because the solution's own "on bad data" comes first.
+  challenges: [get-past-the-bad-order]
+  mutants:
+    code:billing:
+      - add an empty [on bad data]
+      - add [on bad data] with [commit offset]
+
+- reason: >-
+    The full record contains the event id, and a duplicate has the same bytes here. The choice of the key is the subject
+    of the-order-sent-twice, where a duplicate has an extra field.
+  challenges: [save-boris, move-the-commit, work-and-bookmark, two-billings, get-past-the-bad-order]
+  mutants:
+    code:billing:
+      - use :value for :event_id in [INSERT INTO inbox]
+
+- reason: >-
+    With one instance, nothing can run between the SELECT and the INSERT, and nobody waits for a leaked lock. The win
+    says that a second instance was not tested.
+  challenges: [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice]
+  mutants:
+    borrowed:
+      - the starter code of two-billings
+      - the starter code of two-billings, with its schema
+      - session-lock of two-billings
+      - session-lock of two-billings, with its schema
+
+- reason: Both rows are committed together, so their order does not matter.
+  challenges: [keep-every-order]
+  mutants:
+    code:shop:
+      - move [INSERT INTO orders] below [INSERT INTO outbox]
+
+- reason: >-
+    An error rolls back both rows, so the order is neither stored nor paid, as the goal requires. The goal says nothing
+    about the response.
+  challenges: [keep-every-order]
+  mutants:
+    code:shop:
+      - add an empty [on duplicate]
+      - add an empty [on bad data]
+      - add an empty [on any error]
+
+- reason: >-
+    The section never runs, because every request is new and valid. If it did, outbox would reject the row too: it has
+    the same key and column types as orders.
+  challenges: [keep-every-order]
+  mutants:
+    code:shop:
+      - add [on duplicate] with [INSERT INTO outbox]
+      - add [on bad data] with [INSERT INTO outbox]
+
+- reason: The orders are independent, and the goal does not require that they are paid in order.
+  challenges: [mend-the-relay]
+  mutants:
+    code:relay:
+      - drop ORDER BY event_id from [SELECT event_id, customer,]
+
+- reason: The row stays pending after an error, so the next poll sends it, whether or not the error was caught.
+  challenges: [mend-the-relay]
+  mutants:
+    code:relay:
+      - add an empty [on duplicate]
+      - add an empty [on bad data]
+      - add an empty [on any error]
+
+- reason: The section never runs, because no statement can violate a key or write an invalid value.
+  challenges: [mend-the-relay]
+  mutants:
+    code:relay:
+      - add [on duplicate] with [UPDATE outbox SET]
+      - add [on bad data] with [UPDATE outbox SET]
