@@ -14,6 +14,7 @@ import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-fa
 import { StepRefused } from '../../simulator/engine/step-runner.js';
 import { explore, type Progress } from '../../simulator/explore/explore.js';
 import type { FixChallenge } from '../../simulator/scenario/challenge.js';
+import type { BaseScenario } from '../../simulator/scenario/generate/scenario-yaml.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { resolveBound } from '../explore.js';
@@ -113,6 +114,16 @@ function requireExercised({ invariants }: Run): AttackResult | null {
   return idle ? { kind: 'undecided', why: challengeTexts.unchecked(idle.name) } : null;
 }
 
+type SearchLimits = Pick<BaseScenario, 'processes' | 'instances'> & { readonly maxFaults: number };
+
+function planSearches(challenge: FixChallenge, { name }: BranchSpec): SearchLimits[] {
+  const { maxFaults = challenge.maxFaults, instances = [] } =
+    challenge.searches.find(({ branch }) => branch === name) ?? {};
+  if (instances.length > 0) return [{ maxFaults, processes: 1, instances: new Map(instances) }];
+  // Every instance gets every record, so a second one would repair what the first one loses.
+  return Array.from({ length: challenge.copies }, (_, index) => ({ maxFaults, processes: index + 1 }));
+}
+
 class Attacker {
   runCount = 0;
   skipsInnerRaces = false;
@@ -163,13 +174,9 @@ class Attacker {
       return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, stuck);
     this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return requireExercised(withoutFaults);
-    const { copies, concurrent } = this.#challenge;
-    const scaled = concurrent?.filter((entry) => entry.branch === branch.name).map(({ process }) => process);
-    const maxInstances = scaled?.length === 0 ? 1 : copies;
     let open: AttackResult | null = null;
-    // Every instance gets every record, so a second one would repair what the first one loses.
-    for (let instances = 1; instances <= maxInstances; instances++) {
-      const end = await this.#search(branch, instances, scaled);
+    for (const limits of planSearches(this.#challenge, branch)) {
+      const end = await this.#search(branch, limits);
       if (end?.kind === 'lost') return end;
       open ??= end;
     }
@@ -177,13 +184,13 @@ class Attacker {
   }
 
   /** Returns null if the search is complete, and every schedule passes. */
-  async #search(branch: BranchSpec, instances: number, scaled: string[] | undefined): Promise<AttackResult | null> {
+  async #search(branch: BranchSpec, { maxFaults, ...instances }: SearchLimits): Promise<AttackResult | null> {
     const { source, scenario } = this.edited;
-    const { faults, maxFaults } = this.#challenge;
-    const base = { source, scenario, branch: branch.name, variant: null, processes: instances, scaled };
+    const { faults, runsLast } = this.#challenge;
+    const base = { source, scenario, branch: branch.name, variant: null, ...instances };
     const { signal } = this.options;
     const search = await explore(base, this.server, {
-      bound: resolveBound({ faults, maxFaults }),
+      bound: { ...resolveBound({ faults, maxFaults }), runsLast },
       shouldStop: this.#createStopCheck(),
       signal,
       findsStall: true,

@@ -1,10 +1,11 @@
 // Finds and explains the line of a student's code or schema on which a run failed.
 
+import { findInstanceSpec } from '../../common/model/instance-name.js';
 import { textOffset } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
 import { problemText } from '../../output/report/errors/failures.js';
 import { wordings } from '../../output/wording/wordings.js';
-import { InvalidSqlFound, invalidStatementCodes } from '../../simulator/engine/expectations/invalid-sql.js';
+import { InvalidSqlFound } from '../../simulator/engine/expectations/invalid-sql.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
 import {
@@ -16,8 +17,8 @@ import {
 } from '../../simulator/programs/written/code.js';
 import { codeTexts } from '../../simulator/programs/written/code-texts.js';
 import { findErrorSection } from '../../simulator/programs/written/pass.js';
+import { invalidStatementCodes } from '../../simulator/scenario/declared-errors.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
-import { findInstanceSpec } from '../../simulator/scenario/setup.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { availableFields } from './fields.js';

@@ -31,10 +31,10 @@ export function listTestedPrograms({
     const peers = tested.filter(
       (each) => each.program === program && each.database === database && each.consumer?.group === consumer?.group,
     );
-    // The search adds no instances of a program that handles requests.
+    // `copies` adds no instances of a program that handles requests.
     const takesRequests = programs.some(({ name, request }) => name === program && request);
-    const isScaled = !takesRequests && (challenge.concurrent?.some((entry) => entry.process === process) ?? true);
-    return { program, instances: Math.max(peers.length, isScaled ? challenge.copies : 1) };
+    const inBranches = challenge.searches.map(({ instances }) => new Map(instances).get(process) ?? 1);
+    return { program, instances: Math.max(peers.length, takesRequests ? 1 : challenge.copies, ...inBranches) };
   });
 }
 

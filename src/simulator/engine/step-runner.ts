@@ -207,7 +207,7 @@ export class StepRunner {
   #checkSql(): void {
     const { recorder, options } = this.world;
     const events = recorder.events.slice(this.#firstEvent);
-    for (const { operation, code, message } of findInvalidSql(events, this.world)) {
+    for (const { operation, code, message } of findInvalidSql(events, this.world, options.branch.steps)) {
       const key = `${operation.actor} ${code} ${operation.sql?.text}`;
       const isReported = (event: TraceEvent) =>
         event.kind === 'expectation' && !event.met && event.found.includes(code);

@@ -45,6 +45,14 @@ export interface LossMessage {
   readonly text: LocalText;
 }
 
+/** The limits of one branch's search. */
+export interface BranchSearch {
+  readonly branch: string;
+  readonly maxFaults: number;
+  /** If not empty, it replaces `copies`, and other processes run in one instance. */
+  readonly instances: readonly (readonly [process: string, count: number])[];
+}
+
 export type Challenge = {
   readonly goal: LocalText;
   readonly hints: readonly LocalText[];
@@ -58,8 +66,8 @@ export type Challenge = {
       readonly kind: 'mend';
       readonly maxFaults: number;
       readonly copies: number;
-      /** The processes that run in `copies` instances, in each branch; null means all of them in every branch. */
-      readonly concurrent: readonly { readonly branch: string; readonly process: string }[] | null;
+      readonly runsLast: readonly string[];
+      readonly searches: readonly BranchSearch[];
       /** The branches that run only as written, without a search. */
       readonly scripted: readonly string[];
       readonly losses: readonly LossMessage[];

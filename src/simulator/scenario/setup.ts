@@ -146,15 +146,6 @@ export interface ProcessSpec {
   readonly externalHandler?: ExternalHandler;
 }
 
-/** Finds a process by name. An additional instance is named after its process, with a numeric suffix. */
-export function findInstanceSpec<Spec extends { readonly name: string }>(
-  instance: string,
-  processes: readonly Spec[],
-): Spec | undefined {
-  const withName = (wanted: string) => processes.find(({ name }) => name === wanted);
-  return withName(instance) ?? withName(instance.replace(/-\d+$/, ''));
-}
-
 /** A participant without a program: the steps script each of its operations. */
 export interface ActorSpec {
   readonly name: string;

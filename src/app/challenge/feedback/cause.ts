@@ -3,6 +3,7 @@
 import { describeResult, explainDuplicate, explainRace, explainRedelivery } from './duplicate-cause.js';
 import { describeSend, describeWrite, explainMissing, explainPending } from './missing-cause.js';
 import type { Narrator } from './narrator.js';
+import { listOutboxTables } from './outbox.js';
 import { isApplied } from './passes.js';
 import { findFailure, findGuard, flatten, listWrites } from './writes.js';
 
@@ -11,19 +12,20 @@ export function explainCause(narrator: Narrator): string[] {
   const { harm, process, run } = narrator;
   const ownTables = (name = '') =>
     name.startsWith(`${process.database}.`) ? [name.slice(process.database.length + 1)] : [];
-  const withRole = (role: 'source' | 'effect') =>
-    run.world.tablesOf(role, process.database).map(({ table }) => table.info.name);
+  const effectTables = run.world.tablesOf('effect', process.database).map(({ table }) => table.info.name);
   const tables = ownTables(harm.table);
   if (harm.evidence?.code === 'row-pending') return explainPending(narrator, tables[0] ?? '');
+  if (!harm.evidence && process.role === 'endpoint' && harm.table === '') return explainResponse(narrator);
   switch (harm.kind) {
     case 'duplicated':
       return explainRepeatedWork(narrator, tables);
     case 'missing': {
       if (process.role === 'handler')
-        return explainMissing(narrator, { tables: tables.length > 0 ? tables : withRole('effect'), maySend: false });
+        return explainMissing(narrator, { tables: tables.length > 0 ? tables : effectTables, maySend: false });
       if (tables.length > 0 && harm.invariant !== 'no-lost-event')
         return explainMissing(narrator, { tables, maySend: false });
-      return explainMissing(narrator, { tables: process.role === 'poller' ? [] : withRole('source'), maySend: true });
+      const outboxes = process.role === 'poller' ? [] : listOutboxTables(process.database, run, narrator.allPasses);
+      return explainMissing(narrator, { tables: outboxes, maySend: true });
     }
     case 'unexpected': {
       const sources = process.role === 'endpoint' ? ownTables(harm.evidence?.args.source) : [];
@@ -38,6 +40,13 @@ export function explainCause(narrator: Narrator): string[] {
     default:
       return explainOtherHarm(narrator, tables);
   }
+}
+
+/** An unhandled error is the usual reason for a wrong response. */
+function explainResponse(narrator: Narrator): string[] {
+  const lines = narrator.passes.flatMap((pass) => pass.lines);
+  const failure = lines.findLast(({ operation }) => operation.error && !operation.fault);
+  return failure ? [narrator.describeFailure(failure)] : [];
 }
 
 function explainRepeatedWork(narrator: Narrator, tables: readonly string[]): string[] {

@@ -107,8 +107,20 @@ function readEvidence(invariant: string, evidence: Evidence<EvidenceCode>, run: 
     key,
     fields: (inputs.find(({ fields }) => hasKey(fields, key)) ?? inputs[0])?.fields ?? (() => undefined),
   };
+  const unsent = evidence.code === 'query-found-rows' && findUnsentRequest(run);
+  if (unsent) return { ...harm, kind: 'missing', table: '', events: [unsent], key: '' };
   // `once-per-fact` reports a row with a wrong value as a missing fact.
   return evidence.code === 'fact-without-row' && affectedRows(harm, run).length > 0 ? { ...harm, kind: 'wrong' } : harm;
+}
+
+/** A custom invariant names no event. The likely cause is a request that was stored, but never reached Kafka. */
+function findUnsentRequest({ branch, trace, world }: Run): string | undefined {
+  const ids = branch.steps.flatMap((step) => (step.action === 'run' && step.request?.event_id) || []);
+  const changes = eventsOf(trace, 'rows-committed').flatMap((commit) => commit.changes);
+  const sent = eventsOf(trace, 'record-appended').map(({ record }) => JSON.stringify(record));
+  const isStored = (id: string) => changes.some(({ after }) => after?.includes(id));
+  const isSent = (id: string) => sent.some((record) => record.includes(id));
+  return world.partitions.size > 0 ? ids.find((id) => isStored(id) && !isSent(id)) : undefined;
 }
 
 /** Requests come first, because the student's code may have put other values into the records. */

@@ -14,7 +14,9 @@ import { describeFaults, explainCause, explainWayToStuck } from './cause.js';
 import { findEndlessSend, findEndlessWait } from './endless-work.js';
 import { affectedRows, findHarm, type Harm } from './harm.js';
 import { Narrator } from './narrator.js';
+import { listOutboxTables } from './outbox.js';
 import { type CodeProcess, listCodeProcesses, type Pass, tracePasses } from './passes.js';
+import { listWrites } from './writes.js';
 
 export interface LossFeedback {
   /** What went wrong, in the author's words if there are any. */
@@ -102,26 +104,28 @@ function listLineNumbers(instruction: Instruction): number[] {
 }
 
 /** Picks the last process that the event reached on its way from a request to a consumer. */
-function findResponsible(candidates: readonly CodeProcess[], harm: Harm, { world }: Run, passes: readonly Pass[]) {
+function findResponsible(candidates: readonly CodeProcess[], harm: Harm, run: Run, passes: readonly Pass[]) {
   const table = harm.kind === 'unexpected' ? (harm.evidence?.args.source ?? '') : harm.table;
   const isConsumed = (process: CodeProcess) =>
     passes.some(
       (pass) =>
         pass.process === process && (harm.events.length === 0 || harm.events.includes(pass.record?.event ?? '')),
     );
-  const isInOutbox = passes.some(({ process, lines }) =>
-    world
-      .tablesOf('source', process.database)
-      .some(({ table: { info } }) =>
-        lines.some(({ changes }) =>
-          changes.some((change) => change.table === info.name && harm.events.some((id) => change.after?.includes(id))),
-        ),
-      ),
+  const outboxesOf = ({ database }: CodeProcess) => listOutboxTables(database, run, passes);
+  const isInOutbox = listWrites(passes).some(
+    ({ pass, change }) =>
+      outboxesOf(pass.process).includes(change.table) &&
+      harm.events.some((id) => JSON.stringify(change.after).includes(id)),
   );
+  // The poller reads no table that the endpoint writes.
+  const idlePoller = candidates.find((process) => process.role === 'poller' && outboxesOf(process).length === 0);
+  const isResponse =
+    !harm.evidence && eventsOf(run.trace, 'expectation').find(({ met }) => !met)?.subject === 'response';
   const ownsTable = ({ database }: CodeProcess) => table === '' || table.startsWith(`${database}.`);
   return (
-    candidates.find((each) => each.role === 'handler' && ownsTable(each) && isConsumed(each)) ??
+    candidates.find((each) => each.role === 'handler' && !isResponse && ownsTable(each) && isConsumed(each)) ??
     candidates.find(({ role }) => role === 'poller' && isInOutbox && harm.kind !== 'unexpected') ??
+    (harm.kind === 'missing' && table === '' ? idlePoller : undefined) ??
     candidates.find(({ role }) => role === 'endpoint') ??
     candidates[0]
   );

@@ -1,6 +1,7 @@
 // Explains why an event was never written to a table, or never sent.
 
 import type { Instruction } from '../../../simulator/programs/written/code.js';
+import { receivedResponse } from '../../../simulator/trace/step-facts.js';
 import { describeResult } from './duplicate-cause.js';
 import type { Narrator } from './narrator.js';
 import { type ExecutedLine, isApplied, type Pass, rowCount } from './passes.js';
@@ -112,6 +113,8 @@ function describeEffect(narrator: Narrator, pass: Pass, line: ExecutedLine): str
   const { effect } = narrator.texts;
   const { kind } = line.instruction;
   if (!isApplied(line)) return null;
+  const response = receivedResponse(line.operation);
+  if (response) return effect.response(narrator.mention(line), response.status);
   if (kind === 'commit-offset') return effect.offset(narrator.mention(line));
   if (kind === 'send') return narrator.carriesEvent(line) ? effect.send(narrator.mention(line), narrator.event) : null;
   const writes = listWrites([pass]).filter(

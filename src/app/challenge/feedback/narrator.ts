@@ -51,6 +51,7 @@ export class Narrator {
   /** Whether the line sent or received the affected event's id. */
   carriesEvent({ operation: { sql, values = [], result } }: ExecutedLine): boolean {
     const all = [...values, ...(sql?.values ?? []), ...(result?.kind === 'sql' ? result.rows.flat() : [])];
+    if (result?.kind === 'response') all.push(...Object.values(result.request));
     return this.harm.events.some((event) => all.includes(event));
   }
 

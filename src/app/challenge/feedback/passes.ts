@@ -1,13 +1,13 @@
 // Maps the operations of a trace to lines of code. A trace has no line numbers, and two lines may have the same text, so
 // the interpreter runs the code again on the recorded replies.
 
+import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { parseRowCount, type RowChange, type SqlResult } from '../../../common/model/sql.js';
 import { type Ports, SqlError } from '../../../simulator/programs/ports.js';
 import { type Code, type CodeRole, type Instruction, parseCode } from '../../../simulator/programs/written/code.js';
 import { CodeExecution } from '../../../simulator/programs/written/pass.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { findInstanceSpec } from '../../../simulator/scenario/setup.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 

@@ -47,7 +47,7 @@ function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
  * picks the shortest message.
  */
 export function describeImpact({ invariants, trace }: Run, format: Formatter): string | null {
-  const { lacksWork, nothing } = challengeWordings[format.language].story;
+  const { lacksWork, wrongResponse, nothing } = challengeWordings[format.language].story;
   const [shortest] = invariants
     .flatMap(({ verdict, evidence: [first] }) =>
       verdict === 'violated' && first ? format.wording.evidence[first.code](first.args, first.shownArgs) : [],
@@ -55,6 +55,7 @@ export function describeImpact({ invariants, trace }: Run, format: Formatter): s
     .toSorted((one, other) => one.length - other.length);
   const unmet = eventsOf(trace, 'expectation').find(({ met }) => !met);
   const list = (rows: readonly string[]) => rows.join('; ') || nothing;
+  if (!shortest && unmet?.subject === 'response') return wrongResponse(list(unmet.expected), list(unmet.found));
   return shortest ?? (unmet ? lacksWork(unmet.subject, list(unmet.expected), list(unmet.found)) : null);
 }
 

@@ -58,6 +58,7 @@ export const challengeFeedback = {
     effect: {
       offset: (line: number) => `line ${line} committed the offset`,
       send: (line: number, event: string) => `line ${line} sent ${event}`,
+      response: (line: number, status: number) => `line ${line} responded with ${status}`,
       commit: (line: number, tables: string) => `line ${line} committed a change to ${tables}`,
     },
     race: {

@@ -67,6 +67,8 @@ export const challenge = {
     empty: (tables: string) => `Empty: ${tables}`,
     lacksWork: (subject: string, expected: string, found: string) =>
       `The work is not done. ${subject} should have ${expected}, but has ${found}.`,
+    wrongResponse: (expected: string, found: string) =>
+      `The client should get ${expected}, but gets ${found === 'none' ? 'no response' : found}.`,
     nothing: 'nothing',
   },
 

@@ -52,6 +52,7 @@ export const challengeFeedback: FeedbackWording = {
     effect: {
       offset: (line) => `строка ${line} закоммитила offset`,
       send: (line, event) => `строка ${line} отправила событие ${event}`,
+      response: (line, status) => `строка ${line} ответила клиенту ${status}`,
       commit: (line, tables) => `строка ${line} закоммитила изменения в ${tables}`,
     },
     race: {

@@ -65,6 +65,8 @@ export const challenge: ChallengeWording = {
     again: (name) => `${name} бесконечно ретраит, и результат не меняется.`,
     empty: (tables) => `Пусто: ${tables}`,
     lacksWork: (subject, expected, found) => `Работа не сделана. ${subject}: должно быть ${expected}, а там ${found}.`,
+    wrongResponse: (expected, found) =>
+      `Клиент должен получить ${expected}, а ${found === 'none' ? 'ответа нет' : `получает ${found}`}.`,
     nothing: 'пусто',
   },
 

@@ -1,16 +1,14 @@
 // Invalid SQL is an error in the scenario, even if a program handles the error like any other.
 
+import { findInstanceSpec } from '../../../common/model/instance-name.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { textOffset } from '../../../common/model/sql.js';
 import { type CodeRole, findStatement, parseCode } from '../../programs/written/code.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { findInstanceSpec } from '../../scenario/setup.js';
+import { invalidStatementCodes, listDeclaredErrors } from '../../scenario/declared-errors.js';
+import type { Scenario, Step } from '../../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import { ScenarioFailed } from '../scenario-failed.js';
 import type { World } from '../world/world.js';
-
-/** These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. */
-export const invalidStatementCodes = /^(?:42|0A|3F)/;
 
 export interface InvalidStatement {
   readonly operation: OperationDone;
@@ -32,23 +30,21 @@ export class InvalidSqlFound extends ScenarioFailed {
 }
 
 /** Returns the statements that PostgreSQL rejected as invalid, unless a fault or the scenario accounts for that. */
-export function findInvalidSql(events: readonly TraceEvent[], world: World): InvalidStatement[] {
+export function findInvalidSql(
+  events: readonly TraceEvent[],
+  world: World,
+  steps: readonly Step[],
+): InvalidStatement[] {
   return events.flatMap((operation) => {
     if (operation.kind !== 'operation' || !operation.error || !isSqlOperation(operation.name)) return [];
     const { code } = operation.error;
     if (!invalidStatementCodes.test(code) || operation.fault?.kind === 'error') return [];
     const spec = world.processes.get(operation.actor)?.spec;
-    if (spec?.externalHandler || isDeclared(operation, code, world) || lacksKnownField(operation, world)) return [];
+    const declared = [...(spec?.expectedErrors ?? []), ...listDeclaredErrors(operation.actor, steps)];
+    if (spec?.externalHandler || declared.includes(code) || lacksKnownField(operation, world)) return [];
     const message = world.recorder.serverMessages.get(operation.id) ?? code;
     return { operation, code, message };
   });
-}
-
-function isDeclared({ actor }: OperationDone, code: string, world: World): boolean {
-  if (world.processes.get(actor)?.spec.expectedErrors.includes(code)) return true;
-  return world.options.branch.steps.some(
-    (step) => 'actor' in step && step.actor === actor && step.expect?.error?.value.includes(code),
-  );
 }
 
 /**

@@ -98,10 +98,18 @@ export async function shrink(
   return found;
 }
 
-/** Whether a paused write commits only in the drain, where a reader would overlook it. */
-function commitsInDrain({ trace }: Run): boolean {
-  const commit = trace.findLastIndex((event) => event.kind === 'operation' && event.name === IMPLICIT_COMMIT);
-  return trace.slice(0, commit + 1).some(({ kind }) => kind === 'drain-began');
+/**
+ * Whether the drain does work that belongs in a step. A reader would overlook a paused write that commits there. And if
+ * `drained` is not exercised, the generated scenario omits it, and has no drain.
+ */
+function commitsInDrain({ trace, invariants }: Run): boolean {
+  const start = trace.findIndex(({ kind }) => kind === 'drain-began');
+  const inDrain = start < 0 ? [] : trace.slice(start);
+  const isOmitted = invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'not-exercised');
+  return inDrain.some(
+    (event) =>
+      (event.kind === 'operation' && event.name === IMPLICIT_COMMIT) || (isOmitted && event.kind === 'rows-committed'),
+  );
 }
 
 /**

@@ -76,6 +76,7 @@ export class FreeRun {
   readonly participants: readonly ParticipantSessions[];
   readonly #brokerScope: FingerprintScope;
   readonly #executor: StepExecutor;
+  readonly #writtenSteps: readonly Step[];
   readonly #loops = new Map<string, ProcessLoop>();
   readonly #actors = new Map<string, ActorLoop>();
   readonly #replies = new RepliesSeen();
@@ -90,6 +91,7 @@ export class FreeRun {
   ) {
     this.clock = new ClockLoop(world, time.matters ? script.advances : [], time);
     this.#brokerScope = computeBrokerScope(script, time);
+    this.#writtenSteps = script.written;
     this.#executor = new StepExecutor(world, expectations);
     for (const [name, plan] of plans) {
       const actor = world.participant(name);
@@ -212,7 +214,7 @@ export class FreeRun {
     }
     const events = world.recorder.events.slice(from);
     // Code that fails on every attempt changes nothing, so it could pass the search.
-    const [invalid] = findInvalidSql(events, world);
+    const [invalid] = findInvalidSql(events, world, this.#writtenSteps);
     if (invalid) throw new InvalidSqlFound(invalid, world.options.scenario);
     for (const event of events) {
       this.#replies.record(event);

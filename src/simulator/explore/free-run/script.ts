@@ -30,6 +30,8 @@ export interface Script {
   readonly advances: readonly ClockAdvance[];
   /** Steps that belong to no participant, such as `broker`. A free run does not take them. */
   readonly omitted: readonly Step[];
+  /** The branch's steps as written. */
+  readonly written: readonly Step[];
 }
 
 const lifeCycleSteps = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'] as const;
@@ -56,7 +58,7 @@ export function buildScript({ actors }: Scenario, { steps }: BranchSpec): Script
       requests.set(step.actor, [...(requests.get(step.actor) ?? []), step.request]);
     } else if (!redundantSteps.some((action) => action === step.action)) omitted.push(step);
   }
-  return { steps: scripts, requests, advances, omitted };
+  return { steps: scripts, requests, advances, omitted, written: steps };
 }
 
 /** Maps each actor that joins a group to whether any of its fetches stores the records with `as`. */

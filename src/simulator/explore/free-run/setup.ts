@@ -5,7 +5,7 @@ import { ExpectationChecker } from '../../engine/expectations/expectation-checke
 import { processVariant } from '../../engine/participants/variant.js';
 import { Recorder } from '../../engine/recorder.js';
 import { World } from '../../engine/world/world.js';
-import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
+import { type BaseScenario, generateScenarioYaml, nameExtraInstances } from '../../scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { branchInVariant } from '../../scenario/variants.js';
@@ -46,9 +46,14 @@ export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[
 export function prepareSetup(base: BaseScenario): RunSetup {
   const original = buildScript(base.scenario, selectedBranch(base));
   const scripted = [...original.steps.values()].flat().toSorted((one, other) => one.index - other.index);
-  const requestSteps = [...original.requests].flatMap(([run, requests]) =>
-    requests.map((request) => ({ run, request })),
-  );
+  const requestSteps = [...original.requests].flatMap(([name, requests]) => {
+    const spec = present(
+      base.scenario.processes.find((process) => process.name === name),
+      `process ${name}`,
+    );
+    const instances = [name, ...nameExtraInstances(spec, base)];
+    return requests.map((request, at) => ({ run: instances[at % instances.length] ?? name, request }));
+  });
   const steps = [...scripted.map(({ index }) => ({ step: index })), ...requestSteps];
   const { id } = base.scenario;
   const title = { en: id, ru: id };

@@ -10,6 +10,8 @@ export interface FaultBound {
   /** The maximum number of faults per schedule, including crashes. */
   readonly maxFaults: number;
   readonly crashes: number;
+  /** Processes that move only when no other participant can. */
+  readonly runsLast?: readonly string[];
 }
 
 export interface FaultsUsed {

@@ -1,3 +1,4 @@
+import { isInstanceOf } from '../../../common/model/instance-name.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import type { Move, MoveAction, StepFaultPoint } from '../free-run/move.js';
 import { hasNothingToFetch } from '../free-run/positions.js';
@@ -36,12 +37,19 @@ export class EnabledMoves {
       );
     });
     for (const actor of new Set(shared.senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));
-    if (moves.some(({ action }) => action !== 'advance')) return moves;
+    if (moves.some(({ action }) => action !== 'advance')) return this.#withoutLastMovers(moves);
     for (const [index, { state }] of locals.entries()) {
       if (state.atRest) moves.push(...this.#movesWithFaults(participants[index]?.name ?? '', state.atRest, faultsUsed));
     }
     // Without another move, the schedule ends anyway.
     return moves.every(({ action }) => action === 'end') ? [] : moves;
+  }
+
+  #withoutLastMovers(moves: Move[]): Move[] {
+    const { runsLast = [] } = this.bound;
+    if (runsLast.length === 0) return moves;
+    const earlier = moves.filter(({ actor }) => !runsLast.some((process) => isInstanceOf(actor, process)));
+    return earlier.some(({ action }) => action !== 'advance') ? earlier : moves;
   }
 
   /** Memoizes {@link withFaults}, so that the many states share their move objects. */

@@ -1,3 +1,4 @@
+import { isInstanceOf } from '../../../common/model/instance-name.js';
 import { recordName } from '../../../common/model/record.js';
 import { receivedResponse } from '../../trace/step-facts.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -34,7 +35,7 @@ export function changesFacts(event: CheckedEvent): boolean {
 
 /** Returns the fact of the request, as JSON, if this event tells its client that it succeeded. */
 export function acknowledgedFact({ requests }: FactSpec, event: CheckedEvent): string | null {
-  if (event.kind !== 'operation' || event.actor !== requests?.endpoint) return null;
+  if (event.kind !== 'operation' || !requests || !isInstanceOf(event.actor, requests.endpoint)) return null;
   const response = receivedResponse(event);
   if (!response || response.status >= 300) return null;
   return JSON.stringify(Object.fromEntries(requests.fields.map((name) => [name, response.request[name]])));

@@ -5,7 +5,7 @@ const forms: Readonly<Record<string, string>> = {
   for: '"for each row"',
   on: '"on duplicate", "on bad data", "on any error"',
   commit: '"COMMIT", "commit offset"',
-  send: '"send", "send to TOPIC"',
+  send: '"send", "send to TOPIC", "send to TOPIC key :name"',
   respond: '"respond", "respond 201" (200-599)',
 };
 

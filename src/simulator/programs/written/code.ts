@@ -21,8 +21,8 @@ export type Instruction = { readonly line: number } & (
     }
   | { readonly kind: 'begin'; readonly modes: string | null }
   | { readonly kind: 'commit' | 'rollback' | 'commit-offset' }
-  /** `topic` is null for the process's own topic. */
-  | { readonly kind: 'send'; readonly topic: string | null }
+  /** `topic` is null for the process's own topic. `key` names the value that becomes the record's key. */
+  | { readonly kind: 'send'; readonly topic: string | null; readonly key: string | null }
   | { readonly kind: 'respond'; readonly status: number }
   | { readonly kind: 'if'; readonly withRow: Instruction[]; readonly without: Instruction[] }
   | { readonly kind: 'each'; readonly body: Instruction[] }
@@ -111,8 +111,8 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
     if (role !== 'handler') throw problem(codeTexts.noOffset);
     return { line, kind: 'commit-offset' };
   }
-  const send = /^send(?:\s+to\s+([\w.-]+))?$/i.exec(text);
-  if (send) return { line, kind: 'send', topic: send[1] ?? null };
+  const send = /^send(?:\s+to\s+([\w.-]+))?(?:\s+key\s+:(\w+))?$/i.exec(text);
+  if (send) return { line, kind: 'send', topic: send[1] ?? null, key: send[2]?.toLowerCase() ?? null };
   const respond = /^respond(?: ([2-5]\d\d))?$/.exec(words);
   if (respond) {
     if (role !== 'endpoint') throw problem(codeTexts.noClient);

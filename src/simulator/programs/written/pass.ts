@@ -10,6 +10,8 @@ import type { Code, ErrorKind, Instruction } from './code.js';
 /** The values of the `:name` placeholders. */
 export type Fields = Readonly<Record<string, SqlValue>>;
 
+const nullValueNotAllowed = '22004';
+
 const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
   duplicate: (code) => code === '23505',
   'bad data': (code) => /^(?:22|23502|23514)/.test(code),
@@ -34,6 +36,8 @@ export class CodeExecution {
   /** Called before each instruction, including an `if` or a loop. */
   onInstruction: ((instruction: Instruction) => void) | undefined;
   #inTransaction = false;
+  /** Whether the latest statement has a placeholder without a value. */
+  #hasMissingValue = false;
   #last: SqlResult | null = null;
   /** The columns of the most recently returned rows. They shadow fields with the same name. */
   #columns: Fields = {};
@@ -49,7 +53,7 @@ export class CodeExecution {
    */
   async run(code: Code): Promise<SqlError | KafkaError | null> {
     let error = await this.#attempt(code.main);
-    const section = error && findErrorSection(error.code, code);
+    const section = error && findErrorSection(this.#lacksValue(error) ? nullValueNotAllowed : error.code, code);
     if (section) {
       const [first] = this.#resolveConditions(section.body);
       if (first?.kind !== 'sql' || first.savepoint !== 'rollback-to') await this.#abandonTransaction();
@@ -57,6 +61,11 @@ export class CodeExecution {
     }
     await this.#abandonTransaction();
     return error;
+  }
+
+  /** A `:name` without a value reaches PostgreSQL as a syntax error, but its cause is the input. */
+  #lacksValue({ code }: SqlError | KafkaError): boolean {
+    return code === '42601' && this.#hasMissingValue;
   }
 
   #attempt(body: readonly Instruction[]): Promise<SqlError | KafkaError | null> {
@@ -90,7 +99,7 @@ export class CodeExecution {
         for (const loopRow of toNamedRows(this.#last)) if (await this.#runBlock(instruction.body, loopRow)) return true;
       } else if (instruction.kind === 'sql') await this.#query(instruction, row);
       else if (instruction.kind === 'begin') await this.#begin(instruction.modes);
-      else if (instruction.kind === 'send') await this.#send(instruction.topic, row);
+      else if (instruction.kind === 'send') await this.#send(instruction, row);
       else if (instruction.kind === 'respond') await this.#respond(instruction.status);
       else if (instruction.kind === 'commit-offset') await this.trigger.commitOffset?.(instruction === last);
       else await this.#end(instruction.kind);
@@ -119,14 +128,23 @@ export class CodeExecution {
     await this.ports.sql[how]();
   }
 
+  #knownValues(row: Fields | null): Fields {
+    return { ...this.trigger.fields, ...this.#columns, ...row };
+  }
+
   /** Runs a statement. A placeholder without a value is left in the text, so that PostgreSQL rejects it. */
   async #query({ text, tokens, savepoint }: Instruction & { readonly kind: 'sql' }, row: Fields | null): Promise<void> {
-    const known = { ...this.trigger.fields, ...this.#columns, ...row };
+    const known = this.#knownValues(row);
     const values: SqlValue[] = [];
+    this.#hasMissingValue = false;
     let [sent, from] = ['', 0];
     for (const [at, colon] of tokens.entries()) {
       const name = tokens[at + 1];
-      if (colon.text !== ':' || name?.start !== colon.end || !Object.hasOwn(known, name.value)) continue;
+      if (colon.text !== ':' || name?.start !== colon.end) continue;
+      if (!Object.hasOwn(known, name.value)) {
+        this.#hasMissingValue = true;
+        continue;
+      }
       sent += `${text.slice(from, colon.start)}$${values.push(known[name.value] ?? null)}`;
       // PostgreSQL cannot infer the type of a value that is only tested for NULL.
       if (/^\s+is\s+(?:not\s+)?null\b/i.test(text.slice(name.end))) sent += '::text';
@@ -144,12 +162,13 @@ export class CodeExecution {
    * Sends the current loop row. Outside a loop, it forwards the record unchanged, or sends the request, or else the
    * most recently returned row.
    */
-  async #send(topic: string | null, row: Fields | null): Promise<void> {
+  async #send({ topic, key: keyName }: Instruction & { readonly kind: 'send' }, row: Fields | null): Promise<void> {
     const { fields: own, record: consumed } = this.trigger;
     const producer = this.ports.producerTo(topic);
     const fields = row ?? (Object.keys(own).length > 0 ? own : this.#columns);
     const { key, value, headers } = (!row && consumed) || { key: null, value: toJson(fields), headers: [] };
-    const record: NewRecord = { topic: producer.topic, partition: null, key, value, headers };
+    const chosenKey = keyName === null ? key : (this.#knownValues(row)[keyName] ?? null);
+    const record: NewRecord = { topic: producer.topic, partition: null, key: chosenKey, value, headers };
     const id = row || !consumed ? fields.event_id : null;
     await producer.send(typeof id === 'string' ? withEventId(record, producer.eventId, id) : record);
     this.sentTo.add(producer.topic);

@@ -6,6 +6,7 @@ import { parseYaml } from '../../../common/yaml/syntax.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { programOf } from '../../programs/registry.js';
 import { resolveVariant, retainedOptions, switchVariant } from '../../programs/resolve-variant.js';
+import { invalidStatementCodes, listDeclaredErrors } from '../declared-errors.js';
 import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
@@ -35,8 +36,8 @@ export interface BaseScenario {
   readonly guestGroup?: string | undefined;
   /** The minimum number of processes that read the same topic or outbox. Extra instances are added to reach it. */
   readonly processes: number;
-  /** If given, only these processes get extra instances. */
-  readonly scaled?: readonly string[] | undefined;
+  /** The number of instances of some processes, in place of `processes`. This can also name an endpoint. */
+  readonly instances?: ReadonlyMap<string, number> | undefined;
 }
 
 /** The parts of a generated scenario that do not come from the setup. */
@@ -171,10 +172,12 @@ function overrideGroups(groups: YAMLMap, changes: YAMLMap): void {
 
 function setProcesses(
   processes: YAMLMap,
-  { scenario, variant, useCorrectVariants = false, asWritten = false, processes: count, scaled }: BaseScenario,
+  base: BaseScenario,
   without: readonly string[],
   document: Document<Node>,
 ): void {
+  const { scenario, variant, useCorrectVariants = false, asWritten = false } = base;
+  const steps = scenario.branches.find(({ name }) => name === base.branch)?.steps ?? [];
   for (const spec of scenario.processes) {
     const node = processes.get(spec.name);
     if (!isMap(node)) continue;
@@ -185,28 +188,27 @@ function setProcesses(
     const wanted = useCorrectVariants && !current.variant.correct ? program.defaultVariant : variant;
     writeVariant(node, spec, wanted, document);
     if (!asWritten) removeWaits(node, spec, wanted);
+    // The new steps lose the author's `expect`.
+    const declared = listDeclaredErrors(spec.name, steps).filter((code) => invalidStatementCodes.test(code));
+    if (declared.length > 0) node.set('expected-errors', document.createNode([...spec.expectedErrors, ...declared]));
   }
   const items = processes.items as Pair<Node, Node>[];
   processes.items = items.flatMap((pair) => {
     const spec = scenario.processes.find(({ name }) => isScalar(pair.key) && pair.key.value === name);
-    const copies =
-      spec && (scaled?.includes(spec.name) ?? true)
-        ? nameExtraInstances(spec, scenario.processes, count).filter((name) => !without.includes(name))
-        : [];
+    const copies = spec ? nameExtraInstances(spec, base).filter((name) => !without.includes(name)) : [];
     return [pair, ...copies.map((name) => document.createPair(name, (pair.value as Node).clone()))];
   }) as typeof processes.items;
 }
 
-/**
- * Names the extra instances needed for `count` processes to share the work of `spec`. Only the first such process is
- * cloned.
- */
-function nameExtraInstances(spec: ProcessSpec, all: readonly ProcessSpec[], count: number): string[] {
+/** Names the extra instances that share the work of `spec`. Only the first process with that work is cloned. */
+export function nameExtraInstances(spec: ProcessSpec, { scenario, processes, instances }: BaseScenario): string[] {
+  const all = scenario.processes;
+  // A service handles only the requests addressed to it, so by default an extra instance would stay idle.
+  const count = instances?.get(spec.name) ?? (programOf(spec).request ? 1 : processes);
   const workKeyOf = ({ program, database, consumer, topic }: ProcessSpec) =>
     [program, database, consumer?.group, topic].join('\0');
   const peers = all.filter((each) => workKeyOf(each) === workKeyOf(spec));
-  // A service handles only the requests addressed to it, so an extra instance would stay idle.
-  if (peers[0] !== spec || programOf(spec).request) return [];
+  if (peers[0] !== spec) return [];
   const names: string[] = [];
   for (let number = 2; peers.length + names.length < count; number++) {
     const name = `${spec.name}-${number}`;

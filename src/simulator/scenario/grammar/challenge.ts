@@ -55,6 +55,14 @@ const lossMessages = mapping({
   stuck: key('A consumer or a relay never gets past an event.', localText),
 });
 
+const search = mapping({
+  instances: key(
+    'The number of instances of the listed processes: {billing: 2}. The instances of an endpoint get its requests in turn.',
+    entries(text, integer(1, 3)),
+  ),
+  'max-faults': key('The maximum number of faults in one test run of this branch.', integer(0, 3)),
+});
+
 export const challenge = mapping({
   goal: requiredKey('What the student must achieve, in a sentence or two.', localText),
   break: key(
@@ -73,9 +81,13 @@ export const challenge = mapping({
       integer(1, 3),
     ),
   ),
-  concurrent: key(
-    'Limits "instances" to some branches and processes, to keep the search small: {race: [billing]}.',
-    entries(text, oneOrMore(text)),
+  searches: key(
+    'Other limits for some branches, by name. Use them to test each race separately, which keeps the searches small.',
+    entries(text, search),
+  ),
+  'runs-last': key(
+    'Processes that the search runs only while all others are idle. This shortens it, and loses nothing for a consumer that shares only a topic with the others.',
+    oneOrMore(text),
   ),
   scripted: key(
     "Branches that run the student's code only once, as written, without a search. Use them for long inputs.",

@@ -2,9 +2,8 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import { FAULT_KINDS, type FaultKind, isDelay } from '../../../common/model/fault.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
-import type { Reader } from '../../../common/yaml/reader.js';
-import { programOf } from '../../programs/registry.js';
-import { type Challenge, type ChallengePart, type FixChallenge, LOSS_KINDS, type LossMessage } from '../challenge.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { type BranchSearch, type Challenge, type ChallengePart, LOSS_KINDS, type LossMessage } from '../challenge.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import { readCode } from './code.js';
@@ -35,13 +34,9 @@ const why = {
     en: `"scripted" accepts only the branches after the first one: ${known || '-'}`,
     ru: `в "scripted" можно указать только ветки после первой: ${known || '-'}`,
   }),
-  needsInstances: {
-    en: '"concurrent" needs "instances" of 2 or more',
-    ru: 'для "concurrent" нужен "instances" не меньше 2',
-  },
   notSearched: (known: string) => ({
-    en: `"concurrent" accepts only the branches that are not "scripted": ${known || '-'}`,
-    ru: `в "concurrent" можно указать только ветки не из "scripted": ${known || '-'}`,
+    en: `"searches" accepts only the branches that are not "scripted": ${known || '-'}`,
+    ru: `в "searches" можно указать только ветки не из "scripted": ${known || '-'}`,
   }),
   noPart: (name: string, known: string) => ({
     en: `"${name}" has no code or schema that a student could edit; editable: ${known || '-'}`,
@@ -79,7 +74,8 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       kind: 'mend',
       maxFaults: parsed['max-faults']?.value ?? 1,
       copies: parsed.instances?.value ?? 1,
-      concurrent: linkConcurrent(parsed, scenario, reader),
+      runsLast: (parsed['runs-last'] ?? []).map((name) => linkProcessName(name, scenario, reader)),
+      searches: linkSearches(parsed, scenario, reader),
       scripted: linkScripted(parsed, scenario, reader),
       losses: linkLosses(parsed, scenario, reader),
     };
@@ -103,19 +99,24 @@ function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, rea
   });
 }
 
-function linkConcurrent(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): FixChallenge['concurrent'] {
-  const { concurrent, instances, scripted = [] } = parsed;
-  if (!concurrent) return null;
+function linkProcessName(name: Located<string>, { processes }: Scenario, reader: Reader): string {
+  const known = processes.map((process) => process.name);
+  if (!known.includes(name.value)) reader.unknownName('process', name, known);
+  return name.value;
+}
+
+function linkSearches(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): BranchSearch[] {
+  const { searches = [], scripted = [] } = parsed;
   const branches = scenario.branches.flatMap(({ name }) => name ?? []);
   const searched = branches.filter((name) => scripted.every(({ value }) => value !== name));
-  const scalable = scenario.processes.filter((process) => !programOf(process).request).map(({ name }) => name);
-  return concurrent.flatMap(({ name: branch, value: processes }) => {
-    if ((instances?.value ?? 1) === 1) reader.report('wrong-challenge', branch.span, { why: why.needsInstances });
+  return searches.map(({ name: branch, value: { instances = [], 'max-faults': maxFaults = parsed['max-faults'] } }) => {
     if (!searched.includes(branch.value))
       reader.report('wrong-challenge', branch.span, { why: why.notSearched(searched.join(', ')) });
-    for (const process of processes)
-      if (!scalable.includes(process.value)) reader.unknownName('process', process, scalable);
-    return processes.map(({ value }) => ({ branch: branch.value, process: value }));
+    return {
+      branch: branch.value,
+      maxFaults: maxFaults?.value ?? 1,
+      instances: instances.map(({ name, value }) => [linkProcessName(name, scenario, reader), value.value]),
+    };
   });
 }
 

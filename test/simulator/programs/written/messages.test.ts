@@ -42,12 +42,14 @@ const original = { key: 'k', value: '{"event_id":"e1","n":"many"}', headers: 1 }
 
 describe('send in a handler', () => {
   test('forwards the record unchanged, or sends the rows of a loop', async () => {
-    const code = 'send; SELECT :event_id AS event_id, 7 AS n; for each row; send; end; commit offset';
+    const code =
+      'send; SELECT :event_id AS event_id, 7 AS n; for each row; send; send to out key :key; end; commit offset';
     const run = await play(server, withHandler(code));
     expect({ sent: listSent(run), outcomes: outcomes(run), verdict: run.verdict }).toEqual({
       sent: [
         { topic: 'out', ...original },
         { topic: 'out', key: null, value: '{"event_id":"e1","n":7}', headers: 0 },
+        { topic: 'out', key: 'k', value: '{"event_id":"e1","n":7}', headers: 0 },
       ],
       outcomes: ['applied'],
       verdict: 'as-announced',
@@ -65,10 +67,16 @@ describe('send in a handler', () => {
     });
   });
 
+  test('treats a record without a field as bad data', async () => {
+    const code = 'SELECT :amount; commit offset; on bad data; send to Bad.orders-v1; commit offset';
+    const run = await play(server, `${withHandler(code, '')}\nevents: { e2: { topic: in, value: { amount: 1 } } }`);
+    expect([run.verdict, ...outcomes(run)]).toEqual(['as-announced', 'rejected']);
+  });
+
   test.each([
     ['send', 'this process has no "topic" to send to; add that key, or write "send to TOPIC"'],
     ['send to nowhere', 'there is no topic "nowhere"; the topics are: in, out, Bad.orders-v1'],
-    ['send out', 'write only this on the line: "send", "send to TOPIC"'],
+    ['send out', 'write only this on the line: "send", "send to TOPIC", "send to TOPIC key :name"'],
     ['respond 200', 'only an endpoint has a client to respond to'],
   ])('%j is an error at its own line', (line, why) => {
     const text = withHandler(`SELECT 1; ${line}; commit offset`, '');

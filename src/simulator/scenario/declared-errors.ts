@@ -1,0 +1,12 @@
+import type { Step } from './scenario.js';
+
+/**
+ * These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. A cursor or a prepared statement
+ * that already exists depends on the session's state instead.
+ */
+export const invalidStatementCodes = /^(?!42P0[35])(?:42|0A|3F)/;
+
+/** The errors that the steps of a participant name under `expect`. */
+export function listDeclaredErrors(participant: string, steps: readonly Step[]): string[] {
+  return steps.flatMap((step) => ('actor' in step && step.actor === participant && step.expect?.error?.value) || []);
+}
