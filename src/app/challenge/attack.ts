@@ -120,8 +120,8 @@ function planSearches(challenge: FixChallenge, { name }: BranchSpec): SearchLimi
   const { maxFaults = challenge.maxFaults, instances = [] } =
     challenge.searches.find(({ branch }) => branch === name) ?? {};
   if (instances.length > 0) return [{ maxFaults, processes: 1, instances: new Map(instances) }];
-  // Every instance gets every record, so a second one would repair what the first one loses.
-  return Array.from({ length: challenge.copies }, (_, index) => ({ maxFaults, processes: index + 1 }));
+  // Fewer instances are searched too: each one gets every record, so one can repair what another loses.
+  return Array.from({ length: challenge.copies }, (_, index) => ({ maxFaults, processes: challenge.copies - index }));
 }
 
 class Attacker {
