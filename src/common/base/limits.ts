@@ -32,6 +32,8 @@ export const limits = {
   recordsPerFetch: 10_000,
   /** Units of work per step, for a process that runs until idle. */
   unitsPerStep: 1_000_000,
+  /** Lines that the loops of written code run in one unit of work. No limit of PostgreSQL would stop nested loops. */
+  loopLines: 30_000,
   /** A process that runs until idle gives up after this many unknown outcomes in a row for one record. */
   attemptsPerRecord: 10,
   /** Virtual time that consumer groups get at the end of a run to finish rebalancing. */
@@ -95,6 +97,8 @@ export const limits = {
     rowsPerAnswer: 10_000,
     answerBytes: 16 * 1024 * 1024,
   },
+  /** Real time for each solution when a class is graded. */
+  solutionMilliseconds: 120_000,
   /** Sessions with their own backend in the embedded PostgreSQL. Beyond that, idle sessions take turns. */
   backends: 120,
   /** The PGlite thread is replaced at either limit: every table and every change leaves some garbage in it. */

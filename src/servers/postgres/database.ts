@@ -71,15 +71,15 @@ export class EngineRefusal extends Error {
 
 /**
  * A limit was exceeded. After a time or memory limit, every call fails with the same error until the next reset. After
- * an `answer-` limit only that call fails, although its statement has run.
+ * an `answer-` limit only that call fails, although its statement has run. `loop-lines` comes from a program's code.
  */
 export class LimitExceeded extends Error {
   override readonly name = 'LimitExceeded';
 
   constructor(
-    readonly limit: 'statement-time' | 'scenario-time' | 'memory' | 'answer-rows' | 'answer-bytes',
+    readonly limit: 'statement-time' | 'scenario-time' | 'memory' | 'answer-rows' | 'answer-bytes' | 'loop-lines',
     readonly value: number,
-    readonly unit: 'ms' | 'bytes' | 'rows',
+    readonly unit: 'ms' | 'bytes' | 'rows' | 'lines',
   ) {
     super(`${limit}: more than ${value} ${unit}`);
   }
@@ -243,6 +243,8 @@ export interface DatabaseServer {
   save(): Promise<SavedState>;
   /** Rolls back every open transaction, clears all session state, and restores a state from {@link save}. */
   restore(state: SavedState): Promise<void>;
+  /** Stops even a running statement. Every call then fails with `reason` until the next reset. Embedded engine only. */
+  abort?(reason: LimitExceeded): void;
   /** Closes every session and drops every database. */
   reset(): Promise<void>;
   close(): Promise<void>;

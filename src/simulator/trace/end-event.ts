@@ -21,6 +21,7 @@ export type StopReason =
   | 'memory'
   | 'answer-rows'
   | 'answer-bytes'
+  | 'loop-lines'
   | 'broken'
   /** An external handler failed; the preceding `program-failed` event says how. */
   | 'program'

@@ -165,10 +165,11 @@ async function replay(
   });
   execution.onInstruction = (block) => {
     instruction = block;
+    if (block.kind !== 'if' && block.kind !== 'each') return;
     const tested = lines.findLast(
       (line) => line.instruction.kind === 'sql' && !line.instruction.savepoint && line.operation.client === 'ok',
     );
-    if (tested && (block.kind === 'if' || block.kind === 'each')) decisions.push({ block, tested });
+    if (tested) decisions.push({ block, tested });
   };
   await execution.run(code).catch((error: unknown) => (error instanceof EndOfRecording ? null : Promise.reject(error)));
   return { lines, decisions };

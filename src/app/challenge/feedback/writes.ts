@@ -42,6 +42,7 @@ export function writesTo(instruction: Instruction, table: string, kind: RowChang
 export function listWrites(passes: readonly Pass[]): Write[] {
   const writes = passes.flatMap((pass) =>
     pass.lines.flatMap((commit, at) => {
+      if (commit.changes.length === 0) return [];
       const before = pass.lines.slice(0, at);
       const begin = before.findLastIndex(({ instruction }) => instruction.kind === 'begin');
       const statements = commit.instruction.kind === 'commit' ? before.slice(begin + 1).filter(isApplied) : [commit];

@@ -21,5 +21,5 @@ const flags: Readonly<Partial<Record<StopReason, string>>> = {
 
 function formatLimit(why: StopReason, limit: number): string {
   if (why === 'statement-time' || why === 'scenario-time') return formatDuration(limit);
-  return why === 'answer-rows' ? String(limit) : `${Math.round(limit / 1024 / 1024)} MiB`;
+  return why === 'answer-rows' || why === 'loop-lines' ? String(limit) : `${Math.round(limit / 1024 / 1024)} MiB`;
 }

@@ -11,6 +11,7 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   memory: (limit) => `the program took more than ${limit} of memory`,
   'answer-rows': (limit) => `a statement answered more than ${limit} rows`,
   'answer-bytes': (limit) => `a statement answered more than ${limit}; ask for less`,
+  'loop-lines': (limit) => `the loops in the code ran more than ${limit} lines`,
   broken: () => 'PostgreSQL has stopped answering: a statement has ended its session or broken the engine',
   program: () => 'the program cannot continue',
   'server-gone': () => 'the connection to the server was lost',

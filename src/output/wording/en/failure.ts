@@ -9,6 +9,7 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
   memory: (limit) => `inbox-sim used more than ${limit} of memory`,
   'answer-rows': (limit) => `a statement returned more than ${limit} rows`,
   'answer-bytes': (limit) => `a statement returned more than ${limit}; select less data`,
+  'loop-lines': (limit) => `the loops in the code ran more than ${limit} lines`,
   broken: () => 'PostgreSQL stopped responding: a statement ended its session or crashed the engine',
   program: () => 'the program cannot continue',
   'server-gone': () => 'the connection to the server was lost',

@@ -75,7 +75,7 @@ export class PgliteServer implements DatabaseServer {
     this.#file = worker ?? new URL('./worker.js', import.meta.url);
     this.#startOptions = { useArchive, limits };
     this.#onFailure = onFailure;
-    this.#watchdog = host ? new Watchdog(host, limits, (error) => this.#abort(error)) : null;
+    this.#watchdog = host ? new Watchdog(host, limits, (error) => this.abort(error)) : null;
     this.#worker = this.#startWorker();
     this.#started = this.#waitForStart();
   }
@@ -247,11 +247,11 @@ export class PgliteServer implements DatabaseServer {
     }
     const error = deserializeError(reply.failure);
     pending?.reject(error);
-    if (error instanceof EngineBroken) this.#abort(error);
+    if (error instanceof EngineBroken) this.abort(error);
   }
 
   /** Rejects the pending requests and terminates the thread, even in the middle of a statement. */
-  #abort(error: Error): void {
+  abort(error: Error): void {
     this.#end(error);
     void this.#worker.terminate();
   }

@@ -1,9 +1,11 @@
 // Runs code once, for a record, a request or a poll.
 
+import { limits } from '../../../common/base/limits.js';
 import { withEventId } from '../../../common/model/event-id.js';
 import type { NewRecord } from '../../../common/model/record.js';
 import { toJson } from '../../../common/model/response.js';
 import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
+import { LimitExceeded } from '../../../servers/postgres/database.js';
 import { type ConsumedRecord, KafkaError, type Ports, SqlError } from '../ports.js';
 import type { Code, ErrorKind, Instruction } from './code.js';
 
@@ -38,6 +40,7 @@ export class CodeExecution {
   #inTransaction = false;
   /** Whether the latest statement has a placeholder without a value. */
   #hasMissingValue = false;
+  #loopLines = 0;
   #last: SqlResult | null = null;
   /** The columns of the most recently returned rows. They shadow fields with the same name. */
   #columns: Fields = {};
@@ -90,6 +93,8 @@ export class CodeExecution {
 
   /** Returns true if the code ends with this block, because the block has responded. */
   async #runBlock(body: readonly Instruction[], row: Fields | null, last?: Instruction): Promise<boolean> {
+    if (row) this.#loopLines += Math.max(1, body.length);
+    if (this.#loopLines > limits.loopLines) throw new LimitExceeded('loop-lines', limits.loopLines, 'lines');
     for (const instruction of body) {
       this.onInstruction?.(instruction);
       if (instruction.kind === 'if') {
