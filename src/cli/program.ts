@@ -21,7 +21,7 @@ import type { MenuFlags } from './commands/menu.js';
 import { defineOpen, defineSite, type OpenFlags } from './commands/pages/page-flags.js';
 import type { PlayFlags } from './commands/play/play.js';
 import { definePlay } from './commands/play/play-flags.js';
-import { RUN_FORMATS, type RunFlags, solutionConflicts } from './commands/run/run-flags.js';
+import { RUN_FORMATS, type RunFlags, solutionConflicts, splitOperands } from './commands/run/run-flags.js';
 import { defineServe, type ServeFlags } from './commands/serve/serve-flags.js';
 import type { ShowFlags } from './commands/show.js';
 import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
@@ -30,7 +30,7 @@ import { programOption, programTimeoutOption } from './external-handler/program-
 import type { ForceFlag } from './files/named-output.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
-import { addEngineOptions, forceOption, languageOption, postgresOption } from './shared-options.js';
+import { addEngineOptions, forceOption, languageOption, postgresOption, separatorOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { resolveLanguage } from './terminal/terminal.js';
 import { version } from './version.js';
@@ -120,9 +120,9 @@ function addLearningCommands(program: Command, setExitCode: (code: number) => vo
 function addRun(program: Command, setExitCode: (code: number) => void): void {
   const { help } = cliMessages();
   const variants: string[] = [];
+  const run = program.command('run');
   addEngineOptions(
-    program
-      .command('run')
+    run
       .description(help.run.about)
       .argument('<scenario>', help.shared.scenario)
       .option('--variant <name>', help.run.variant)
@@ -141,7 +141,11 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .addOption(new Option('--replay <token>', help.run.replay).conflicts('variant'))
       .addOption(new Option('--step', help.run.step).conflicts(['predict', 'replay', 'out', 'format', 'answers']))
       .addOption(new Option('--predict', help.run.predict).conflicts(['format', 'out']))
-      .addOption(new Option('--solution <file>', help.run.solution).conflicts(solutionConflicts))
+      .addOption(new Option('--solution <path>', help.run.solution).conflicts(solutionConflicts))
+      // A variadic option would swallow the scenario in `--solution a.yaml save-boris`.
+      .on('option:solution', () => run.allowExcessArguments())
+      .option('--solution-timeout <duration>', help.run.solutionTimeout, parseTimeout)
+      .addOption(separatorOption())
       .option('--save <file>', help.run.save)
       .option('--plain', help.run.plain)
       .option('--no-progress', courseMessages().help.noProgress)
@@ -152,9 +156,10 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       ),
   )
     .addHelpText('after', exitCodesHelp('run'))
-    .action(async (scenario: string, flags: RunFlags) =>
-      setExitCode(await (await import('./commands/run/run.js')).run(scenario, { ...flags, variants })),
-    );
+    .action(async (_: string, flags: RunFlags) => {
+      const { scenario, moreSolutions } = splitOperands(run.args, program.args.slice(1));
+      setExitCode(await (await import('./commands/run/run.js')).run(scenario, { ...flags, variants, moreSolutions }));
+    });
 }
 
 function addCompare(program: Command, setExitCode: (code: number) => void): void {
@@ -197,6 +202,7 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
       .option('--variant <name>', help.test.variant)
       .addOption(programOption().conflicts(['update', 'prune', 'variant']))
       .addOption(programTimeoutOption())
+      .option('--full-diff', help.test.fullDiff)
       .option('--bail', help.test.bail)
       .option('--repeat <n>', help.test.repeat, parseRepeat, 1)
       .option('--workers <n>', help.test.workers, parseWorkers, 1)

@@ -1,5 +1,6 @@
 import { type Command, Option } from 'commander';
 import { cliMessages } from '../app/cli-messages.js';
+import { courseMessages } from '../app/course-messages.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 
@@ -18,3 +19,6 @@ export const postgresOption = () => new Option('--postgres <local|url>', cliMess
 export const forceOption = () => new Option('--force', cliMessages().help.shared.force);
 
 export const languageOption = () => new Option('--lang <language>', cliMessages().help.shared.lang).choices(LANGUAGES);
+
+export const separatorOption = () =>
+  new Option('--separator <name>', courseMessages().help.separator).choices(['comma', 'semicolon']);

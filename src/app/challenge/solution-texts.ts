@@ -10,14 +10,46 @@ export const solutionMessages = {
     ru: '--save работает только с --solution; чтобы записать отчёт в файл, укажите --out',
   },
   wrongFormat: (format: string) => ({
-    en: `--solution supports only text and json. To see the failing run as ${format}, save it with --save, and run that file.`,
-    ru: `с --solution доступны только text и json. Чтобы получить ${format}, сохраните прогон через --save и запустите этот файл.`,
+    en: `--solution supports only text, json and csv. To see the failing run as ${format}, save it with --save, and run that file.`,
+    ru: `с --solution доступны только text, json и csv. Чтобы получить ${format}, сохраните прогон через --save и запустите этот файл.`,
   }),
   saved: { en: 'The failing run is saved. To watch it:', ru: 'Прогон с нарушением сохранён. Посмотреть его:' },
-  notFile: {
-    en: 'this is not a regular file; pass one YAML file to --solution',
-    ru: 'это не обычный файл; укажите в --solution один YAML-файл',
+  notFile: { en: 'this is not a regular file', ru: 'это не обычный файл' },
+  needsClass: (option: string) => ({
+    en: `${option} needs --solution`,
+    ru: `${option} работает только с --solution`,
+  }),
+  saveNeedsOneFile: {
+    en: '--save works only with the report of a single solution; to write the table to a file, use --out',
+    ru: '--save работает только с отчётом по одному решению; чтобы записать таблицу в файл, укажите --out',
   },
+  noSolutions: (paths: string) => ({
+    en: `found no solutions (.yaml or .yml files) in ${paths}`,
+    ru: `в ${paths} нет решений: ни одного файла .yaml или .yml`,
+  }),
+  notYaml: { en: 'its name does not end in .yaml or .yml', ru: 'это не файл .yaml или .yml' },
+  grading: (number: number, count: number, path: string) => ({
+    en: `Grading ${number} of ${count}: ${path}`,
+    ru: `Проверяем ${number} из ${count}: ${path}`,
+  }),
+  timedOut: (limit: string) => ({
+    en: `Grading took longer than ${limit}; --solution-timeout allows more.`,
+    ru: `Проверка не уложилась в ${limit}; лимит задаёт --solution-timeout.`,
+  }),
+  results: {
+    en: { won: 'won', lost: 'lost', error: 'error', undecided: 'undecided' },
+    ru: { won: 'верно', lost: 'неверно', error: 'ошибка', undecided: 'нет вердикта' },
+  },
+  columns: {
+    en: ['file', 'result', 'score', 'message', 'details'],
+    ru: ['файл', 'результат', 'балл', 'сообщение', 'подробности'],
+  },
+  atLine: (line: number, message: string) => ({ en: `line ${line}: ${message}`, ru: `строка ${line}: ${message}` }),
+  totals: (count: number, results: string) => ({
+    en: `Solutions: ${count} (${results})`,
+    ru: `Решений: ${count} (${results})`,
+  }),
+  toSeeReport: { en: 'For a full report, grade one file:', ru: 'Подробный отчёт выводится по одному файлу:' },
   wrongShape: (keys: string) => ({
     en: `a solution is a YAML file with only these top-level keys: ${keys}`,
     ru: `решение — это YAML-файл, в котором на верхнем уровне только эти ключи: ${keys}`,

@@ -2,12 +2,14 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 
-/**
- * Expands a path argument into files and folders on Windows, where the shell does not. As in a POSIX shell, a pattern
- * without matches stays as it is.
- */
+/** Expands a path argument on Windows, where the shell does not. */
 export function expandWindowsWildcards(path: string): string[] {
-  if (process.platform !== 'win32' || existsSync(path)) return [path];
+  return process.platform === 'win32' ? expandWildcards(path) : [path];
+}
+
+/** Expands a pattern into files and folders. As in a POSIX shell, a pattern without matches stays as it is. */
+export function expandWildcards(path: string): string[] {
+  if (existsSync(path)) return [path];
   const parts = path.split(/[/\\]/);
   // An existing folder is taken literally, even if it looks like a pattern, as "Program Files (x86)" does.
   const first = parts.findIndex(

@@ -169,6 +169,17 @@ export function wrapDiffLine(line: string, indent: number, columns: number): str
   return lines.map((chunk, index) => ' '.repeat(indent) + (index === 0 ? sign : '  ') + chunk);
 }
 
+/** Cuts `text` to at most `columns`, and marks the cut with an ellipsis. */
+export function truncateToWidth(text: string, columns: number): string {
+  if (widthOf(text) <= columns) return text;
+  let kept = '';
+  for (const grapheme of splitGraphemes(text)) {
+    if (widthOf(kept + grapheme) >= columns) break;
+    kept += grapheme;
+  }
+  return `${kept}…`;
+}
+
 export function padEnd(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - widthOf(text)));
 }

@@ -295,7 +295,7 @@ describe('usage errors', () => {
     [['run', 'duplicate-900', '--fromat', 'json'], "error: unknown option '--fromat'\n(Did you mean --format?)\n"],
     [
       ['run', 'duplicate-900', '--format', 'xml'],
-      "error: option '--format <format>' argument 'xml' is invalid. Allowed choices are text, json, html, svg, mermaid, markdown.\n",
+      "error: option '--format <format>' argument 'xml' is invalid. Allowed choices are text, json, html, svg, mermaid, markdown, csv.\n",
     ],
     [
       ['run', 'duplicate-900', '--lang', 'de'],

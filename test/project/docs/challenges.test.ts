@@ -39,9 +39,9 @@ test(
           / {2}must-win:.*/s,
           (tests) => `  # PRIVATE-MARK\n${tests.replaceAll('commit offset', '$& -- PRIVATE-MARK')}`,
         );
-      writeFiles(cwd, { 'answer.yaml': answer, 'course.yaml': course });
+      writeFiles(cwd, { 'answer.yaml': answer, 'answers/anna.yaml': answer, 'course.yaml': course });
       for (const line of codeBlocks(page, '').flatMap((code) => code.trimEnd().split('\n'))) {
-        const args = line.split(' ').slice(1);
+        const args = line.replaceAll('"', '').split(' ').slice(1);
         const { code, out, err } = await cli(args, { cwd });
         expect([code, /warning(?!s)/.test(out + err)], `${line}\n${out}${err}`).toEqual([
           args.includes('--solution') ? 1 : 0,
@@ -58,7 +58,7 @@ test(
       expect(findFilesWith(['PRIVATE-MARK', 'PUBLIC-MARK', 'Anna never got the points for purchase-1.'], cwd)).toEqual([
         ['bonus.yaml'],
         ['bonus.html', 'bonus.yaml'],
-        ['grade.json'],
+        ['grade.json', 'grades.csv'],
       ]);
     }),
 );

@@ -1,4 +1,4 @@
-import { splitGraphemes, widthOf } from '../../../common/text/layout.js';
+import { truncateToWidth } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { highlight } from '../../../output/report/challenge/highlight.js';
 import { paintSpans } from '../../../output/report/challenge/parts.js';
@@ -65,7 +65,7 @@ export class Screen {
   ): Promise<T> {
     await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu);
     const shown = choices.map(({ value, name, short = name, isCode }) => {
-      const text = this.#truncate(escapeControlChars(name));
+      const text = truncateToWidth(escapeControlChars(name), this.format.columns - menuMargin);
       return {
         value,
         name: isCode ? paintSpans(highlight(text).flat(), this.format) : text,
@@ -85,16 +85,5 @@ export class Screen {
   async edit(question: string, text: string): Promise<string> {
     await this.flush(rowsAroundMenu);
     return this.prompter.edit(question, text);
-  }
-
-  #truncate(text: string): string {
-    const width = this.format.columns - menuMargin;
-    if (widthOf(text) <= width) return text;
-    let kept = '';
-    for (const grapheme of splitGraphemes(text)) {
-      if (widthOf(kept + grapheme) >= width) break;
-      kept += grapheme;
-    }
-    return `${kept}…`;
   }
 }

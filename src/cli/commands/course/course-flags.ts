@@ -2,11 +2,11 @@ import { existsSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
-import type { Separator } from '../../../output/report/results/csv.js';
+import type { Separator } from '../../../common/text/csv.js';
 import { setCustomCourse } from '../../../simulator/course/current-course.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
-import { forceOption, languageOption } from '../../shared-options.js';
+import { forceOption, languageOption, separatorOption } from '../../shared-options.js';
 import { writeStderr } from '../../stderr.js';
 import { detectDiagnosticLayout } from '../../terminal/terminal.js';
 
@@ -82,7 +82,7 @@ export function defineResults(program: Command): Command {
     .addOption(new Option('--save <file>', help.save).conflicts(['out', 'format', 'separator']))
     .option('--name <name>', help.name)
     .addOption(new Option('--format <format>', help.format).choices(['text', 'csv', 'json']))
-    .addOption(new Option('--separator <name>', help.separator).choices(['comma', 'semicolon']))
+    .addOption(separatorOption())
     .option('--out <file>', cliMessages().help.shared.out)
     .addOption(forceOption())
     .addOption(languageOption());

@@ -1,13 +1,12 @@
-import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { cliMessages, fileErrorText } from '../../../app/cli-messages.js';
+import { readFileSync, statSync } from 'node:fs';
+import { fileErrorText } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
-import { UsageError } from '../../../app/errors.js';
 import { decodeText } from '../../../common/base/encoding.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Submission } from '../../../simulator/course/class-results.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
 import { parseResultsFile, type Results } from '../../../simulator/course/results-file.js';
+import { listSubmittedFiles } from '../../files/submitted-files.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
 
 export interface ResultsFolder {
@@ -22,7 +21,7 @@ export interface ResultsFolder {
 export function readResultsFolder(paths: readonly string[], course: string): ResultsFolder {
   const texts = courseMessages().results;
   const [handedIn, inputs, warnings]: [Submission[], string[], string[]] = [[], [], []];
-  for (const file of filesIn(paths.flatMap(expandWindowsWildcards))) {
+  for (const file of listSubmittedFiles(paths.flatMap(expandWindowsWildcards))) {
     const results = readResults(file);
     if (results === null) continue;
     if (typeof results !== 'string') inputs.push(file);
@@ -60,32 +59,4 @@ export function readResults(file: string): Results | string | null {
 /** Falls back to Windows-1251, because an editor on Russian Windows may re-save the file as "ANSI". */
 function decode(bytes: Uint8Array): string {
   return decodeText(bytes) ?? new TextDecoder('windows-1251').decode(bytes);
-}
-
-/**
- * Lists files recursively, sorted and without duplicates. Learning platforms export one folder per student.
- * @throws UsageError
- */
-function filesIn(paths: readonly string[]): string[] {
-  const found = new Map<string, string>();
-  let seen = 0;
-  const add = (path: string, isFolder: boolean, realPath: string) => {
-    if (++seen > courseLimits.resultsFiles)
-      throw new UsageError(courseMessages().results.tooManyFiles(courseLimits.resultsFiles));
-    if (!isFolder) return void found.set(realPath, found.get(realPath) ?? path);
-    const entries = readdirSync(path, { withFileTypes: true }).sort((one, other) => (one.name < other.name ? -1 : 1));
-    for (const entry of entries)
-      if (!entry.name.startsWith('.') && entry.name !== 'node_modules')
-        add(join(path, entry.name), entry.isDirectory(), join(realPath, entry.name));
-  };
-  for (const path of paths) {
-    try {
-      add(path, statSync(path).isDirectory(), realpathSync(path));
-    } catch (error) {
-      if (error instanceof UsageError) throw error;
-      const failed = (error as NodeJS.ErrnoException).path ?? path;
-      throw new UsageError(cliMessages().cannotRead(escapeControlChars(failed), fileErrorText(error)));
-    }
-  }
-  return [...found.values()];
 }

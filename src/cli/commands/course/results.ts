@@ -1,10 +1,9 @@
-import { extname } from 'node:path';
 import { currentLanguage } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
-import { quoteArgument } from '../../../common/text/shell.js';
+import { defaultSeparators } from '../../../common/text/csv.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
 import { renderResultsCsv } from '../../../output/report/results/csv.js';
 import { renderClassTable, renderResultsJson } from '../../../output/report/results/tables.js';
@@ -20,6 +19,7 @@ import { currentCourse } from '../../../simulator/course/current-course.js';
 import { commonWrongAnswers } from '../../../simulator/course/wrong-answers.js';
 import { exitCodes } from '../../exit-codes.js';
 import { openNamedOutput } from '../../files/named-output.js';
+import { resolveTableFormat } from '../../files/table-format.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';
 import { courseInputPaths } from '../../scenario-inputs.js';
@@ -36,9 +36,7 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   if (paths.length === 0) return personalResults(flags);
   if (flags.save !== undefined) throw new UsageError(texts.saveWithFolder);
   const { out } = flags;
-  const format = flags.format ?? /\.(csv|json)$/i.exec(out ?? '')?.[1]?.toLowerCase() ?? 'text';
-  if (out !== undefined) rejectMisleadingExtension(out, format);
-  if (flags.separator && format !== 'csv') throw new UsageError(texts.separatorNeedsCsv);
+  const format = resolveTableFormat(flags);
   const [course, lang] = [currentCourse(), currentLanguage()];
   const { handedIn, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
   const students = scoreClass(
@@ -53,7 +51,7 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
     commonWrongAnswers(course, handedIn, (id) =>
       collectAuthoredQuestions(loadFile(readScenario(id), lang).scenario.branches),
     );
-  const separator = flags.separator ?? (lang === 'ru' ? 'semicolon' : 'comma');
+  const separator = flags.separator ?? defaultSeparators[lang];
   const output =
     out === undefined
       ? standardOutput(process.stdout)
@@ -78,18 +76,6 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   if (out !== undefined) writeStderr(`${texts.written(escapeControlChars(out))}\n`);
   if (out !== undefined && format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
   return exitCodes.success;
-}
-
-/** The file extensions that imply a format: spreadsheets, documents and data. */
-const formatExtensions =
-  /^(?:csv|json|tsv|xl[st][xmb]?|f?od[st]|numbers|gsheet|doc[xm]?|pages|rtf|pdf|html?|md|xml|ya?ml|zip)$/;
-
-function rejectMisleadingExtension(path: string, format: string): void {
-  const ending = extname(path).slice(1).toLowerCase();
-  if (ending === format || !formatExtensions.test(ending)) return;
-  const texts = courseMessages().results;
-  if (ending === 'csv' || ending === 'json') throw new UsageError(texts.otherFormat(escapeControlChars(path), format));
-  throw new UsageError(texts.noSuchFormat(ending, quoteArgument(`${path.slice(0, -ending.length)}csv`)));
 }
 
 function collectWarnings(students: readonly StudentResult[], changed: readonly string[]): string[] {

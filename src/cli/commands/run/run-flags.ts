@@ -1,8 +1,9 @@
 import type { LimitOptions } from '../../../app/limits.js';
+import type { Separator } from '../../../common/text/csv.js';
 import type { TableChoice } from '../../../output/report/formatter.js';
 import type { ProgramFlags } from '../../external-handler/program-options.js';
 
-export const RUN_FORMATS = ['text', 'json', 'html', 'svg', 'mermaid', 'markdown'] as const;
+export const RUN_FORMATS = ['text', 'json', 'html', 'svg', 'mermaid', 'markdown', 'csv'] as const;
 
 /** The options that would change what `--solution` grades, or that its report does not support. */
 export const solutionConflicts = [
@@ -43,8 +44,13 @@ export interface RunFlags extends LimitOptions, ProgramFlags {
   readonly plain?: boolean;
   /** The JSON file to write the quiz answers to. */
   readonly answers?: string;
-  /** The file with a challenge solution to grade. */
+  /** A file, a folder or a pattern with challenge solutions to grade. */
   readonly solution?: string;
+  /** The other paths, if the shell expanded the pattern. */
+  readonly moreSolutions?: readonly string[];
+  /** In milliseconds. */
+  readonly solutionTimeout?: number;
+  readonly separator?: Separator;
   readonly save?: string;
   readonly course?: string;
   /** False with `--no-progress`. */
@@ -56,4 +62,22 @@ export function asksForReport(flags: RunFlags): boolean {
   const { format, tables, variant, branch, sql, payloads, out, postgres, replay, predict, step, program } = flags;
   const others = [variant, branch, sql, payloads, out, postgres, replay, predict, step, program];
   return format !== 'text' || tables !== 'changed' || others.some((flag) => flag !== undefined);
+}
+
+/** Returns a given option that only the grading of a class supports, or null. */
+export function classOptionIn({ format, separator, solutionTimeout }: RunFlags): string | null {
+  if (format === 'csv') return '--format csv';
+  if (separator !== undefined) return '--separator';
+  return solutionTimeout === undefined ? null : '--solution-timeout';
+}
+
+/**
+ * Separates the scenario from the extra paths of a pattern that the shell expanded. The scenario is the first operand,
+ * unless `--solution` comes before all of them.
+ */
+export function splitOperands(operands: readonly string[], args: readonly string[]) {
+  const [first = '', ...rest] = operands;
+  const isLast = args.findIndex((arg) => /^--solution(?:=|$)/.test(arg)) < args.indexOf(first);
+  if (isLast) return { scenario: operands.at(-1) ?? first, moreSolutions: operands.slice(0, -1) };
+  return { scenario: first, moreSolutions: rest };
 }

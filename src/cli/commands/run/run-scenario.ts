@@ -34,7 +34,7 @@ import { openLessonProgress } from '../course/lesson-record.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
-import { asksForReport, type RunFlags } from './run-flags.js';
+import { asksForReport, classOptionIn, type RunFlags } from './run-flags.js';
 import { showStepProgress } from './run-progress.js';
 import { StepBuffer } from './step-buffer.js';
 import type { Stepper } from './stepper.js';
@@ -53,7 +53,7 @@ interface RunContext {
 export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
   const { file, flags, lang } = command;
   const original = await loadAndWarn(file, lang, flags);
-  if (flags.solution !== undefined || flags.save !== undefined)
+  if (flags.solution !== undefined || flags.save !== undefined || classOptionIn(flags) !== null)
     return (await import('./solution/run-solution.js')).runSolution(command, original);
   if (original.scenario.challenge && !asksForReport(flags))
     return (await import('../challenge/challenge.js')).playChallenge(command, original);

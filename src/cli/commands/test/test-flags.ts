@@ -14,6 +14,7 @@ export interface TestFlags extends LimitOptions, ProgramFlags {
   readonly prune?: boolean;
   readonly filter?: RegExp;
   readonly variant?: string;
+  readonly fullDiff?: boolean;
   readonly bail?: boolean;
   readonly repeat: number;
   readonly workers: number;

@@ -110,7 +110,7 @@ async function runEntry(
     const executed = await executeCase(suiteCase, server, options);
     const updateCommand = commandWith('-u', flags);
     const result = toCaseResult(
-      { suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame },
+      { suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame, fullDiff: flags.fullDiff },
       executed,
       wordings[lang],
     );

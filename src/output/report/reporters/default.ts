@@ -7,6 +7,7 @@ import type { Wording } from '../../wording/wordings.js';
 import type { DiagnosticLayout } from '../errors/diagnostics.js';
 import { type Cause, groupByCause } from '../findings/causes.js';
 import type { TextOptions } from '../formatter.js';
+import { isHunkLabel } from '../snapshot-diff/snapshot-diff.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from './reporter.js';
 import type { CaseResult, Finding } from './result.js';
 
@@ -118,6 +119,7 @@ function messageLines(text: string, indent: number, { paint, columns, difference
     ...rest.flatMap((each) => {
       // Never wrap a command, so that the user can copy it.
       if (each.startsWith('$ ')) return [paint.code(' '.repeat(indent) + escapeControlChars(each))];
+      if (isHunkLabel(each)) return wrapHanging(each, indent, differenceColumns).map(paint.heading);
       const [sign = ''] = /^[-+ ](?= )/.exec(each) ?? [];
       const lines = wrapDiffLine(each, indent, sign === '' ? columns : differenceColumns).map((part) => part.trimEnd());
       return sign === '' ? lines : lines.map(paintBySign[sign as keyof typeof paintBySign]);

@@ -7,13 +7,13 @@ import type { SuiteCase } from '../../../simulator/suite/cases.js';
 import type { ExecutedCase } from '../../../simulator/suite/execute-case.js';
 import type { SnapshotResult } from '../../../simulator/suite/snapshot.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
-import { lineDifference } from '../../stored/problems/line-difference.js';
 import type { RunFinding } from '../../stored/problems/run-findings.js';
 import { scenarioLine } from '../../stored/snapshot/snapshot.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
 import type { Wording } from '../../wording/wordings.js';
 import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
 import { comparisonNotes } from '../findings/external-handler.js';
+import { snapshotDiff } from '../snapshot-diff/snapshot-diff.js';
 
 /** The result of one case, or of a file that could not be loaded. */
 export interface CaseResult {
@@ -69,6 +69,8 @@ export interface CaseSource {
   readonly snapshot: string;
   /** The shell command that stores the snapshot. */
   readonly updateCommand: string;
+  /** Whether to print a snapshot diff of any length. */
+  readonly fullDiff?: boolean | undefined;
   /** Renders a source line of the scenario. */
   readonly frame: (line: number) => readonly string[];
 }
@@ -133,7 +135,7 @@ function determineStatus({ runs, snapshot, mismatch }: ExecutedCase): CaseStatus
 }
 
 function snapshotFinding(
-  { suiteCase, snapshot: name, updateCommand }: CaseSource,
+  { suiteCase, snapshot: name, updateCommand, fullDiff }: CaseSource,
   { runs, text, snapshot, mismatch }: ExecutedCase,
   cause: LinkedFinding | undefined,
   wording: Wording,
@@ -154,11 +156,12 @@ function snapshotFinding(
     case 'differs': {
       const [stored, found] = [splitLines(snapshot.stored), splitLines(text)];
       const first = found.findIndex((line, index) => line !== stored[index]);
-      const lines = [differs(name), ...lineDifference(stored, found, wording, limits.report), ...advice];
+      const diff = snapshotDiff(stored, found, wording, fullDiff ? Infinity : limits.report.differences);
+      const lines = [differs(name), ...diff, ...advice];
       const number = first < 0 ? found.length : first + 1;
       const line = scenarioLine(suiteCase, runs, number);
       // After an SQL error, the diff would only bury PostgreSQL's message.
-      const brief = cause?.code === 'postgres' && !canUpdate ? { brief: differsToo(name) } : {};
+      const brief = cause?.code === 'postgres' && !canUpdate && !fullDiff ? { brief: differsToo(name) } : {};
       return {
         code: 'snapshot',
         line,

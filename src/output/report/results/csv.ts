@@ -1,19 +1,11 @@
 import type { Language } from '../../../common/model/text.js';
-import { escapeControlChars } from '../../../common/text/visible.js';
+import { type Cell, renderCsv, type Separator } from '../../../common/text/csv.js';
 import type { StudentResult } from '../../../simulator/course/class-results.js';
 import { type Course, courseLessons } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { countLessons, percent } from './tables.js';
 
-export type Separator = 'comma' | 'semicolon';
-
-/** Null is an empty cell. Numbers must be integers, because Excel parses decimals by locale and reads 2/3 as a date. */
-type Cell = string | number | null;
-
-/**
- * Renders CSV with one row per student. Excel needs the BOM to detect UTF-8, and a `sep=` line would make it ignore the
- * BOM.
- */
+/** Renders CSV with one row per student. */
 export function renderResultsCsv(
   course: Course,
   students: readonly StudentResult[],
@@ -56,21 +48,5 @@ export function renderResultsCsv(
       ...(lesson.questions > 0 ? [lesson.answered > 0 ? lesson.right : null] : []),
     ]),
   ]);
-  const lines = [heading, ...rows].map((row) => row.map(cellText).join(separator === 'comma' ? ',' : ';'));
-  return `\ufeff${lines.join('\r\n')}\r\n`;
-}
-
-/**
- * Matches the start of a formula, including full-width signs. Also matches after a comma or semicolon, where a cell
- * begins if the spreadsheet expects the other separator.
- */
-const formulaStart = /(^|[,;])(?=[\s"]*[=+\-@＝＋－＠])/g;
-
-/** Matches text that a spreadsheet would convert to a date or a different number, such as 007 or 12-05. */
-const numberLike = /^(?![1-9]\d{0,10}$)\d[\d\s.,:/e%+-]*$/i;
-
-function cellText(cell: Cell): string {
-  if (typeof cell !== 'string') return String(cell ?? '');
-  const text = escapeControlChars(cell).replace(formulaStart, "$1'");
-  return `"${numberLike.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+  return renderCsv([heading, ...rows], separator);
 }

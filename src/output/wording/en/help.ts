@@ -46,7 +46,9 @@ export const help = {
     replay: 'replay a schedule found by "explore" instead of the steps of the scenario',
     step: 'pause before each operation, so you can see the state, go back or inject a fault',
     predict: 'quiz: predict the result of each key step',
-    solution: 'grade a solution to a challenge without prompts: a YAML file with "schema" and "code", or with "moves"',
+    solution:
+      'grade a solution to a challenge (a YAML file with "schema" and "code", or with "moves"); a folder or a pattern grades a whole class, as text, json or csv',
+    solutionTimeout: 'time limit for each solution of a class (default: 2m)',
     save: 'with --solution: save the failing run as a scenario',
     plain: 'use plain text prompts in --step and --predict, for screen readers',
     answers: 'like --predict, and save your answers to a JSON file',
@@ -155,6 +157,7 @@ export const help = {
     prune: 'remove snapshots that belong to no scenario',
     filter: 'run only the cases whose name or file matches a regular expression',
     variant: 'run this variant of the program instead of those listed in the scenarios',
+    fullDiff: 'print snapshot diffs in full',
     bail: 'stop at the first case that does not pass',
     repeat: 'run each case n times; all results must match',
     workers: 'number of databases that run cases in parallel',

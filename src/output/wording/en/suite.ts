@@ -29,6 +29,22 @@ export const suite = {
   /** `name` is the name of the snapshot file. */
   differs: (name: string) => `${name} does not match (- stored, + this run):`,
   differsToo: (name: string) => `${name} does not match`,
+  /** The labels of a snapshot diff's hunks. */
+  diff: {
+    header: 'header',
+    branch: (number: number, title: string) => `branch ${number} (${title})`,
+    branches: (numbers: string) => `branches ${numbers}`,
+    addedBranch: 'added',
+    removedBranch: 'removed',
+    title: 'title',
+    step: (number: number) => `step ${number}`,
+    movedStep: (number: number, stored: number) => `step ${number} (was ${stored})`,
+    addedStep: (number: number) => `step ${number} added`,
+    removedStep: (number: number) => `old step ${number} removed`,
+    end: 'end',
+    verdict: 'verdict',
+    truncated: (count: number) => `... ${count} more ${count === 1 ? 'line' : 'lines'}; add --full-diff to see all`,
+  },
   /** A command follows this text and `missing`. */
   toUpdate: 'If this run is correct, update the snapshots:',
   missing: (name: string) =>

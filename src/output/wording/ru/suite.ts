@@ -16,6 +16,21 @@ export const suite = {
 
   differs: (name) => `результат не совпал с ${name} (- снапшот, + этот запуск):`,
   differsToo: (name) => `результат не совпал с ${name}`,
+  diff: {
+    header: 'заголовок',
+    branch: (number, title) => `ветка ${number} (${title})`,
+    branches: (numbers) => `ветки ${numbers}`,
+    addedBranch: 'добавлена',
+    removedBranch: 'удалена',
+    title: 'название',
+    step: (number) => `шаг ${number}`,
+    movedStep: (number, stored) => `шаг ${number} (раньше ${stored})`,
+    addedStep: (number) => `добавлен шаг ${number}`,
+    removedStep: (number) => `удалён прежний шаг ${number}`,
+    end: 'итог',
+    verdict: 'вердикт',
+    truncated: (count) => `... ещё строк: ${count}; чтобы увидеть всё, добавьте --full-diff`,
+  },
   toUpdate: 'Если новый результат верный, обновите снапшоты:',
   missing: (name) =>
     `нет снапшота ${name}, а в CI снапшоты не создаются. Выполните команду локально и закоммитьте новые файлы:`,

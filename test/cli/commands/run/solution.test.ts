@@ -151,7 +151,7 @@ test('bare SQL gets a starter file that can be graded', { tags: 'slow', timeout:
 
 test.each([
   ['duplicate-900', '--lang en', 'is not a challenge'],
-  [fix, '--format html', 'supports only text and json'],
+  [fix, '--format html', 'supports only text, json and csv'],
   [fix, '--branch 1', 'cannot be used with'],
   [fix, '--predict', 'cannot be used with'],
   [fix, '--out s.yaml --force', 'is an input of this command'],

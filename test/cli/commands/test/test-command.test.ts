@@ -81,6 +81,15 @@ describe('snapshots', () => {
     });
   });
 
+  test('--full-diff prints the lines that a long diff omits', async () => {
+    await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
+      await run('a.yaml');
+      writeFileSync(join(folder, 'a.yaml'), tiny('a', '{count: 60}', 'INSERT INTO t SELECT generate_series(1, 60)'));
+      expect((await run('a.yaml')).out).toMatch(/\.\.\. \d+ more lines; add --full-diff to see all\n/);
+      expect((await run('a.yaml', '--full-diff')).out).toMatch(/\+ 60\n {4}If this run is correct/);
+    });
+  });
+
   test("a mismatch is shown with the step's line number, and -u updates the snapshot", async () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
       await run('a.yaml');
@@ -95,9 +104,7 @@ not passed
   a.yaml:7
    7 |   - A: "INSERT INTO t VALUES (2)"
     __snapshots__/a.txt does not match (- stored, + this run):
-      a · a
-      a
-
+    @@ step 1 @@
     - 1  A · INSERT INTO t VALUES (1)
     + 1  A · INSERT INTO t VALUES (2)
            sql             INSERT 0 1
@@ -106,8 +113,6 @@ not passed
            id
     -    + 1
     +    + 2
-
-      As announced: what the scenario promises is what happened.
     If this run is correct, update the snapshots:
     $ inbox-sim test a.yaml -u
 

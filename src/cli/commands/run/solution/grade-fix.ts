@@ -1,20 +1,24 @@
 import type { AttackResult } from '../../../../app/challenge/attack.js';
+import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
 import { locateCodeError, type SolutionFile } from '../../../../app/challenge/solution-file.js';
 import type { Language } from '../../../../common/model/text.js';
 import type { FixChallenge } from '../../../../simulator/scenario/challenge.js';
-import { attackWithProgress } from '../../challenge/attack-progress.js';
 import { showAttack } from '../../challenge/attack-report.js';
 import { Draft } from '../../challenge/draft.js';
 import type { GameContext } from '../../challenge/game.js';
 import type { Grade, GradeOrErrors } from './grade.js';
 
+/** Attacks the code, with the caller's progress display and time limit. */
+export type AttackRunner = (texts: PartTexts) => Promise<AttackResult>;
+
 export async function gradeFixSolution(
   file: SolutionFile,
   challenge: FixChallenge,
   context: GameContext,
+  runAttack: AttackRunner,
 ): Promise<GradeOrErrors> {
   const { loaded } = context;
-  const end = await attackWithProgress(file.texts, context);
+  const end = await runAttack(file.texts);
   if (end.kind === 'mistake') return { source: file.source, errors: locateCodeError(end, file, loaded.lang) };
   const draft = new Draft(challenge.parts, null);
   draft.change(file.texts, false);

@@ -1,14 +1,37 @@
-import type { InvalidSolution } from '../../../../app/challenge/solution-file.js';
+import type { InvalidSolution, SolutionError } from '../../../../app/challenge/solution-file.js';
+import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
+import type { Language } from '../../../../common/model/text.js';
 
 /** The result of a solution that could run. */
 export interface Grade {
   readonly result: 'won' | 'lost' | 'undecided';
   /** The keys that this result adds to the JSON document. */
-  readonly details: { readonly message: string } & Readonly<Record<string, unknown>>;
+  readonly details: GradeDetails;
   /** Adds the text report to the screen. */
   show(): Promise<void> | void;
   /** Builds the scenario for `--save`. Absent if no run violated an invariant. */
   toScenario?(): Promise<{ readonly text: string; readonly branch: string | null } | null>;
 }
 
+interface GradeDetails {
+  readonly message: string;
+  readonly reason?: string;
+  readonly warning?: string | null;
+  readonly [key: string]: unknown;
+}
+
 export type GradeOrErrors = Grade | InvalidSolution;
+
+/** A solution's result as plain data, with the keys of the JSON document. */
+export interface GradeRecord extends GradeDetails {
+  /** The path of the file. */
+  readonly solution: string;
+  readonly result: Grade['result'] | 'error';
+  readonly errors?: readonly SolutionError[];
+}
+
+export function toGradeRecord(grade: GradeOrErrors, solution: string, lang: Language): GradeRecord {
+  return 'errors' in grade
+    ? { solution, result: 'error', message: solutionMessages.cannotRun[lang], errors: grade.errors }
+    : { solution, result: grade.result, ...grade.details };
+}

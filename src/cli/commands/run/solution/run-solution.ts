@@ -1,31 +1,26 @@
 import { resolve } from 'node:path';
 import { tidySavedRun } from '../../../../app/challenge/saved-run.js';
-import { readSolutionFile } from '../../../../app/challenge/solution-file.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { cliMessages } from '../../../../app/cli-messages.js';
 import { UsageError } from '../../../../app/errors.js';
 import type { LoadedScenario } from '../../../../app/load.js';
 import { escapeControlChars } from '../../../../common/text/visible.js';
 import { pathArgument, suggestCommand } from '../../../../library/suggest-command.js';
-import { Formatter } from '../../../../output/report/formatter.js';
-import type { Challenge } from '../../../../simulator/scenario/challenge.js';
 import { exitCodes } from '../../../exit-codes.js';
 import { openNamedOutput } from '../../../files/named-output.js';
 import { withSavedMark } from '../../../files/saved-mark.js';
 import type { Output } from '../../../output.js';
 import { scenarioInputPaths } from '../../../scenario-inputs.js';
 import { writeStderr } from '../../../stderr.js';
-import { createPrompter } from '../../../terminal/prompter.js';
-import { detectDisplay } from '../../../terminal/terminal.js';
+import { attackWithProgress } from '../../challenge/attack-progress.js';
 import { finishWin } from '../../challenge/challenge.js';
-import type { GameContext } from '../../challenge/game.js';
-import { Screen } from '../../challenge/screen.js';
 import { withReportOutput } from '../../report-output.js';
 import type { ScenarioCommand } from '../../scenario-command.js';
-import type { RunFlags } from '../run-flags.js';
-import type { Grade, GradeOrErrors } from './grade.js';
-import { gradeBreakSolution } from './grade-break.js';
-import { gradeFixSolution } from './grade-fix.js';
+import { classOptionIn, type RunFlags } from '../run-flags.js';
+import { namesClass } from './class-files.js';
+import type { Grade } from './grade.js';
+import { gradeClass } from './grade-class.js';
+import { createGradingContext, gradeFile } from './grade-file.js';
 import { renderGradeJson, showSolutionErrors } from './solution-report.js';
 
 type Command = ScenarioCommand<RunFlags>;
@@ -35,31 +30,24 @@ const exitCodeByResult = { won: exitCodes.success, lost: exitCodes.unexpected, u
 /** Implements `run --solution`, which never prompts or pauses. Returns the exit code. */
 export function runSolution(command: Command, loaded: LoadedScenario): Promise<number> {
   const { flags, lang } = command;
-  const { solution: path, save, out } = flags;
-  const { challenge } = loaded.scenario;
-  if (path === undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
-  if (!challenge) throw new UsageError(solutionMessages.notChallenge(escapeControlChars(loaded.file.target))[lang]);
-  if (flags.format !== 'text' && flags.format !== 'json')
-    throw new UsageError(solutionMessages.wrongFormat(flags.format)[lang]);
+  const { solution: path, moreSolutions = [], format, save, out } = flags;
+  if (path === undefined && save !== undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
+  if (path === undefined) throw new UsageError(solutionMessages.needsClass(classOptionIn(flags) ?? '')[lang]);
+  if (!loaded.scenario.challenge)
+    throw new UsageError(solutionMessages.notChallenge(escapeControlChars(loaded.file.target))[lang]);
+  if (format !== 'text' && format !== 'json' && format !== 'csv')
+    throw new UsageError(solutionMessages.wrongFormat(format)[lang]);
+  if (moreSolutions.length > 0 || namesClass(path) || classOptionIn(flags) !== null)
+    return gradeClass(command, loaded, [path, ...moreSolutions], format);
   if (save !== undefined && out !== undefined && resolve(save) === resolve(out))
     throw new UsageError(cliMessages().sameFile('--out', '--save'));
   const inputs = [...scenarioInputPaths(loaded), path];
   return withReportOutput(command, inputs, async (output) => {
     const saveOutput = save === undefined ? null : openNamedOutput('--save', save, { ...flags, inputs });
     try {
-      const display = detectDisplay(process.stdout, process.env, out !== undefined);
-      const screen = new Screen(
-        new Formatter(lang, { ...display, tables: 'changed' }),
-        output,
-        createPrompter(true),
-        flags.plain === true,
-        null,
-      );
-      const grade = await gradeFile(path, challenge, {
-        loaded,
-        screen,
-        server: async () => (await command.engine).server,
-      });
+      const context = createGradingContext(command, loaded, output);
+      const { screen } = context;
+      const grade = await gradeFile(path, context, (texts) => attackWithProgress(texts, context));
       if (flags.format === 'json') output.write(renderGradeJson(grade, path, loaded));
       else if ('errors' in grade) showSolutionErrors(grade, path, screen);
       else {
@@ -77,14 +65,6 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
       saveOutput?.abandon();
     }
   });
-}
-
-async function gradeFile(path: string, challenge: Challenge, context: GameContext): Promise<GradeOrErrors> {
-  const file = readSolutionFile(path, context.loaded);
-  if ('errors' in file) return file;
-  return challenge.kind === 'break'
-    ? gradeBreakSolution(file, challenge, context)
-    : gradeFixSolution(file, challenge, context);
 }
 
 async function saveFailingRun(

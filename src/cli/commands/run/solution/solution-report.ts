@@ -6,14 +6,11 @@ import { toEscapedJson } from '../../../../common/text/escaped-json.js';
 import { wrapValue } from '../../../../common/text/layout.js';
 import { blankUnsafe, escapeControlChars } from '../../../../common/text/visible.js';
 import type { Screen } from '../../challenge/screen.js';
-import type { GradeOrErrors } from './grade.js';
+import { type GradeOrErrors, toGradeRecord } from './grade.js';
 
 export function renderGradeJson(grade: GradeOrErrors, path: string, { scenario, lang }: LoadedScenario): string {
-  const outcome =
-    'errors' in grade
-      ? { result: 'error', message: solutionMessages.cannotRun[lang], errors: grade.errors }
-      : { result: grade.result, ...grade.details };
-  const document = { format: 'inbox-sim/solution', version: 1, challenge: scenario.id, solution: path, ...outcome };
+  const record = toGradeRecord(grade, path, lang);
+  const document = { format: 'inbox-sim/solution', version: 1, challenge: scenario.id, ...record };
   return `${toEscapedJson(document, 2)}\n`;
 }
 

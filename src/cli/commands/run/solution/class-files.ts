@@ -1,0 +1,66 @@
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
+import { cliMessages } from '../../../../app/cli-messages.js';
+import { UsageError } from '../../../../app/errors.js';
+import type { Language } from '../../../../common/model/text.js';
+import { escapeControlChars } from '../../../../common/text/visible.js';
+import { listSubmittedFiles } from '../../../files/submitted-files.js';
+import { expandWildcards } from '../../../files/wildcards.js';
+import { isYaml } from '../../../scenario-paths.js';
+
+export interface ClassFiles {
+  readonly solutions: readonly string[];
+  /** The files in a folder that are not YAML. One of them may be a student's misnamed solution. */
+  readonly skipped: readonly string[];
+}
+
+/** Whether the `--solution` value is a folder or a pattern. An existing file is never a pattern. */
+export function namesClass(path: string): boolean {
+  if (existsSync(path)) return isFolder(path);
+  return hasWildcard(path) || expandWildcards(path)[0] !== path;
+}
+
+/**
+ * Expands folders and patterns, without duplicates and without the `excluded` files. A missing file stays in the list,
+ * so that it gets its own result.
+ * @throws UsageError if a pattern has no matches, or if there is nothing to grade.
+ */
+export function findClassFiles(paths: readonly string[], excluded: readonly string[], lang: Language): ClassFiles {
+  const seen = new Set(excluded.map(identify));
+  const solutions: string[] = [];
+  const skipped: string[] = [];
+  for (const path of paths.flatMap(expandPattern)) {
+    const isListed = isFolder(path);
+    for (const file of isListed ? listSubmittedFiles([path]) : [path]) {
+      if (seen.has(identify(file))) continue;
+      seen.add(identify(file));
+      if (isListed && !isYaml(file)) skipped.push(file);
+      else solutions.push(file);
+    }
+  }
+  if (solutions.length === 0)
+    throw new UsageError(solutionMessages.noSolutions(escapeControlChars(paths.join(', ')))[lang]);
+  return { solutions, skipped };
+}
+
+function expandPattern(path: string): string[] {
+  const found = expandWildcards(path);
+  if (found[0] === path && hasWildcard(path) && !existsSync(path))
+    throw new UsageError(cliMessages().nothingMatches(escapeControlChars(path)));
+  return found;
+}
+
+function hasWildcard(path: string): boolean {
+  return /[*?]/.test(path);
+}
+
+function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
+}
+
+/** Resolves links in the folders only: a student whose file links to another one still gets a result. */
+function identify(path: string): string {
+  const folder = dirname(path);
+  return existsSync(folder) ? join(realpathSync(folder), basename(path)) : path;
+}

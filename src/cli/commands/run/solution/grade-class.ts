@@ -1,0 +1,142 @@
+// Grades the solutions of a whole class, one after another, on one PostgreSQL.
+
+import { type AttackResult, attack } from '../../../../app/challenge/attack.js';
+import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
+import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
+import { courseMessages } from '../../../../app/course-messages.js';
+import { explainError } from '../../../../app/error-texts.js';
+import { NothingPlayed, UsageError } from '../../../../app/errors.js';
+import type { LoadedScenario } from '../../../../app/load.js';
+import { limits } from '../../../../common/base/limits.js';
+import { formatDuration } from '../../../../common/base/time.js';
+import { defaultSeparators } from '../../../../common/text/csv.js';
+import { escapeControlChars } from '../../../../common/text/visible.js';
+import { pathArgument, suggestCommand } from '../../../../library/suggest-command.js';
+import { LimitExceeded } from '../../../../servers/postgres/database.js';
+import { exitCodes } from '../../../exit-codes.js';
+import { resolveTableFormat, type TableFormat } from '../../../files/table-format.js';
+import { onInterrupt, withoutSignalHandlers } from '../../../interrupt.js';
+import { scenarioInputPaths } from '../../../scenario-inputs.js';
+import { writeStderr } from '../../../stderr.js';
+import { hasStatusLine, StatusLine } from '../../../terminal/status-line.js';
+import { bugText } from '../../../version.js';
+import type { GameContext } from '../../challenge/game.js';
+import { withReportOutput } from '../../report-output.js';
+import type { ScenarioCommand } from '../../scenario-command.js';
+import type { RunFlags } from '../run-flags.js';
+import { findClassFiles } from './class-files.js';
+import { renderClassCsv, renderClassJson, renderClassTotals, renderGradeLine } from './class-report.js';
+import { type GradeRecord, toGradeRecord } from './grade.js';
+import { createGradingContext, gradeFile } from './grade-file.js';
+
+const repeatStopMilliseconds = 100;
+
+/** Returns the exit code. `paths` are files, folders and patterns. */
+export async function gradeClass(
+  command: ScenarioCommand<RunFlags>,
+  loaded: LoadedScenario,
+  paths: readonly string[],
+  requested: TableFormat,
+): Promise<number> {
+  const { flags, lang } = command;
+  const { out } = flags;
+  if (flags.save !== undefined) throw new UsageError(solutionMessages.saveNeedsOneFile[lang]);
+  const format = resolveTableFormat({ ...flags, format: requested === 'text' ? undefined : requested });
+  const inputs = scenarioInputPaths(loaded);
+  const { solutions, skipped } = await withoutSignalHandlers(() => findClassFiles(paths, inputs, lang));
+  return withReportOutput(command, [...inputs, ...solutions], async (output) => {
+    const texts = courseMessages().results;
+    for (const path of skipped)
+      writeStderr(`${texts.skipped(escapeControlChars(path), solutionMessages.notYaml[lang])}\n`);
+    const context = createGradingContext(command, loaded, output);
+    const layout = { format: context.screen.format, truncates: process.stdout.isTTY && out === undefined };
+    const records = await gradeInOrder(solutions, context, flags, (record) => {
+      if (format === 'text') output.write(renderGradeLine(record, layout));
+    });
+    const separator = flags.separator ?? defaultSeparators[lang];
+    if (format === 'csv') output.write(renderClassCsv(records, lang, separator));
+    else if (format === 'json') output.write(renderClassJson(records, loaded.scenario.id));
+    else output.write(renderClassTotals(records, layout.format, suggestReport(records, command)));
+    await output.finish();
+    if (out !== undefined) writeStderr(`${texts.written(escapeControlChars(out))}\n`);
+    if (out !== undefined && format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
+    return classExitCode(records);
+  });
+}
+
+async function gradeInOrder(
+  paths: readonly string[],
+  context: GameContext,
+  flags: RunFlags,
+  onGraded: (record: GradeRecord) => void,
+): Promise<GradeRecord[]> {
+  const records: GradeRecord[] = [];
+  const describeProgress = () => {
+    // A screen reader would announce every redraw.
+    if (flags.plain && hasStatusLine()) return null;
+    const path = escapeControlChars(paths[records.length] ?? '');
+    return solutionMessages.grading(records.length + 1, paths.length, path)[context.loaded.lang];
+  };
+  const status = new StatusLine({ silenceMilliseconds: 500, logMilliseconds: 2000 }).autoRefresh(describeProgress);
+  onInterrupt(() => status.end());
+  try {
+    // If PostgreSQL cannot start, that is no student's result.
+    await context.server();
+    for (const path of paths) {
+      const record = await gradeAlone(path, context, flags.solutionTimeout ?? limits.solutionMilliseconds);
+      status.clear();
+      records.push(record);
+      onGraded(record);
+    }
+  } finally {
+    status.end();
+  }
+  return records;
+}
+
+/** Turns any failure into this file's result. The next solution resets PostgreSQL, which replaces a broken one. */
+async function gradeAlone(path: string, context: GameContext, milliseconds: number): Promise<GradeRecord> {
+  const { file, lang } = context.loaded;
+  try {
+    const grade = await gradeFile(path, context, (texts) => attackWithin(milliseconds, texts, context));
+    return toGradeRecord(grade, path, lang);
+  } catch (thrown) {
+    const error = explainError(thrown, file.name, lang);
+    const isExplained = error instanceof UsageError || error instanceof NothingPlayed;
+    return { solution: path, result: 'undecided', message: isExplained ? error.message : bugText(error) };
+  }
+}
+
+/** The search stops only between runs, and one run can take very long, so the time limit also stops PostgreSQL. */
+async function attackWithin(milliseconds: number, texts: PartTexts, context: GameContext): Promise<AttackResult> {
+  const server = await context.server();
+  const deadline = new AbortController();
+  const stop = () => {
+    deadline.abort();
+    server.abort?.(new LimitExceeded('scenario-time', milliseconds, 'ms'));
+    // The attack may go on with its next branch, which restarts PostgreSQL.
+    timer = setTimeout(stop, repeatStopMilliseconds);
+  };
+  let timer = setTimeout(stop, milliseconds);
+  try {
+    const end = await attack(context.loaded, texts, server, { signal: deadline.signal });
+    if (!deadline.signal.aborted) return end;
+    return { kind: 'undecided', why: solutionMessages.timedOut(formatDuration(milliseconds)) };
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** The command that prints the full report of the first solution that did not win. */
+function suggestReport(records: readonly GradeRecord[], { file, flags }: ScenarioCommand<RunFlags>): string | null {
+  const record = records.find(({ result }) => result !== 'won');
+  if (!record) return null;
+  return suggestCommand(`run ${pathArgument(file.target)} --solution ${pathArgument(record.solution)}`, flags);
+}
+
+/** A file that cannot run counts as a loss, so that exit code 2 always means that the command is wrong. */
+function classExitCode(records: readonly GradeRecord[]): number {
+  const results = new Set(records.map(({ result }) => result));
+  if (results.has('lost') || results.has('error')) return exitCodes.unexpected;
+  return results.has('undecided') ? exitCodes.inconclusive : exitCodes.success;
+}

@@ -1,0 +1,35 @@
+import { readSolutionFile } from '../../../../app/challenge/solution-file.js';
+import type { LoadedScenario } from '../../../../app/load.js';
+import { present } from '../../../../common/base/assert.js';
+import { Formatter } from '../../../../output/report/formatter.js';
+import type { Output } from '../../../output.js';
+import { createPrompter } from '../../../terminal/prompter.js';
+import { detectDisplay } from '../../../terminal/terminal.js';
+import type { GameContext } from '../../challenge/game.js';
+import { Screen } from '../../challenge/screen.js';
+import type { ScenarioCommand } from '../../scenario-command.js';
+import type { RunFlags } from '../run-flags.js';
+import type { GradeOrErrors } from './grade.js';
+import { gradeBreakSolution } from './grade-break.js';
+import { type AttackRunner, gradeFixSolution } from './grade-fix.js';
+
+/** The context of a game that never prompts or pauses. */
+export function createGradingContext(
+  { flags, lang, engine }: ScenarioCommand<RunFlags>,
+  loaded: LoadedScenario,
+  output: Output,
+): GameContext {
+  const display = detectDisplay(process.stdout, process.env, flags.out !== undefined);
+  const format = new Formatter(lang, { ...display, tables: 'changed' });
+  const screen = new Screen(format, output, createPrompter(true), flags.plain === true, null);
+  return { loaded, screen, server: async () => (await engine).server };
+}
+
+export async function gradeFile(path: string, context: GameContext, runAttack: AttackRunner): Promise<GradeOrErrors> {
+  const challenge = present(context.loaded.scenario.challenge, 'challenge');
+  const file = readSolutionFile(path, context.loaded);
+  if ('errors' in file) return file;
+  return challenge.kind === 'break'
+    ? gradeBreakSolution(file, challenge, context)
+    : gradeFixSolution(file, challenge, context, runAttack);
+}

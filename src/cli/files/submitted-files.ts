@@ -1,0 +1,35 @@
+import { readdirSync, realpathSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
+import { courseMessages } from '../../app/course-messages.js';
+import { UsageError } from '../../app/errors.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { courseLimits } from '../../simulator/course/limits.js';
+
+/**
+ * Lists files recursively, sorted and without duplicates. Learning platforms export one folder per student.
+ * @throws UsageError
+ */
+export function listSubmittedFiles(paths: readonly string[]): string[] {
+  const found = new Map<string, string>();
+  let seen = 0;
+  const add = (path: string, isFolder: boolean, realPath: string) => {
+    if (++seen > courseLimits.resultsFiles)
+      throw new UsageError(courseMessages().results.tooManyFiles(courseLimits.resultsFiles));
+    if (!isFolder) return void found.set(realPath, found.get(realPath) ?? path);
+    const entries = readdirSync(path, { withFileTypes: true }).sort((one, other) => (one.name < other.name ? -1 : 1));
+    for (const entry of entries)
+      if (!entry.name.startsWith('.') && entry.name !== 'node_modules')
+        add(join(path, entry.name), entry.isDirectory(), join(realPath, entry.name));
+  };
+  for (const path of paths) {
+    try {
+      add(path, statSync(path).isDirectory(), realpathSync(path));
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      const failed = (error as NodeJS.ErrnoException).path ?? path;
+      throw new UsageError(cliMessages().cannotRead(escapeControlChars(failed), fileErrorText(error)));
+    }
+  }
+  return [...found.values()];
+}

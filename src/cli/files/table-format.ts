@@ -1,0 +1,34 @@
+import { extname } from 'node:path';
+import { courseMessages } from '../../app/course-messages.js';
+import { UsageError } from '../../app/errors.js';
+import type { Separator } from '../../common/text/csv.js';
+import { quoteArgument } from '../../common/text/shell.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+
+export type TableFormat = 'text' | 'csv' | 'json';
+
+interface TableFlags {
+  readonly format?: TableFormat | undefined;
+  readonly separator?: Separator | undefined;
+  readonly out?: string | undefined;
+}
+
+/** The file extensions that imply a format: spreadsheets, documents and data. */
+const formatExtensions =
+  /^(?:csv|json|tsv|xl[st][xmb]?|f?od[st]|numbers|gsheet|doc[xm]?|pages|rtf|pdf|html?|md|xml|ya?ml|zip)$/;
+
+/**
+ * The format of a class table: `--format`, or else the extension of `--out`.
+ * @throws UsageError if the extension or `--separator` contradicts it.
+ */
+export function resolveTableFormat({ format: given, separator, out = '' }: TableFlags): TableFormat {
+  const texts = courseMessages().results;
+  const ending = extname(out).slice(1).toLowerCase();
+  const implied = ending === 'csv' || ending === 'json' ? ending : null;
+  const format = given ?? implied ?? 'text';
+  if (implied && implied !== format) throw new UsageError(texts.otherFormat(escapeControlChars(out), format));
+  if (!implied && formatExtensions.test(ending))
+    throw new UsageError(texts.noSuchFormat(ending, quoteArgument(`${out.slice(0, -ending.length)}csv`)));
+  if (separator && format !== 'csv') throw new UsageError(texts.separatorNeedsCsv);
+  return format;
+}

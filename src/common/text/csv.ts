@@ -1,0 +1,34 @@
+import type { Language } from '../model/text.js';
+import { escapeControlChars } from './visible.js';
+
+export type Separator = 'comma' | 'semicolon';
+
+/** What Excel expects in each language. */
+export const defaultSeparators: Readonly<Record<Language, Separator>> = { en: 'comma', ru: 'semicolon' };
+
+/** Null is an empty cell. Numbers must be integers, because Excel parses decimals by locale and reads 2/3 as a date. */
+export type Cell = string | number | null;
+
+/**
+ * Renders CSV whose text stays text in a spreadsheet. Excel needs the BOM to detect UTF-8, and a `sep=` line would make
+ * it ignore the BOM.
+ */
+export function renderCsv(rows: readonly (readonly Cell[])[], separator: Separator): string {
+  const lines = rows.map((row) => row.map(cellText).join(separator === 'comma' ? ',' : ';'));
+  return `\ufeff${lines.join('\r\n')}\r\n`;
+}
+
+/**
+ * Matches the start of a formula, including full-width signs. Also matches after a comma or semicolon, where a cell
+ * begins if the spreadsheet expects the other separator.
+ */
+const formulaStart = /(^|[,;])(?=[\s"]*[=+\-@＝＋－＠])/g;
+
+/** Matches text that a spreadsheet would convert to a date or a different number, such as 007 or 12-05. */
+const numberLike = /^(?![1-9]\d{0,10}$)\d[\d\s.,:/e%+-]*$/i;
+
+function cellText(cell: Cell): string {
+  if (typeof cell !== 'string') return String(cell ?? '');
+  const text = escapeControlChars(cell).replace(formulaStart, "$1'");
+  return `"${numberLike.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+}

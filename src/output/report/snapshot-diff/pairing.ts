@@ -1,0 +1,64 @@
+// Finds the stored counterpart of each branch and step by its content, because numbers move.
+
+import { align, commonAffixLengths, type Pair } from '../../../common/base/align.js';
+import { limits } from '../../../common/base/limits.js';
+import { type BranchOutline, headingLine, type StepOutline } from './outline.js';
+
+interface Comparable<T> {
+  readonly item: T;
+  readonly name: string;
+  /** Items of different kinds are never paired. */
+  readonly kind: string;
+  readonly content: ReadonlySet<string>;
+}
+
+export function pairBranches(stored: readonly BranchOutline[], found: readonly BranchOutline[]): Pair<BranchOutline>[] {
+  const describe = (item: BranchOutline) => ({
+    item,
+    name: item.title ?? '',
+    kind: '',
+    content: new Set(item.steps.map(({ heading }) => heading)),
+  });
+  return pairBySimilarity(stored.map(describe), found.map(describe));
+}
+
+export function pairSteps(stored: readonly StepOutline[], found: readonly StepOutline[]): Pair<StepOutline>[] {
+  const describe = (item: StepOutline) => {
+    const first = headingLine(item);
+    return {
+      item,
+      name: item.heading,
+      // The participant, if the step has one.
+      kind: /^\S+(?= · )/.exec(item.heading)?.[0] ?? '',
+      content: new Set(item.lines.filter((line) => line !== first)),
+    };
+  };
+  return pairBySimilarity(stored.map(describe), found.map(describe));
+}
+
+const sameNameScore = 100;
+const sameContentScore = 50;
+
+/** Equal ends are paired first, so that one edit in a very long scenario still gets a small diff. */
+function pairBySimilarity<T>(stored: readonly Comparable<T>[], found: readonly Comparable<T>[]): Pair<T>[] {
+  const isSame = (one: Comparable<T>, other: Comparable<T>) =>
+    similarity(one, other) === sameNameScore + sameContentScore;
+  const [start, end] = commonAffixLengths(stored, found, isSame);
+  const byPosition = (left: readonly Comparable<T>[], right: readonly Comparable<T>[]) =>
+    left.map((one, index) => ({ left: one, right: right[index] }));
+  const middle = (list: readonly Comparable<T>[]) => list.slice(start, list.length - end);
+  return [
+    ...byPosition(stored.slice(0, start), found),
+    ...align(middle(stored), middle(found), similarity, limits.report.comparedPairs),
+    ...byPosition(stored.slice(stored.length - end), found.slice(found.length - end)),
+  ].map(({ left, right }) => ({ left: left?.item ?? null, right: right?.item ?? null }));
+}
+
+function similarity<T>(one: Comparable<T>, other: Comparable<T>): number {
+  if (one.kind !== other.kind) return -1;
+  let shared = 0;
+  for (const line of one.content) if (other.content.has(line)) shared++;
+  const size = Math.max(one.content.size, other.content.size);
+  const contentScore = size === 0 ? sameContentScore : Math.floor((sameContentScore * shared) / size);
+  return (one.name === other.name ? sameNameScore : 0) + contentScore;
+}
