@@ -11,7 +11,7 @@ import { findMeanings, isKey, suggestedNames } from '../../output/explain/meanin
 import { explainWordings, findTerms } from '../../output/explain/terms.js';
 import { isVerifyTerm } from '../../output/explain/verify-terms.js';
 import { standardOutput } from '../output.js';
-import { detectDisplay, resolveLanguage } from '../terminal/terminal.js';
+import { detectDisplay, findChosenLanguage, resolveLanguage } from '../terminal/terminal.js';
 
 export interface ExplainFlags {
   readonly lang?: string;
@@ -22,9 +22,11 @@ export interface ExplainFlags {
  * @throws UsageError for an unknown term that no lesson mentions, with suggestions.
  */
 export async function explain(words: readonly string[], flags: ExplainFlags): Promise<number> {
-  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
-  const { columns } = detectDisplay(process.stdout, process.env, false);
   const name = words.join(' ').trim();
+  const lang = /\p{sc=Cyrillic}/u.test(name)
+    ? (findChosenLanguage(flags.lang, process.stdout, process.env) ?? 'ru')
+    : resolveLanguage(flags.lang, process.stdout, process.env);
+  const { columns } = detectDisplay(process.stdout, process.env, false);
   const output = standardOutput(process.stdout);
   output.write(name === '' ? renderTermList(lang, columns) : buildExplanation(name, lang, columns));
   await output.finish();

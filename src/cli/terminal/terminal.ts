@@ -45,22 +45,34 @@ export function isInCi({ CI = '' }: Environment): boolean {
   return !['', '0', 'false'].includes(CI.toLowerCase());
 }
 
-/** In order of priority: the flag, INBOX_SIM_LANG, the menu's choice and the locale (terminals only), English. */
+/** In order of priority: the user's choice, the locale (terminals only), English. */
 export function resolveLanguage(
   flag: string | undefined,
   stream: NodeJS.WriteStream,
   environment: Environment,
   progress?: ProgressStore,
 ): Language {
+  const chosen = findChosenLanguage(flag, stream, environment, progress);
+  if (chosen) return chosen;
+  const { LC_ALL, LC_MESSAGES, LANG } = environment;
+  // Container images set LC_ALL=C.UTF-8 for its encoding; it names no language.
+  const locale = [LC_ALL, LC_MESSAGES, LANG].find((each) => each && !/^C\.utf-?8$/i.test(each));
+  return stream.isTTY && locale?.startsWith('ru') ? 'ru' : 'en';
+}
+
+/** In order of priority: the flag, INBOX_SIM_LANG, the menu's choice (terminals only). Null if there is none. */
+export function findChosenLanguage(
+  flag: string | undefined,
+  stream: NodeJS.WriteStream,
+  environment: Environment,
+  progress?: ProgressStore,
+): Language | null {
   const requested = flag ?? environment.INBOX_SIM_LANG;
   if (requested) {
     const known = LANGUAGES.find((language) => language === requested);
     if (known) return known;
     throw new UsageError(`INBOX_SIM_LANG is "${requested}"; it can be ${LANGUAGES.join(' or ')}`);
   }
-  if (!stream.isTTY) return 'en';
-  const { LC_ALL, LC_MESSAGES, LANG } = environment;
-  // Container images set LC_ALL=C.UTF-8 for its encoding; it names no language.
-  const locale = [LC_ALL, LC_MESSAGES, LANG].find((each) => each && !/^C\.utf-?8$/i.test(each));
-  return (progress ?? openProgressFile(environment)).read().lang ?? (locale?.startsWith('ru') ? 'ru' : 'en');
+  if (!stream.isTTY) return null;
+  return (progress ?? openProgressFile(environment)).read().lang ?? null;
 }

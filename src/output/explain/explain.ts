@@ -7,7 +7,15 @@ import type { Term } from './term.js';
 import { explainWordings } from './terms.js';
 
 /** Term kinds that are omitted from the term list because they have too many entries. */
-const unlistedKinds: readonly TermKind[] = ['variant', 'key', 'service-key', 'course-key', 'value', 'setting'];
+const unlistedKinds: readonly TermKind[] = [
+  'variant',
+  'key',
+  'service-key',
+  'course-key',
+  'value',
+  'setting',
+  'sqlstate',
+];
 
 /** The output of `explain <term>`: explanations with examples. */
 export function renderTerms(terms: readonly Term[], language: Language, columns: number): string {

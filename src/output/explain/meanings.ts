@@ -5,6 +5,7 @@ import { grammarTerms } from './grammar-terms.js';
 import { programValueTerms } from './program-terms.js';
 import { serviceTerms } from './service-terms.js';
 import { settingTerms } from './setting-terms.js';
+import { sqlStateClassTerms, sqlStateTerms } from './sqlstate-terms.js';
 import type { Term } from './term.js';
 import { explainWordings, findTerms, knownNames, normalizeName, termsIn } from './terms.js';
 import { verifyTerms } from './verify-terms.js';
@@ -26,6 +27,7 @@ function createMeanings(language: Language): readonly Term[] {
     ...courseTerms(language),
     ...programValueTerms(language),
     ...settingTerms(language),
+    ...sqlStateTerms(explainWordings[language]),
   ];
   return mergeKeyPaths(terms).sort((first, second) => TERM_KINDS.indexOf(first.kind) - TERM_KINDS.indexOf(second.kind));
 }
@@ -39,6 +41,7 @@ export function findMeanings(input: string, language: Language): readonly Term[]
   // A key copied from a file may include its colon. A schedule id such as outage-2 resolves to its schedule kind.
   const wanted = normalizeName(input)
     .replace(/:$/, '')
+    .replace(/^(?:sqlstate|error|ошибка)-(?=\d\w{4}$)/, '')
     .replace(/^.+\+\d[ad]$/, 'recovery')
     .replace(
       /^(hold|outage|two-copies|backlog|race|slow|statement|deploy|rebalance|process|poison)-\d+$|^(restart)-(?:postgres|kafka)$/,
@@ -56,7 +59,8 @@ export function findMeanings(input: string, language: Language): readonly Term[]
   );
   const isBare = wanted === normalizeName(input);
   const isAliasFirst = isBare && named.every((term) => isKey(term) || term.kind === 'verify-schedule');
-  return [...new Set([...(isAliasFirst ? aliased : []), ...named, ...aliased, ...exact])];
+  const terms = [...new Set([...(isAliasFirst ? aliased : []), ...named, ...aliased, ...exact])];
+  return terms.length > 0 ? terms : sqlStateClassTerms(wanted, explainWordings[language]);
 }
 
 /** The names to suggest for a mistyped word. */

@@ -13,6 +13,7 @@ export const TERM_KINDS = [
   'course-key',
   'value',
   'setting',
+  'sqlstate',
   'fault',
   'invariant',
   'diagnostic',

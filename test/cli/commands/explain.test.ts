@@ -1,6 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { explainWordings } from '../../../src/output/explain/terms.js';
+import { conditionNames } from '../../../src/output/report/narration/sql.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { scenarioAround } from '../../support/example.js';
 
@@ -42,6 +44,33 @@ describe('explain', () => {
       err: '',
       out: 'Термина «ноутбуком» нет, но это встречается в уроках:\n  optimistic-ui · Телефон показывает заказ до ответа сервера\n',
     });
+  });
+
+  test.each([
+    ['40001', 'serialization_failure (40001) · PostgreSQL error code'],
+    ['error 40p01', 'deadlock_detected (40P01) · PostgreSQL error code'],
+    ['unique_violation', 'unique_violation (23505) · PostgreSQL error code'],
+    ['22012', '22012 · PostgreSQL error code\n\nA code of class 22, data exception'],
+    ['serializable', 'SERIALIZABLE · term'],
+    ['REPEATABLE READ', 'REPEATABLE READ · term'],
+    ['read uncommitted', 'READ COMMITTED · term'],
+    ['read_committed', 'read_committed · term'],
+    ['savepoint', 'savepoint · term'],
+  ])('the PostgreSQL term %s', async (typed, start) => {
+    expect((await cli(['explain', ...typed.split(' ')])).out.slice(0, start.length)).toBe(start);
+  });
+
+  test('every SQLSTATE that a report names has its own explanation', () => {
+    expect(Object.keys(explainWordings.en.sqlStates.codes).sort()).toEqual(Object.keys(conditionNames).sort());
+  });
+
+  test('a Russian term is answered in Russian, unless a language was chosen', async () => {
+    const ends = [
+      await cli(['explain', 'дубль']),
+      await cli(['explain', 'дубль', '--lang', 'en']),
+      await cli(['explain', 'дубль'], { env: { INBOX_SIM_LANG: 'en' } }),
+    ];
+    expect(ends.map(({ out }) => /· (.*)/.exec(out)?.[1])).toEqual(['термин', 'term', 'term']);
   });
 
   test('without an argument, lists every term', async () => {

@@ -44,6 +44,6 @@ describe.each([
 test.each(['fault injection', 'fault-injection', 'внедрение сбоев'])(
   'explain %s works without quotes',
   async (typed) => {
-    expect((await cli(['explain', ...typed.split(' ')])).out).toMatch(/^fault injection · term\n/);
+    expect((await cli(['explain', ...typed.split(' '), '--lang', 'en'])).out).toMatch(/^fault injection · term\n/);
   },
 );

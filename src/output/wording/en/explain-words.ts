@@ -1,6 +1,7 @@
 import { FAULT_KINDS } from '../../../common/model/fault.js';
 import { basics } from './explain-basics.js';
 import { patterns } from './explain-patterns.js';
+import { postgresWords } from './explain-postgres.js';
 import { glossary } from './glossary.js';
 
 /** Messaging and simulator terms, in the order in which `explain` lists them. */
@@ -136,6 +137,7 @@ export const words = {
   },
   ...patterns,
   ...basics,
+  ...postgresWords,
 };
 
 export type Word = keyof typeof words;

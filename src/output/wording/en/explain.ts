@@ -3,6 +3,7 @@ import type { TermKind } from '../term-kinds.js';
 import { diagnostics } from './explain-diagnostics.js';
 import { identifiers } from './explain-identifiers.js';
 import { operations } from './explain-operations.js';
+import { sqlStates } from './explain-postgres.js';
 import { settings } from './explain-settings.js';
 import { setupKeys } from './explain-setup-keys.js';
 import { stepKeys } from './explain-step-keys.js';
@@ -23,6 +24,7 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   'course-key': { one: 'course file key', many: 'course file keys' },
   value: { one: 'value of a key', many: 'values of keys' },
   setting: { one: 'Kafka setting', many: 'Kafka settings' },
+  sqlstate: { one: 'PostgreSQL error code', many: 'PostgreSQL error codes' },
   fault: { one: 'fault', many: 'faults' },
   invariant: { one: 'invariant', many: 'invariants' },
   diagnostic: { one: 'error in a scenario', many: 'errors in a scenario' },
@@ -59,7 +61,7 @@ export const en = {
   heading: 'inbox-sim explain <term or code> explains:',
   /** Ends the list, which omits the kinds that have too many names. */
   alsoExplained:
-    'It also explains every scenario key (until), service file key (recovery-timeout), value (earliest), variant (no-inbox) and Kafka setting (session.timeout.ms).',
+    'It also explains every scenario key (until), service file key (recovery-timeout), value (earliest), variant (no-inbox), Kafka setting (session.timeout.ms) and PostgreSQL error code (40001).',
   where: 'Where to write it:',
   topLevel: 'at the top level of the file',
   /** Placeholders for user-defined parts of a key path. */
@@ -104,6 +106,7 @@ export const en = {
   keys: { ...setupKeys, ...stepKeys },
   operations,
   settings,
+  sqlStates,
   verify,
 };
 

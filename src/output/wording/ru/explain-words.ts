@@ -2,6 +2,7 @@ import { FAULT_KINDS } from '../../../common/model/fault.js';
 import type * as en from '../en/explain-words.js';
 import { basics } from './explain-basics.js';
 import { patterns } from './explain-patterns.js';
+import { postgresWords } from './explain-postgres.js';
 import { glossary } from './glossary.js';
 
 export const words = {
@@ -136,4 +137,5 @@ export const words = {
   },
   ...patterns,
   ...basics,
+  ...postgresWords,
 } satisfies typeof en.words;

@@ -2,6 +2,7 @@ import type { en } from '../en/explain.js';
 import { diagnostics } from './explain-diagnostics.js';
 import { identifiers } from './explain-identifiers.js';
 import { operations } from './explain-operations.js';
+import { sqlStates } from './explain-postgres.js';
 import { serviceKeys } from './explain-service-keys.js';
 import { settings } from './explain-settings.js';
 import { setupKeys } from './explain-setup-keys.js';
@@ -24,6 +25,7 @@ export const ru = {
     'course-key': { one: 'ключ файла курса', many: 'ключи файла курса' },
     value: { one: 'значение ключа', many: 'значения ключей' },
     setting: { one: 'настройка Kafka', many: 'настройки Kafka' },
+    sqlstate: { one: 'код ошибки PostgreSQL', many: 'коды ошибок PostgreSQL' },
     fault: { one: 'сбой', many: 'сбои' },
     invariant: { one: 'инвариант', many: 'инварианты' },
     diagnostic: { one: 'ошибка в сценарии', many: 'ошибки в сценарии' },
@@ -50,7 +52,7 @@ export const ru = {
   },
   heading: 'inbox-sim explain <термин или код> расскажет подробнее:',
   alsoExplained:
-    'Ещё можно спросить про любой ключ сценария (until) или файла сервиса (recovery-timeout), значение (earliest), вариант (no-inbox) и настройку Kafka (session.timeout.ms).',
+    'Ещё можно спросить про любой ключ сценария (until) или файла сервиса (recovery-timeout), значение (earliest), вариант (no-inbox), настройку Kafka (session.timeout.ms) и код ошибки PostgreSQL (40001).',
   where: 'Где пишется:',
   topLevel: 'на верхнем уровне файла',
   placeholders: { name: '<имя>', actor: '<актор>', operation: '<операция>' },
@@ -92,5 +94,6 @@ export const ru = {
   keys: { ...setupKeys, ...stepKeys },
   operations,
   settings,
+  sqlStates,
   verify,
 } satisfies typeof en;
