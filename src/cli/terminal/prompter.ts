@@ -2,11 +2,13 @@ import { createInterface, emitKeypressEvents, type Key } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { input, select } from '@inquirer/prompts';
 import { cliMessages } from '../../app/cli-messages.js';
+import { wrapValue } from '../../common/text/layout.js';
 import { createPalette } from '../../common/text/paint.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import { exitCodes } from '../exit-codes.js';
 import { LineInput } from './line-input.js';
 import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
+import { wrapPromptText, wrapSuffix } from './prompt-layout.js';
 import { detectDisplay } from './terminal.js';
 
 export interface Choice<T> {
@@ -58,16 +60,44 @@ function isQuitInput(text: string): boolean {
 const menuPrompter: TextPrompter = {
   choose: <T>(message: string, all: readonly Choice<T>[], defaultValue?: T | null, mark?: string) => {
     const { keys, unavailable } = cliMessages().prompts;
-    const choices = all.map(({ disabled, ...choice }) => ({ ...choice, disabled: disabled ? `(${disabled})` : false }));
+    const columns = promptColumns();
+    const choices = all.map((choice) => toMenuChoice(choice, columns));
     const prefix = mark ? { prefix: { done: mark } } : {};
-    const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: unavailable }, ...prefix };
+    const style = { keysHelpTip: () => keys, answer: (text: string) => styleEcho(message, text) };
+    const theme = { style, i18n: { disabledError: unavailable }, ...prefix };
     const preselected = defaultValue == null ? {} : { default: defaultValue as NoInfer<T> };
-    const config = { message, choices, theme, pageSize: menuLines, loop: false, ...preselected };
+    const config = {
+      message: wrapPromptText(message, columns),
+      choices,
+      theme,
+      pageSize: menuLines,
+      loop: false,
+      ...preselected,
+    };
     return runPrompt((context) => select<T>(config, context), isQuitInput);
   },
   input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, false),
   edit: (message, text) => readText(message, text, undefined, true),
 };
+
+function promptColumns(): number {
+  return process.stdout.columns || 80;
+}
+
+function toMenuChoice<T>({ value, name, short = name, description, disabled }: Choice<T>, columns: number) {
+  return {
+    value,
+    name: wrapPromptText(name, columns),
+    short,
+    ...(description && { description: wrapValue(description, columns).join('\n') }),
+    disabled: disabled ? wrapSuffix(name, `(${disabled})`, columns) : false,
+  };
+}
+
+function styleEcho(question: string, answer: string): string {
+  const { code } = createPalette(detectDisplay(process.stdout, process.env, false).color);
+  return code(wrapSuffix(question, answer, promptColumns()));
+}
 
 async function readText(
   message: string,
@@ -78,7 +108,10 @@ async function readText(
   const validate = (text: string) => isQuitInput(text) || (findProblem?.(text) ?? true);
   const { heading, quiet } = createPalette(detectDisplay(process.stdout, process.env, false).color);
   const hint = quiet(`(${cliMessages().prompts.leaveText})`) + (isEdited ? '\n' : '');
-  const style = { message: (text: string, status: string) => heading(text) + (status === 'done' ? '' : ` ${hint}`) };
+  const style = {
+    message: (text: string, status: string) => heading(text) + (status === 'done' ? '' : ` ${hint}`),
+    answer: (text: string) => styleEcho(message, text),
+  };
   const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
   const text = await runPrompt(
     (context) => input({ ...config, prefill: isEdited ? 'editable' : 'tab' }, context),
