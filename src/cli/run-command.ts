@@ -25,6 +25,8 @@ export async function runCommand(args: readonly string[]): Promise<number> {
     await program.parseAsync(withDefaultCommand(args), { from: 'user' });
     return code;
   } catch (error) {
+    if (error instanceof CommanderError && error.code === 'commander.unknownCommand')
+      writeStderr((await import('./missing-command.js')).suggestMissingCommand(program.args) ?? '');
     return reportError(error);
   } finally {
     setCustomCourse(null);

@@ -57,6 +57,8 @@ export const en = {
   duplicateSnapshotId: (other: string) =>
     `${other} has the same id, which names the snapshot; change the id in one of the files`,
 
+  /** A command follows. */
+  missingCommand: 'Did you mean this command?',
   /** `suggestions` lists similar ids; `path` shows how to refer to a file with that name. */
   noScenario: (name: string, suggestions: string, path: string | null) =>
     `there is no scenario "${name}"; ${suggestions === '' ? '"inbox-sim list" shows them all.' : `did you mean ${suggestions}?`}${

@@ -38,6 +38,7 @@ export const ru = {
   snapshotIsReadOnly: 'файл доступен только для чтения; чтобы перезаписать, добавьте --force',
   duplicateSnapshotId: (other) => `у ${other} тот же id, а снапшот называется по id; поменяйте id в одном из файлов`,
 
+  missingCommand: 'Может быть, вы имели в виду эту команду?',
   noScenario: (name, suggestions, path) =>
     `сценария "${name}" нет; ${suggestions === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${suggestions}?`}${
       path === null ? '' : ` Если это файл, укажите путь: ${path}`
