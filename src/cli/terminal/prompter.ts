@@ -108,9 +108,11 @@ async function readText(
   const validate = (text: string) => isQuitInput(text) || (findProblem?.(text) ?? true);
   const { heading, quiet } = createPalette(detectDisplay(process.stdout, process.env, false).color);
   const hint = quiet(`(${cliMessages().prompts.leaveText})`) + (isEdited ? '\n' : '');
+  // The answer stays on the screen after the message, and would read as part of it without a colon.
+  const label = (text: string) => (/[:?]$/.test(text) ? text : `${text}:`);
   const style = {
-    message: (text: string, status: string) => heading(text) + (status === 'done' ? '' : ` ${hint}`),
-    answer: (text: string) => styleEcho(message, text),
+    message: (text: string, status: string) => (status === 'done' ? heading(label(text)) : `${heading(text)} ${hint}`),
+    answer: (text: string) => styleEcho(label(message), text),
   };
   const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
   const text = await runPrompt(

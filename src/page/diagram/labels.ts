@@ -86,7 +86,7 @@ const en = {
 export type Labels = typeof en;
 
 const ru: Labels = {
-  roles: { producer: 'продюсер', relay: 'relay', consumer: 'консьюмер', client: 'клиент', service: 'сервис' },
+  roles: { producer: 'продюсер', relay: 'relay', consumer: 'консьюмер', client: 'сервис', service: 'сервис' },
   states: { crashed: '✕ упал', stopped: '■ остановлен', frozen: '‖ завис', down: '✕ недоступна' },
   outcomes: {
     applied: 'Событие обработано',
@@ -105,7 +105,7 @@ const ru: Labels = {
   replication: 'репликация',
   evicted: '✕ исключён',
   idle: (databases) => `Базы, которые этот прогон не трогает: ${databases}`,
-  knows: 'на клиенте',
+  knows: 'знает',
   has: 'на сервере',
   memoryLost: 'Состояние потеряно',
   waits: '… ждёт',

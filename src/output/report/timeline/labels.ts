@@ -36,7 +36,7 @@ const roleLabels = {
   producer: { en: 'producer', ru: 'продюсер' },
   relay: { en: 'relay', ru: 'relay' },
   consumer: { en: 'consumer', ru: 'консьюмер' },
-  client: { en: 'client', ru: 'клиент' },
+  client: { en: 'client', ru: 'сервис' },
   service: { en: 'service', ru: 'сервис' },
   broker: { en: 'broker', ru: 'брокер' },
   replica: { en: 'Replica', ru: 'Реплика' },

@@ -4,6 +4,10 @@ import { pluralize } from './pluralize.js';
 
 const list = (items: readonly string[], type: Intl.ListFormatType = 'conjunction') =>
   new Intl.ListFormat('ru', { type }).format(items);
+const spelled: Readonly<Record<string, string>> = { 2: 'два', 3: 'три', 4: 'четыре' };
+const spelledGenitive: Readonly<Record<number, string>> = { 2: 'двух', 3: 'трёх', 4: 'четырёх' };
+/** Spells out the small number that a masculine noun phrase starts with. */
+const spellCount = (phrase: string) => phrase.replace(/^\d+/, (digits) => spelled[digits] ?? digits);
 const unseen = 'поэтому не увидели изменений друг друга';
 
 // "Строка" is both a line and a table row. In these messages it is always a line.
@@ -139,7 +143,7 @@ export const challengeFeedback: FeedbackWording = {
   },
 
   win: {
-    sentence: (tried, untried) => `Код выдержал ${list(tried)}; без проверки остались ${list(untried)}.`,
+    sentence: (tried, untried) => `Код выдержал ${list(tried)}. Что не проверялось: ${list(untried)}.`,
     faultNames: {
       crash: 'падение',
       'crash-before': 'падение перед запросом',
@@ -150,11 +154,11 @@ export const challengeFeedback: FeedbackWording = {
       error: 'ошибка',
     },
     faults: (names, max) =>
-      `${max === 1 ? 'сбой на любом шаге' : `до ${max} сбоев на любых шагах`} (${list(names, 'disjunction')})`,
+      `${max === 1 ? 'сбой на любом шаге' : `до ${spelledGenitive[max] ?? max} сбоев на любых шагах`} (${list(names, 'disjunction')})`,
     noFaults: 'любой порядок операций',
     anyFaults: 'сбои',
-    moreFaults: (count) => `${pluralize(count, 'сбой', 'сбоя', 'сбоев')} за один прогон`,
-    instances: (count) => `${pluralize(count, 'инстанс', 'инстанса', 'инстансов')} одновременно`,
+    moreFaults: (count) => `${spellCount(pluralize(count, 'сбой', 'сбоя', 'сбоев'))} за один прогон`,
+    instances: (count) => `${spellCount(pluralize(count, 'инстанс', 'инстанса', 'инстансов'))} одновременно`,
     secondInstance: (lesson) => `второй инстанс${lesson ? ` (он появится в уроке ${lesson})` : ''}`,
     outOfOrder: 'id не по порядку',
     duplicate: (gap) => `дубль${gap > 0 ? ` через ${delay(gap)}` : ''}`,

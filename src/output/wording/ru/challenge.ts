@@ -101,7 +101,7 @@ export const challenge: ChallengeWording = {
       delete: 'Удалить',
     },
     line: (line) => `Строка ${line}`,
-    newLine: (line) => `Новая строка ${line}; пустая — конец`,
+    newLine: (line) => `Введите строку ${line} или нажмите Enter, чтобы закончить`,
     whereTo: 'Куда переместить?',
     above: (line) => `перед ${line}`,
     toEnd: 'в конец',

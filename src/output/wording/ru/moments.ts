@@ -54,7 +54,7 @@ export const moments = {
   outcome: {
     applied: (name, event) => `${name} сообщает, что событие ${event} обработано`,
     'already-applied': (name, event) => `${name} сообщает, что событие ${event} уже было обработано`,
-    unknown: (name, event) => `${name} не может подтвердить, что событие ${event} сохранено, и возвращает unknown`,
+    unknown: (name, event) => `${name} не может подтвердить, что событие ${event} сохранено: результат неизвестен`,
     rejected: (name, event) => `${name} отклоняет ${event}: эту запись нужно отправить в DLQ`,
   },
   does: {
