@@ -87,6 +87,13 @@ test('explain is not offered for a word that an earlier lesson has explained', a
   expect(await offers('poison-record')).not.toMatch(/invariant|marker/);
 });
 
+test('kafka-from-zero draws the log and moves the bookmark', async () => {
+  const { report } = await firstBranch('kafka-from-zero');
+  expect(renderText(report, { color: 0, tables: 'changed', columns: 80 })).toMatch(
+    /Kafka log {2}\[0: order-1\] \+\[1: order-2\]\n.*▲ committed offset 1\n.*▲ committed offset 2\n/s,
+  );
+});
+
 test('beside a violation, the verdict says that the scenario shows a failure', async () => {
   const { report, picture } = await firstBranch('kafka-from-zero');
   const sentence = 'The scenario is designed to show this failure.';

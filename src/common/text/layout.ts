@@ -2,7 +2,7 @@ import { platform } from '#platform';
 import { escapeControlChars } from './visible.js';
 
 /** Latin, Greek and Cyrillic letters, dashes, quotes and lines: each takes one column. */
-const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○▶→☆★]*$/;
+const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○▶▲→☆★]*$/;
 
 /** Characters that never combine with their neighbors, including kana and CJK ideographs. */
 const oneGraphemeEach = /^[\x20-\x7e\xc0-\u02ff\u0370-\u0482\u2010-\u2027\u3041-\u3096\u30a1-\u30fa\u4e00-\u9fff]*$/;

@@ -40,3 +40,8 @@ export function createPalette(level: ColorSupportLevel): Palette {
     alarm: (text) => chalk.bold.inverse.yellow(text),
   };
 }
+
+export function withoutColors(text: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: it matches the escape sequences of colors.
+  return text.replace(/\u001b\[[\d;]*m/g, '');
+}

@@ -26,7 +26,7 @@ export interface TextOptions {
    * Whether the steps come from `--replay`. A suggested command would then run different steps unless it has the token.
    */
   readonly isReplay?: boolean;
-  /** Suggests `explain` where a term first appears, as lessons do. */
+  /** Ends the report with an `explain` command for its new terms, as lessons do. */
   readonly offersTerms?: boolean;
   /** Turns the arguments of a suggestion into a shell command. */
   readonly toCommand?: (args: string) => string;

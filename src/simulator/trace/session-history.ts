@@ -22,3 +22,19 @@ export interface TransactionChange {
   readonly rows: readonly RowChange[] | null;
   readonly sessionEnded: boolean;
 }
+
+export interface OpenTransaction {
+  readonly database: string;
+  readonly session: string;
+  readonly changes: readonly RowChange[];
+}
+
+/** The transactions that hold uncommitted rows after `events`, which start at the beginning of the trace. */
+export function findUncommitted(history: SessionHistory | undefined, events: readonly TraceEvent[]): OpenTransaction[] {
+  const latest = new Map<string, TransactionChange>();
+  for (const event of events)
+    for (const change of history?.transactions.get(event) ?? []) latest.set(change.session, change);
+  return [...latest.values()].flatMap(({ database, session, rows }) =>
+    rows?.length ? { database, session, changes: rows } : [],
+  );
+}

@@ -130,11 +130,17 @@ export function changedPartitions(world: WorldState, events: readonly TraceEvent
   return [...world.partitions.values()].flat().filter(({ topic, partition }) => names.has(`${topic} ${partition}`));
 }
 
-/** Counts the outcomes among the events, as in `applied 2, unknown 1`. */
-export function countOutcomes(events: readonly TraceEvent[]): { readonly total: number; readonly list: string } {
+/** Counts the outcomes among the events, as in `applied 2, unknown 1`. `names` translates them. */
+export function countOutcomes(
+  events: readonly TraceEvent[],
+  names?: Readonly<Record<RecordConcluded['outcome'], string>>,
+): { readonly total: number; readonly list: string } {
   const concluded = eventsOf(events, 'concluded');
   const counts = new Map<string, number>();
-  for (const { outcome } of concluded) counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
+  for (const { outcome } of concluded) {
+    const name = names?.[outcome] ?? outcome;
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  }
   return { total: concluded.length, list: [...counts].map((entry) => entry.join(' ')).join(', ') };
 }
 

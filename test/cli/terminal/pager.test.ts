@@ -16,7 +16,10 @@ describe('a report that is longer than the screen', () => {
   test('pauses between steps, and shows the same text as piped output', async () => {
     const { out } = await cli(['run', 'duplicate-900']);
     const terminal = start();
-    const first = await terminal.shown(paused);
+    const screenful = await terminal.shown(paused);
+    terminal.press(' ');
+    const first = screenful + (await terminal.shown(paused));
+    expect(steps(screenful)).toBe('1234');
     terminal.press(' ');
     const question = await terminal.shown(paused);
     expect([question.includes('Question:'), question.includes('Answer:')]).toEqual([true, false]);

@@ -71,8 +71,9 @@ test('the ack for an inline record names the event that it contains', async () =
 
 test('values that the heading shows are not repeated', async () => {
   const lines = await printed("  - C1: INSERT INTO biz VALUES ('e1')");
-  expect(lines.slice(3, 9)).toEqual([
+  expect(lines.slice(3, 10)).toEqual([
     headed('1  W1 sends e1', 'offset 0'),
+    '',
     headed('2  C1 reads from Kafka', 'e1 at offset 0'),
     '',
     headed('3  C1 inserts into biz', '1 row'),
@@ -102,7 +103,7 @@ test('distinguishes a COMMIT that returns ROLLBACK from a successful one', async
 test('a scenario without autonomous participants has no extra final step', async () => {
   const lines = await printed('  - C1: {commit-offset: 1}');
   expect(lines.filter((line) => /^\d/.test(line)).map((line) => line.slice(0, 3))).toEqual(['1  ', '2  ', '3  ']);
-  expect(lines).toContain('   ✓ Invariant drained holds.');
+  expect(lines).toContain('   ✓ Invariant drained holds. The run ended as expected.');
 });
 
 test('a long invariant name is separated from its verdict, and a query invariant cites no step', async () => {

@@ -43,6 +43,7 @@ test('the terminal prints a routine under one heading, and --sql expands it', as
        notes
          id  note
        + 1   NULL
+       Kafka partition 0  [0: e1] · committed offset 1
        To see these steps one by one, add --sql."
   `);
   expect(text(true).match(/^\d\S*/gm)).toEqual(['1', '2', '3', '4', '5', '6']);

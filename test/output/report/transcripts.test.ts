@@ -12,6 +12,7 @@ import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js
 import { bundledText } from '../../support/bundled.js';
 import { compactJson } from '../../support/compact-json.js';
 import { fakeProgram } from '../../support/fake-program.js';
+import { isWider } from '../../support/line-width.js';
 import { loadValidScenario, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
@@ -60,6 +61,22 @@ describe.each([{ id: 'duplicate-900', text: bundledText('duplicate-900') }, ...o
     });
     await expect(printed).toMatchFileSnapshot(`./transcripts/${id}.${lang}.txt`);
   });
+});
+
+test.each(LANGUAGES)('duplicate-900 fits two 80 x 24 screens and ends with its only hint, in %s', async (lang) => {
+  const printed = renderText(await reported(bundledText('duplicate-900'), lang), {
+    columns: 80,
+    color: 0,
+    tables: 'changed',
+    offersTerms: true,
+    toCommand: (args: string) => `npx inbox-sim ${args}${lang === 'en' ? '' : ` --lang ${lang}`}`,
+  });
+  const lines = printed.trimEnd().split('\n');
+  expect(lines.length).toBeLessThanOrEqual(48);
+  expect(lines.filter((line) => isWider(line, 80))).toEqual([]);
+  expect(lines.filter((line) => line.includes('inbox-sim explain'))).toEqual(lines.slice(-1));
+  // A step opens a paragraph, unless its question does.
+  expect(printed.match(/\n\n(?: {3}(?:Question|Вопрос): .*\n)?\d {2}/g)).toHaveLength(6);
 });
 
 /** All property names and their allowed constant values. */

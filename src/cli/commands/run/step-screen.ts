@@ -15,12 +15,13 @@ import {
   tableCounts,
   withChanges,
 } from '../../../output/report/run-report/store-counts.js';
-import { countLines } from '../../../output/report/run-report/stores.js';
+import { countLines, uncommittedLines } from '../../../output/report/run-report/stores.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario, Step } from '../../../simulator/scenario/scenario.js';
 import type { ManualRun } from '../../../simulator/stepping/manual-run.js';
 import type { Stop } from '../../../simulator/stepping/stops.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { findUncommitted, type OpenTransaction } from '../../../simulator/trace/session-history.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Output } from '../../output.js';
 import { stepNotes, unfiredFaults } from './step-notes.js';
@@ -32,6 +33,9 @@ export class StepScreen {
   #world = new WorldState();
   #shownEvents = 0;
   #previousCounts: readonly StoreCount[] = [];
+  #uncommitted: readonly OpenTransaction[] = [];
+  /** The transactions whose rows have already been printed. */
+  #shownUncommitted: readonly OpenTransaction[] = [];
   /** The run whose verdict has already been printed. */
   #endedRun: Run | null = null;
 
@@ -59,8 +63,17 @@ export class StepScreen {
   /** Prints a short summary of the stored data, and marks the changes since the previous summary. */
   showSummary(): void {
     const format = this.#format;
-    const now = [...tableCounts(this.#world, format), ...kafkaCounts(this.#world, format)];
-    this.#print(['', ...countLines(withChanges(now, this.#previousCounts, format), format).map(format.paint.quiet)]);
+    const now = [...tableCounts(this.#world, this.#uncommitted, format), ...kafkaCounts(this.#world, format)];
+    const unseen = this.#uncommitted.filter(
+      ({ changes }) =>
+        format.options.tables !== 'none' && !this.#shownUncommitted.some((shown) => shown.changes === changes),
+    );
+    this.#print([
+      ...unseen.flatMap((open) => uncommittedLines(open, this.#world, format)),
+      '',
+      ...countLines(withChanges(now, this.#previousCounts, format), format).map(format.paint.quiet),
+    ]);
+    this.#shownUncommitted = this.#uncommitted;
     this.#previousCounts = now;
   }
 
@@ -81,7 +94,14 @@ export class StepScreen {
       if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#format));
     }
     this.#printNotes(unfiredFaults(trace.slice(this.#shownEvents, at)));
+    this.#moveTo(run, at);
+    // With `--tables all`, the text of a finished step includes the uncommitted rows.
+    if (!isWithinStep && this.textOptions.tables === 'all') this.#shownUncommitted = this.#uncommitted;
+  }
+
+  #moveTo({ trace, sessions }: Run, at: number): void {
     this.#shownEvents = at;
+    this.#uncommitted = findUncommitted(sessions, trace.slice(0, at));
   }
 
   /** Returns the step's text if the event ends a step. */
@@ -97,7 +117,8 @@ export class StepScreen {
     this.#story.setLookahead({ ...buildLookahead(run), routines: [] });
     this.#world = new WorldState();
     for (const event of run.trace.slice(0, at)) this.#applyEvent(event);
-    this.#shownEvents = at;
+    this.#moveTo(run, at);
+    this.#shownUncommitted = this.#uncommitted;
     this.#endedRun = null;
   }
 
@@ -110,7 +131,7 @@ export class StepScreen {
 
   /** Prints all stored data at the current position. */
   showState(trace: readonly TraceEvent[]): void {
-    this.output.write(renderStores(trace.slice(0, this.#shownEvents), this.lang, this.textOptions));
+    this.output.write(renderStores(trace.slice(0, this.#shownEvents), this.lang, this.textOptions, this.#uncommitted));
   }
 
   /** Prints the state that each program keeps between units of work. */

@@ -43,6 +43,11 @@ const marginColumns = 4;
 /** Returns false to quit. */
 type MenuAction = () => Promise<boolean | undefined> | boolean | undefined;
 
+/** Also records the uncommitted rows after each statement, for the screen to show. */
+function runWithSessions(base: BaseScenario, steps: readonly ScheduledStep[], server: DatabaseServer) {
+  return runManually(base, steps, server, undefined, true);
+}
+
 /**
  * The session of `run --step`. The whole branch runs in advance, so going forward or back only moves through its trace.
  * A change, such as a new fault, reruns the branch with the modified steps.
@@ -75,7 +80,7 @@ export class Stepper {
     prompter: Prompter,
   ): Promise<Stepper> {
     const steps = stepsAsWritten(selectedBranch(base));
-    const executed = await runManually(base, steps, server);
+    const executed = await runWithSessions(base, steps, server);
     if ('problems' in executed && executed.refused) throw executed.refused;
     assert('run' in executed, 'a valid scenario failed to reload');
     return new Stepper(base, server, screen, prompter, executed, steps);
@@ -239,7 +244,7 @@ export class Stepper {
   /** Replays the branch with `steps`. The trace up to `stop` stays the same. */
   async #applyChange(stop: Stop, steps: readonly ScheduledStep[]): Promise<void> {
     const unnarrated = withoutNarration(steps, selectedBranch(this.base), stop.step);
-    const executed = await runManually(this.base, unnarrated, this.server);
+    const executed = await runWithSessions(this.base, unnarrated, this.server);
     if ('problems' in executed) {
       writeStderr(`${cliMessages().stepping.impossible}\n${explainStepFailure(executed, this.screen.lang)}\n`);
       return;
@@ -273,7 +278,7 @@ export class Stepper {
     const undone = this.#changes.find(({ at }) => at >= stop.at);
     if (undone) {
       this.#changes = this.#changes.slice(0, this.#changes.indexOf(undone));
-      const executed = await runManually(this.base, undone.before, this.server);
+      const executed = await runWithSessions(this.base, undone.before, this.server);
       assert('run' in executed, 'previously executed steps failed to replay');
       this.#setRun(undone.before, executed);
     }

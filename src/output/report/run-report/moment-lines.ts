@@ -35,7 +35,7 @@ export function momentLines(
     if (unit !== null && isHiding) hidden.push(moment.event);
     else if (!(isHiding && moment.event.kind === 'position-moved')) writer.add(moment, unit);
   }
-  const { total, list } = countOutcomes(hidden);
+  const { total, list } = countOutcomes(hidden, format.words.outcome);
   const rest = total > 0 ? format.wording.furtherUnits(total, list) : format.wording.furtherOperations(hidden.length);
   return [...writer.finish(), ...(hidden.length > 0 ? format.item(rest).map(format.paint.quiet) : [])];
 }

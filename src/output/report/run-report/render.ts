@@ -1,6 +1,7 @@
 /** Renders finished runs by feeding their traces to the same code that prints a live run. */
 import type { Language } from '../../../common/model/text.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
+import type { OpenTransaction } from '../../../simulator/trace/session-history.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import { block, Formatter, type TextOptions } from '../formatter.js';
@@ -44,8 +45,14 @@ export function renderStep(
 }
 
 /** The state of the databases and Kafka after `trace`, with every log that has received a record. */
-export function renderStores(trace: readonly TraceEvent[], lang: Language, textOptions: TextOptions): string {
+export function renderStores(
+  trace: readonly TraceEvent[],
+  lang: Language,
+  textOptions: TextOptions,
+  uncommitted: readonly OpenTransaction[] = [],
+): string {
   const world = new WorldState();
   for (const event of trace) world.apply(event);
-  return block(allStoreLines(eventsOf(trace, 'record-appended'), world, new Formatter(lang, textOptions)));
+  const format = new Formatter(lang, textOptions);
+  return block(allStoreLines(eventsOf(trace, 'record-appended'), world, format, undefined, uncommitted));
 }

@@ -1,3 +1,5 @@
+import { widthOf } from '../../../common/text/layout.js';
+import { withoutColors } from '../../../common/text/paint.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import {
   hasExpectationsFor,
@@ -46,10 +48,8 @@ export class RunReport {
   readonly #steps = new StepCollector();
   #narrator: Narrator;
   #lookahead: Lookahead | undefined;
-  /** Adds glossary hints; null unless the scenario is a lesson. */
+  /** Collects glossary terms; null unless the scenario is a lesson. */
   readonly #termHints: TermHints | null;
-  /** Whether the previous step was only a heading. Such steps get no empty line between them. */
-  #wasHeadingOnly = false;
   /** The Kafka state, captured when the first step begins and printed above it. */
   #initialKafka: string[] = [];
   readonly #shared = new SharedSteps();
@@ -118,7 +118,7 @@ export class RunReport {
     if (branch.name === null) return '';
     this.#databases = findUsedDatabases(scenario, branch);
     this.#unusedNames = namesOfOtherBranches(scenario, branch);
-    return this.#plain(block(branchHeading(scenario, branch, format)));
+    return block(branchHeading(scenario, branch, format));
   }
 
   /**
@@ -126,10 +126,8 @@ export class RunReport {
    * otherwise empty parts.
    */
   addEvent(event: TraceEvent, world: WorldState): StepText {
-    if (event.kind === 'world-began') {
+    if (event.kind === 'world-began')
       this.#narrator = new Narrator(this.scenario, this.options.variant, undefined, this.#lookahead);
-      this.#wasHeadingOnly = false;
-    }
     const step = this.#steps.add(event);
     if (event.kind === 'step-began' && event.step === 1) this.#initialKafka = initialKafkaLines(world, this.format);
     return !step || isIdleDrain(step) ? emptyStep : this.#stepText(this.#narrator.narrate(step, world), world);
@@ -155,20 +153,16 @@ export class RunReport {
     const routine = this.#routines?.find(step.began.step, this.#lookahead);
     const collapsed = routine && this.#routines?.add(routine, step, stores, world);
     const lines = collapsed ?? [...heading, ...body, ...stores, ...answer];
-    const isHeadingOnly = !ask && !routine && lines.length === heading.length;
-    const omitsEmptyLine = ask || (isHeadingOnly && this.#wasHeadingOnly);
-    const text = block(lines).slice(omitsEmptyLine ? 1 : 0);
-    this.#wasHeadingOnly = isHeadingOnly;
+    // A question opens its step's paragraph.
+    const text = block(lines).slice(ask ? 1 : 0);
     const shared = folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : [];
-    const before = this.#plain(block([...this.#initialKafka.splice(0), ...shared]));
-    const asked = this.#plain(block(question));
-    this.#termHints?.read(question.join('\n'));
-    return [before, asked, this.#withTerms(text, isHeadingOnly)];
+    const before = block([...this.#initialKafka.splice(0), ...shared]);
+    return [before, this.#noteTerms(block(question)), this.#noteTerms(text)];
   }
 
   /** The verdicts of a run's invariants. */
   verdicts(run: Run): string {
-    return this.#withTerms(block(invariantLines(run, this.format)));
+    return this.#noteTerms(block(invariantLines(run, this.format)));
   }
 
   /** The verdicts after a branch. If there is only one branch, {@link closing} prints them instead. */
@@ -190,7 +184,7 @@ export class RunReport {
   /** The table that compares the branches, or '' if the default report shows them all. */
   comparison(runs: readonly Run[]): string {
     return this.scenario.branches.slice(1).some(({ isAlwaysShown }) => !isAlwaysShown)
-      ? this.#plain(this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format)))
+      ? this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format))
       : '';
   }
 
@@ -209,8 +203,7 @@ export class RunReport {
       ...(isExpected && scenario.teaches && overriddenProcesses(scenario, options.variant).size === 0
         ? format.prose(scenario.teaches[options.lang])
         : []),
-      ...(scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, format))),
-      ...(isExpected ? format.prose(verdictText).map(paint.quiet) : []),
+      ...this.#verdictLines(runs, isExpected ? verdictText : null),
     ];
     const shown = runs.filter(({ branch }) => this.shows(branch));
     // Do not wrap a command, so that the user can copy it.
@@ -220,8 +213,9 @@ export class RunReport {
         ...format.prose(why, indent + 2).map(paint.quiet),
       ],
     );
-    const text =
-      this.#withTerms(this.#section(words.whatYouSaw, conclusion)) + this.#plain(this.#section(words.tryNext, next));
+    const summary = this.#noteTerms(this.#section(words.whatYouSaw, conclusion));
+    const advice = next.length === 0 ? [] : [paint.heading(words.tryNext), ...next];
+    const text = summary + block([...advice, ...(this.#termHints?.hintLines() ?? [])]);
     if (isExpected) return text;
     const { variant } = options;
     const reasons = [
@@ -237,24 +231,23 @@ export class RunReport {
     return text + block(reasons);
   }
 
+  /** The invariants of a scenario without branches, and `verdictText`. They share a line if it has room for both. */
+  #verdictLines(runs: readonly Run[], verdictText: string | null): string[] {
+    const { format } = this;
+    const lines = this.scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, format));
+    if (verdictText === null) return lines;
+    const joined = `${lines[0]} ${format.paint.quiet(verdictText)}`;
+    const fits = lines.length === 1 && widthOf(withoutColors(joined)) <= format.columns;
+    return fits ? [joined] : [...lines, ...format.prose(verdictText).map(format.paint.quiet)];
+  }
+
   get #hasExternalHandler(): boolean {
     return listExternalHandlers(this.scenario).size > 0;
   }
 
-  /**
-   * Adds `explain` hints. A heading-only step may have no blank line below it, so its hints are deferred to the next
-   * step.
-   */
-  #withTerms(text: string, isHeadingOnly = false): string {
-    const termHints = this.#termHints;
-    if (!termHints || text === '') return text;
-    const placed = termHints.next(text);
-    termHints.read(text);
-    return placed + (isHeadingOnly ? '' : termHints.now());
-  }
-
-  #plain(text: string): string {
-    return this.#termHints?.next(text) ?? text;
+  #noteTerms(text: string): string {
+    this.#termHints?.read(text);
+    return text;
   }
 
   #section(title: string, lines: readonly string[]): string {

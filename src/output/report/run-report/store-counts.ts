@@ -1,5 +1,6 @@
 import { inSyncBrokers } from '../../../simulator/trace/log-event.js';
 import type { PartitionState } from '../../../simulator/trace/partition-state.js';
+import { maxUncommittedRows, type OpenTransaction } from '../../../simulator/trace/session-history.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Formatter } from '../formatter.js';
@@ -16,13 +17,23 @@ export interface StoreCount {
   readonly value?: number | null;
 }
 
-export function tableCounts(world: WorldState, { words }: Formatter): StoreCount[] {
-  return namedTables(world, null).map(({ name, table: { size } }) => ({
-    log: null,
-    key: `table ${name}`,
-    text: words.size(name, size),
-    value: size,
-  }));
+/** Counts the rows of each table. Rows that open transactions have inserted are counted separately. */
+export function tableCounts(
+  world: WorldState,
+  uncommitted: readonly OpenTransaction[],
+  { words }: Formatter,
+): StoreCount[] {
+  return namedTables(world, null).map(({ database, name, table: { size, info } }) => {
+    const writers = uncommitted.filter(
+      (open) => open.database === database && open.changes.some(({ table }) => table === info.name),
+    );
+    const { length } = writers
+      .flatMap(({ changes }) => changes)
+      .filter(({ table, kind }) => table === info.name && kind === 'insert');
+    const isCapped = writers.some(({ changes }) => changes.length >= maxUncommittedRows);
+    const text = length === 0 ? words.size(name, size) : words.sizeWithUncommitted(name, size, length, isCapped);
+    return { log: null, key: `table ${name}`, text, value: size };
+  });
 }
 
 /** Returns a count for each partition that ever had a record, followed by its groups' offsets. */

@@ -3,8 +3,9 @@ import { isoInstant } from '../../../common/base/time.js';
 import type { TableInfo } from '../../../common/model/sql.js';
 import { packItems } from '../../../common/text/layout.js';
 import { renderTextTable, tableFits } from '../../../common/text/table.js';
-import type { StepEnded, TraceEvent } from '../../../simulator/trace/event.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { formerPartitionsOf, isRebalancing, memberPartitions } from '../../../simulator/trace/group-event.js';
+import type { OpenTransaction } from '../../../simulator/trace/session-history.js';
 import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../../simulator/trace/step-facts.js';
 import { eventsOf, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
@@ -22,6 +23,7 @@ import { type Formatter, indent } from '../formatter.js';
 import { groupMoment } from '../narration/group-events.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { logLines, needsTable } from './log-lines.js';
+import { changedLogLines } from './log-strip.js';
 import { kafkaCounts, type StoreCount } from './store-counts.js';
 import { drawTable, gridRows, omittedNote, type ShownRow } from './store-grid.js';
 import { type NamedTable, namedTables } from './tables.js';
@@ -36,9 +38,9 @@ function tableName({ databases }: WorldState, database: string, table: string): 
 }
 
 /**
- * Renders the state after a step: the rows of each changed table, and the row counts of the other tables in
- * `databases`. `remarks` go directly below the rows. An empty table listed in `unused` is shown only for a `check`
- * step.
+ * Renders the state after a step: the rows of each changed table, the row counts of the other tables in `databases`,
+ * and each changed Kafka log. `remarks` go directly below the rows. An empty table listed in `unused` is shown only for
+ * a `check` step.
  */
 export function storeLines(
   step: NarratedStep,
@@ -72,7 +74,13 @@ export function storeLines(
     ...(isCheck ? kafkaLines('Kafka', kafkaCounts(world, format), rebalancingFacts(world, format), format) : []),
     ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
   ];
-  return [...lines, ...remarks, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
+  return [
+    ...lines,
+    ...remarks,
+    ...openTransactionLines(step, world, format),
+    ...summaries.map(format.paint.quiet),
+    ...changedLogLines(events, world, format),
+  ];
 }
 
 /** Whether the operation may have written rows. If so, the report shows row counts even if no table changed. */
@@ -142,7 +150,7 @@ function openTransactionLines({ began, events }: StepEvents, world: WorldState, 
     });
 }
 
-function openTransactions(events: readonly TraceEvent[]): StepEnded['uncommitted'] {
+function openTransactions(events: readonly TraceEvent[]): readonly OpenTransaction[] {
   return eventsOf(events, 'step-ended').flatMap(({ uncommitted }) => uncommitted);
 }
 
@@ -152,6 +160,7 @@ export function allStoreLines(
   world: WorldState,
   format: Formatter,
   violating = new ViolationSubjects([]),
+  transactions = openTransactions(events),
 ): string[] {
   const touched = changedPartitions(world, events);
   const replicas = replicaRows(world, eventsOf(events, 'rows-committed'));
@@ -164,7 +173,7 @@ export function allStoreLines(
     ...[...world.databases].flatMap(([database, tables]) =>
       [...tables.keys()].flatMap((table) => tableLines(database, table, events, violating, world, format)),
     ),
-    ...openTransactions(events).flatMap((open) => uncommittedLines(open, world, format)),
+    ...transactions.flatMap((open) => uncommittedLines(open, world, format)),
     ...(world.ledger.length > 0 ? ledgerLines(world, violating, format) : []),
     ...(replicas.length > 0 ? drawTable(headers.replicas, replicas, format) : []),
     ...groupLines(events, world, format),
@@ -231,8 +240,8 @@ function withFoldedPayloads(
   }));
 }
 
-function uncommittedLines(
-  { database, session, changes }: StepEnded['uncommitted'][number],
+export function uncommittedLines(
+  { database, session, changes }: OpenTransaction,
   world: WorldState,
   format: Formatter,
 ): string[] {

@@ -39,7 +39,7 @@ export const help = {
   run: {
     about: 'run a scenario and check the result',
     variant: 'run another variant of the program, correct or intentionally buggy; can be repeated with --format html',
-    tables: 'which tables to show after each step; "all" also shows logs, offsets and every branch',
+    tables: 'which tables to show after each step; "all" also shows record keys, groups and every branch',
     branch: 'the branch to show in full: its number, its name or "all" (default: 1 in text, otherwise all)',
     sql: 'show the SQL that programs execute',
     payloads: 'show the keys and values of records, and the payloads of outbox rows',

@@ -4,7 +4,7 @@ import type { LogCompacted, PartitionReplica } from '../../../simulator/trace/lo
 import type { ProducerState, TransactionOutcome } from '../../../simulator/trace/transaction-event.js';
 import { pluralize } from './pluralize.js';
 
-const marker = (outcome: TransactionOutcome) => (outcome === 'committed' ? 'commit marker' : 'abort marker');
+const marker = (outcome: TransactionOutcome): string => (outcome === 'committed' ? 'commit marker' : 'abort marker');
 const brokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
 const mustRepeat = (call: string) => `${call} timed out, and the producer may only retry it`;
 
@@ -122,6 +122,7 @@ export const kafka = {
   offline: (partition: string) => `${partition} has no leader: no in-sync replica is running`,
 
   /** Tables and counts. */
+  marker,
   markerCell: (outcome: TransactionOutcome) => `(${marker(outcome)})`,
   tombstoneCell: '(tombstone)',
   transactionCell: { open: 'open', committed: 'committed', aborted: 'aborted' },

@@ -73,6 +73,17 @@ export const story = {
   tables: 'tables',
   groups: 'consumer groups',
   size: (table: string, rows: number) => `${table} ${rows === 0 ? 'empty' : pluralize(rows, 'row')}`,
+  sizeWithUncommitted: (table: string, rows: number, inserted: number, mayBeMore: boolean) =>
+    `${table} ${pluralize(rows, 'row')} + ${mayBeMore ? 'at least ' : ''}${inserted} uncommitted`,
+  /** `topic` and `partition` are null if there is only one. */
+  logTitle: (topic: string | null, partition: number | null) =>
+    partition === null
+      ? `Kafka ${topic === null ? 'log' : `topic ${topic}`}`
+      : `Kafka ${topic === null ? '' : `${topic} `}partition ${partition}`,
+  emptyLog: 'empty',
+  deletedRecords: 'deleted',
+  committedOffset: (offset: number, group: string | null) =>
+    `committed offset ${offset}${group === null ? '' : ` (group ${group})`}`,
   logSize: (log: string, records: number) => `${log} ${records === 0 ? 'empty' : pluralize(records, 'record')}`,
   effects: (count: number) => (count === 0 ? 'no external call' : pluralize(count, 'external call')),
   inKafka: (records: number) => `${pluralize(records, 'record')} in Kafka`,

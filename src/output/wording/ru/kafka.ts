@@ -106,6 +106,7 @@ export const kafka = {
     `${partition}: лидером становится брокер ${leader}, хотя его реплика не синхронна (unclean election)`,
   offline: (partition) => `${partition}: лидера нет, потому что не работает ни одна синхронная реплика`,
 
+  marker,
   markerCell: (outcome) => `(${marker(outcome)})`,
   tombstoneCell: '(tombstone)',
   transactionCell: { open: 'открыта', committed: 'закоммичена', aborted: 'отменена' },

@@ -27,14 +27,19 @@ export const story = {
   nothingChanged: 'затронуто 0 строк',
   markerNew: 'true: событие новое',
   markerKnown: 'false: уже было',
-  outcome: { applied: 'обработано', 'already-applied': 'уже обработано', unknown: 'unknown', rejected: 'отклонено' },
+  outcome: {
+    applied: 'обработано',
+    'already-applied': 'уже обработано',
+    unknown: 'результат неизвестен',
+    rejected: 'отклонено',
+  },
   rejects: (process, reason) => `${process} отклоняет запись${reason ? `: ${reason}` : ''}`,
   missingIds: (topic, place, example) =>
     `Ни у одной записи ${topic} нет id события в ${place}. Укажите у топика, где он лежит, например "event-id: ${example}".`,
   maybeParked: (event, topic, group) =>
     `${event} есть и в ${topic}. Если это DLQ группы ${group}, напишите у неё "dead-letter: ${topic}".`,
   parked: (group, record, copy) => `Группа ${group} отправила ${record} в DLQ: ${copy}.`,
-  returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
+  returnsUnknown: (process, error) => `${process} не знает результата${error === null ? '' : ` и возвращает ${error}`}`,
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
   programError: (message) => `ошибку "${message}"`,
   offsetStays: 'закоммиченный offset не меняется',
@@ -74,6 +79,15 @@ export const story = {
   tables: 'таблицы',
   groups: 'группы консьюмеров',
   size: (table, count) => `${table} ${rows(count)}`,
+  sizeWithUncommitted: (table, count, inserted, mayBeMore) =>
+    `${table} ${rows(count)} + ${mayBeMore ? 'минимум ' : ''}${pluralize(inserted, 'незакоммиченная', 'незакоммиченные', 'незакоммиченных')}`,
+  logTitle: (topic, partition) =>
+    partition === null
+      ? `лог Kafka${topic === null ? '' : `, топик ${topic}`}`
+      : `Kafka, ${topic === null ? '' : `${topic}, `}партиция ${partition}`,
+  emptyLog: 'записей нет',
+  deletedRecords: 'удалено',
+  committedOffset: (offset, group) => `закоммиченный offset ${offset}${group === null ? '' : ` (группа ${group})`}`,
   logSize: (log, count) => `${log} ${records(count)}`,
   effects: (count) =>
     count === 0 ? 'внешних вызовов нет' : pluralize(count, 'внешний вызов', 'внешних вызова', 'внешних вызовов'),
@@ -116,7 +130,7 @@ export const story = {
   expectedViolated: (name) => `${name}: ожидалось нарушение, но его нет.`,
   tryNext: 'Что попробовать дальше',
   suggestions: {
-    compare: (name, isCorrect, summary) => `${isCorrect ? 'корректный вариант' : 'вариант с багом'} ${name} ${summary}`,
+    compare: (name, isCorrect, summary) => `${name} (${isCorrect ? 'без багов' : 'с багом'}) ${summary}`,
     twin: (isNext) => `${isNext ? 'следующий урок, парный к этому' : 'парный урок'}: сравните их`,
     next: 'следующий урок',
     newScenario: 'это последний урок; напишите свой сценарий',

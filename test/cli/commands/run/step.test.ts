@@ -9,15 +9,20 @@ import { SimulatedTerminal, type Terminal } from '../../../support/terminal.js';
 const actions = { on: 0, step: 1, end: 2, fault: 3, other: 4, look: 5 } as const;
 const afterAll = { look: 0, back: 1, save: 2 } as const;
 
-/** Steps through duplicate-900 until history is about to commit its first transaction. */
-async function beforeTheCommit(terminal: Terminal): Promise<void> {
+/** Steps through duplicate-900 until `last` is about to run, and returns the text of that stop. */
+async function advanceTo(terminal: Terminal, last: string): Promise<string> {
   const steps = ['publisher: produce', 'crash publisher', 'restart publisher', 'publisher: produce', 'run history'];
-  const operations = ['history · begin', 'history · tryInbox', 'history · saveHistory'];
-  for (const next of [...steps, ...operations]) {
+  const stops = [...steps, 'history · begin', 'history · tryInbox', 'history · saveHistory', 'history · commit'];
+  for (const next of stops.slice(0, stops.indexOf(last))) {
     await terminal.shown(new RegExp(`Next: ${next}[\\s\\S]*↑ ↓`));
     terminal.choose(actions.on);
   }
-  await terminal.shown(/Next: history · commit[\s\S]*↑ ↓/);
+  return terminal.shown(new RegExp(`Next: ${last}[\\s\\S]*↑ ↓`));
+}
+
+/** Stops when history is about to commit its first transaction. */
+async function beforeTheCommit(terminal: Terminal): Promise<void> {
+  await advanceTo(terminal, 'history · commit');
 }
 
 /** The same, and then injects the fault that is `down` lines below the first. */
@@ -52,6 +57,24 @@ describe('run --step', () => {
       const again = await cli(['run', 'duplicate-900-by-hand.yaml'], { cwd });
       expect([again.code, again.out]).toEqual([0, expect.stringContaining('✓ All 7 invariants hold')]);
       expect((await cli(['test', 'duplicate-900-by-hand.yaml'], { cwd })).code).toBe(0);
+    });
+  });
+
+  test('shows the rows of an open transaction as uncommitted', async () => {
+    await inFolder(async (cwd) => {
+      const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
+      const pending = /not committed, visible only to history:\n {3}inbox\n {5}event_id\n {3}\+ event-ticket-900\n/;
+      const screen = await advanceTo(terminal, 'history · saveHistory');
+      expect(screen).toMatch(pending);
+      expect(screen).toContain('tables: inbox 0 rows + 1 uncommitted, history_events empty');
+      terminal.choose(actions.look);
+      await terminal.shown(/query[\s\S]*↑ ↓/);
+      terminal.choose(0);
+      expect(await terminal.shown(/Next: history · saveHistory[\s\S]*↑ ↓/)).toMatch(pending);
+      terminal.choose(actions.step);
+      const committed = await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
+      expect(committed).toContain('tables: inbox 1 row (was 0)');
+      expect(committed).not.toMatch(/uncommitted|not committed/);
     });
   });
 

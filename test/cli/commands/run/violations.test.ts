@@ -47,7 +47,7 @@ test.each([[[]], [['--predict']]])('data loss is revealed only after the quiz qu
   expect(out).toContain('✗ Invariant no-lost-event failed at step 2: event-ticket-900 is lost.');
 });
 
-test.each(['en', 'ru'])('a lesson offers each new term once, in place of an empty line, in %s', async (lang) => {
+test.each(['en', 'ru'])('a lesson ends with one command that explains its first new terms, in %s', async (lang) => {
   const lesson = await cli(['run', 'duplicate-900', '--lang', lang]);
   const file = await cli([
     'run',
@@ -55,14 +55,10 @@ test.each(['en', 'ru'])('a lesson offers each new term once, in place of an empt
     '--lang',
     lang,
   ]);
-  const offer = /^ .*inbox-sim (explain .*)$/gm;
   const story = (text: string) => text.slice(0, text.search(/Try next|Что попробовать/));
-  expect(story(lesson.out).replace(offer, '')).toBe(story(file.out));
-  const commands = [...lesson.out.matchAll(offer)].map(([, command = '']) => command.split(' '));
-  const terms = commands.flatMap((words) => words.slice(1, -2));
-  const wanted =
-    lang === 'en' ? ['offset', 'marker', 'committed-offset', 'invariant'] : ['offset', 'маркер', 'инвариант'];
-  expect(terms).toEqual(expect.arrayContaining(wanted));
-  expect(terms).toEqual([...new Set(terms)]);
-  for (const command of commands) expect((await cli(command)).code).toBe(0);
+  expect(story(lesson.out)).toBe(story(file.out));
+  const command = /inbox-sim (explain .*)\n$/.exec(lesson.out)?.[1]?.split(' ') ?? [];
+  const terms = lang === 'en' ? ['offset', 'partition', 'inbox', 'marker'] : ['offset', 'партиция', 'inbox', 'маркер'];
+  expect(command).toEqual(['explain', ...terms, '--lang', lang]);
+  expect((await cli(command)).code).toBe(0);
 });
