@@ -4,7 +4,8 @@ import { customCourse } from '../simulator/course/current-course.js';
 
 /** The paths of the scenario and its SQL and included files. No output may overwrite them. */
 export function scenarioInputPaths({ file, scenario }: Pick<LoadedScenario, 'file' | 'scenario'>): string[] {
-  const sqlFiles = scenario.databases.flatMap(({ schema }) =>
+  const databases = [...scenario.databases, ...scenario.branches.flatMap((branch) => branch.databases ?? [])];
+  const sqlFiles = databases.flatMap(({ schema }) =>
     schema.kind === 'custom' ? schema.files.map(({ name }) => name) : [],
   );
   return [

@@ -87,6 +87,7 @@ export const STEP_MODIFIERS = [
   'as',
   'params',
   'each',
+  'unless',
   'fault',
   'first-partition',
   'expect',

@@ -65,6 +65,7 @@ export const stepExamples: Readonly<Record<string, string>> = {
   do: `${writer}define:\n  store: INSERT INTO inbox VALUES ('e1')\n${steps('W1: {do: store}')}`,
   as: loop,
   each: loop,
+  unless: writer + steps('W1: SELECT 1 FROM inbox\nas: found', `${insert}\nunless: found`),
   params: writer + steps('W1: INSERT INTO inbox VALUES ($1)\nparams: [e1]'),
   fault: steps('run: history\nfault: {commit: lost-reply}'),
   'first-partition': steps('run: history\nfirst-partition: 0'),

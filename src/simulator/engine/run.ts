@@ -96,8 +96,9 @@ export async function runBranch(
   }: RunOptions = {},
 ): Promise<Run> {
   const branch = branchInVariant(written, variant);
+  const { databases = scenario.databases } = branch;
   const sessions = withPicture
-    ? new SessionLog(scenario.databases.map((spec) => resolveSchema(spec, scenario.processes, variant).sql))
+    ? new SessionLog(databases.map((spec) => resolveSchema(spec, scenario.processes, variant).sql))
     : null;
   const recorder = new Recorder(branch, onEvent, onStatement, sessions);
   const world = await World.create({ scenario, branch, variant, server, recorder });

@@ -135,8 +135,10 @@ export class StepRunner {
     if (!isActorStep(step)) return subject;
     const actor = this.world.participant(step.actor);
     if (!(actor instanceof Actor)) return subject;
-    if (step.each !== null && actor.countRequests(step) === 0)
-      return Object.defineProperty({ ...subject }, 'emptyEach', { value: step.each });
+    if ((step.each !== null || step.unless) && actor.countRequests(step) === 0) {
+      const isEmpty = step.each !== null && actor.countRequests({ ...step, unless: undefined }) === 0;
+      return Object.defineProperty({ ...subject }, 'skippedBy', { value: isEmpty ? 'each' : 'unless' });
+    }
     const text = subject.text ?? subject.event ?? '';
     if (step.action === 'sql' || !text.includes('${')) return subject;
     return Object.defineProperty({ ...subject }, 'values', { value: actor.evaluateReferences(text, step.each) });

@@ -53,6 +53,8 @@ export interface BranchSpec {
   readonly title: LocalText | null;
   /** Shows the branch by default, like the first one. */
   readonly isAlwaysShown?: true;
+  /** All databases. Present only if the branch overrides a schema. */
+  readonly databases?: readonly DatabaseSpec[];
   readonly groups: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];
@@ -111,6 +113,8 @@ export type Step = StepAction & {
   readonly as: string | null;
   /** A variable that holds rows or records. The operation runs once for each item. */
   readonly each: string | null;
+  /** A variable that holds rows or records. The operation is skipped if it has any. */
+  readonly unless?: string | undefined;
   readonly concludes: DeclaredOutcome | null;
   readonly writes: WritesItem | null;
   readonly reads: ReadsItem | null;

@@ -111,8 +111,8 @@ export interface StepBegan {
 
 /** The details shown in a step's heading. */
 export interface StepSubject {
-  /** The name of the `each` variable, if it holds no items. Not enumerable, so that stored traces do not change. */
-  readonly emptyEach?: string;
+  /** The key because of which the step sends nothing. Not enumerable, so that stored traces do not change. */
+  readonly skippedBy?: 'each' | 'unless';
   /** The value of each `${…}` in `text` and `event` that has one when the step begins. Not enumerable either. */
   readonly values?: Readonly<Record<string, string>>;
   readonly event?: string;

@@ -87,6 +87,7 @@ steps:
     fault: { sql: [{ kind: lost-reply, noticed: 5s, occurrence: 2 }] }
     expect: { count: 1, tag: INSERT 0 1, error: 23505, constraint: orders_pkey }
   - A2.read: SELECT id, note FROM orders WHERE id = ${batch.first.key}
+    unless: batch
     expect: { rows: [[1, ~]], blocked: [A2.read], resumed: { A2.read: 1 } }
   - A2: { commit-offset: { offsets: { 0: 1 }, metadata: why, async: true } }
   - A2: { seek: { partition: 0, offset: "${batch.last.offset}" } }

@@ -110,7 +110,7 @@ test('a moment is labeled by its statement, even if it is skipped or has no tabl
     [
       "SAVEPOINT: A runs SAVEPOINT.",
       "SELECT: A runs SELECT FROM notes → no rows.",
-      "no INSERT: A skips INSERT INTO notes, because found is empty.",
+      "no INSERT: A skips INSERT INTO notes, because an earlier step returned nothing.",
       "INSERT: A runs WITH … INSERT INTO notes → 1 row.",
       "ROLLBACK: A runs ROLLBACK TO SAVEPOINT.",
     ]

@@ -10,7 +10,7 @@ import { resolveSchema } from '../../../simulator/engine/world/databases.js';
 import { formatOptionValue } from '../../../simulator/programs/option.js';
 import { programOf } from '../../../simulator/programs/registry.js';
 import { eventParts, initialRecordText } from '../../../simulator/scenario/record-text.js';
-import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import type {
   ActorSpec,
   ConfigValues,
@@ -80,15 +80,30 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
       })),
     ],
   ];
-  return sections.flatMap(([heading, entries]) => {
-    if (entries.length === 0) return [];
-    const lines = entries.flatMap(({ text, sql = [], details }) => [
-      ...wrapIndented(excerpt(text, limits.report.passageChars, wording), 3, columns),
-      ...sql.flatMap((line) => sqlLines(excerpt(line, limits.report.passageChars, wording), 6, columns)),
-      ...details.flatMap((detail) => wrapIndented(excerpt(detail, limits.report.passageChars, wording), 6, columns)),
-    ]);
-    return ['', heading, ...lines];
-  });
+  return sections.flatMap(([heading, entries]) =>
+    entries.length === 0 ? [] : ['', heading, ...entryLines(entries, wording, columns)],
+  );
+}
+
+/** The databases whose schema a branch overrides, followed by a blank line. */
+export function branchDatabaseLines(
+  scenario: Scenario,
+  branch: BranchSpec,
+  wording: Wording,
+  columns: number,
+): string[] {
+  const entries = (branch.databases ?? [])
+    .filter(({ line }, index) => line !== scenario.databases[index]?.line)
+    .map((database) => databaseEntry(database, scenario.processes, wording));
+  return entries.length === 0 ? [] : [wording.script.databases, ...entryLines(entries, wording, columns), ''];
+}
+
+function entryLines(entries: readonly Entry[], wording: Wording, columns: number): string[] {
+  return entries.flatMap(({ text, sql = [], details }) => [
+    ...wrapIndented(excerpt(text, limits.report.passageChars, wording), 3, columns),
+    ...sql.flatMap((line) => sqlLines(excerpt(line, limits.report.passageChars, wording), 6, columns)),
+    ...details.flatMap((detail) => wrapIndented(excerpt(detail, limits.report.passageChars, wording), 6, columns)),
+  ]);
 }
 
 /** Wraps with a hanging indent, and keeps the author's indentation. */

@@ -11,7 +11,7 @@ import { wordings } from '../../wording/wordings.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { expectationTexts, stateTexts } from './expectation-text.js';
-import { setupLines } from './script-setup.js';
+import { branchDatabaseLines, setupLines } from './script-setup.js';
 import { stepText } from './step-text.js';
 
 /** The output of `show`: a scenario's setup and steps, without running it. */
@@ -98,7 +98,11 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
     const parksIn = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;
     return wrapParagraph(`${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
   });
-  const lines = [...(groups.length > 0 ? [script.groups, ...groups, ''] : []), script.steps];
+  const lines = [
+    ...branchDatabaseLines(scenario, branch, wording, columns),
+    ...(groups.length > 0 ? [script.groups, ...groups, ''] : []),
+    script.steps,
+  ];
   for (const [index, step] of branch.steps.entries()) {
     const [first = '', ...rest] = stepLines(step, scenario, language, columns);
     lines.push(padEnd(`  ${index + 1}`, 5) + first.trimStart(), ...rest);

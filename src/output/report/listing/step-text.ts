@@ -13,6 +13,7 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
   );
   const tail = [
     step.each === null ? '' : `each ${step.each}`,
+    step.unless === undefined ? '' : `unless ${step.unless}`,
     step.as === null ? '' : `as ${step.as}`,
     paramsText(step),
     step.firstPartition === null ? '' : `first-partition ${step.firstPartition}`,

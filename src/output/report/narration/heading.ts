@@ -37,8 +37,8 @@ export function headingMoment({ began, events }: StepEvents, heading: LocalText)
   const broker = eventsOf(events, 'broker-changed')[0]?.text;
   const key = broker === 'up' || broker === 'down' ? broker : action === 'restart' ? 'restarted' : action;
   const statement = action === 'sql' ? subject.text : undefined;
-  if (statement !== undefined && subject.emptyEach !== undefined)
-    return skippedStatement(began, statement, subject.emptyEach);
+  if (statement !== undefined && subject.skippedBy !== undefined)
+    return skippedStatement(began, statement, subject.skippedBy);
   return {
     kind: 'background',
     event: began,
@@ -47,20 +47,20 @@ export function headingMoment({ began, events }: StepEvents, heading: LocalText)
       new Map(Object.entries(wording.moments.labels)).get(key) ?? (statement ? statementKeyword(statement) : action),
     sentences: ({ wording, words, language }) => [
       action === 'check' ? wording.moments.world.check : heading[language],
-      subject.emptyEach !== undefined && words.emptyEach(subject.emptyEach),
+      subject.skippedBy !== undefined && words.skippedBy[subject.skippedBy],
     ],
     brief: () => [],
   };
 }
 
-/** The moment for a statement that was not sent, because its `each` variable is empty. */
-function skippedStatement(began: StepBegan, statement: string, variable: string): Moment {
+/** The moment for a statement that was not sent, because of its `each` or `unless` variable. */
+function skippedStatement(began: StepBegan, statement: string, key: 'each' | 'unless'): Moment {
   return {
     kind: 'background',
     event: began,
     actor: began.actor,
     label: ({ wording }) => wording.moments.skippedLabel(statementKeyword(statement)),
-    sentences: ({ wording }) => [wording.moments.does.skip(began.actor ?? '', statementName(statement), variable)],
+    sentences: ({ wording }) => [wording.moments.does.skip[key](began.actor ?? '', statementName(statement))],
     brief: () => [],
   };
 }

@@ -58,17 +58,17 @@ export function headingLines(step: StepEvents, format: Formatter): string[] {
 /** An actor's statement with its values. Omits a bare BEGIN, COMMIT or ROLLBACK, which would repeat the heading. */
 export function statementLines(step: StepEvents, format: Formatter): string[] {
   const { action, subject } = step.began;
-  if (action !== 'sql' || findEmptyVariable(step)) return [];
+  if (action !== 'sql' || findSkipReason(step)) return [];
   const [first, second] = operationsSentByStep(step);
   const sql = first?.sql ?? { text: subject.text ?? '', values: [] };
   const text = sqlText(second ? { ...sql, values: [] } : sql);
   return /^\w+;?$/.test(text) && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
 }
 
-/** Returns the name of the step's `each` variable if it was empty, so that nothing was sent. */
-function findEmptyVariable(step: StepEvents): string | undefined {
+/** Returns the key because of which the step sent nothing. */
+function findSkipReason(step: StepEvents): 'each' | 'unless' | undefined {
   // A late reply may fill the variable after the step begins.
-  return operationsSentByStep(step).length === 0 ? step.began.subject.emptyEach : undefined;
+  return operationsSentByStep(step).length === 0 ? step.began.subject.skippedBy : undefined;
 }
 
 /** The text to the right of a heading. */
@@ -81,8 +81,8 @@ interface HeadingResult {
 
 function buildHeadingResult(step: NarratedStep, world: WorldState, format: Formatter): HeadingResult {
   const { action, actor, subject } = step.began;
-  const variable = findEmptyVariable(step);
-  if (variable) return { text: format.words.emptyEach(variable), paint: format.paint.quiet, events: [] };
+  const skipReason = findSkipReason(step);
+  if (skipReason) return { text: format.words.skippedBy[skipReason], paint: format.paint.quiet, events: [] };
   const parts: string[] = [];
   const events: TraceEvent[] = action === 'seek' ? eventsOf(step.events, 'position-moved') : [];
   const [operation, ...others] = operationsSentByStep(step);

@@ -83,8 +83,10 @@ export const moments = {
     cannotRollBack: (name: string) => `${name} tries ROLLBACK to clean up, but the connection is closed`,
     wait: (name: string, operation: string, holders: string) =>
       `${name} sends ${operation} and waits for a lock held by ${holders}`,
-    skip: (name: string, statement: string, variable: string) =>
-      `${name} skips ${statement}, because ${variable} is empty`,
+    skip: {
+      each: (name: string, statement: string) => `${name} skips ${statement}, because an earlier step returned nothing`,
+      unless: (name: string, statement: string) => `${name} skips ${statement}, because an earlier step found a match`,
+    },
     getReply: (name: string, operation: string) => `${name} finally gets the reply to ${operation}`,
   },
   client: {

@@ -75,7 +75,10 @@ export const moments = {
     cannotSend: (name, operation, why) => `${name} не может отправить ${operation}: ${why}`,
     cannotRollBack: (name) => `${name} на всякий случай вызывает ROLLBACK, но соединения уже нет`,
     wait: (name, operation, holders) => `${name} отправляет ${operation} и ждёт блокировку, которую держит ${holders}`,
-    skip: (name, statement, variable) => `${name} пропускает ${statement}, потому что в ${variable} пусто`,
+    skip: {
+      each: (name, statement) => `${name} пропускает ${statement}: запрос перед этим ничего не вернул`,
+      unless: (name, statement) => `${name} пропускает ${statement}: запрос перед этим нашёл совпадение`,
+    },
     getReply: (name, operation) => `${name} наконец получает ответ на ${operation}`,
   },
   client: {
@@ -109,7 +112,7 @@ export const moments = {
     refused: 'Запрос отклонён',
     begun: 'Транзакция открыта',
     committed: 'Транзакция закоммичена',
-    rolledBack: 'Откат только этой транзакции',
+    rolledBack: 'Откат; прошлые коммиты в силе',
     noTransaction: 'Открытой транзакции нет, ничего не меняется',
     uncommitted: 'Изменение ждёт коммита',
     written: 'Изменение закоммичено',

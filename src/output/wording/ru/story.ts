@@ -71,7 +71,7 @@ export const story = {
     done: (server, operation) => `${server} ${describeOperation(operation).done.ru}`,
   },
 
-  emptyEach: (variable) => `шаг пропущен: в ${variable} пусто`,
+  skippedBy: { each: 'пропущен: нечего обрабатывать', unless: 'пропущен: уже найдено' },
   furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
   updated: (columns) => `изменилось: ${columns}`,
   was: (value) => (value === null ? 'раньше не было' : `было ${value}`),

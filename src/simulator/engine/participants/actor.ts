@@ -107,7 +107,7 @@ export class Actor extends Participant<ActorIncarnation> {
     if (!this.life) return 1;
     const { life } = this;
     try {
-      const items = step.each === null ? [null] : life.memory.itemsOf(step.each);
+      const items = life.memory.iterationsOf(step);
       if (step.action === 'ack')
         return items.flatMap((item) => evaluateQueued(step.name, step.each, createScope(this.world, life, item)))
           .length;
@@ -167,7 +167,7 @@ export class Actor extends Participant<ActorIncarnation> {
   *#generateRequests(progress: StepInProgress): Requests {
     const { step, life } = progress;
     const remember = (value: MemoryValue) => storeResult(progress, value);
-    for (const item of step.each === null ? [null] : life.memory.itemsOf(step.each)) {
+    for (const item of life.memory.iterationsOf(step)) {
       const scope = createScope(this.world, life, item);
       progress.failed = false;
       progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;

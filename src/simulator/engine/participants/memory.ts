@@ -80,6 +80,18 @@ export class ActorMemory {
     if (items) return items;
     throw new NoValue(referenceText({ name, path: [] }));
   }
+
+  /** Returns the item of each operation that a step sends. Without `each`, the only item is null. */
+  iterationsOf({
+    each,
+    unless,
+  }: {
+    readonly each: string | null;
+    readonly unless?: string | undefined;
+  }): (MemoryValue | null)[] {
+    if (unless !== undefined && this.itemsOf(unless).length > 0) return [];
+    return each === null ? [null] : this.itemsOf(each);
+  }
 }
 
 /** All parts must be of the same kind. */

@@ -32,12 +32,12 @@ export class World extends Servers {
 
   private constructor(readonly options: WorldOptions) {
     const { scenario, branch, variant, server, recorder } = options;
-    const { databases, broker, topics } = scenario;
+    const { broker, topics } = scenario;
     const clients = describeParticipants(scenario, variant);
     super({
       recorder,
       postgres: server,
-      databases,
+      databases: branch.databases ?? scenario.databases,
       broker,
       topics,
       groups: branch.groups,

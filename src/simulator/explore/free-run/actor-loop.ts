@@ -251,8 +251,9 @@ export class ActorLoop {
   #skipEmptySteps(): void {
     const round = this.#round;
     for (const { step } of round.queue) {
-      if (step.each === null || !isActorStep(step)) return;
-      if (!round.emptyNames.includes(step.each) && this.actor.countRequests(step) > 0) return;
+      if ((step.each === null && step.unless === undefined) || !isActorStep(step)) return;
+      const lacksInput = round.emptyNames.some((name) => name === step.each || name === step.unless);
+      if (!lacksInput && this.actor.countRequests(step) > 0) return;
       if (step.as !== null) round.emptyNames = [...round.emptyNames, step.as];
       round.queue = round.queue.slice(1);
     }

@@ -41,7 +41,9 @@ export function faultableOperation(step: Step): Operation | null {
 /** Returns the variable names that the step reads. An empty name means the last fetched record. */
 export function namesReadBy(step: Step): string[] {
   const queued = step.action === 'ack' || step.action === 'nack' ? step.name.split('.', 1) : [];
-  return [...findReferences(step), ...queued, step.each ?? eachName].filter((name) => name !== eachName);
+  return [...findReferences(step), ...queued, step.each ?? eachName, step.unless ?? eachName].filter(
+    (name) => name !== eachName,
+  );
 }
 
 /** Finds references by their structure, because each step type stores its templates in different fields. */

@@ -60,7 +60,7 @@ export function applyModifiers(
     const modifier = textOf(pair.key);
     if (modifier === 'params') applyParams(steps, pair, use, reader);
     else if (isSingle || modifier === 'label' || modifier === 'ask') setModifier(steps[0], pair);
-    else if (modifier === 'each' || modifier === 'first-partition') {
+    else if (modifier === 'each' || modifier === 'unless' || modifier === 'first-partition') {
       reader.report('modifier-not-here', spanOf(pair.key), { modifier, action: `do: ${use.of}` });
     } else setModifier(steps.at(-1), pair);
   }

@@ -84,8 +84,8 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
         ? mergeInvariants(root, branch, script.without[key] ?? [], document, base.asWritten && !expectsDrain)
         : root.get(key, true);
     if (isMap(node)) for (const name of script.without[key] ?? []) node.delete(name);
-    if (key === 'databases') inlineFiles(asMap(node), base.scenario);
-    if (key === 'groups') overrideGroups(asMap(node), asMap(branch.get('groups')));
+    if (key === 'databases' || key === 'groups') overrideEntries(asMap(node), asMap(branch.get(key)));
+    if (key === 'databases') inlineFiles(asMap(node), base);
     if (key === 'processes') setProcesses(asMap(node), base, script.without.processes ?? [], document);
     if (isSeq(node) || (isMap(node) && node.items.length > 0)) put(key, node);
   }
@@ -136,7 +136,8 @@ function mergeInvariants(
 }
 
 /** Inlines schema files, because the generated scenario may be saved in another folder. */
-function inlineFiles(databases: YAMLMap, { databases: specs }: Scenario): void {
+function inlineFiles(databases: YAMLMap, { scenario, branch }: BaseScenario): void {
+  const specs = scenario.branches.find(({ name }) => name === branch)?.databases ?? scenario.databases;
   for (const { name, schema } of specs) {
     if (schema.kind !== 'custom' || schema.from === null) continue;
     const sql = new Scalar(readableSql(schema.sql, schema.files));
@@ -164,9 +165,9 @@ function readableSql(sql: string, files: readonly SchemaFile[]): string {
   return migrations.join('\n');
 }
 
-function overrideGroups(groups: YAMLMap, changes: YAMLMap): void {
+function overrideEntries(entries: YAMLMap, changes: YAMLMap): void {
   for (const change of changes.items as Pair<Node, Node>[]) {
-    for (const part of asMap(change.value).items) asMap(groups.get(change.key)).set(part.key, part.value);
+    for (const part of asMap(change.value).items) asMap(entries.get(change.key)).set(part.key, part.value);
   }
 }
 

@@ -58,7 +58,7 @@ const implicitTransactionNote = {
 function convertToPart(node: YAMLMap, part: 'begin' | 'statement' | 'commit', document: Document<Node>): void {
   if (part !== 'commit') node.delete('concludes');
   if (part === 'statement') return;
-  const kept = node.has('concludes') ? ['concludes', 'each'] : [];
+  const kept = node.has('concludes') ? ['concludes', 'each', 'unless'] : [];
   for (const key of STEP_MODIFIERS) if (!kept.includes(key)) node.delete(key);
   const session = present(
     node.items.find(({ key }) => !kept.includes(String(key))),

@@ -86,13 +86,13 @@ const lag: Rule<Located<number | 'manual'>> = {
   },
 };
 
+const schema = described(
+  'A built-in schema, SQL, or paths relative to the scenario: ./dump.sql, a migrations folder, or a list of these.',
+  schemaSource,
+);
+
 const database = mapping({
-  schema: optional(
-    described(
-      'A built-in schema, SQL, or paths relative to the scenario: ./dump.sql, a migrations folder, or a list of these.',
-      schemaSource,
-    ),
-  ),
+  schema: optional(schema),
   'replica-of': optional(
     described('Makes this database a read-only replica (hot standby) of the named database.', databaseName),
   ),
@@ -133,6 +133,12 @@ const invariants = list(orDataInvariant(scalarOr({ ...text, schema: { enum: INVA
 export const branch = mapping({
   title: optional(localText),
   'always-shown': optional(trueOrFalse),
+  databases: optional(
+    described(
+      'Overrides the "schema" of a database in this branch.',
+      entries(name, mapping({ schema: required(schema) })),
+    ),
+  ),
   groups: optional(entries(name, mapping(groupStart))),
   invariants: optional(described('Invariants of this branch, in addition to those of the scenario.', invariants)),
   steps: optional(steps),

@@ -29,6 +29,7 @@ const modifierRules = {
   as: described('The name under which the actor saves the rows or records of this step.', variableName),
   params: described('The values of $1, $2, ...', list(value)),
   each: described('Runs the operation once for each row or record saved under this name.', variableName),
+  unless: described('Skips the operation if a row or record is saved under this name.', variableName),
   fault: described('Injects a fault into an operation of this step.', rawFault),
   'first-partition': described('The partition that this step fetches from first, if it has a record.', partition),
   expect: described('The expected result of this step, and the expected state after it.', stepExpectation),

@@ -15,7 +15,7 @@ import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
 import type { ParsedStep } from '../grammar/step.js';
 import { constantPayload, type Payload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
-import type { ActorSpec, CustomInvariantSpec, EventSpec } from '../setup.js';
+import type { ActorSpec, CustomInvariantSpec, DatabaseSpec, EventSpec } from '../setup.js';
 import { defaultVariantName } from '../variants.js';
 import { checkFormerNames, linkActors } from './actors.js';
 import { linkChallenge } from './challenge.js';
@@ -39,6 +39,7 @@ export class Linker {
   readonly symbols: SymbolTable;
   readonly read: ParsedScenario;
   #stepCount = 0;
+  readonly #branchSchemaFiles: string[] = [];
 
   constructor(
     readonly expanded: ExpandedScenario,
@@ -63,9 +64,10 @@ export class Linker {
     symbols.actors = linkActors(read, symbols);
     symbols.actors = [...symbols.actors, ...this.#findImplicitProducers().map(implicitProducer)];
     checkFormerNames(read, symbols);
+    const variants = this.#linkVariants();
     const scenario: Scenario = {
       id: read.id.value,
-      hash: hashOf(files),
+      hash: hashOf([...files, ...this.#branchSchemaFiles]),
       title: read.title ? toLocalText(read.title) : { en: read.id.value, ru: read.id.value },
       hasTitle: read.title !== undefined,
       ...(read.intro && { intro: toLocalText(read.intro) }),
@@ -76,7 +78,7 @@ export class Linker {
       processes: symbols.processes,
       actors: symbols.actors,
       broker: symbols.broker,
-      ...this.#linkVariants(),
+      ...variants,
     };
     return read.challenge ? { ...scenario, challenge: linkChallenge(read.challenge, scenario, reader) } : scenario;
   }
@@ -113,22 +115,43 @@ export class Linker {
   #linkBranch(parsed: ParsedScenario, name: string | null, branch: Partial<ParsedBranch>): BranchSpec {
     const { symbols } = this;
     const end = branch.end ?? parsed.end;
+    const sharedDatabases = symbols.databases;
+    const databases = branch.databases && this.#overrideSchemas(parsed, branch.databases);
     const groups = overrideGroups(branch.groups ?? [], symbols);
     const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])]);
     // Partitions added in one branch must not carry over to the next.
     symbols.forgetAddedPartitions();
     const written = [...(parsed.steps ?? []), ...(branch.steps ?? [])];
     const steps = new StepLinker(symbols).link(written);
+    const linkedEnd = end ? linkState(end, symbols) : emptyStateExpectation;
+    symbols.databases = sharedDatabases;
     return {
       name,
       title: branch.title ? toLocalText(branch.title) : null,
       ...(branch['always-shown']?.value && { isAlwaysShown: true }),
+      ...(databases && { databases }),
       groups,
       ...invariants,
       steps,
       ...(this.expanded.hasDefinitions ? { stepNodes: written.map(({ node }) => node) } : {}),
-      end: end ? linkState(end, symbols) : emptyStateExpectation,
+      end: linkedEnd,
     };
+  }
+
+  /** Links the databases again with a branch's schemas. Also sets `symbols.databases`. */
+  #overrideSchemas(parsed: ParsedScenario, overrides: NonNullable<ParsedBranch['databases']>): readonly DatabaseSpec[] {
+    const { symbols } = this;
+    const shared = parsed.databases ?? [];
+    const names = shared.map(({ name }) => name.value);
+    for (const { name } of overrides) if (!names.includes(name.value)) this.reader.unknownName('database', name, names);
+    const merged = shared.map((entry) => {
+      const override = overrides.find(({ name }) => name.value === entry.name.value);
+      return override ? { ...override, value: { ...entry.value, ...override.value } } : entry;
+    });
+    const { databases, files } = linkDatabases({ ...parsed, databases: merged }, symbols, this.readFile);
+    symbols.databases = symbols.databases.map((database) => withAddedTables(database, symbols.processes));
+    this.#branchSchemaFiles.push(...files);
+    return databases;
   }
 
   #linkEvent({ name, value }: NonNullable<ParsedScenario['events']>[number]): EventSpec | undefined {

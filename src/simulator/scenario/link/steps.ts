@@ -203,13 +203,14 @@ export class StepLinker {
     }
     // Skip the misplaced modifiers reported above.
     const accepted = Object.entries(modifiers).filter(([key]) => !forbidden.some((modifier) => modifier === key));
-    const { fault, expect, as, each, concludes, writes, reads, ask, say, label }: ParsedStep['modifiers'] =
+    const { fault, expect, as, each, unless, concludes, writes, reads, ask, say, label }: ParsedStep['modifiers'] =
       Object.fromEntries(accepted);
     const actor = linked && 'actor' in linked.action ? linked.action.actor : null;
     if (as?.read.value === eachName) reader.report('reserved-name', as.read.span, { name: eachName });
     const conclusion =
       concludes && actor !== null ? this.#linkOutcome(concludes, actor, each?.read ?? null, span) : null;
-    if (each && actor !== null) this.#variables.check(actor, { name: each.read.value, path: [] }, each.read.span, null);
+    for (const name of [each?.read, unless?.read])
+      if (name && actor !== null) this.#variables.check(actor, { name: name.value, path: [] }, name.span, null);
     if (as && actor !== null) this.#variables.add(actor, as.read.value);
     if (expect && linked) checkResultKeys(expect.read, stepType(linked.action.action).expects, linked.name, reader);
     return {
@@ -219,6 +220,7 @@ export class StepLinker {
       say: say ? toLocalText(say.read) : null,
       as: as?.read.value ?? null,
       each: each?.read.value ?? null,
+      ...(unless && { unless: unless.read.value }),
       concludes: conclusion,
       ...this.#linkReadsAndWrites(writes?.read, reads?.read, actor, each?.read ?? null),
       faults: linked && fault ? readFaults(fault.read, this.#createFaultContext(linked, index), reader) : [],

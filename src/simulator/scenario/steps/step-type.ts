@@ -15,6 +15,7 @@ export const RESTRICTED_MODIFIERS = [
   'fault',
   'as',
   'each',
+  'unless',
   'concludes',
   'params',
   'writes',

@@ -89,7 +89,7 @@ function maxSendsInStep(step: Step): number | null {
  */
 function alwaysCrashes(step: Step): boolean {
   if (step.action === 'crash') return true;
-  if (step.action === 'run' || step.action === 'ack' || step.each !== null) return false;
+  if (step.action === 'run' || step.action === 'ack' || step.each !== null || step.unless) return false;
   return step.faults.some(({ fault, occurrence }) => occurrence === 1 && isCrash(fault.kind));
 }
 

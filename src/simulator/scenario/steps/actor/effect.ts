@@ -16,7 +16,7 @@ export const effect = defineActorStep({
     if (event) context.checkReferences(event.template, event.span);
     return { actor: context.actor, effect: name.value, event: event ? event.template : lastFetched };
   },
-  modifiers: ['fault', 'each', 'concludes'],
+  modifiers: ['fault', 'each', 'unless', 'concludes'],
   expects: REQUEST_KEYS,
   operations: () => ['effect'],
   script: ({ actor, effect, event }) =>

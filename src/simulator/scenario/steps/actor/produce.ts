@@ -6,7 +6,7 @@ import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 export const produce = defineActorStep({
   grammar: described("Sends a record and waits for the broker's reply.", sentRecord),
   link: linkSend,
-  modifiers: ['fault', 'as', 'each', 'concludes', 'writes'],
+  modifiers: ['fault', 'as', 'each', 'unless', 'concludes', 'writes'],
   expects: ['records', ...REQUEST_KEYS],
   operations: () => ['produce'],
   script: (send, events) => `${send.actor}: produce ${sendText(send, events)}`,
