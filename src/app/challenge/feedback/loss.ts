@@ -141,9 +141,12 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   const count = Number(args.count ?? affectedRows(harm, run).length);
   const template = losses.find((each) => each.invariant === invariant && each.kind === kind)?.text[language];
   // An author may write one sentence for both languages.
-  const { times } = feedbackWordings[/\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en'].what;
-  const authored =
-    template && fillIn(template, (name) => (name === 'times' && kind === 'duplicated' ? times(count) : fields(name)));
+  const { times, value } = feedbackWordings[/\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en'].what;
+  const lookUp = (name: string) => {
+    const found = name === 'times' && kind === 'duplicated' ? times(count) : fields(name);
+    return found && value(found);
+  };
+  const authored = template && fillIn(template, lookUp);
   if (authored) return toOneLine(authored);
   const event = events.length === 1 ? events[0] : key;
   if (event && code === 'row-pending') return texts.pending(event, table);

@@ -15,6 +15,8 @@ const unseen = "so neither saw the other's change";
 /** Messages about the result of a fix challenge. Most of `why` are clauses, without a capital letter or a period. */
 export const challengeFeedback = {
   what: {
+    /** Spells a field's value, such as a customer's name, for a sentence in this language. */
+    value: (value: string) => value,
     times: (count: number): string => (count === 2 ? 'twice' : `${count} times`),
     duplicated: ({ event, table, times }: Subject) => `${event} was written to the table ${table} ${times}.`,
     missing: ({ event, table }: Subject) => `${event} is missing from the table ${table}.`,

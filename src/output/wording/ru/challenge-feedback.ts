@@ -9,10 +9,17 @@ const spelledGenitive: Readonly<Record<number, string>> = { 2: 'двух', 3: '�
 /** Spells out the small number that a masculine noun phrase starts with. */
 const spellCount = (phrase: string) => phrase.replace(/^\d+/, (digits) => spelled[digits] ?? digits);
 const unseen = 'поэтому не увидели изменений друг друга';
+/** The course's customers have Latin names in the data, and Russian ones in the text. */
+const customers = new Map([
+  ['Anna', 'Анна'],
+  ['Boris', 'Борис'],
+  ['Vera', 'Вера'],
+]);
 
 // "Строка" is both a line and a table row. In these messages it is always a line.
 export const challengeFeedback: FeedbackWording = {
   what: {
+    value: (value) => customers.get(value) ?? value,
     times: (count) => (count === 2 ? 'дважды' : pluralize(count, 'раз', 'раза', 'раз')),
     duplicated: ({ event, table, times }) => `Событие ${event} попало в таблицу ${table} ${times}.`,
     missing: ({ event, table }) => `События ${event} нет в таблице ${table}.`,
