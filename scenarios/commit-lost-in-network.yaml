@@ -39,6 +39,13 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
+    say:
+      en: >-
+        Back to the shop's support desk: Boris's ticket 42 is resolved. The history service records each ticket change, and
+        has an inbox, as billing does.
+      ru: >-
+        Вернёмся в поддержку магазина: тикет Бориса (ticket-42) решён. Сервис history записывает изменения тикетов, и у
+        него, как у billing, есть inbox.
   - run: history
     fault: { commit: lost-reply }
     expect: { outcome: unknown }

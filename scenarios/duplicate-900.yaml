@@ -40,8 +40,12 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: Support ticket 42 is resolved. A program named history must store that once.
-      ru: Заявка в поддержку (тикет 42) решена. Программа history запишет это в базу.
+      en: >-
+        Boris wrote to support about his double charge. His ticket 42 is now resolved, and the history service must record
+        that once.
+      ru: >-
+        Борис пожаловался в поддержку на двойное списание. Его тикет 42 решён, и сервис history должен записать это в базу
+        один раз.
   - crash: publisher
     say:
       en: The sender had not marked the event as sent, so it will send it again.

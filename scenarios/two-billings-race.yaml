@@ -16,9 +16,8 @@ databases:
   billing:
     schema: |
       CREATE TABLE inbox (event_id text);
-      CREATE TABLE keyed_inbox (event_id text PRIMARY KEY);
       CREATE TABLE payments (event_id text, customer text, amount integer);
-    roles: { marker: [inbox, keyed_inbox], effect: payments }
+    roles: { marker: inbox, effect: payments }
 topics:
   orders: { partitions: 2 }
 events:
@@ -33,15 +32,18 @@ invariants:
   - no-lost-event
 define:
   look:
-    sql: SELECT 'new' AS verdict WHERE NOT EXISTS (SELECT FROM inbox WHERE event_id = ${order.event})
-    as: new_marker
+    sql: SELECT 1 FROM inbox WHERE event_id = ${order.event}
+    as: old_marker
   mark:
     sql: INSERT INTO inbox VALUES (${order.event})
-    each: new_marker
-  mark-once:
-    sql: INSERT INTO keyed_inbox VALUES (${order.event}) ON CONFLICT DO NOTHING RETURNING event_id
-    as: new_marker
+    unless: old_marker
   charge:
+    sql: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
+    unless: old_marker
+  mark-once:
+    sql: INSERT INTO inbox VALUES (${order.event}) ON CONFLICT DO NOTHING RETURNING event_id
+    as: new_marker
+  charge-once:
     sql: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
     each: new_marker
   bookmark: { commit-offset: "${order.next}" }
@@ -80,19 +82,19 @@ branches:
     title: { en: a SELECT checks the inbox, ru: проверка через SELECT }
     steps:
       - billing-1: { do: look }
-        expect: { rows: [[new]] }
+        expect: { rows: [] }
         say:
           en: >-
-            In this version of billing, inbox has no primary key. A SELECT looks for the marker instead, and returns "new"
-            if there is none. We will need keyed_inbox later.
+            In this version of billing, inbox has no primary key. A SELECT looks for the marker instead. It finds none, so
+            the order is new.
           ru: >-
-            В этой версии billing у inbox нет первичного ключа. Вместо него маркер ищет SELECT: если маркера нет, он
-            отвечает new. Таблица keyed_inbox понадобится позже.
+            В этой версии billing у inbox нет первичного ключа. Вместо него маркер ищет SELECT. Маркера нет, значит, заказ
+            новый.
       - billing-1: { do: mark }
       - billing-1: { do: charge }
       - billing-2: BEGIN
       - billing-2: { do: look }
-        expect: { rows: [[new]] }
+        expect: { rows: [] }
         ask:
           question:
             en: >-
@@ -125,7 +127,6 @@ branches:
     end:
       tables:
         billing.inbox: [[order-2], [order-2]]
-        billing.keyed_inbox: []
         billing.payments: [[order-2, Boris, 300], [order-2, Boris, 300]]
       offsets:
         billing: { orders: { 0: 1, 1: 1 } }
@@ -134,13 +135,18 @@ branches:
   fix:
     title: { en: fixed with a primary key, ru: чиним первичным ключом }
     always-shown: true
+    databases:
+      billing:
+        schema: |
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+          CREATE TABLE payments (event_id text, customer text, amount integer);
     steps:
       - billing-1: { do: mark-once }
         expect: { count: 1 }
         say:
-          en: The same race, but in keyed_inbox, event_id is the primary key.
-          ru: Та же гонка, но в таблице keyed_inbox есть первичный ключ по event_id.
-      - billing-1: { do: charge }
+          en: The same race, but event_id is now the primary key of inbox, and billing inserts the marker without a SELECT.
+          ru: Та же гонка, но теперь у inbox есть первичный ключ по event_id, и billing вставляет маркер сразу, без SELECT.
+      - billing-1: { do: charge-once }
       - billing-2: BEGIN
       - billing-2: { do: mark-once }
         expect: { blocked: billing-1, count: 0 }
@@ -158,17 +164,16 @@ branches:
             ru: Тот ещё может откатиться, поэтому PostgreSQL пока не знает, занят ли этот id.
       - billing-1: COMMIT
         expect: { resumed: { billing-2: 0 } }
-      - billing-2: { do: charge }
+      - billing-2: { do: charge-once }
         say:
-          en: billing-2 got no row, so it skips the charge. Boris pays once.
-          ru: billing-2 строку не получил и деньги не списывает. Борис платит один раз.
+          en: The INSERT of the marker returned no row, so billing-2 skips the charge. Boris pays once.
+          ru: INSERT маркера не вернул строку, поэтому billing-2 деньги не списывает. Борис платит один раз.
       - billing-2: COMMIT
       - billing-1: { do: bookmark }
       - billing-2: { do: bookmark }
     end:
       tables:
-        billing.inbox: []
-        billing.keyed_inbox: [[order-2]]
+        billing.inbox: [[order-2]]
         billing.payments: [[order-2, Boris, 300]]
       offsets:
         billing: { orders: { 0: 1, 1: 1 } }

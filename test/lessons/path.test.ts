@@ -64,6 +64,21 @@ test.each(['two-billings-race', 'poison-record'])('%s shows its fix by default',
   expect([headings(), headings(1)]).toEqual([['Branch 1', 'Branch 2'], ['Branch 1']]);
 });
 
+test('in two-billings-race, the check that finds nothing returns no rows, and inbox is the only marker table', async () => {
+  const text = renderText((await firstBranch('two-billings-race')).report, {
+    color: 0,
+    tables: 'changed',
+    columns: 80,
+  });
+  expect(text).toMatch(/^10 billing-2 reads inbox +no rows\n +SELECT 1 FROM inbox /m);
+  expect(text).not.toMatch(/keyed_inbox|_marker/);
+});
+
+test.each(['duplicate-900', 'commit-lost-in-network'])("%s opens with Boris's support ticket", (id) => {
+  const say = bundledScenario(id).branches[0]?.steps[0]?.say;
+  expect(say).toEqual({ en: expect.stringContaining('Boris'), ru: expect.stringContaining('Борис') });
+});
+
 test.each(['outbox-keeps-the-order', 'relay-sends-again'])('in %s, the relay sends a numeric amount', async (id) => {
   const { moments } = (await firstBranch(id)).picture;
   expect(new Set(moments.flatMap(({ message }) => message?.record?.value ?? []))).toEqual(

@@ -1,6 +1,7 @@
 /**
- * Bundled lessons that still accept the replay tokens of release 0.4.0, because their steps mean the same. A row
- * includes the current hash, so it does not apply to a user's edited copy. Update that hash when you reword a lesson.
+ * Bundled lessons that still accept the replay tokens of earlier releases, because their steps mean the same. A row
+ * includes the current hash, so it does not apply to a user's edited copy. When you reword a lesson, update that
+ * hash, and add a row for the last released one.
  */
 export const rewordedLessons: readonly (readonly [id: string, formerHash: string, currentHash: string])[] = [
   ['acks-all-with-one-replica', '47f17ece2b40', 'b653ca26f9d8'],
@@ -8,7 +9,8 @@ export const rewordedLessons: readonly (readonly [id: string, formerHash: string
   ['bookmark-before-payment', '1a65b5cfee1e', '221fa5e3a791'],
   ['cdc-relay', 'b4d1f9930928', '1568585b2f41'],
   ['claim-before-work', '6f690411eddd', '4c5943ab3e4a'],
-  ['commit-lost-in-network', '57a1f691cc7d', 'a88f8a259468'],
+  ['commit-lost-in-network', '57a1f691cc7d', '74062fd1a459'],
+  ['commit-lost-in-network', 'a88f8a259468', '74062fd1a459'],
   ['commit-never-arrived', '2e76460454c3', '4ae2f759af34'],
   ['commit-without-answer', '1cd0618dde53', '774f07f5392e'],
   ['compacted-outbox-topic', '80db75d856c8', '9783aab087da'],
@@ -18,7 +20,8 @@ export const rewordedLessons: readonly (readonly [id: string, formerHash: string
   ['crash-before-offset-commit', 'cb6cda4b5404', '336974a1db8c'],
   ['dead-letter-topic', 'd6fdc75c46b1', 'f51fbaaf04f6'],
   ['dual-write-four-outcomes', '70eef8065ad6', '0b732606a77a'],
-  ['duplicate-900', '756599a98215', 'a395489e89e3'],
+  ['duplicate-900', '756599a98215', '843ca1f4751d'],
+  ['duplicate-900', 'a395489e89e3', '843ca1f4751d'],
   ['exactly-once-and-a-database', 'e29d6b2b3db6', 'e501f684f587'],
   ['fenced-producer', '0a57e2e3cbc5', '0fc92775debe'],
   ['fresh-id-per-publish', '2af5a3520111', 'a27bd81b0380'],
@@ -63,7 +66,8 @@ export const rewordedLessons: readonly (readonly [id: string, formerHash: string
   ['storage-unavailable', '36f8367d5ee9', '5396fa0d7f3e'],
   ['ticket-db-cannot-tell', 'c8c0ad35dc1b', 'afa3021507c6'],
   ['transactional-outbox', 'c34f75d03734', 'fcfb38207ad9'],
-  ['two-billings-race', '446d59f5331b', 'b93771885f77'],
+  ['two-billings-race', '446d59f5331b', '5658fe887813'],
+  ['two-billings-race', 'b93771885f77', '5658fe887813'],
   ['two-events-901', '5aededec20f4', 'd00db2f49056'],
   ['two-relays-skip-locked', 'd3fc2bee8923', '5f2b767e31e7'],
   ['unknown-holds-checkpoint', '5d8d102f2df8', 'c721c8b9aede'],
