@@ -9,7 +9,7 @@ about:
     watch each failure on real PostgreSQL and a simulated Kafka, then cause it or fix it yourself.
   ru: >-
     Теряется ответ, падает консьюмер, событие приходит дважды. Маршрут рассчитан на один вечер, около 90 минут: вы увидите
-    каждый сбой на настоящем PostgreSQL и симуляторе Kafka, а потом сами устроите его или исправьте код.
+    каждый сбой на настоящем PostgreSQL и симуляторе Kafka, а потом сами устроите его или исправите код.
 
 path:
   - lesson: kafka-from-zero
@@ -64,6 +64,44 @@ path:
   - lesson: poison-record
     minutes: 8
     challenge: get-past-the-bad-order
+
+recap:
+  - lesson: inbox-saves-boris
+    rule:
+      en: Any event can arrive twice. Store its id in an inbox, and skip the ids that are already there.
+      ru: Любое событие может прийти дважды. Храните его id в inbox и пропускайте те, что там уже есть.
+  - lesson: duplicate-900
+    rule:
+      en: Deduplicate by the event id, which stays the same on every retry. Do not use the offset or the Kafka key.
+      ru: Ищите дубли по id события, который не меняется при ретраях. Offset и ключ записи для этого не годятся.
+  - lesson: marker-without-payment
+    rule:
+      en: Write the inbox row and the business data in one transaction.
+      ru: Строку inbox и бизнес-данные пишите в одной транзакции.
+  - lesson: two-billings-race
+    rule:
+      en: Let a unique key detect the duplicate (INSERT ... ON CONFLICT). A SELECT before the INSERT is a race.
+      ru: Дубль должен ловить уникальный ключ (INSERT ... ON CONFLICT). SELECT перед INSERT — это гонка.
+  - lesson: bookmark-before-payment
+    rule:
+      en: Commit the offset only after the database COMMIT succeeds.
+      ru: Коммитьте offset только после успешного COMMIT в базе.
+  - lesson: commit-lost-in-network
+    rule:
+      en: After a timeout or a lost reply, the result is unknown. Retry, and make the retry safe with an idempotency key.
+      ru: После таймаута или обрыва связи результат неизвестен. Повторите запрос с тем же ключом идемпотентности.
+  - lesson: outbox-keeps-the-order
+    rule:
+      en: Do not write to the database and to Kafka separately. Save the event to an outbox in the same transaction.
+      ru: Не пишите в базу и в Kafka по отдельности. Сохраняйте событие в outbox в одной транзакции с данными.
+  - lesson: relay-sends-again
+    rule:
+      en: The relay marks an event as sent only after Kafka acknowledges it, so it may send duplicates.
+      ru: Relay отмечает событие отправленным только после ack от Kafka, поэтому дубли возможны.
+  - lesson: poison-record
+    rule:
+      en: Retry a temporary error. Save a record that can never succeed as a dead letter, and only then commit its offset.
+      ru: При временной ошибке делайте ретрай. Битую запись сохраните в dead letter и только потом коммитьте её offset.
 
 chapters:
   - id: twice
@@ -145,6 +183,7 @@ chapters:
     lessons:
       - select-then-insert-race
       - concurrent-duplicate
+      - isolation-levels
       - batch-deadlock
       - inbox-without-consumer
 

@@ -5,7 +5,15 @@ import { endOfLine, lineAt, withLineMoved } from '../../src/page/playground/chal
 import { StoredWork } from '../../src/page/playground/challenge/stored-work.js';
 
 const lessons = [{ id: 'b', title: { en: 'B', ru: 'B' }, address: 'b.html', challenge: 'mend' as const }];
-const course = { id: 'spring', index: 'index.html', lessons, lesson: 'b', questions: [], next: [] };
+const course = {
+  id: 'spring',
+  index: 'index.html',
+  lessons,
+  lesson: 'b',
+  position: { en: '', ru: '' },
+  questions: [],
+  next: [],
+};
 
 function storageWith(items = new Map<string, string>()) {
   return () => ({

@@ -14,7 +14,7 @@ const quiz = { answers: ['0', '1'].map(both), right: 1, because: both('So.') };
 const questions = courseQuestions('a', [{ text: both('Rows?'), ...quiz, right: 2 }]);
 const key = questions[0]?.key ?? '';
 const next = [{ text: both('next'), command: 'inbox-sim run b', lesson: 'b' }];
-const course = { id: 'spring', index: 'index.html', lessons: [], lesson: 'a', questions, next };
+const course = { id: 'spring', index: 'index.html', lessons: [], lesson: 'a', position: both(''), questions, next };
 
 function storageWith(items = new Map<string, string>()) {
   return () => ({
@@ -76,6 +76,7 @@ test('a challenge is marked as won rather than read, and a lesson is never marke
 test.each([
   [next[0]!, 'b.html#lang=en', 'Challenge'],
   [{ text: both(''), command: 'inbox-sim list homework' }, 'index.html#lang=en&to=homework', 'Homework'],
+  [{ text: both(''), command: 'inbox-sim list recap' }, 'index.html#lang=en&to=recap', 'Recap'],
   [{ text: both(''), command: 'inbox-sim list deeper' }, 'index.html#lang=en&to=path_end', 'Finish'],
   [{ text: both(''), command: 'inbox-sim new my-scenario' }, 'index.html#lang=en&to=your_results', 'Results'],
 ])('on the path, Next follows suggestion %#', (first, href, label) => {

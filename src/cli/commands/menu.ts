@@ -6,8 +6,15 @@ import { quoteArgument } from '../../common/text/shell.js';
 import { launcher } from '../../library/launcher.js';
 import { searchLessons } from '../../output/explain/lesson-search.js';
 import { renderHomework } from '../../output/report/listing/lesson-list.js';
+import { renderRecap } from '../../output/report/listing/path-list.js';
 import { pathWordings } from '../../output/wording/path-wordings.js';
-import { type CatalogEntry, type Chapter, courseLessons, isChallenge } from '../../simulator/course/course.js';
+import {
+  type CatalogEntry,
+  type Chapter,
+  courseLessons,
+  isChallenge,
+  pathStops,
+} from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
 import { findPathPosition, totalMinutes } from '../../simulator/course/path.js';
 import { computeScore, withDone } from '../../simulator/course/progress.js';
@@ -71,7 +78,9 @@ class Menu {
     const nameNext = next && isChallenge(next) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
     const homework =
       this.#course.homework.length > 0 ? [{ value: () => this.#showHomework(), name: texts.homework }] : [];
+    const hasRecap = this.#course.recap && !this.#coursePosition().next;
     const choices: Choice<Action>[] = [
+      ...(hasRecap ? [{ value: () => this.#showRecap(), name: pathWordings[this.lang].menu.recap }] : []),
       ...(next ? [{ value: () => this.#openLesson(next), name: nameNext(this.#titleOf(next)) }] : homework),
       ...this.#browseChoices(),
       { value: () => this.#search(), name: texts.search },
@@ -91,7 +100,7 @@ class Menu {
   }
 
   #coursePosition() {
-    return findPathPosition(this.#course.path ?? [], this.#progress());
+    return findPathPosition(pathStops(this.#course), this.#progress());
   }
 
   /** Describes how many lessons are done, counting only the learning path if the course has one. */
@@ -110,7 +119,7 @@ class Menu {
     if (!path) return [{ value: () => this.#browse(this.#lessons), name: cliMessages().menu.course }];
     const { menu, size } = pathWordings[this.lang];
     return [
-      { value: () => this.#browsePath(), name: menu.path(size(path.length, totalMinutes(path))) },
+      { value: () => this.#browsePath(), name: menu.path(size(path.length, totalMinutes(pathStops(this.#course)))) },
       ...(chapters.length > 0 ? [{ value: () => this.#browseChapters(), name: menu.deeper }] : []),
     ];
   }
@@ -119,12 +128,19 @@ class Menu {
     return localizedLine(title, this.lang);
   }
 
+  #showHomework(): Promise<void> {
+    return this.#page(`\n${renderHomework(this.#course, listOptions(this.flags))}\n`);
+  }
+
+  #showRecap(): Promise<void> {
+    return this.#page(`${renderRecap(this.#course, listOptions(this.flags), (process.stdout.rows || 24) - 1)}\n`);
+  }
+
   /** Uses the pager, because the next menu would push the start of the text off a small screen. */
-  async #showHomework(): Promise<void> {
+  async #page(text: string): Promise<void> {
     const prompt = pagerPrompt({ pager: true, format: 'text', plain: this.flags.plain === true }, this.lang);
-    const pager = new Pager((text) => process.stdout.write(text), prompt, menuLines);
-    const homework = `\n${renderHomework(this.#course, listOptions(this.flags))}\n`;
-    for (const paragraph of homework.split(/(?<=\n)(?=\n.)/)) pager.add(paragraph);
+    const pager = new Pager((page) => process.stdout.write(page), prompt, menuLines);
+    for (const paragraph of text.split(/(?<=\n)(?=\n.)/)) pager.add(paragraph);
     await pager.finish();
   }
 
@@ -147,12 +163,13 @@ class Menu {
   }
 
   async #browsePath(): Promise<void> {
-    const chosen = await this.prompter.choose<CatalogEntry | 'homework' | null>(
+    const chosen = await this.prompter.choose<CatalogEntry | 'homework' | 'recap' | null>(
       pathWordings[this.lang].menu.whichStop,
       [...pathChoices(this.#course, this.#progress(), this.lang), { value: null, name: cliMessages().menu.back }],
       this.#coursePosition().next ?? this.#lessons[0],
     );
     if (chosen === 'homework') await this.#showHomework();
+    else if (chosen === 'recap') await this.#showRecap();
     else if (chosen) await this.#openLesson(chosen);
   }
 

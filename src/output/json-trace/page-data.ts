@@ -41,6 +41,8 @@ export interface PageCourse {
   }[];
   /** The id of the page's lesson or challenge. */
   readonly lesson: string;
+  /** Where the page is in the course, as in "Lesson 3 of 11". */
+  readonly position: LocalText;
   /** Whether the first entry of `next` continues the learning path. */
   readonly isOnPath?: boolean;
   /** The quiz questions in this page's lesson. */

@@ -6,6 +6,8 @@ import { showProgress, watchProgress } from './contents-progress.js';
 import { readerLanguage, rememberLanguage } from './language.js';
 import './course.css';
 import './path.css';
+import './recap.css';
+import './duplicate-picture.css';
 
 // The playground is unavailable from `file://` and in a sandboxed frame.
 if (!origin.startsWith('http')) document.querySelector('.invitation')?.remove();
@@ -46,4 +48,12 @@ const address = new URLSearchParams(location.hash.slice(1));
 const requested: unknown = address.get('lang') ?? history.state;
 const detected = document.querySelector('[data-detects-language]') && readerLanguage();
 showLanguage(LANGUAGES.find((lang) => lang === requested) ?? detected ?? document.documentElement.lang);
-document.getElementById(address.get('to') ?? '')?.scrollIntoView();
+showSection(address.get('to') ?? (location.hash === '#recap' ? 'recap' : ''));
+for (const link of document.querySelectorAll('nav a[href="#recap"]'))
+  link.addEventListener('click', () => showSection('recap'));
+
+function showSection(id: string): void {
+  const section = document.getElementById(id);
+  if (section instanceof HTMLDetailsElement) section.open = true;
+  section?.scrollIntoView();
+}

@@ -74,6 +74,7 @@ const labels = {
   challenge: { en: 'Challenge', ru: 'К задаче' },
   lesson: { en: 'Next lesson', ru: 'След. урок' },
   homework: { en: 'Homework', ru: 'Задание на дом' },
+  recap: { en: 'Recap', ru: 'Памятка' },
   path_end: { en: 'Finish', ru: 'Завершить' },
   your_results: { en: 'Results', ru: 'Результаты' },
 };
@@ -81,6 +82,7 @@ const labels = {
 /** Maps commands to the equivalent sections in the table of contents. */
 const sections = new Map<string, keyof typeof labels>([
   ['inbox-sim list homework', 'homework'],
+  ['inbox-sim list recap', 'recap'],
   ['inbox-sim list deeper', 'path_end'],
 ]);
 

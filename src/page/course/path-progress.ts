@@ -6,7 +6,7 @@ import { findPathPosition } from '../../simulator/course/path.js';
 import type { PageProgress } from './stored-progress.js';
 
 const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({
-  lesson: { id: card.dataset.id ?? '', element: card },
+  lesson: card.dataset.id === undefined ? undefined : { id: card.dataset.id, element: card },
   minutes: Number(card.dataset.minutes),
   challenges: [...card.querySelectorAll<HTMLElement>('[data-challenge]')].map((element) => ({
     id: element.dataset.challenge ?? '',
@@ -22,7 +22,7 @@ export function showPath(progress: PageProgress) {
   const wins = [...(progress.wins ?? []), ...(progress.solutions ?? [])];
   const { next, hasBegun, minutesLeft } = findPathPosition(stops, { ...progress, wins });
   for (const { lesson, challenges } of stops) {
-    for (const entry of [lesson, ...challenges]) entry.element.toggleAttribute('data-next', entry === next);
+    for (const entry of [lesson, ...challenges]) entry?.element.toggleAttribute('data-next', entry === next);
     for (const { id, element } of challenges) {
       const isWon = progress.wins?.includes(id) === true;
       element.toggleAttribute('data-won', isWon);

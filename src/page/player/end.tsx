@@ -17,7 +17,7 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
   // The lesson summary covers all branches, so it would give away the answers in later branches.
   const teaches = nextBranch ? null : run.picture.end.teaches;
   // A violation already has a note saying that it is intentional.
-  const repeatsVerdict = teaches && invariants.some(({ verdict }) => verdict === 'violated');
+  const repeatsVerdict = run.picture.end.teaches && invariants.some(({ verdict }) => verdict === 'violated');
   return (
     <>
       <div class="end" data-end data-changed={Boolean(run.original)}>

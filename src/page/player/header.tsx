@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { LANGUAGES } from '../../common/model/text.js';
+import { CourseLink } from '../course/course-link.js';
 import { nextLink } from '../course/lesson-page.js';
 import { GlossaryButton } from '../popup/terms.js';
 import { languageNames } from './labels.js';
@@ -13,11 +14,7 @@ export function Header({ playback, home }: { playback: Playback; home: Component
     <header class="header">
       <div class="header-title">
         {home}
-        {!home && course && (
-          <a class="link" href={`${course.index}#lang=${lang}`}>
-            {words.course}
-          </a>
-        )}
+        {!home && course && <CourseLink course={course} lang={lang} />}
         <h1>{run.picture.title[lang]}</h1>
       </div>
       <GlossaryButton label={words.glossary} />
@@ -51,7 +48,7 @@ function Controls({ playback }: { playback: Playback }) {
   const last = screens.length - 1;
   const isFinished = index === last && !continuation;
   const lesson = isFinished && nextLesson(playback);
-  const afterCourse = isFinished && !playback.other ? nextLink(playback.course, lang) : null;
+  const afterCourse = isFinished && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
   const address = afterCourse?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
   const onward = lesson ? 'lesson' : index === last && !isFinished && 'branch';
   return (

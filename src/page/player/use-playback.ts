@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import { LANGUAGES, type Language } from '../../common/model/text.js';
-import type { PageData } from '../../output/json-trace/page-data.js';
+import type { PageCourse, PageData } from '../../output/json-trace/page-data.js';
 import { rememberLanguage } from '../course/language.js';
 import { markLessonRead, saveAnswer } from '../course/lesson-page.js';
 import { sharedLength } from './align.js';
@@ -28,6 +28,8 @@ interface RunSource {
   readonly invitation?: string | undefined;
   /** Actions offered at the end of a run instead of terminal commands. */
   readonly offers?: readonly { readonly label: string; readonly text: string; open(): void }[];
+  /** The course of a challenge that the user has won. Next continues in it from the end of a run. */
+  readonly wonCourse?: PageCourse | undefined;
   /** All variants. Present if the page can run the variants that are missing from `runs`. */
   readonly variants?: {
     readonly names: readonly string[];
@@ -49,7 +51,8 @@ export function resolveLanguage(address: UrlState, page: PageData): Language {
 }
 
 /** The player's state and the actions that change it. */
-export function usePlayback(page: PageData, { runs, address, update, variants, offers, invitation }: RunSource) {
+export function usePlayback(page: PageData, source: RunSource) {
+  const { runs, address, update, variants, offers, invitation, wonCourse } = source;
   const [answers, setAnswers] = useState<Readonly<Record<string, GivenAnswer>>>({});
   const lang = resolveLanguage(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
@@ -79,7 +82,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     go(index + 1);
   };
   return {
-    ...{ lang, words: labels[lang], course: page.course, runs, variants, offers, run, other, sides },
+    ...{ lang, words: labels[lang], course: page.course, wonCourse, runs, variants, offers, run, other, sides },
     ...{ screens, screen, index, reached, answers, question, go, show, nextBranch },
     /** Whether this is the last screen that the branch shares with the one before it. */
     isAtFork: screen.id === fork,

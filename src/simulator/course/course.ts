@@ -34,6 +34,20 @@ export interface PathStop {
   readonly homework: readonly number[];
 }
 
+/** The last stop on the learning path. It has no lesson of its own. */
+export interface FinalStop {
+  readonly lesson?: undefined;
+  readonly minutes: number;
+  readonly challenges: readonly ChallengeEntry[];
+}
+
+/** One rule of the recap that ends the learning path. */
+export interface RecapRule {
+  readonly text: LocalText;
+  /** The id of the lesson that shows what happens without the rule. */
+  readonly lesson?: string;
+}
+
 export interface Chapter {
   readonly id: string;
   readonly title: LocalText;
@@ -59,6 +73,10 @@ export interface Course {
   readonly about: LocalText | null;
   /** The learning path: a short sequence of core lessons, which belong to no chapter. Never empty. */
   readonly path?: readonly PathStop[];
+  /** Present only with a learning path. */
+  readonly final?: FinalStop;
+  /** Present only with a learning path. Never empty. */
+  readonly recap?: readonly RecapRule[];
   readonly chapters: readonly Chapter[];
   /** Pairs of lessons that differ in one detail and therefore end differently. */
   readonly twins: readonly (readonly string[])[];
@@ -73,14 +91,23 @@ export function courseLessons({ path = [], chapters }: Pick<Course, 'path' | 'ch
   return [...path.map(({ lesson }) => lesson), ...chapters.flatMap(({ lessons }) => lessons)];
 }
 
+/** Returns the stops of the learning path, including the final one. */
+export function pathStops({ path = [], final }: Pick<Course, 'path' | 'final'>): readonly (PathStop | FinalStop)[] {
+  return final ? [...path, final] : path;
+}
+
+export function stopEntries({ lesson, challenges }: PathStop | FinalStop): readonly CatalogEntry[] {
+  return lesson ? [lesson, ...challenges] : challenges;
+}
+
 /** Returns the challenges in learning path order. */
-export function courseChallenges({ path = [] }: Pick<Course, 'path' | 'chapters'>): ChallengeEntry[] {
-  return path.flatMap(({ challenges }) => challenges);
+export function courseChallenges(course: Pick<Course, 'path' | 'final'>): ChallengeEntry[] {
+  return pathStops(course).flatMap(({ challenges }) => challenges);
 }
 
 /** Lessons and challenges in reading order. */
-export function courseEntries({ path = [], chapters }: Pick<Course, 'path' | 'chapters'>): CatalogEntry[] {
-  return [...path.flatMap(({ lesson, challenges }) => [lesson, ...challenges]), ...courseLessons({ chapters })];
+export function courseEntries(course: Pick<Course, 'path' | 'final' | 'chapters'>): CatalogEntry[] {
+  return [...pathStops(course).flatMap(stopEntries), ...courseLessons({ chapters: course.chapters })];
 }
 
 export function isChallenge(entry: CatalogEntry): entry is ChallengeEntry {

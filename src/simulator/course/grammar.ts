@@ -12,6 +12,8 @@ const id = textMatching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id');
 
 const lesson = textMatching(/^.{1,500}$/, expected.lesson);
 
+const challenge = textMatching(/^.{1,500}$/, expected.challenge);
+
 const chapter = mapping({
   id: key(
     'The chapter id in URLs and in the JSON output of "list". The default is chapter-1, chapter-2 and so on.',
@@ -45,9 +47,22 @@ const stop = mapping({
   ),
   challenge: key(
     'The challenge that follows the lesson, or a list of them. Each is the id of a bundled challenge, or the path of a scenario with the key "challenge".',
-    oneOrMore(textMatching(/^.{1,500}$/, expected.challenge)),
+    oneOrMore(challenge),
   ),
   homework: key('Homework that a student can start after this lesson.', withSpan(list(task))),
+});
+
+const finalStop = mapping({
+  challenge: requiredKey(
+    'The final challenge: the id of a bundled challenge, or the path of a scenario with the key "challenge".',
+    challenge,
+  ),
+  minutes: requiredKey('How long the final challenge takes.', integer(1, courseLimits.minutes)),
+});
+
+const recapRule = mapping({
+  rule: requiredKey('One rule to remember, in a sentence or two.', localText),
+  lesson: key('The id of the lesson that shows what happens without this rule.', id),
 });
 
 export const courseFileGrammar = mapping({
@@ -60,6 +75,11 @@ export const courseFileGrammar = mapping({
   path: key(
     'The learning path: a short list of essential lessons with time estimates. Students see it first, and the rest of the course is optional.',
     withSpan(list(stop)),
+  ),
+  final: key('A challenge that ends the learning path, and has no lesson of its own.', withSpan(finalStop)),
+  recap: key(
+    'The rules that a student takes away from the learning path. They follow its last challenge, and must fit on one screen.',
+    withSpan(list(recapRule)),
   ),
   chapters: requiredKey(
     'The chapters in reading order. In a course with a path they cover advanced topics, and the list may be empty.',
@@ -76,3 +96,4 @@ export type ParsedCourse = Read<typeof courseFileGrammar>;
 export type ParsedStop = Read<typeof stop>;
 export type ParsedTask = Read<typeof task>;
 export type ParsedChapter = Read<typeof chapter>;
+export type ParsedRule = Read<typeof recapRule>;

@@ -6,6 +6,9 @@ export const courseLimits = {
   challenges: 100,
   /** The maximum duration of one stop on the learning path. */
   minutes: 600,
+  /** With its heading, its hints and the shell's prompt, a recap of this size fills an 80 x 24 terminal. */
+  recapLines: 20,
+  recapColumns: 80,
   /** The maximum size of a results file. */
   resultsBytes: 1024 * 1024,
   /** The maximum number of files and directories that `results` scans. */

@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 import type { FileProblem } from '../../common/model/diagnostic.js';
-import type { LocalText } from '../../common/model/text.js';
+import { LANGUAGES, type LocalText } from '../../common/model/text.js';
 import { toLocalText } from '../../common/yaml/collections.js';
 import { findSimilarNames } from '../../common/yaml/nearest.js';
 import type { Located, Reader } from '../../common/yaml/reader.js';
@@ -9,11 +9,14 @@ import {
   type ChallengeEntry,
   type Chapter,
   type Course,
+  type FinalStop,
   isChallenge,
   type PathStop,
+  type RecapRule,
 } from './course.js';
-import type { ParsedChapter, ParsedCourse, ParsedStop, ParsedTask } from './grammar.js';
+import type { ParsedChapter, ParsedCourse, ParsedRule, ParsedStop, ParsedTask } from './grammar.js';
 import { courseLimits } from './limits.js';
+import { wrapRecap } from './recap.js';
 import { expected, lessonProblems } from './texts.js';
 
 export type LessonProblem = FileProblem | 'not-lesson' | 'invalid';
@@ -42,21 +45,28 @@ export class CourseLinker {
   ) {}
 
   link(parsed: ParsedCourse): Course | undefined {
-    const { id, title, about, path, chapters, twins = [], homework } = parsed;
+    const { id, title, about, path, final, recap, chapters, twins = [], homework } = parsed;
     const { reader } = this;
     if (!this.#checkSizes(parsed)) return undefined;
+    for (const key of ['final', 'recap'] as const) {
+      const ending = parsed[key];
+      if (ending && !path) reader.wrongValue(ending.span, expected.besidePath(key));
+    }
     const stops = path?.value ?? [];
     const tasks = [...stops.flatMap((stop) => stop.homework?.value ?? []), ...(homework?.value ?? [])];
     // Reserve these ids: `list` and the table of contents use them alongside the chapter ids.
     if (tasks.length > 0) this.#chapterIds.add('homework');
     if (path) this.#chapterIds.add('path').add('deeper');
+    if (recap) this.#chapterIds.add('recap');
     this.#isLessonMissing = [chapters, path].some((part) => part && reader.hasReportedIn(part.span));
     return {
       id: id?.value ?? `course-${platform.sha256(title.en.trim()).slice(0, 8)}`,
       title: toLocalText(title),
       about: about ? toLocalText(about) : null,
       ...(path && { path: stops.flatMap((stop) => this.#linkStop(stop, tasks) ?? []) }),
+      ...(final && { final: this.#linkFinal(final) }),
       chapters: chapters.value.map((chapter, index) => this.#linkChapter(chapter, index + 1)),
+      ...(recap && { recap: this.#linkRecap(recap) }),
       twins: twins.map((pair) => this.#linkTwins(pair)),
       homework: tasks.map((task) => ({
         title: toLocalText(task.title),
@@ -95,6 +105,26 @@ export class CourseLinker {
     this.#onPath.add(entry.id);
     const indexes = (homework?.value ?? []).map((task) => tasks.indexOf(task));
     return { lesson: entry, minutes: minutes.value, challenges, homework: indexes };
+  }
+
+  #linkFinal({ value: { challenge, minutes } }: NonNullable<ParsedCourse['final']>): FinalStop {
+    const entry = this.#linkChallenge(challenge);
+    return { minutes: minutes.value, challenges: entry ? [entry] : [] };
+  }
+
+  #linkRecap({ value, span }: Located<readonly ParsedRule[]>): RecapRule[] {
+    const { reader } = this;
+    const rules = value.map(({ rule, lesson }) => ({
+      text: toLocalText(rule),
+      ...(lesson && { lesson: lesson.value }),
+    }));
+    const lines = Math.max(
+      ...LANGUAGES.map((language) => wrapRecap(rules, language, courseLimits.recapColumns).length),
+    );
+    if (lines === 0 && !reader.hasReportedIn(span)) reader.wrongValue(span, expected.someRule);
+    if (lines > courseLimits.recapLines) reader.wrongValue(span, expected.shorterRecap(lines));
+    this.#checkLessonIds(value.flatMap(({ lesson }) => lesson ?? []));
+    return rules;
   }
 
   #linkChapter({ id, title, audience, lessons }: ParsedChapter, number: number): Chapter {
@@ -176,8 +206,13 @@ export class CourseLinker {
     const ids = pair.map(({ value }) => value);
     if ((ids.length !== 2 || ids[0] === ids[1]) && !this.reader.hasReportedIn(span))
       this.reader.wrongValue(span, expected.pair);
-    for (const name of this.#isLessonMissing ? [] : pair)
-      if (!this.#lessonIds.has(name.value)) this.reader.unknownName('lesson', name, [...this.#lessonIds]);
+    this.#checkLessonIds(pair);
     return ids;
+  }
+
+  /** Call after the chapters are linked. */
+  #checkLessonIds(names: readonly Located<string>[]): void {
+    for (const name of this.#isLessonMissing ? [] : names)
+      if (!this.#lessonIds.has(name.value)) this.reader.unknownName('lesson', name, [...this.#lessonIds]);
   }
 }

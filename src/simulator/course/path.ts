@@ -8,7 +8,8 @@ interface EntryRef {
 
 /** The fields of a stop that are needed to compute progress. */
 export interface Stop<Entry extends EntryRef = EntryRef> {
-  readonly lesson: Entry;
+  /** The final stop has no lesson. */
+  readonly lesson?: Entry | undefined;
   readonly minutes: number;
   readonly challenges: readonly Entry[];
 }
@@ -25,21 +26,23 @@ export function totalMinutes(path: readonly Stop[]): number {
 }
 
 /**
- * Finds the student's position on the learning path. A skipped challenge is suggested again only after the last lesson.
+ * Finds the student's position on the learning path. A skipped challenge is suggested again only after the last lesson,
+ * and before the final challenge.
  */
 export function findPathPosition<Entry extends EntryRef>(
   path: readonly Stop<Entry>[],
   { done, wins = [] }: Pick<CourseProgress, 'done' | 'wins'>,
 ): PathPosition<Entry> {
-  const isRead = ({ lesson }: Stop) => done.includes(lesson.id);
+  const isUnread = ({ lesson }: Stop) => lesson !== undefined && !done.includes(lesson.id);
   const notWon = (stop: Stop<Entry> | undefined) => stop?.challenges.filter(({ id }) => !wins.includes(id)) ?? [];
-  const unread = path.findIndex((stop) => !isRead(stop));
-  const latest = path[(unread < 0 ? path.length : unread) - 1];
+  const lessonStops = path.filter(({ lesson }) => lesson);
+  const unread = lessonStops.findIndex(isUnread);
+  const latest = lessonStops[(unread < 0 ? lessonStops.length : unread) - 1];
   // The lesson and each of its challenges take equal shares of a stop's minutes.
   const sharesLeft = (stop: Stop<Entry>) =>
-    (Number(!isRead(stop)) + notWon(stop).length) / (1 + stop.challenges.length);
+    (Number(isUnread(stop)) + notWon(stop).length) / ((stop.lesson ? 1 : 0) + stop.challenges.length);
   return {
-    next: notWon(latest)[0] ?? path[unread]?.lesson ?? path.flatMap(notWon)[0],
+    next: notWon(latest)[0] ?? lessonStops[unread]?.lesson ?? path.flatMap(notWon)[0],
     hasBegun: path.some((stop) => sharesLeft(stop) < 1),
     minutesLeft: Math.ceil(path.reduce((sum, stop) => sum + stop.minutes * sharesLeft(stop), 0)),
   };

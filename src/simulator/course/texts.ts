@@ -42,6 +42,17 @@ export const expected = {
     'at least one entry with "lesson" and "minutes"',
     'хотя бы один этап с ключами "lesson" и "minutes"',
   ),
+  besidePath: (key: string) =>
+    expect(
+      `"path" beside "${key}", because "${key}" ends the learning path`,
+      `ключ "path" рядом с "${key}", потому что "${key}" завершает маршрут`,
+    ),
+  someRule: expect('at least one entry with "rule"', 'хотя бы один пункт с ключом "rule"'),
+  shorterRecap: (lines: number) =>
+    expect(
+      `a recap that fits on one screen: at most ${courseLimits.recapLines} lines of ${courseLimits.recapColumns} columns, not ${lines}`,
+      `памятка на один экран: не больше ${courseLimits.recapLines} строк по ${courseLimits.recapColumns} символов, а сейчас строк ${lines}`,
+    ),
   fewerChallenges: expect(
     `at most ${courseLimits.challenges} challenges`,
     `не больше ${courseLimits.challenges} задач`,

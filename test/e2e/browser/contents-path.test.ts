@@ -12,8 +12,11 @@ it('navigates from the contents through a lesson to its challenge, and shows lea
   const page = await open(address, { viewport: phone });
   const player = new Player(page);
   await page.getByText('11 lessons, about 90 minutes').waitFor();
+  const firstScreen = await Promise.all(['.duplicate', '.start'].map((part) => page.locator(part).boundingBox()));
+  for (const box of firstScreen) expect((box?.y ?? Number.NaN) + (box?.height ?? 0)).toBeLessThan(phone.height);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await player.part('next').waitFor();
+  expect(await page.locator('[data-position]').textContent()).toBe('Lesson 1 of 11');
   await player.walkTo('end');
   await player.part('next').click();
   await page.waitForURL(/make-boris-pay-twice\.html/);

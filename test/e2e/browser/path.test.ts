@@ -32,7 +32,7 @@ async function playPath(device: keyof typeof readers, lang: Language, stopCount:
   const page = await open(`${await serveLab('index')}#lang=${lang}`, readers[device]);
   const student = new Student(page, device);
   await student.press(page.locator('.start'));
-  for (const { lesson, challenges, homework } of stops) {
+  for (const { lesson, challenges } of stops) {
     await page.waitForURL(`**/${lesson.id}.html*`);
     const { branches } = loadFile(readScenario(lesson.id), lang).scenario;
     const shown = branches.filter(({ isAlwaysShown }, index) => index === 0 || isAlwaysShown);
@@ -43,18 +43,25 @@ async function playPath(device: keyof typeof readers, lang: Language, stopCount:
       expect.soft(presses, lesson.id).toBeLessThanOrEqual(25);
       await student.press(student.action('next'));
     }
-    for (const { id } of challenges) {
-      await page.waitForURL(`**/${id}.html*`);
-      await play(student, id, lang);
-      await student.press(student.action('onward'));
-    }
-    if (homework.length > 0) await student.press(page.locator('.back-to-path a'));
+    await playChallenges(student, challenges, lang);
   }
   const following = path[stopCount];
+  const finalChallenges = following ? [] : (bundledCourse().final?.challenges ?? []);
+  await playChallenges(student, finalChallenges, lang);
   await page.waitForURL(following ? `**/${following.lesson.id}.html*` : '**/index.html*');
-  expect(await student.storedWins()).toEqual(stops.flatMap(({ challenges }) => challenges.map(({ id }) => id)));
+  expect(await student.storedWins()).toEqual(
+    [...stops.flatMap(({ challenges }) => challenges), ...finalChallenges].map(({ id }) => id),
+  );
   if (stops.length === path.length)
     await expect.poll(() => page.locator('.intro .totals').textContent()).toBe(pathWordings[lang].finished);
+}
+
+async function playChallenges(student: Student, challenges: readonly { id: string }[], lang: Language): Promise<void> {
+  for (const { id } of challenges) {
+    await student.page.waitForURL(`**/${id}.html*`);
+    await play(student, id, lang);
+    await student.press(student.action('onward'));
+  }
 }
 
 /** Returns the number of presses. */

@@ -48,7 +48,15 @@ it('links to a lesson of the course, and gives the command for a run that the pa
   const lessons = [{ id: 'commit-never-arrived', title: { en: 'Twin', ru: 'Пара' }, address: 'twin.html' }];
   const traces = [await traceOf(['commit-lost-in-network'])];
   const next = traces[0]?.picture?.end.next.filter(({ variant }) => !variant) ?? [];
-  const course = { id: 'c', index: 'all.html', lessons, lesson: 'commit-lost-in-network', questions: [], next };
+  const course = {
+    id: 'c',
+    index: 'all.html',
+    lessons,
+    lesson: 'commit-lost-in-network',
+    position: { en: '', ru: '' },
+    questions: [],
+    next,
+  };
   writeFileSync(`${folder}/index.html`, renderHtml({ traces, lang: 'ru', course }));
   const page = await open(`${await serve(folder)}#at=end`);
   expect(await page.getByRole('link', { name: 'Пара' }).getAttribute('href')).toBe('twin.html#lang=ru');

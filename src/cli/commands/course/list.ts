@@ -13,7 +13,7 @@ import {
   renderOverview,
 } from '../../../output/report/listing/lesson-list.js';
 import type { ListOptions } from '../../../output/report/listing/list-layout.js';
-import { renderPath } from '../../../output/report/listing/path-list.js';
+import { renderPath, renderRecap } from '../../../output/report/listing/path-list.js';
 import type { Chapter, Course } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import type { CourseProgress } from '../../../simulator/course/progress.js';
@@ -23,7 +23,7 @@ import { openProgressFile, progressIn } from '../../progress.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import type { CourseFlags, ListFlags } from './course-flags.js';
 
-type CourseSection = Chapter | 'path' | 'deeper' | 'homework';
+type CourseSection = Chapter | 'path' | 'recap' | 'deeper' | 'homework';
 
 /**
  * Prints the lessons in course order. On a terminal the list is shortened to fit the screen, while a pipe gets all of
@@ -48,13 +48,15 @@ function formatList(course: Course, part: CourseSection | null, flags: ListFlags
     ? progressIn(openProgressFile(process.env).read(), course.id)
     : { done: [] };
   const options = { ...listOptions(flags), done, wins, isLong: flags.long };
+  // The shell's prompt takes the last row.
+  const freeRows = (rows || 24) - 1;
+  if (part === 'recap') return renderRecap(course, options, freeRows);
   if (part === 'homework') return renderHomework(course, options);
   if (part === 'path') return renderPath(course, options);
   if (part === 'deeper') return renderFurtherReading(course, options);
   if (part !== null) return renderChapter(course, part, options);
-  // The shell's prompt takes the last row.
   return isTTY && !flags.all && !flags.long
-    ? renderOverview(course, options, (rows || 24) - 1)
+    ? renderOverview(course, options, freeRows)
     : renderCatalog(course, options);
 }
 
@@ -68,9 +70,10 @@ export function listOptions({ course, lang }: CourseFlags): ListOptions {
   };
 }
 
-function findSection({ path, chapters, homework }: Course, name: string): CourseSection {
+function findSection({ path, recap, chapters, homework }: Course, name: string): CourseSection {
   const parts = [
     ...(path ? ['path' as const] : []),
+    ...(recap ? ['recap' as const] : []),
     ...(path && chapters.length > 0 ? ['deeper' as const] : []),
     ...(homework.length > 0 ? ['homework' as const] : []),
   ];
@@ -89,5 +92,5 @@ function selectChapters(
 ): readonly Pick<Chapter, 'id' | 'lessons'>[] {
   const pathChapter = { id: 'path', lessons: path.map(({ lesson }) => lesson) };
   if (part === null) return [pathChapter, ...chapters];
-  return typeof part === 'string' ? { path: [pathChapter], deeper: chapters, homework: [] }[part] : [part];
+  return typeof part === 'string' ? { path: [pathChapter], recap: [], deeper: chapters, homework: [] }[part] : [part];
 }

@@ -30,18 +30,29 @@ export function pathChoices(
   course: Course,
   progress: CourseProgress,
   lang: Language,
-): Choice<CatalogEntry | 'homework'>[] {
+): Choice<CatalogEntry | 'homework' | 'recap'>[] {
   const texts = pathWordings[lang];
-  return (course.path ?? []).flatMap(({ lesson, minutes, challenges, homework }) => [
+  const { path = [], final, recap } = course;
+  const star = ({ id }: CatalogEntry) => (progress.wins?.includes(id) ? '★' : '☆');
+  const stops = path.flatMap(({ lesson, minutes, challenges, homework }) => [
     { value: lesson, name: `${lessonChoice(course, lesson, progress, lang).name} · ${texts.minutes(minutes)}` },
-    ...challenges.map((each) => ({
-      value: each,
-      name: `     ${progress.wins?.includes(each.id) ? '★' : '☆'} ${texts.beforeChallenge} ${localizedLine(each.title, lang)}`,
+    ...challenges.map((challenge) => ({
+      value: challenge,
+      name: `     ${star(challenge)} ${texts.beforeChallenge} ${localizedLine(challenge.title, lang)}`,
     })),
     ...homework
       .flatMap((index) => course.homework[index] ?? [])
       .map(({ title }) => ({ value: 'homework' as const, name: `     ${texts.homework(localizedLine(title, lang))}` })),
   ]);
+  const finalChoices = final?.challenges.map((challenge) => ({
+    value: challenge,
+    name: `${star(challenge)} ${texts.final}: ${localizedLine(challenge.title, lang)} · ${texts.minutes(final.minutes)}`,
+  }));
+  return [
+    ...stops,
+    ...(finalChoices ?? []),
+    ...(recap ? [{ value: 'recap' as const, name: `  ${texts.recap.title}` }] : []),
+  ];
 }
 
 export function chapterChoices({ chapters }: Course, { done }: CourseProgress, lang: Language): Choice<Chapter>[] {

@@ -1,8 +1,9 @@
 import { LANGUAGES, type Language, type LocalText } from '../../../common/model/text.js';
-import { type Chapter, type Course, courseLessons } from '../../../simulator/course/course.js';
+import { bundledCourseId, type Chapter, type Course, courseLessons } from '../../../simulator/course/course.js';
 import { maxNameLength } from '../../../simulator/course/results-file.js';
 import { lessonAttributes, lessonLink, lessonUrl, renderBilingual } from './course-markup.js';
 import { backToPath, pathParts } from './course-path.js';
+import { renderDuplicatePicture } from './duplicate-picture.js';
 import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
 const labels = {
@@ -63,6 +64,7 @@ export function renderCourseIndex(
 <main data-course="${id}"${path ? ' class="with-path"' : ''}>
 <div class="intro">
 <h1>${renderBilingual(title)}</h1>
+${id === bundledCourseId ? renderDuplicatePicture() : ''}
 ${about ? `<p>${renderBilingual(about)}</p>` : ''}
 <p class="no-storage" role="note" hidden>${renderBilingual(labels.noStorage)}</p>
 <a class="start" data-lesson href="${lessonUrl(first)}">${renderBilingual(labels.start)}</a>

@@ -1,7 +1,14 @@
 // Renders the learning path in a site's table of contents.
 
 import type { Language } from '../../../common/model/text.js';
-import { type Course, courseLessons, type PathStop } from '../../../simulator/course/course.js';
+import {
+  type CatalogEntry,
+  type Course,
+  courseLessons,
+  type FinalStop,
+  type PathStop,
+  pathStops,
+} from '../../../simulator/course/course.js';
 import { totalMinutes } from '../../../simulator/course/path.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { lessonAttributes, lessonLink, renderBilingual } from './course-markup.js';
@@ -20,32 +27,30 @@ function renderMessage(text: (words: (typeof pathWordings)[Language], lang: Lang
  * path.
  */
 export function pathParts(course: Course): { navigation: string; sections: string } | null {
-  const { path, chapters } = course;
+  const { path, final, recap, chapters } = course;
   if (!path) return null;
   const [title, deeper] = [renderMessage((words) => words.title), renderMessage((words) => words.deeper)];
   const deeperHeading = `<section id="deeper" class="deeper">
 <h2>${deeper}</h2>
 <p class="audience">${renderMessage((words) => words.deeperSize(chapters.length, courseLessons({ chapters }).length))}</p>
 </section>`;
+  const recapLink = recap ? `\n<a href="#recap">${renderMessage((words) => words.recap.name)}</a>` : '';
   return {
     navigation:
       chapters.length > 0
-        ? `<a href="#path">${title}</a>\n<h2 id="all_chapters">${deeper}</h2>`
-        : `<a id="all_chapters" href="#path">${title}</a>`,
+        ? `<a href="#path">${title}</a>${recapLink}\n<h2 id="all_chapters">${deeper}</h2>`
+        : `<a id="all_chapters" href="#path">${title}</a>${recapLink}`,
     sections: `<section id="path" class="path">
-<h2>${title} <small>${renderMessage((words) => words.size(path.length, totalMinutes(path)))}</small></h2>
-<ol>${path.map((stop, index) => lessonCard(course, stop, index + 1)).join('\n')}</ol>
-<p id="path_end"><b>${renderMessage((words) => words.end)}</b> <a href="#your_results">${renderBilingual(labels.save)}</a></p>
+<h2>${title} <small>${renderMessage((words) => words.size(path.length, totalMinutes(pathStops(course))))}</small></h2>
+<ol>${path.map((stop, index) => lessonCard(course, stop, index + 1)).join('\n')}${final ? finalCard(final) : ''}</ol>
+${recap ? recapCard(course) : ''}<p id="path_end"><b>${renderMessage((words) => words.end)}</b> <a href="#your_results">${renderBilingual(labels.save)}</a></p>
 </section>
 ${chapters.length > 0 ? deeperHeading : ''}`,
   };
 }
 
 function lessonCard(course: Course, { lesson, minutes, challenges, homework }: PathStop, number: number): string {
-  const goals = challenges.map(
-    (each) =>
-      `<p data-challenge="${each.id}">${renderMessage((words) => words.beforeChallenge)} ${lessonLink(each)} <b></b></p>`,
-  );
+  const goals = challenges.map(challengeLine);
   const tasks = homework
     .flatMap((index) => course.homework[index] ?? [])
     .map(
@@ -60,9 +65,45 @@ ${[...goals, ...tasks].join('\n')}
 </li>`;
 }
 
+function challengeLine(challenge: CatalogEntry): string {
+  const label = renderMessage((words) => words.beforeChallenge);
+  return `<p data-challenge="${challenge.id}">${label} ${lessonLink(challenge)} <b></b></p>`;
+}
+
+function finalCard({ minutes, challenges }: FinalStop): string {
+  return `
+<li class="final" data-minutes="${minutes}">
+<span class="number" aria-hidden="true">⚑</span>
+<h3>${renderMessage((words) => words.final)}</h3>
+<small>${renderMessage((words) => words.minutes(minutes))}</small>
+${challenges.map(challengeLine).join('\n')}
+</li>`;
+}
+
+/** The recap starts closed, because its rules reveal quiz answers. */
+function recapCard(course: Course): string {
+  const rules = (course.recap ?? []).map(
+    ({ text, lesson }) => `<li><p>${renderBilingual(text)} ${ruleLink(course, lesson)}</p></li>`,
+  );
+  return `<details id="recap" class="recap">
+<summary>${renderMessage((words) => words.recap.title)}</summary>
+<ol>${rules.join('\n')}</ol>
+</details>
+`;
+}
+
+/** A lesson on the path is named by its number, so that the recap fits on a phone's screen. */
+function ruleLink(course: Course, id: string | undefined): string {
+  const lesson = courseLessons(course).find((entry) => entry.id === id);
+  if (!lesson) return '';
+  const number = (course.path ?? []).findIndex((stop) => stop.lesson.id === id) + 1;
+  const short = { en: pathWordings.en.recap.lesson(number), ru: pathWordings.ru.recap.lesson(number) };
+  return lessonLink(number > 0 ? { ...lesson, title: short } : lesson);
+}
+
 /** Renders the link from a homework task to the next lesson on the learning path. */
-export function backToPath({ path = [] }: Course, task: number): string {
+export function backToPath({ path = [], final }: Course, task: number): string {
   const stop = path.findIndex(({ homework }) => homework.includes(task));
-  const next = stop < 0 ? undefined : path[stop + 1];
-  return next ? `<p class="back-to-path">${renderBilingual(labels.back)} ${lessonLink(next.lesson)}</p>\n` : '';
+  const next = stop < 0 ? undefined : (path[stop + 1]?.lesson ?? final?.challenges[0]);
+  return next ? `<p class="back-to-path">${renderBilingual(labels.back)} ${lessonLink(next)}</p>\n` : '';
 }

@@ -2,9 +2,10 @@
 
 import { platform } from '#platform';
 import type { Language } from '../../../common/model/text.js';
-import { type Course, courseEntries } from '../../../simulator/course/course.js';
+import { type Course, courseEntries, courseLessons, stopEntries } from '../../../simulator/course/course.js';
 import type { PageCourse, PageData } from '../../json-trace/page-data.js';
-import { sentence } from '../picture/local-text.js';
+import { pathWordings } from '../../wording/path-wordings.js';
+import { localText, sentence } from '../picture/local-text.js';
 import { nextInChapters, nextOnPath } from '../run-report/course-suggestions.js';
 import { renderCourseIndex } from './course-index.js';
 import { lessonUrl } from './course-markup.js';
@@ -62,6 +63,7 @@ export function courseSite(
     const course = (): PageCourse => ({
       ...{ id: contents.id, index: indexAddress, lessons, lesson: id },
       questions: questions.map(({ key, signature }) => ({ key, signature })),
+      position: localText(({ language }) => describePosition(contents, id, language)),
       next: suggestNext(contents, id),
       ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
     });
@@ -80,6 +82,21 @@ export function courseSite(
       pagesAhead: storesAllLessons ? pages : [indexAddress],
     }),
   );
+}
+
+function describePosition(course: Course, id: string, language: Language): string {
+  const { path = [], chapters } = course;
+  const { position, final } = pathWordings[language];
+  const isThis = (entry: { readonly id: string }) => entry.id === id;
+  if (course.final?.challenges.some(isThis)) return final;
+  const stop = path.findIndex((candidate) => stopEntries(candidate).some(isThis));
+  if (stop >= 0) return position[path[stop]?.lesson.id === id ? 'lesson' : 'challenge'](stop + 1, path.length);
+  const chapter = course.path && chapters.find(({ lessons }) => lessons.some(isThis));
+  const lessons = chapter?.lessons ?? courseLessons(course);
+  const number = lessons.findIndex(isThis) + 1;
+  return chapter
+    ? position.chapter(chapters.indexOf(chapter) + 1, number, lessons.length)
+    : position.lesson(number, lessons.length);
 }
 
 function suggestNext(course: Course, id: string): PageCourse['next'] {

@@ -9,7 +9,7 @@ import { type CatalogEntry, type Chapter, type Course, courseLessons } from '../
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { firstThatFits, type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
-import { furtherReadingLines, pathOverviews, renderPath } from './path-list.js';
+import { furtherReadingLines, lessonSign, pathOverviews, recapHints, renderPath } from './path-list.js';
 
 /** The lessons in course order, as JSON. */
 export function renderCatalogJson(chapters: readonly Pick<Chapter, 'id' | 'lessons'>[], language: Language): string {
@@ -111,7 +111,7 @@ function overviewLines(
     return [
       withNote(heading, `${countDone(lessons)}/${lessons.length}`, paint.heading),
       ...lessons.map((lesson) => {
-        const sign = done.includes(lesson.id) ? '✓' : lesson === next ? '▶' : ' ';
+        const sign = lessonSign(lesson, next, done);
         return shorten(`    ${sign} ${lesson.id} · ${toOneLine(lesson.title[language])}`, columns);
       }),
     ];
@@ -120,6 +120,7 @@ function overviewLines(
   const tasks = course.homework.map(({ title }) => toOneLine(title[language])).join('; ');
   const hints: Hint[] = [
     ...(next ? [[texts.next, `run ${next.id}`] as const] : []),
+    ...recapHints(course, options),
     ...(closed < 0 ? [] : [[texts.chapter, `list ${closed + 1}`] as const, [texts.all, 'list --all'] as const]),
     ...(tasks === '' ? [] : [[texts.tasks, 'list homework'] as const]),
   ];

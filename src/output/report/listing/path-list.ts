@@ -3,11 +3,20 @@
 import { toOneLine } from '../../../common/model/text.js';
 import { padEnd, widthOf, wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
 import { createPalette } from '../../../common/text/paint.js';
-import { type CatalogEntry, type Course, courseLessons, type PathStop } from '../../../simulator/course/course.js';
+import {
+  type CatalogEntry,
+  type Course,
+  courseLessons,
+  type FinalStop,
+  type PathStop,
+  pathStops,
+  stopEntries,
+} from '../../../simulator/course/course.js';
 import { findPathPosition, totalMinutes } from '../../../simulator/course/path.js';
+import { wrapRecap } from '../../../simulator/course/recap.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
-import { type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
+import { firstThatFits, type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
 
 /** Caps the width to keep lesson durations close to their titles. */
 const maxOverviewWidth = 100;
@@ -16,8 +25,10 @@ const maxOverviewWidth = 100;
 export function renderPath(course: Course, options: ListOptions): string {
   const { language, columns, color, wins = [] } = options;
   const [paint, texts] = [createPalette(color), pathWordings[language]];
-  const stops = (course.path ?? []).flatMap((stop) => [
-    ...lessonLines(stop.lesson, options, ` · ${texts.minutes(stop.minutes)}`),
+  const stops = pathStops(course).flatMap((stop) => [
+    ...(stop.lesson
+      ? lessonLines(stop.lesson, options, ` · ${texts.minutes(stop.minutes)}`)
+      : wrapHanging(`${texts.final} · ${texts.minutes(stop.minutes)}`, 3, columns)),
     ...stop.challenges.flatMap(({ id, title }) =>
       wrapHanging(`${wins.includes(id) ? '★' : '☆'} ${id} · ${toOneLine(title[language])}`, 5, columns),
     ),
@@ -26,8 +37,31 @@ export function renderPath(course: Course, options: ListOptions): string {
   return toText([
     ...wrapParagraph(formatHeading(course, options), 0, columns).map(paint.heading),
     ...stops,
+    ...hintLines(recapHints(course, options), options).map((line) => `   ${line}`),
     ...wrapParagraph(texts.end, 0, columns).map(paint.good),
   ]);
+}
+
+/** Renders the recap, without its blank lines if it would not fit in `rows` lines otherwise. */
+export function renderRecap({ recap = [], chapters }: Course, options: ListOptions, rows: number): string {
+  const { language, columns, color } = options;
+  const texts = pathWordings[language];
+  const example = recap.find(({ lesson }) => lesson)?.lesson;
+  const hints: Hint[] = [
+    ...(example ? [[texts.recap.rerun, `run ${example}`] as const] : []),
+    ...(chapters.length > 0 ? [[`${texts.deeper}:`, 'list deeper'] as const] : []),
+  ];
+  const lines = [
+    ...wrapParagraph(texts.recap.title, 0, columns).map(createPalette(color).heading),
+    '',
+    ...wrapRecap(recap, language, Math.min(columns, maxOverviewWidth)),
+    ...(hints.length > 0 ? ['', ...hintLines(hints, options)] : []),
+  ];
+  return firstThatFits([lines], rows);
+}
+
+export function recapHints({ recap }: Course, { language }: ListOptions): Hint[] {
+  return recap ? [[`${pathWordings[language].recap.name}:`, 'list recap']] : [];
 }
 
 export function furtherReadingLines({ chapters }: Course, { language, columns, color }: ListOptions): string[] {
@@ -40,14 +74,15 @@ export function furtherReadingLines({ chapters }: Course, { language, columns, c
  * Returns the overview layouts from longest to shortest, or null if the chapters should be shown instead of the path.
  */
 export function pathOverviews(course: Course, options: ListOptions): string[][] | null {
-  const { path, chapters, homework } = course;
-  if (!path) return null;
+  const { chapters, homework } = course;
+  const path = pathStops(course);
+  if (path.length === 0) return null;
   const { next } = findPathPosition(path, { done: options.done, wins: options.wins ?? [] });
   if (!next && chapters.length > 0) return null;
   const { language, columns, color } = options;
   const [paint, texts, { list }] = [createPalette(color), pathWordings[language], courseWordings[language]];
   const hints: Hint[] = [
-    ...(next ? [[list.next, `run ${next.id}`] as const] : []),
+    ...(next ? [[list.next, `run ${next.id}`] as const] : recapHints(course, options)),
     ...(chapters.length > 0 ? [[`${texts.deeper}:`, 'list deeper'] as const] : []),
     [list.all, 'list --all'],
     ...(homework.length > 0 ? [[list.tasks, 'list homework'] as const] : []),
@@ -68,7 +103,7 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
   const titles = chapters.map(({ title }, index) =>
     shorten(`${String(index + 1).padStart(5)}. ${toOneLine(title[language])}`, columns),
   );
-  const at = path.findIndex(({ lesson, challenges }) => [lesson, ...challenges].some((each) => each === next));
+  const at = path.findIndex((stop) => stopEntries(stop).some((entry) => entry === next));
   const windows = path.map((_, hidden) => sliceAround(stops, at, path.length - hidden));
   return [layout(stops.flat(), titles), ...windows.map((shown) => layout(shown, []))];
 }
@@ -80,35 +115,43 @@ function sliceAround(stops: readonly (readonly string[])[], at: number, count: n
   return [...gap(start > 0), ...stops.slice(start, start + count).flat(), ...gap(start + count < stops.length)];
 }
 
-function formatHeading({ path = [] }: Course, { language, done, wins = [] }: ListOptions): string {
+function formatHeading(course: Course, { language, done, wins = [] }: ListOptions): string {
   const texts = pathWordings[language];
-  const { hasBegun, minutesLeft } = findPathPosition(path, { done, wins });
+  const stops = pathStops(course);
+  const { hasBegun, minutesLeft } = findPathPosition(stops, { done, wins });
   const left = hasBegun && minutesLeft > 0 ? ` · ${texts.left(minutesLeft)}` : '';
-  return `${texts.title}: ${texts.size(path.length, totalMinutes(path))}${left}`;
+  return `${texts.title}: ${texts.size(course.path?.length ?? 0, totalMinutes(stops))}${left}`;
 }
 
-function tasksAt({ homework }: Course, stop: PathStop, { language }: ListOptions): string[] {
-  return stop.homework
+function tasksAt({ homework }: Course, stop: PathStop | FinalStop, { language }: ListOptions): string[] {
+  return (stop.lesson ? stop.homework : [])
     .flatMap((index) => homework[index] ?? [])
     .map(({ title }) => pathWordings[language].homework(toOneLine(title[language])));
 }
 
 function stopLine(
-  path: readonly PathStop[],
-  stop: PathStop,
+  path: readonly (PathStop | FinalStop)[],
+  stop: PathStop | FinalStop,
   next: CatalogEntry | undefined,
   options: ListOptions,
 ): string {
   const { lesson, challenges } = stop;
   const { language, columns, color, done, wins = [] } = options;
   const [paint, texts] = [createPalette(color), pathWordings[language]];
-  const sign = done.includes(lesson.id) ? '✓' : lesson === next ? '▶' : ' ';
   const stars = challenges.map((each) => (wins.includes(each.id) ? '★' : each === next ? '▶' : '☆')).join('');
   const goal = stars === '' ? '' : `${stars} ${/^★+$/.test(stars) ? texts.won : texts.challenge}`;
   const mostStars = Math.max(...path.map((each) => each.challenges.length));
-  const number = path.indexOf(stop) + 1;
+  const finalTitles = challenges.map(({ title }) => toOneLine(title[language])).join();
+  const name = lesson
+    ? `${lessonSign(lesson, next, done)} ${String(path.indexOf(stop) + 1).padStart(2)}. ${toOneLine(lesson.title[language])}`
+    : `      ${texts.final}: ${finalTitles}`;
   const note = `${texts.minutes(stop.minutes).padStart(7)}  ${padEnd(goal, mostStars + 1 + texts.challenge.length)}`;
   const room = Math.max(12, Math.min(columns, maxOverviewWidth) - widthOf(note) - 1);
-  const title = shorten(` ${sign} ${String(number).padStart(2)}. ${toOneLine(lesson.title[language])}`, room);
+  const title = shorten(` ${name}`, room);
   return `${padEnd(title, room)} ${paint.quiet(note.trimEnd())}`;
+}
+
+export function lessonSign(lesson: CatalogEntry, next: CatalogEntry | undefined, done: readonly string[]): string {
+  if (done.includes(lesson.id)) return '✓';
+  return lesson === next ? '▶' : ' ';
 }

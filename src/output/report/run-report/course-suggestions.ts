@@ -1,7 +1,7 @@
 // Suggests what to do after a lesson or challenge in a course.
 
 import type { Language } from '../../../common/model/text.js';
-import { type Course, courseLessons } from '../../../simulator/course/course.js';
+import { type Course, courseLessons, pathStops, stopEntries } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { wordings } from '../../wording/wordings.js';
@@ -17,18 +17,24 @@ export interface Suggestion {
  * id.
  */
 export function nextOnPath(course: Course, id: string, language: Language): Suggestion[] {
-  const { path = [] } = course;
+  const { path = [], final } = course;
   const texts = pathWordings[language].next;
-  const index = path.findIndex(({ lesson, challenges }) => [lesson, ...challenges].some((each) => each.id === id));
-  const [stop, following] = [path[index], path[index + 1]];
+  const stops = pathStops(course);
+  const index = stops.findIndex((stop) => stopEntries(stop).some((entry) => entry.id === id));
+  const stop = stops[index];
   if (!stop) return [];
-  const challenge = stop.challenges[stop.challenges.findIndex((each) => each.id === id) + 1];
+  const challenge = stop.challenges[stop.challenges.findIndex((entry) => entry.id === id) + 1];
   if (challenge) return [{ command: `run ${challenge.id}`, why: texts.challenge[challenge.challenge] }];
-  const homework = stop.homework.length > 0 ? [{ command: 'list homework', why: texts.homework }] : [];
+  // Homework is optional, so the path comes first.
+  const homework = path[index]?.homework.length ? [{ command: 'list homework', why: texts.homework }] : [];
+  const following = path[index + 1];
   if (following)
-    return [...homework, { command: `run ${following.lesson.id}`, why: texts.lesson(index + 2, path.length) }];
-  if (course.chapters.length > 0) return [...homework, { command: 'list deeper', why: texts.end }];
-  return homework.length > 0 ? homework : [afterCourse(course, language)];
+    return [{ command: `run ${following.lesson.id}`, why: texts.lesson(index + 2, path.length) }, ...homework];
+  const finalChallenge = stop === final ? undefined : final?.challenges[0];
+  if (finalChallenge) return [{ command: `run ${finalChallenge.id}`, why: texts.final }, ...homework];
+  const recap = course.recap ? [{ command: 'list recap', why: texts.recap }] : [];
+  if (course.chapters.length > 0) return [...recap, { command: 'list deeper', why: texts.end }, ...homework];
+  return [...recap, ...(homework.length > 0 ? homework : [afterCourse(course, language)])];
 }
 
 /** Suggests a lesson's companion lesson and, if the lesson is in a chapter, what comes next. */

@@ -6,7 +6,7 @@ import { pluralize } from './pluralize.js';
 export const en = {
   help: {
     course: 'use this course file instead of the bundled course',
-    chapter: 'show only this chapter: its number, its id, "path", "deeper" or "homework"',
+    chapter: 'show only this chapter: its number, its id, "path", "recap", "deeper" or "homework"',
     all: 'show every lesson, even if the list does not fit the screen',
     long: 'also show what each lesson teaches (reveals quiz answers)',
     noProgress: 'do not save this lesson or your answers in your progress',

@@ -12,18 +12,33 @@ export const path = {
   deeperSize: (chapters: number, lessons: number) =>
     `${pluralize(lessons, 'lesson')} in ${pluralize(chapters, 'chapter')}; read only what you need`,
   beforeChallenge: 'Challenge:',
+  final: 'Final challenge',
+  recap: {
+    name: 'Recap',
+    title: 'Recap: rules to take to a code review',
+    lesson: (number: number) => `Lesson\u00a0${number}`,
+    rerun: 'See a rule broken:',
+  },
+  position: {
+    lesson: (number: number, all: number) => `Lesson ${number} of ${all}`,
+    challenge: (number: number, all: number) => `Challenge · ${number} of ${all}`,
+    chapter: (chapter: number, number: number, all: number) => `Chapter ${chapter} · ${number} of ${all}`,
+  },
   challenge: 'challenge',
   won: 'won',
   homework: (task: string) => `Homework, for later: ${task}`,
   next: {
     challenge: { break: 'your turn: cause the failure yourself', mend: 'your turn: fix the code' },
     lesson: (number: number, all: number) => `the next lesson, ${number} of ${all} on the path`,
+    final: 'the final challenge: apply everything that you learned',
+    recap: 'the rules of the learning path on one screen',
     homework: 'you can do the homework now, or leave it for later',
     end: 'the learning path ends here; read the other chapters when you need them',
   },
   menu: {
     path: (size: string) => `learning path: ${size} ...`,
     deeper: 'advanced: the other chapters ...',
+    recap: 'recap: rules to take to a code review',
     nextChallenge: (title: string) => `next challenge: ${title}`,
     whichStop: 'Which lesson or challenge?',
     whichChapter: 'Which chapter?',

@@ -4,7 +4,7 @@ import { pluralize } from './pluralize.js';
 export const ru: CourseWording = {
   help: {
     course: 'взять курс из этого файла вместо встроенного',
-    chapter: 'показать одну главу: её номер, id, "path", "deeper" или "homework"',
+    chapter: 'показать одну главу: её номер, id, "path", "recap", "deeper" или "homework"',
     all: 'показать все уроки, даже если список не помещается на экран',
     long: 'добавить вывод каждого урока; в нём есть ответы на вопросы',
     noProgress: 'не запоминать этот урок и ваши ответы',

@@ -13,18 +13,33 @@ export const path = {
   deeperSize: (chapters, lessons) =>
     `${pluralize(lessons, 'урок', 'урока', 'уроков')} в ${pluralize(chapters, 'главе', 'главах', 'главах')}; выбирайте то, что нужно вам`,
   beforeChallenge: 'Задача:',
+  final: 'Итоговая задача',
+  recap: {
+    name: 'Памятка',
+    title: 'Памятка: что проверять на код-ревью',
+    lesson: (number) => `Урок\u00a0${number}`,
+    rerun: 'Увидеть сбой:',
+  },
+  position: {
+    lesson: (number, all) => `Урок ${number} из ${all}`,
+    challenge: (number, all) => `Задача · ${number} из ${all}`,
+    chapter: (chapter, number, all) => `Глава ${chapter} · ${number} из ${all}`,
+  },
   challenge: 'задача',
   won: 'решена',
   homework: (task) => `Домашнее задание, на потом: ${task}`,
   next: {
     challenge: { break: 'ваш ход: устройте сбой сами', mend: 'ваш ход: исправьте код' },
     lesson: (number, all) => `следующий урок маршрута, ${number} из ${all}`,
+    final: 'итоговая задача: примените всё, что узнали',
+    recap: 'главные правила маршрута на одном экране',
     homework: 'уже можно взяться за домашнее задание или отложить его на потом',
     end: 'это конец маршрута, можно остановиться; остальные главы читайте, когда понадобятся',
   },
   menu: {
     path: (size) => `маршрут: ${size} ...`,
     deeper: 'дополнительно: остальные главы ...',
+    recap: 'памятка: что проверять на код-ревью',
     nextChallenge: (title) => `следующая задача: ${title}`,
     whichStop: 'Какой урок или задача?',
     whichChapter: 'Какая глава?',

@@ -1,6 +1,7 @@
 import './challenge.css';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
+import { CourseLink } from '../../course/course-link.js';
 import { PlayerView } from '../../player/player.js';
 import { Prose } from '../../popup/terms.js';
 import { labels as labLabels } from '../labels.js';
@@ -54,16 +55,12 @@ function useViewChange(view: Game['view']): void {
   }, [view]);
 }
 
-function Home({ game: { course, isEmbedded, lang, playback } }: { game: Game }) {
+function Home({ game: { course, isEmbedded, lang } }: { game: Game }) {
   if (isEmbedded)
     return (
       <a class="link" href={`${location.pathname}#lang=${lang}`} target="_blank" rel="noopener">
         {labLabels[lang].fullPage} <span aria-hidden="true">↗</span>
       </a>
     );
-  return course ? (
-    <a class="link" href={`${course.index}#lang=${lang}`}>
-      {playback.words.course}
-    </a>
-  ) : null;
+  return course ? <CourseLink course={course} lang={lang} /> : null;
 }

@@ -28,11 +28,15 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
   const [view, setView] = useState<'task' | 'picture'>('task');
   // The URL stores only the language, so the displayed run cannot be linked to.
   const [address, update] = useAddress();
+  const [record, setRecord] = useState(() => challengeStatus(course));
+  // A win is not recorded if the student has seen the solution, or if storage is blocked.
+  const [hasWon, setWon] = useState(record.isWon);
   // Omit the course, so that the end of a run does not link away from an unsolved challenge.
   const playback = usePlayback(
     { traces, lang },
     {
       runs: useMemo(() => [run], [run]),
+      wonCourse: hasWon ? course : undefined,
       address: { lang: address.lang ?? lang, at },
       update(change) {
         if (change.at) setAt(change.at);
@@ -40,7 +44,6 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
       },
     },
   );
-  const [record, setRecord] = useState(() => challengeStatus(course));
   return {
     ...{ challenge, course, client, isEmbedded, playback, start, view, setView, record, goTo: setAt },
     ...useWork(`inbox-sim:challenge:${course?.id ?? ''}:${traces[0]?.scenario.id}`),
@@ -51,6 +54,7 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
     },
     win() {
       recordWin(course);
+      setWon(true);
       setRecord(challengeStatus(course));
     },
     openSolution() {

@@ -14,6 +14,8 @@ const files = {
   'course.yaml': `title: Evening
 path:
   - { lesson: lessons/first.yaml, minutes: 5, challenge: [challenges/mine.yaml, lose-an-order] }
+final: { challenge: save-boris, minutes: 20 }
+recap: [{ rule: Commit the offset last. }]
 chapters: []
 `,
   'challenges/mine.yaml': bundledText('challenges/make-boris-pay-twice').replace(/^id: .*/m, 'id: mine'),
@@ -25,7 +27,8 @@ test('a custom learning path leads to its challenges, and the test command runs 
     const run = (...args: string[]) => cli([...args, '--course', 'course.yaml'], { cwd });
     expect((await run('run', 'first')).out).toContain('inbox-sim run mine --course course.yaml');
     expect((await run('show', 'mine')).code).toBe(0);
-    expect((await run('test', '--list')).out).toMatch(/first[\s\S]*mine[\s\S]*lose-an-order/);
+    expect((await run('test', '--list')).out).toMatch(/first[\s\S]*mine[\s\S]*lose-an-order[\s\S]*save-boris/);
+    expect((await run('list', 'recap')).out).toContain('\n1. Commit the offset last.\n');
   }));
 
 test('the commands and the playground find a bundled challenge by its id', async () => {
