@@ -128,20 +128,25 @@ class Menu {
     return localizedLine(title, this.lang);
   }
 
-  #showHomework(): Promise<void> {
-    return this.#page(`\n${renderHomework(this.#course, listOptions(this.flags))}\n`);
-  }
-
-  #showRecap(): Promise<void> {
-    return this.#page(`${renderRecap(this.#course, listOptions(this.flags), (process.stdout.rows || 24) - 1)}\n`);
-  }
-
   /** Uses the pager, because the next menu would push the start of the text off a small screen. */
-  async #page(text: string): Promise<void> {
-    const prompt = pagerPrompt({ pager: true, format: 'text', plain: this.flags.plain === true }, this.lang);
-    const pager = new Pager((page) => process.stdout.write(page), prompt, menuLines);
-    for (const paragraph of text.split(/(?<=\n)(?=\n.)/)) pager.add(paragraph);
+  async #showHomework(): Promise<void> {
+    const pager = this.#createPager(menuLines);
+    const homework = `\n${renderHomework(this.#course, listOptions(this.flags))}\n`;
+    for (const paragraph of homework.split(/(?<=\n)(?=\n.)/)) pager.add(paragraph);
     await pager.finish();
+  }
+
+  /** The recap fills the screen, so the menu returns only after a keypress. */
+  async #showRecap(): Promise<void> {
+    const pager = this.#createPager(1);
+    pager.add(renderRecap(this.#course, listOptions(this.flags), (process.stdout.rows || 24) - 1), true);
+    pager.add('\n');
+    await pager.finish();
+  }
+
+  #createPager(freeRows: number): Pager {
+    const prompt = pagerPrompt({ pager: true, format: 'text', plain: this.flags.plain === true }, this.lang);
+    return new Pager((text) => process.stdout.write(text), prompt, freeRows);
   }
 
   async #saveResults(): Promise<void> {
