@@ -40,12 +40,8 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: >-
-        Boris wrote to support about his double charge. His ticket 42 is now resolved, and the history service must record
-        that once.
-      ru: >-
-        Борис пожаловался в поддержку на двойное списание. Его тикет 42 решён, и сервис history должен записать это в базу
-        один раз.
+      en: Boris's support ticket is resolved. The history service must store that once.
+      ru: Тикет Бориса в поддержке решён. Сервис history должен записать это один раз.
   - crash: publisher
     say:
       en: The sender had not marked the event as sent, so it will send it again.

@@ -26,7 +26,8 @@ describe('a generated scenario keeps the setup of its source', () => {
       ...{ databases: databases.map(({ name, schema }) => [name, schema.kind === 'custom' ? schema.sql : schema]) },
       ...{ topics, events },
     });
-    expect(world(loaded.scenario)).toEqual(world(scenario));
+    const databases = scenario.branches.find(({ name }) => name === branch)?.databases ?? scenario.databases;
+    expect(world(loaded.scenario)).toEqual(world({ ...scenario, databases }));
     expect(loaded.scenario.processes.map(({ name }) => name)).toEqual(
       expect.arrayContaining(scenario.processes.map(({ name }) => name)),
     );
