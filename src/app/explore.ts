@@ -7,6 +7,7 @@ import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
 import { selectedBranch } from '../simulator/explore/free-run/setup.js';
 import type { FaultBound } from '../simulator/explore/search/bound.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
+import { withBranchCode } from '../simulator/scenario/scenario.js';
 import { cliMessages } from './cli-messages.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';
@@ -52,7 +53,8 @@ export async function withOriginalLineNumbers<T>(
   try {
     return await search;
   } catch (error) {
-    if (error instanceof InvalidSqlFound) throw new InvalidSqlFound(error.found, base.scenario);
+    if (error instanceof InvalidSqlFound)
+      throw new InvalidSqlFound(error.found, withBranchCode(base.scenario, selectedBranch(base)));
     if (error instanceof ScenarioFailed)
       await runBranch(base.scenario, selectedBranch(base), server, { variant: base.variant ?? undefined });
     throw error;

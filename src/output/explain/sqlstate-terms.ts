@@ -6,6 +6,7 @@ const lessonByCode: Readonly<Record<string, string>> = {
   '08006': 'commit-lost-in-network',
   '23503': 'history-first-refused',
   '23505': 'select-then-insert-race',
+  '40001': 'isolation-levels',
   '40P01': 'batch-deadlock',
 };
 

@@ -124,12 +124,14 @@ export async function runBranch(
   const expected = expectedViolationsFor(branch.end.violates, variant);
   const isNamed = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
   const isWrongVariant = isNamed && variant !== defaultVariant && expected.length > 0;
+  // The starter code of a challenge may do almost nothing. Grading requires a solution to exercise every invariant.
+  const isIncomplete = isWrongVariant || scenario.challenge?.kind === 'mend';
   const invariants = recorder.monitor
     .verdicts()
     .map((invariant) => (complete ? invariant : partialVerdict(invariant)))
     .map((invariant): CheckedInvariant => {
       const isExpected = expected.includes(invariant.name);
-      return { ...invariant, needed: invariant.applies && (isExpected || !isWrongVariant), announced: isExpected };
+      return { ...invariant, needed: invariant.applies && (isExpected || !isIncomplete), announced: isExpected };
     });
   for (const verdict of complete ? await checkExternalHandlers(world) : [])
     invariants.push({ ...verdict, needed: false, announced: false });

@@ -55,6 +55,8 @@ export interface BranchSpec {
   readonly isAlwaysShown?: true;
   /** All databases. Present only if the branch overrides a schema. */
   readonly databases?: readonly DatabaseSpec[];
+  /** All processes. Present only if the branch overrides code. */
+  readonly processes?: readonly ProcessSpec[];
   readonly groups: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];
@@ -123,3 +125,8 @@ export type Step = StepAction & {
   readonly firstPartition: number | null;
   readonly expect: StepExpectation | null;
 };
+
+/** The scenario with the code that runs in one of its branches. */
+export function withBranchCode(scenario: Scenario, branch: BranchSpec | undefined): Scenario {
+  return branch?.processes ? { ...scenario, processes: branch.processes } : scenario;
+}

@@ -5,6 +5,7 @@ import type { Exploration } from '../../../simulator/explore/explore.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
 import type { Wording } from '../../wording/wordings.js';
 import { stepText } from '../listing/step-text.js';
+import { isInlineProgram } from '../narration/inline-program.js';
 
 /**
  * Whether the result is as expected: correct variants satisfy the invariants, and buggy variants violate at least one.
@@ -81,8 +82,9 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
   const { ends, complete, expected, notGuaranteed } = exploration;
   const violated = violatedInvariants(exploration).join(', ');
   if (violated !== '') {
-    const result =
-      expected === null ? outcome.actorsBreak : expected === 'holds' ? outcome.breaks : outcome.breaksAsExpected;
+    const hasOnlyCode = exploration.scenario.processes.every(({ program }) => isInlineProgram(program));
+    const results = { holds: hasOnlyCode ? outcome.codeBreaks : outcome.breaks, breaks: outcome.breaksAsExpected };
+    const result = expected === null ? outcome.actorsBreak : results[expected];
     const hasActorFault = exploration.counterexample?.schedule.steps.some((step) => 'step' in step && step.faults);
     const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => hintTexts[kind](line)));
     const cause = hasActorFault && expected !== 'breaks' ? outcome.actorFaultBreaks : result;

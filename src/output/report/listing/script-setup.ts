@@ -64,13 +64,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
         return { text: `${event.name}: ${parts.join(', ')}`, details: [value ?? script.tombstone] };
       }),
     ],
-    [
-      script.processes,
-      processes.map((process) => ({
-        ...entry(processText(process, wording)),
-        sql: process.programOptions.code?.trimEnd().split('\n') ?? [],
-      })),
-    ],
+    [script.processes, processes.map((process) => processEntry(process, wording))],
     [script.actors, actors.map((actor) => entry(actorText(actor, wording)))],
     [
       script.customInvariants,
@@ -85,17 +79,27 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
   );
 }
 
-/** The databases whose schema a branch overrides, followed by a blank line. */
-export function branchDatabaseLines(
+/** The schemas and the code that a branch overrides, followed by a blank line. */
+export function branchOverrideLines(
   scenario: Scenario,
   branch: BranchSpec,
   wording: Wording,
   columns: number,
 ): string[] {
-  const entries = (branch.databases ?? [])
+  const databases = (branch.databases ?? [])
     .filter(({ line }, index) => line !== scenario.databases[index]?.line)
     .map((database) => databaseEntry(database, scenario.processes, wording));
-  return entries.length === 0 ? [] : [wording.script.databases, ...entryLines(entries, wording, columns), ''];
+  const processes = (branch.processes ?? [])
+    .filter((process) => !scenario.processes.includes(process))
+    .map((process) => processEntry(process, wording));
+  const section = (heading: string, entries: readonly Entry[]) =>
+    entries.length === 0 ? [] : [heading, ...entryLines(entries, wording, columns), ''];
+  return [...section(wording.script.databases, databases), ...section(wording.script.processes, processes)];
+}
+
+function processEntry(process: ProcessSpec, wording: Wording): Entry {
+  const sql = process.programOptions.code?.trimEnd().split('\n') ?? [];
+  return { text: processText(process, wording), sql, details: [] };
 }
 
 function entryLines(entries: readonly Entry[], wording: Wording, columns: number): string[] {

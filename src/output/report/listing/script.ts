@@ -11,7 +11,7 @@ import { wordings } from '../../wording/wordings.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { expectationTexts, stateTexts } from './expectation-text.js';
-import { branchDatabaseLines, setupLines } from './script-setup.js';
+import { branchOverrideLines, setupLines } from './script-setup.js';
 import { stepText } from './step-text.js';
 
 /** The output of `show`: a scenario's setup and steps, without running it. */
@@ -99,7 +99,7 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
     return wrapParagraph(`${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
   });
   const lines = [
-    ...branchDatabaseLines(scenario, branch, wording, columns),
+    ...branchOverrideLines(scenario, branch, wording, columns),
     ...(groups.length > 0 ? [script.groups, ...groups, ''] : []),
     script.steps,
   ];

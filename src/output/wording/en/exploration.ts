@@ -95,6 +95,7 @@ export const exploration = {
     onlyExempt: (invariants: string) =>
       `Only ${invariants} is violated: no transaction can roll back an external call.`,
     breaks: 'Violation found, although the variant is supposed to be correct.',
+    codeBreaks: 'Violation found in the code of this scenario.',
     breaksAsExpected: 'Violation found, as expected: the variant has a deliberate bug.',
     holdsThoughWrong:
       'No violations within the limits below, although the variant has a deliberate bug. Try more --faults, --max-faults or --processes.',

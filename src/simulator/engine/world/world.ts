@@ -2,7 +2,7 @@ import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { programOf } from '../../programs/registry.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { type BranchSpec, type Scenario, withBranchCode } from '../../scenario/scenario.js';
 import type { GroupSpec } from '../../scenario/setup.js';
 import { OBSERVATIONS } from '../../trace/world-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
@@ -48,7 +48,7 @@ export class World extends Servers {
 
   /** @throws ScenarioFailed if PostgreSQL rejects a database definition. */
   static async create(options: WorldOptions): Promise<World> {
-    const world = new World(options);
+    const world = new World({ ...options, scenario: withBranchCode(options.scenario, options.branch) });
     await world.#build();
     return world;
   }

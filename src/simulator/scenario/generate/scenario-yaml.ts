@@ -84,7 +84,8 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
         ? mergeInvariants(root, branch, script.without[key] ?? [], document, base.asWritten && !expectsDrain)
         : root.get(key, true);
     if (isMap(node)) for (const name of script.without[key] ?? []) node.delete(name);
-    if (key === 'databases' || key === 'groups') overrideEntries(asMap(node), asMap(branch.get(key)));
+    if (key === 'databases' || key === 'groups' || key === 'processes')
+      overrideEntries(asMap(node), asMap(branch.get(key)));
     if (key === 'databases') inlineFiles(asMap(node), base);
     if (key === 'processes') setProcesses(asMap(node), base, script.without.processes ?? [], document);
     if (isSeq(node) || (isMap(node) && node.items.length > 0)) put(key, node);

@@ -139,6 +139,12 @@ export const branch = mapping({
       entries(name, mapping({ schema: required(schema) })),
     ),
   ),
+  processes: optional(
+    described(
+      'Overrides the "code" of a process in this branch.',
+      entries(name, mapping({ code: required(described('The lines that the program runs in this branch.', text)) })),
+    ),
+  ),
   groups: optional(entries(name, mapping(groupStart))),
   invariants: optional(described('Invariants of this branch, in addition to those of the scenario.', invariants)),
   steps: optional(steps),

@@ -26,6 +26,10 @@ const why = {
     en: 'an actor would continue after an error; in a challenge it may only produce, so use a process with "code"',
     ru: 'актор после ошибки пошёл бы дальше; в задаче он может только отправлять записи, поэтому возьмите процесс с "code"',
   },
+  noOverrides: {
+    en: 'a student sees one schema and one code, so the branches of a challenge cannot have "databases" or "processes"',
+    ru: 'студент видит одну схему и один код, поэтому в ветках задачи не может быть "databases" и "processes"',
+  },
   onlyForFix: {
     en: 'a challenge with "break" cannot have "scripted" or "losses"',
     ru: 'в задаче с "break" не может быть "scripted" и "losses"',
@@ -66,6 +70,8 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
   const isActor = (name: string) => scenario.actors.some((actor) => actor.name === name);
   if (steps.some((step) => 'actor' in step && isActor(step.actor) && step.action !== 'produce'))
     wrong(heading(parsed.span), why.noActors);
+  if (scenario.branches.some(({ databases, processes }) => databases || processes))
+    wrong(heading(parsed.span), why.noOverrides);
   const [written, hasTexts] = [solution.moves?.value ?? [], Boolean(solution.schema?.length || solution.code?.length)];
   if (!parsed.break) {
     if (!hasTexts || solution.moves) wrong(heading(solution.span), why.needsCode);

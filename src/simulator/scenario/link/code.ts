@@ -6,6 +6,7 @@ import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { type Code, CodeProblem, type CodeRole, listInstructions, parseCode } from '../../programs/written/code.js';
 import { codeTexts } from '../../programs/written/code-texts.js';
 import type { ParsedProcess } from '../grammar/process.js';
+import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import type { SymbolTable } from './symbol-table.js';
 
@@ -42,6 +43,27 @@ export function linkCode(text: Located<string>, process: ParsedProcess, symbols:
     else reportLine(text, line, codeTexts.unknownTopic(named, topics.join(', ') || '-'), reader);
   }
   return { sendsTo: [...sendsTo], codeLines: locateLines(text, reader).map(({ start }) => reader.lineAt(start)) };
+}
+
+/** Returns all processes, with the code that a branch gives to some of them. */
+export function overrideCode(
+  { processes: parsed = [] }: ParsedScenario,
+  overrides: NonNullable<ParsedBranch['processes']>,
+  symbols: SymbolTable,
+): ProcessSpec[] {
+  const withCode = symbols.processes.filter(({ programOptions }) => 'code' in programOptions).map(({ name }) => name);
+  for (const { name } of overrides)
+    if (!withCode.includes(name.value)) symbols.reader.unknownName('process', name, withCode);
+  return symbols.processes.map((spec) => {
+    const code = overrides.find(({ name }) => name.value === spec.name)?.value.code;
+    const process = parsed.find(({ name }) => name.value === spec.name)?.value;
+    if (!code || !process || !withCode.includes(spec.name)) return spec;
+    return {
+      ...spec,
+      ...linkCode(code, process, symbols),
+      programOptions: { ...spec.programOptions, code: code.value },
+    };
+  });
 }
 
 /** Finds each line of a YAML text in the source. A line that YAML has unescaped or folded gets the whole text's span. */

@@ -19,6 +19,7 @@ import type { ActorSpec, CustomInvariantSpec, DatabaseSpec, EventSpec } from '..
 import { defaultVariantName } from '../variants.js';
 import { checkFormerNames, linkActors } from './actors.js';
 import { linkChallenge } from './challenge.js';
+import { overrideCode } from './code.js';
 import { linkConfig } from './config.js';
 import { linkDataInvariant } from './data-invariants.js';
 import { linkDatabases, type ReadFile } from './databases.js';
@@ -117,6 +118,9 @@ export class Linker {
     const end = branch.end ?? parsed.end;
     const sharedDatabases = symbols.databases;
     const databases = branch.databases && this.#overrideSchemas(parsed, branch.databases);
+    const sharedProcesses = symbols.processes;
+    if (branch.processes) symbols.processes = overrideCode(parsed, branch.processes, symbols);
+    const { processes } = symbols;
     const groups = overrideGroups(branch.groups ?? [], symbols);
     const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])]);
     // Partitions added in one branch must not carry over to the next.
@@ -125,11 +129,13 @@ export class Linker {
     const steps = new StepLinker(symbols).link(written);
     const linkedEnd = end ? linkState(end, symbols) : emptyStateExpectation;
     symbols.databases = sharedDatabases;
+    symbols.processes = sharedProcesses;
     return {
       name,
       title: branch.title ? toLocalText(branch.title) : null,
       ...(branch['always-shown']?.value && { isAlwaysShown: true }),
       ...(databases && { databases }),
+      ...(branch.processes && { processes }),
       groups,
       ...invariants,
       steps,

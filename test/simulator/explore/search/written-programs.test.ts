@@ -54,6 +54,17 @@ test.each([
   expect(ends.flatMap((end) => end.violated)).toEqual(violated);
 });
 
+test('the search accepts invalid SQL that a step declares', async () => {
+  const text = `id: declared
+databases: { d: { schema: CREATE TABLE t (n int) } }
+processes: { api: { program: endpoint, database: d, code: SELECT nope } }
+actors: { A: { database: d } }
+steps:
+  - { run: api, request: { n: 1 }, expect: { error: 42703 } }
+  - { A: TABLE nope, expect: { error: 42P01 } }`;
+  expect((await explored(text, noFaults, new CachingServer(server))).ends).toMatchObject([{ violated: [] }]);
+});
+
 test('the search stops at invalid SQL, even if only a fault leads to it', async () => {
   const text = endpoint('INSERT INTO t VALUES (:n); respond; on any error; SELECT nope');
   await expect(explored(text, oneFault, new CachingServer(server))).rejects.toMatchObject({

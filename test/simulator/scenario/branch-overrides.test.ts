@@ -46,3 +46,38 @@ test.each([
   const [first] = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];
   expect(first).toMatchObject({ code: 'unknown-name', args: { name } });
 });
+
+const withCode = `id: code
+databases: { shop: { schema: CREATE TABLE t (n int) } }
+processes: { api: { program: endpoint, database: shop, code: respond 200 } }
+steps: [{ run: api, request: { n: 1 } }]
+branches:
+  stores:
+    processes: { api: { code: INSERT INTO t VALUES (:n) } }
+    end: { tables: { shop.t: [[1]] } }
+  plain:
+    end: { tables: { shop.t: [] } }
+`;
+
+test('code applies only to the branch that overrides it, also in a generated scenario', async () => {
+  const scenario = loadValidScenario(withCode);
+  const script = { id: 'copy', title: scenario.title, teaches: null, steps: [], without: {}, end: {} };
+  const found = [];
+  for (const branch of scenario.branches) {
+    const base = { source: withCode, scenario, branch: branch.name, variant: null, processes: 1 };
+    const { verdict } = await runBranch(scenario, branch, server);
+    found.push({ verdict, inserts: generateScenarioYaml(base, script).includes('INSERT') });
+  }
+  expect(found).toEqual([
+    { verdict: 'as-announced', inserts: true },
+    { verdict: 'as-announced', inserts: false },
+  ]);
+});
+
+test.each([
+  ['an unknown process', withCode.replace('{ api: { code: I', '{ app: { code: I'), 'unknown-name'],
+  ['invalid code', withCode.replace('INSERT INTO t VALUES (:n)', 'commit offset'), 'wrong-code'],
+  ['a challenge', `${withCode}challenge: { goal: g, solution: { code: { api: respond } } }`, 'wrong-challenge'],
+])('a branch cannot override code with %s', (_, text, code) => {
+  expect(loadScenario(text)).toMatchObject({ diagnostics: [{ code }] });
+});

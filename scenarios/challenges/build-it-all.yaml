@@ -1,0 +1,217 @@
+id: build-it-all
+title:
+  en: From the request to the balance
+  ru: От запроса до баланса
+teaches:
+  en: >-
+    Each hop is delivered at least once and applied at most once. The endpoint recognizes a repeated request, the order
+    and its event are stored together, and the consumer remembers the event in the transaction that changes the balance.
+  ru: >-
+    На каждом участке доставка идёт at-least-once, а эффект применяется один раз. Endpoint узнаёт повторный запрос, заказ
+    и событие сохраняются вместе, а консьюмер запоминает событие в той же транзакции, в которой меняет баланс.
+
+challenge:
+  goal:
+    en: >-
+      Write all three programs, and add the tables that they need. shop stores an order and responds with 2xx, relay
+      publishes it, and billing subtracts its amount from the balance exactly once. A client that gets no response may
+      give up, or repeat its request with the same event_id, even a day later. Ids can arrive out of order, and shop
+      and billing each run in two instances.
+    ru: >-
+      Напишите все три программы и добавьте нужные им таблицы. shop сохраняет заказ и отвечает 2xx, relay публикует его,
+      а billing ровно один раз списывает сумму с баланса. Не получив ответа, клиент может сдаться, а может повторить
+      запрос с тем же event_id, даже через сутки. Id приходят не по порядку, а shop и billing работают в двух инстансах.
+  runs-last: billing
+  searches:
+    two-consumers: { instances: { billing: 2 } }
+    concurrent-repeat: { instances: { shop: 2 }, max-faults: 0 }
+    concurrent-orders: { instances: { shop: 2 }, max-faults: 0 }
+  scripted: [many-orders]
+  losses:
+    order-stored-once:
+      duplicated:
+        en: ${event_id} is stored ${times}.
+        ru: Заказ ${event_id} сохранён ${times}.
+      missing:
+        en: ${customer} was told that ${event_id} succeeded, but the shop never stored it.
+        ru: Клиенту ответили, что заказ ${event_id} принят, но в магазине его нет.
+  hints:
+    - en: >-
+        Work from left to right. shop needs a unique key to recognize a repeated request, and an outbox row in the same
+        transaction as the order. It responds after COMMIT, also to a repeat.
+      ru: >-
+        Идите слева направо. В shop нужен уникальный ключ, чтобы узнать повторный запрос, и строка outbox в одной
+        транзакции с заказом. Отвечайте после COMMIT, в том числе на повтор.
+    - en: relay selects the unsent rows, sends each one, and only then marks that row as sent.
+      ru: relay выбирает неотправленные строки, отправляет каждую и только потом помечает именно её.
+    - en: >-
+        An UPDATE has no key that could reject a duplicate. Give billing an inbox with a primary key, and insert into it
+        in the transaction that updates the balance. Commit the offset last.
+      ru: >-
+        У UPDATE нет ключа, который отсеял бы дубль. Заведите в billing inbox с первичным ключом и пишите в него в той же
+        транзакции, что меняет баланс. Offset коммитьте последним.
+  solution:
+    schema:
+      shop: |
+        CREATE TABLE orders (event_id text PRIMARY KEY, customer text, amount integer);
+        CREATE TABLE outbox (event_id text PRIMARY KEY, customer text, amount integer);
+      billing: |
+        CREATE TABLE accounts (customer text PRIMARY KEY, balance integer);
+        CREATE TABLE inbox (event_id text PRIMARY KEY);
+    code:
+      shop: |
+        BEGIN
+        INSERT INTO orders VALUES (:event_id, :customer, :amount) ON CONFLICT DO NOTHING
+        if row
+          INSERT INTO outbox VALUES (:event_id, :customer, :amount)
+        end
+        COMMIT
+        respond 201
+      relay: |
+        SELECT event_id, customer, amount FROM outbox ORDER BY event_id
+        for each row
+          send
+          DELETE FROM outbox WHERE event_id = :event_id
+        end
+      billing: |
+        BEGIN
+        INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+        if row
+          UPDATE accounts SET balance = balance - :amount WHERE customer = :customer
+        end
+        COMMIT
+        commit offset
+
+databases:
+  shop:
+    schema: |
+      CREATE TABLE orders (event_id text, customer text, amount integer);
+  billing:
+    schema: |
+      CREATE TABLE accounts (customer text PRIMARY KEY, balance integer);
+    rows:
+      accounts:
+        - { customer: Anna, balance: 1000 }
+        - { customer: Boris, balance: 1000 }
+topics:
+  orders: { partitions: 1 }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  shop:
+    program: endpoint
+    database: shop
+    code: |
+      INSERT INTO orders VALUES (:event_id, :customer, :amount)
+      respond 201
+  relay:
+    program: poller
+    database: shop
+    topic: orders
+    code: |
+      -- SELECT ...
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      commit offset
+invariants:
+  - once-per-fact: { name: order-stored-once, table: shop.orders, fact: event_id, endpoint: shop }
+  - name: never-overcharged
+    sql: >-
+      SELECT customer FROM billing.accounts a
+      WHERE balance < 1000 - (SELECT coalesce(sum(amount), 0) FROM shop.orders o WHERE o.customer = a.customer)
+    message:
+      en: A customer was charged more than the stored orders cost.
+      ru: С клиента списали больше, чем стоят его сохранённые заказы.
+  - name: every-order-is-charged
+    sql: >-
+      SELECT customer FROM billing.accounts a
+      WHERE balance > 1000 - (SELECT coalesce(sum(amount), 0) FROM shop.orders o WHERE o.customer = a.customer)
+    message:
+      en: An order is stored, but its amount was never subtracted from the balance.
+      ru: Заказ сохранён, но его сумму так и не списали с баланса.
+  - drained
+
+define:
+  boris-orders:
+    - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
+      expect: { response: 2xx }
+  deliver:
+    - run: { process: relay, until: idle }
+    - run: { process: billing, until: idle }
+
+branches:
+  main:
+    title: { en: Boris, ru: Борис }
+    steps:
+      - do: boris-orders
+      - do: deliver
+    end:
+      tables:
+        shop.orders: [{ event_id: order-2, customer: Boris, amount: 300 }]
+        billing.accounts: [{ customer: Anna }, { customer: Boris }]
+      violates: [every-order-is-charged]
+  repeated-request:
+    title: { en: The client repeats a request, ru: Клиент повторяет запрос }
+    steps:
+      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
+        fault: { respond: lost-reply }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [order-stored-once, every-order-is-charged]
+  many-orders:
+    title: { en: Equal orders and a late repeat, ru: Одинаковые заказы и поздний повтор }
+    steps:
+      - run: { process: shop, request: { event_id: order-7, customer: Anna, amount: 200 } }
+        fault: { respond: lost-reply }
+      - do: deliver
+      - run: { process: shop, request: { event_id: order-5, customer: Anna, amount: 200 } }
+        expect: { response: 2xx }
+      - do: deliver
+      - check:
+          tables:
+            shop.orders:
+              - { event_id: order-7, customer: Anna, amount: 200 }
+              - { event_id: order-5, customer: Anna, amount: 200 }
+      - advance: 25h
+      - do: boris-orders
+      - do: deliver
+      - run: { process: shop, request: { event_id: order-7, customer: Anna, amount: 200 } }
+        expect: { response: 2xx }
+      - do: deliver
+    end:
+      violates: [order-stored-once, every-order-is-charged]
+  two-orders:
+    title: { en: Two orders, ru: Два заказа }
+    steps:
+      - run: { process: shop, request: { event_id: order-7, customer: Boris, amount: 200 } }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
+  two-consumers:
+    title: { en: Two consumers, ru: Два консьюмера }
+    steps:
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
+  concurrent-repeat:
+    title: { en: A repeat reaches another instance, ru: Повтор попадает в другой инстанс }
+    steps:
+      - do: boris-orders
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [order-stored-once, every-order-is-charged]
+  concurrent-orders:
+    title: { en: Two orders at once, ru: Два заказа одновременно }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - do: boris-orders
+      - do: deliver
+    end:
+      violates: [every-order-is-charged]
