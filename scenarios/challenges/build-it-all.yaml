@@ -81,6 +81,45 @@ challenge:
         end
         COMMIT
         commit offset
+  must-lose:
+    null-balance:
+      schema:
+        shop: CREATE TABLE orders (event_id text PRIMARY KEY, customer text, amount integer, sent boolean)
+      code:
+        shop: |
+          INSERT INTO orders VALUES (:event_id, :customer, :amount, false) ON CONFLICT DO NOTHING
+          respond 201
+        relay: |
+          SELECT event_id, customer, amount FROM orders WHERE NOT sent
+          for each row
+            send
+            UPDATE orders SET sent = true WHERE event_id = :event_id
+          end
+        billing: |
+          UPDATE accounts SET balance = balance - :key WHERE customer = :customer
+          commit offset
+    serial-cursor:
+      schema:
+        shop: |
+          CREATE TABLE orders (event_id text PRIMARY KEY, customer text, amount integer, seq bigserial);
+          CREATE TABLE progress AS SELECT 0::bigint AS last_seq;
+        billing: |
+          CREATE TABLE accounts (customer text PRIMARY KEY, balance integer);
+          CREATE TABLE inbox (event_id text PRIMARY KEY);
+      code:
+        shop: |
+          INSERT INTO orders VALUES (:event_id, :customer, :amount) ON CONFLICT DO NOTHING
+          respond 201
+        relay: |
+          SELECT event_id, customer, amount, seq FROM orders, progress WHERE seq > last_seq ORDER BY seq
+          for each row
+            send
+            UPDATE progress SET last_seq = :seq
+          end
+        billing: |
+          WITH new AS (INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING RETURNING 1)
+          UPDATE accounts SET balance = balance - :amount FROM new WHERE customer = :customer
+          commit offset
 
 databases:
   shop:
@@ -127,8 +166,8 @@ invariants:
       ru: С клиента списали больше, чем стоят его сохранённые заказы.
   - name: every-order-is-charged
     sql: >-
-      SELECT customer FROM billing.accounts a
-      WHERE balance > 1000 - (SELECT coalesce(sum(amount), 0) FROM shop.orders o WHERE o.customer = a.customer)
+      SELECT o.customer FROM shop.orders o LEFT JOIN billing.accounts a ON a.customer = o.customer
+      GROUP BY o.customer, a.balance HAVING (a.balance <= 1000 - sum(o.amount)) IS NOT TRUE
     message:
       en: An order is stored, but its amount was never subtracted from the balance.
       ru: Заказ сохранён, но его сумму так и не списали с баланса.

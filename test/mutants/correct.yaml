@@ -4,14 +4,14 @@
     A duplicate skips the COMMIT, but has written nothing, and the transaction is rolled back at the end of the code.
     The win has a warning about the open transaction.
   challenges:
-    [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, get-past-the-bad-order]
+    [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, get-past-the-bad-order, build-it-all]
   mutants:
     code:billing:
       - move [end] below [COMMIT]
 
 - reason: The section never runs, because ON CONFLICT DO NOTHING covers the only unique key that the code can violate.
   challenges:
-    [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, get-past-the-bad-order]
+    [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, get-past-the-bad-order, build-it-all]
   mutants:
     code:billing:
       - add an empty [on duplicate]
@@ -20,7 +20,7 @@
 - reason: >-
     The section never runs, because every order is valid, and no transient error counts as bad data. Invalid orders are
     the subject of get-past-the-bad-order.
-  challenges: [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings]
+  challenges: [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, build-it-all]
   mutants:
     code:billing:
       - add an empty [on bad data]
@@ -36,7 +36,7 @@
 - reason: >-
     The full record contains the event id, and a duplicate has the same bytes here. The choice of the key is the subject
     of the-order-sent-twice, where a duplicate has an extra field.
-  challenges: [save-boris, move-the-commit, work-and-bookmark, two-billings, get-past-the-bad-order]
+  challenges: [save-boris, move-the-commit, work-and-bookmark, two-billings, get-past-the-bad-order, build-it-all]
   mutants:
     code:billing:
       - use :value for :event_id in [INSERT INTO inbox]
@@ -78,13 +78,13 @@
       - add [on bad data] with [INSERT INTO outbox]
 
 - reason: The orders are independent, and the goal does not require that they are paid in order.
-  challenges: [mend-the-relay]
+  challenges: [mend-the-relay, build-it-all]
   mutants:
     code:relay:
       - drop ORDER BY event_id from [SELECT event_id, customer,]
 
 - reason: The row stays pending after an error, so the next poll sends it, whether or not the error was caught.
-  challenges: [mend-the-relay]
+  challenges: [mend-the-relay, build-it-all]
   mutants:
     code:relay:
       - add an empty [on duplicate]
@@ -97,3 +97,35 @@
     code:relay:
       - add [on duplicate] with [UPDATE outbox SET]
       - add [on bad data] with [UPDATE outbox SET]
+
+- reason: The key on orders already admits one outbox row for each order, and the two accounts are never inserted again.
+  challenges: [build-it-all]
+  mutants:
+    schema:shop:
+      - drop PRIMARY KEY from [CREATE TABLE outbox]
+    schema:billing:
+      - drop PRIMARY KEY from [CREATE TABLE accounts]
+
+- reason: A repeat skips the COMMIT, but has written nothing, and still gets its response.
+  challenges: [build-it-all]
+  mutants:
+    code:shop:
+      - move [end] below [COMMIT]
+
+- reason: The section never runs, because every request is valid, and no statement can violate a key.
+  challenges: [build-it-all]
+  mutants:
+    code:shop:
+      - add an empty [on duplicate]
+      - add [on duplicate] with [respond 201]
+      - add an empty [on bad data]
+      - add [on bad data] with [respond 201]
+    code:relay:
+      - add [on duplicate] with [DELETE FROM outbox]
+      - add [on bad data] with [DELETE FROM outbox]
+
+- reason: After an error the client gets no response, so it is never told that the order succeeded.
+  challenges: [build-it-all]
+  mutants:
+    code:shop:
+      - add an empty [on any error]

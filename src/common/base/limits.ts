@@ -34,6 +34,8 @@ export const limits = {
   unitsPerStep: 1_000_000,
   /** Lines that the loops of written code run in one unit of work. No limit of PostgreSQL would stop nested loops. */
   loopLines: 30_000,
+  /** Rounds over all processes in a drain. Processes that keep making work for each other stop there. */
+  drainRounds: 100,
   /** A process that runs until idle gives up after this many unknown outcomes in a row for one record. */
   attemptsPerRecord: 10,
   /** Virtual time that consumer groups get at the end of a run to finish rebalancing. */

@@ -1,6 +1,7 @@
 // For each bundled fix challenge: solutions that must win, and plausible ones that must lose.
 
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
+import { finalSolutions } from './final-solutions.js';
 
 const payments = 'CREATE TABLE payments (event_id text, customer text, amount integer);';
 const keyedPayments = payments.replace('event_id text', 'event_id text PRIMARY KEY');
@@ -65,6 +66,7 @@ const keep = 'INSERT INTO bad_orders VALUES (:event_id, :value)';
 const tryKeep = `${keep} ON CONFLICT DO NOTHING`;
 
 export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record<string, PartTexts>>>> = {
+  'build-it-all': finalSolutions,
   'save-boris': {
     right: {
       ...once,

@@ -1,4 +1,5 @@
 import { Bug } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { ActorAction } from '../../scenario/steps/registry.js';
 import type { ExpectationChecker } from '../expectations/expectation-checker.js';
@@ -43,7 +44,8 @@ export class StepExecutor {
     for (const process of processes) await runUnits(process, new FaultPlan([]));
     for (const process of processes) await process.restart();
     await this.world.settleGroups();
-    for (let busy = true; busy; ) {
+    let busy = true;
+    for (let round = 0; busy && round < limits.drainRounds; round++) {
       busy = false;
       for (const process of processes) busy = (await runUnits(process, new FaultPlan([]))) === 'busy' || busy;
     }

@@ -217,7 +217,7 @@ export class FreeRun {
     const [invalid] = findInvalidSql(events, world, this.#writtenSteps);
     if (invalid) throw new InvalidSqlFound(invalid, world.options.scenario);
     for (const event of events) {
-      this.#replies.record(event);
+      this.#replies.record(event, world.recorder.monitor.world);
       for (const loop of this.#loops.values()) loop.observe(event);
     }
     for (const [name, loop] of this.#actors) {

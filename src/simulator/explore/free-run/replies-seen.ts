@@ -1,5 +1,6 @@
 import type { ClientView, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { WorldState } from '../../trace/world-state.js';
 
 interface SeenReply {
   readonly name: string;
@@ -24,7 +25,7 @@ interface ReplyHistory {
 export class RepliesSeen {
   readonly #histories = new Map<string, ReplyHistory>();
 
-  record(event: TraceEvent): void {
+  record(event: TraceEvent, world: WorldState): void {
     if (event.kind === 'process') this.#histories.delete(event.name);
     if (event.kind !== 'operation') return;
     const { actor, unit, name, client, server, result, error } = event;
@@ -35,7 +36,12 @@ export class RepliesSeen {
     // Once a late reply arrives, the wait no longer matters.
     if (event.arrived && history.replies.at(-1)?.client === 'waiting') history.replies.pop();
     // A waiting client cannot see whether the server received its request, but later states depend on it.
-    history.replies.push({ name, client, content: [result, error?.code, client === 'waiting' && server] });
+    // The result names a record only by its offset and event id, which another schedule may give to other content.
+    const fetched = fetchedRecords(event).map((record) => {
+      const { key, value, headers } = world.stored(record)?.record ?? {};
+      return [key, value, headers];
+    });
+    history.replies.push({ name, client, content: [result, fetched, error?.code, client === 'waiting' && server] });
     history.hasPolled ||= name === 'fetch' && server === 'done';
     const last = fetchedRecords(event).at(-1);
     if (last) history.partition = `${last.topic}-${last.partition}`;

@@ -68,13 +68,14 @@ export class StateInterner {
   }
 
   /**
-   * Returns a participant's symmetry class. Processes whose specs differ only in name share a class, and therefore
+   * Returns a participant's symmetry class. Processes whose specs differ only in name and position share a class, and therefore
    * local states. Each actor has a separate class.
    */
   #kindOf({ world }: FreeRun, actor: string): number {
     const known = this.#kindIds.get(actor);
     if (known !== undefined) return known;
-    const { name: _, ...kind } = world.processes.get(actor)?.spec ?? { name: null, actor };
+    const spec = world.processes.get(actor)?.spec;
+    const kind = spec ? { ...spec, name: null, codeLines: null } : { actor };
     const { id } = this.#kinds.intern(canonicalJson(kind), null);
     this.#kindIds.set(actor, id);
     return id;

@@ -8,7 +8,7 @@ import { type Code, type CodeRole, listInstructions, parseCode } from './code.js
 import { CodeExecution, type Fields } from './pass.js';
 
 interface Memory {
-  /** What a poller did in its last pass, and how many consecutive passes found work. */
+  /** What a poller did in its last pass, and how many consecutive passes found or made more work. */
   lastWork: string;
   busyPasses: number;
 }
@@ -18,12 +18,15 @@ interface Memory {
  * repeats the same work.
  */
 const maxBusyPasses = 20;
+/** A handler stops after it has sent this many records in a row back to the topic that it reads. */
+const maxRequeues = 200;
 
 /**
  * Handles one record, which is redelivered after an error. A failed offset commit is not retried, because the next
  * commit covers it.
  */
-async function handleRecord(ports: Ports, code: Code): Promise<WorkResult> {
+async function handleRecord(ports: Ports, code: Code, memory: Memory): Promise<WorkResult> {
+  if (memory.busyPasses >= maxRequeues) return 'stopped';
   const { consumer } = ports;
   const record = await consumer.fetch().catch(() => null);
   if (!record) return 'idle';
@@ -38,6 +41,7 @@ async function handleRecord(ports: Ports, code: Code): Promise<WorkResult> {
   };
   const execution: CodeExecution = new CodeExecution(ports, { fields: recordFields(record), record, commitOffset });
   const error = await execution.run(code);
+  memory.busyPasses = execution.sentTo.has(topic) ? memory.busyPasses + 1 : 0;
   if (error && !hasConcluded) ports.conclude(record, 'unknown', error);
   else if (!hasConcluded) concludeAsDone();
   try {

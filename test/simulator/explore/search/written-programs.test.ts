@@ -35,7 +35,20 @@ steps:
   - writer.db: UPDATE t SET n = 1
   - writer.cache: DELETE FROM t`;
 
+/** The path through the code depends on a record's content. */
+const recordsWithoutIds = `id: content
+databases: { d: { schema: CREATE TABLE t (at int) } }
+topics: { in: { partitions: 1 } }
+groups: { g: { topic: in, reset: earliest, committed: { 0: 0 } } }
+processes:
+  p: { program: handler, database: d, group: g, code: "SELECT WHERE :n = 2; if row; INSERT INTO t VALUES (:offset); end; commit offset" }
+invariants: [{ name: one-first, sql: SELECT FROM t WHERE at = 0, message: two came first }]
+steps:
+  - a: { produce: { topic: in, value: { n: 1 } } }
+  - b: { produce: { topic: in, value: { n: 2 } } }`;
+
 test.each([
+  ['records without ids in either order', recordsWithoutIds, noFaults, ['one-first']],
   ['a response after the write', endpoint('INSERT INTO t VALUES (:n); respond'), oneFault, []],
   ['a response before the write', endpoint('respond; INSERT INTO t VALUES (:n)'), oneFault, ['once-per-fact']],
   [

@@ -1,6 +1,7 @@
 // `send` in a handler and `respond` in an endpoint.
 
 import { describe, expect, test } from 'vitest';
+import { limits } from '../../../../src/common/base/limits.js';
 import { responseText } from '../../../../src/common/model/response.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
@@ -65,6 +66,18 @@ describe('send in a handler', () => {
       outcomes: ['rejected'],
       verdict: 'as-announced',
     });
+  });
+
+  test('stops if it feeds its own topic forever', async () => {
+    const { invariants } = await play(server, withHandler('send to in; commit offset'));
+    expect(invariants).toMatchObject([{ name: 'drained', verdict: 'violated' }]);
+  });
+
+  test('a drain ends although a poller sends a record and then fails on every pass', async () => {
+    const code = 'SELECT 1 AS n; send; SELECT 1/0';
+    const poller = `processes:\n  relay: { program: poller, database: d, topic: in, code: "${code}" }`;
+    const run = await play(server, withHandler('commit offset').replace('processes:', poller));
+    expect(listSent(run)).toHaveLength(limits.drainRounds + 1);
   });
 
   test('treats a record without a field as bad data', async () => {
