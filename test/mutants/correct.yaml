@@ -4,14 +4,30 @@
     A duplicate skips the COMMIT, but has written nothing, and the transaction is rolled back at the end of the code.
     The win has a warning about the open transaction.
   challenges:
-    [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, get-past-the-bad-order, build-it-all]
+    [
+      save-boris,
+      move-the-commit,
+      work-and-bookmark,
+      the-order-sent-twice,
+      two-billings,
+      get-past-the-bad-order,
+      build-it-all,
+    ]
   mutants:
     code:billing:
       - move [end] below [COMMIT]
 
 - reason: The section never runs, because ON CONFLICT DO NOTHING covers the only unique key that the code can violate.
   challenges:
-    [save-boris, move-the-commit, work-and-bookmark, the-order-sent-twice, two-billings, get-past-the-bad-order, build-it-all]
+    [
+      save-boris,
+      move-the-commit,
+      work-and-bookmark,
+      the-order-sent-twice,
+      two-billings,
+      get-past-the-bad-order,
+      build-it-all,
+    ]
   mutants:
     code:billing:
       - add an empty [on duplicate]

@@ -1,5 +1,5 @@
 import type { Message } from '../../output/picture/picture.js';
-import { type DeliveryState, messageLegs, replyLabel } from './legs.js';
+import { type DeliveryState, messageLegs, replyLabel, requestLabel } from './legs.js';
 import { firstHalf, type Point, parallelRoute, spread } from './route.js';
 import type { View } from './view.js';
 import './arrows.css';
@@ -38,7 +38,7 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
       </svg>
       {isCurrent && route.length <= 4 && (
         <span class="place-over" data-leg={request} style={label(Math.min(startY, turnY) - spread)}>
-          {words.request[request]}
+          {requestLabel(message, words)}
         </span>
       )}
       {isCurrent && (

@@ -120,6 +120,7 @@ function Result({ view, member: { id } }: CardProps) {
   // A request that the client never sent must not hide the server's last result.
   const isShown = (each: Moment) => isHere(each) && (each === moment || each.message?.client !== 'not-sent');
   const source = picture.moments.slice(0, scene.at).findLast(isShown);
-  const label = source && source !== moment ? words.earlier : words.has;
+  const serverLabel = source && source !== moment ? words.earlier : words.has;
+  const label = id === clientId ? words.knows : serverLabel;
   return <Slot label={label} fact={serverStatus(view, source)} facts={facts} volume={emphasisFor(view, source)} />;
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { findReplication } from '../../output/picture/nodes.js';
+import { clientId, findReplication } from '../../output/picture/nodes.js';
 import type { ViolationSubject } from '../../output/picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';
@@ -47,7 +47,12 @@ export function Exchange({ view }: { view: View }) {
         <Arrows key={scene.at} view={view} message={message} gap={gap} route={horizontalRoute(gap, port)} />
       </div>
       <Side view={view} id={message.to}>
-        <Slot label={words.has} fact={serverStatus(view, moment)} facts={[]} volume={volume} />
+        <Slot
+          label={message.to === clientId ? words.knows : words.has}
+          fact={serverStatus(view, moment)}
+          facts={[]}
+          volume={volume}
+        />
       </Side>
       {message.differs && <ChangedTables view={view} />}
       <ViolatingRows view={view} />

@@ -1,5 +1,5 @@
 import { effectOnRequest } from '../../common/model/fault.js';
-import { isLocalCall } from '../../output/picture/nodes.js';
+import { clientId, isLocalCall } from '../../output/picture/nodes.js';
 import type { Message } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 
@@ -18,7 +18,14 @@ export function messageLegs(message: Message): { request: DeliveryState; reply: 
   return { request: 'arrived', reply: client !== 'waiting' ? 'lost' : 'hanging' };
 }
 
+/** The only arrow of an endpoint's response is a reply to its client. */
+export function requestLabel(message: Message, words: Labels): string {
+  const { request } = messageLegs(message);
+  return message.to === clientId ? words.reply[request] : words.request[request];
+}
+
 export function replyLabel(message: Message, words: Labels): string {
+  if (message.to === clientId) return '';
   const { reply } = messageLegs(message);
   if (message.oneWay) return words.oneWay;
   if (message.client === 'error') return words.error;

@@ -14,7 +14,7 @@ const keywords = new Set(
   delete desc distinct do drop each else end except exclusive execute exists false for foreign from function group having
   if in index insert interval into is isolation join key language left level like limit lock locked matched merge mode no
   not nothing nowait null offset on or order primary procedure references release replace returning returns rollback row
-  rows savepoint select send set share skip start table then to transaction trigger true truncate union unique update using
+  respond rows savepoint select send set share skip start table then to transaction trigger true truncate union unique update using
   values when where with`.split(/\s+/),
 );
 const errorSection = /^\s*on\s+(?:duplicate|bad\s+data|any\s+error)\b/i;

@@ -1,7 +1,7 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { wrap } from '../../../common/text/layout.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { findReplication } from '../../picture/nodes.js';
+import { clientId, findReplication } from '../../picture/nodes.js';
 import type { Message, Moment, Picture } from '../../picture/picture.js';
 import { type LegendSymbol, laneTitle, symbolLabels } from '../timeline/labels.js';
 import { classifyLegs, hasAnswered, type Legs } from '../timeline/legs.js';
@@ -88,6 +88,8 @@ function messageLines(
   else if (request === 'lost') lines.push(`${client}-x${server}: ${wrapLabel(marked(label, request))}`);
   else if (request) lines.push(note(client, marked(label, request)));
 
+  // The point of a response is what its receiver knows.
+  if (message.to === clientId) return [...lines, note(server, message.serverHas[lang])];
   if (message.server === 'blocked' || (message.differs && hasAnswered(message)))
     lines.push(note(server, message.serverHas[lang]));
 

@@ -33,7 +33,7 @@ export function operationMoment(request: Request, context: StepContext, caused: 
     event: operation,
     actor,
     request,
-    label: () => (name === 'effect' && subject?.split(' ')[0]) || operationKeyword(operation),
+    label: () => shortLabel(operation),
     sentences: (format) => {
       if (name === 'respond') return [responseSentence(request, format)];
       if (isOneWay(operation)) return [format.wording.moments.does.produceOneWay(session, subject ?? '')];
@@ -60,6 +60,12 @@ export function operationMoment(request: Request, context: StepContext, caused: 
       ];
     },
   };
+}
+
+function shortLabel(operation: OperationDone): string {
+  const [firstWord = ''] = operation.subject?.split(' ') ?? [];
+  if (operation.name === 'respond') return `respond ${firstWord}`;
+  return (operation.name === 'effect' && firstWord) || operationKeyword(operation);
 }
 
 /** Returns an operation's brief form, shown under the step heading. `values`, if given, replaces its name. */

@@ -52,6 +52,7 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
   const broker = { id: brokerId, name: 'Kafka', kind: 'broker', groups } as const;
   const ordered: PictureNode[] = [
     ...(uses(participants, clientId) ? [{ id: clientId, name: 'client', kind: 'outside' } as const] : []),
+    ...withRole('service'),
     ...clients.filter((client) => sources.some(({ id }) => uses([client], id))),
     ...sources,
     ...senders,

@@ -3,11 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../../../src/common/base/limits.js';
 import { responseText } from '../../../../src/common/model/response.js';
+import { buildPicture } from '../../../../src/output/report/picture/picture.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { receivedResponse } from '../../../../src/simulator/trace/step-facts.js';
 import { eventsOf } from '../../../../src/simulator/trace/steps.js';
-import { operationLines, outcomes, play } from '../../../support/play.js';
+import { loadValidScenario, operationLines, outcomes, play } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 
 const server = openServer();
@@ -139,6 +140,19 @@ describe('respond', () => {
       'sql ok/done',
       'respond no-reply/done',
       'sql ok/done',
+    ]);
+  });
+
+  test('is one arrow to the client in a picture', async () => {
+    const text = `${withEndpoint(insert, 'fault: { respond: lost-reply }')}\n  - { run: api, request: { n: 2 } }`;
+    const run = await play(server, text, { withPicture: true });
+    const options = { target: 'respond', variant: null, lang: 'en' } as const;
+    const report = { scenario: loadValidScenario(text), runs: [run], options };
+    const { cast, moments } = buildPicture(report, run, run.sessions!);
+    expect(cast.map(({ id }) => id)).toEqual([':client', 'api', 'db:d']);
+    expect(moments.filter(({ message }) => message?.to === ':client')).toMatchObject([
+      { label: { en: 'respond 201' }, message: { oneWay: true, server: 'nothing', differs: true } },
+      { message: { oneWay: true, server: 'done', serverHas: { en: 'Got 201 {"n":2}' } } },
     ]);
   });
 
