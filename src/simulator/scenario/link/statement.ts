@@ -5,6 +5,7 @@ import { parseTemplate, type ValueTemplate } from '../../../common/yaml/template
 import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import type { Refusal } from '../../../servers/postgres/sql/refusal.js';
+import { isWord } from '../../../servers/postgres/sql/split.js';
 import { describeDefinition, describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { findIdCasts, idColumnsIn } from '../../../servers/postgres/sql/transaction-ids.js';
 
@@ -78,7 +79,10 @@ function checkParameters(
   reader: Reader,
 ): boolean {
   const given = place === 'step' ? length : null;
-  const missing = tokenize(source.value).filter(
+  const tokens = tokenize(source.value).filter(({ kind }) => kind !== 'comment');
+  // The parameters of a prepared statement get their values from EXECUTE.
+  if (isWord(tokens[0], 'prepare') && !tokens.some(({ kind }) => kind === 'expression')) return true;
+  const missing = tokens.filter(
     ({ kind, text }) => kind === 'parameter' && !(Number(text.slice(1)) >= 1 && Number(text.slice(1)) <= length),
   );
   for (const token of missing) {

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { play } from '../../support/play.js';
+import { openServer } from '../../support/server.js';
+
+test('a step can prepare a statement with parameters, which EXECUTE supplies', async () => {
+  const text = `id: prepare
+databases: { d: { schema: CREATE TABLE t (n int) } }
+actors: { A: { database: d } }
+steps:
+  - A: PREPARE next(int) AS SELECT $1 + 1
+  - A: EXECUTE next(2)
+    expect: { rows: [[3]] }`;
+  expect((await play(openServer(), text)).verdict).toBe('as-announced');
+});
