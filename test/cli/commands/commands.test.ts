@@ -406,8 +406,8 @@ describe('a package whose data directory is damaged', { tags: 'slow' }, () => {
           cwd: folder,
         }),
       );
-      // A longer command shifts the right-aligned lines.
-      const flush = (text: string) => text.replace(/^ +(?=New term)/gm, '');
+      // A longer command leaves room for fewer terms in the last line.
+      const flush = (text: string) => text.replace(/(?<=^New terms.* marker).*/m, '');
       expect({ code, out: flush(out), err }).toEqual({
         code: 0,
         out: flush(transcript('duplicate-900.en.txt')).replaceAll(' inbox-sim ', ' node bin/inbox-sim.js '),

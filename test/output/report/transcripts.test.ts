@@ -111,6 +111,7 @@ test('the schema covers everything in the traces, and the traces cover the whole
     bundledText('two-relays-skip-locked'),
     bundledText('offset-before-commit'),
     bundledText('relay-sends-again'),
+    bundledText('idempotency-key'),
     ...own.map(({ text }) => text),
   ];
   for (const text of texts) reports.push(await reported(text, 'en', { withPicture: true }));

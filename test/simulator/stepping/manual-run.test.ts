@@ -18,19 +18,20 @@ beforeAll(() => {
 });
 afterAll(() => plain.close());
 
-function branchesOf(id: string) {
+/** Yields one branch at a time, because a branch with its own schema needs another server from the pool. */
+function* branchesOf(id: string) {
   const source = bundledText(id);
   const scenario = bundledScenario(id);
-  const server = remembered.serverFor(scenario);
-  return scenario.branches.map((branch) => {
+  for (const branch of scenario.branches) {
+    const server = remembered.serverFor({ ...scenario, databases: branch.databases ?? scenario.databases });
     const world = { source, scenario, branch: branch.name, variant: null, processes: 1 };
     const play = async (steps: readonly ScheduledStep[]): Promise<Run> => {
       const played = await runManually(world, steps, server);
       if ('problems' in played) throw new Error(JSON.stringify(played.problems));
       return played.run;
     };
-    return { scenario, branch, play, server };
-  });
+    yield { scenario, branch, play, server };
+  }
 }
 
 /** The final state and the verdicts of a run, without its steps. */
@@ -66,7 +67,8 @@ describe('an interactive run', () => {
   ])(
     'reaches the same final state wherever a turn is split, once or twice: %s',
     async (id) => {
-      const { branch, play } = present(branchesOf(id)[0], 'branch');
+      const [first] = branchesOf(id);
+      const { branch, play } = present(first, 'branch');
       const steps = stepsAsWritten(branch);
       const whole = await play(steps);
       const nothing: ScheduledStep = { yaml: 'say: {en: nothing, ru: nothing}' };

@@ -142,7 +142,9 @@ const keyRules: readonly WordRule[] = [
   [/\/(assignment\/\*|resumed|paused)$/, participants],
   [/\/(expect|check|end)\/transactions$/, transactionalIds],
   [/^\/challenge\/losses$/, customInvariants, () => INVARIANTS],
-  [/\/lsn$/, namesDeclaredIn('databases')],
+  [/^\/challenge\/searches$/, namesDeclaredIn('branches')],
+  [/\/lsn$|^\/branches\/\*\/databases$|^\/challenge\/.*\/schema$/, namesDeclaredIn('databases')],
+  [/^\/branches\/\*\/processes$|^\/challenge\/.*\/(code|instances)$/, namesDeclaredIn('processes')],
   [/\/tables$/, tables],
   [/\/violates$/, namesDeclaredIn('variants'), variants],
   [/^\/variants\/\*$/, namesDeclaredIn('define')],
@@ -151,7 +153,7 @@ const keyRules: readonly WordRule[] = [
 ];
 
 const valueRules: readonly WordRule[] = [
-  [/\/(run|process|recreate-slot)$/, namesDeclaredIn('processes')],
+  [/\/(run|process|recreate-slot|runs-last|endpoint)$/, namesDeclaredIn('processes')],
   [/\/(crash|restart|freeze|thaw|without)$/, participants],
   [/\/(kill-session|blocked|resumed)$/, participants, sessions],
   [
@@ -163,7 +165,7 @@ const valueRules: readonly WordRule[] = [
   [/(?<!\/fault)\/(produce|enqueue|records|log\/\*\/\*)$|^(?!\/databases).*\/event$/, namesDeclaredIn('events')],
   [/\/(copy-matches-source\/(copy|source)|once-per-fact\/table)$/, tables],
   [/\/do$/, namesDeclaredIn('define')],
-  [/\/each$/, declaredInSteps('as')],
+  [/\/(each|unless)$/, declaredInSteps('as')],
   [new RegExp(`/(${DELAY_KINDS.join('|')}|noticed)$`), declaredInSteps('label'), () => ['later']],
   [/\/violates(\/\*)?$/, customInvariants, () => INVARIANTS],
   [/\/program$/, () => programs.map(({ name }) => name)],
