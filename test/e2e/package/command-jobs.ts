@@ -47,7 +47,8 @@ export const commandJobs: Readonly<Record<string, Job>> = {
   run: (user) =>
     expectSameAsCheckout(
       user,
-      ...RUN_FORMATS.map((format) => `run duplicate-900 --format ${format}`),
+      // CSV is only for a class of solutions.
+      ...RUN_FORMATS.filter((format) => format !== 'csv').map((format) => `run duplicate-900 --format ${format}`),
       'run duplicate-900 --postgres local',
       'run save-boris',
     ),
