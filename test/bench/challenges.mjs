@@ -11,7 +11,8 @@ const locks = ['SELECT pg_advisory_xact_lock(hashtext(:event_id))', 'LOCK TABLE 
 function readFixChallenges() {
   const files = readdirSync(challengeFolder).filter((name) => name.endsWith('.yaml'));
   const scenarios = files.map((name) => parse(readFileSync(join(challengeFolder, name), 'utf8')));
-  return scenarios.filter(({ challenge }) => !challenge.break);
+  // The final challenge is several times larger, and older releases lack it.
+  return scenarios.filter(({ id, challenge }) => !challenge.break && id !== 'build-it-all');
 }
 
 function buildLockingSolutions(scenarios) {
