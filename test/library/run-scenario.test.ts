@@ -271,7 +271,9 @@ describe('limits', () => {
     const results = await Promise.all([
       played(rows, { maxRows: 4 }),
       played(rows, { maxRows: 3 }),
-      played(own('  - A: SELECT count(*) FROM generate_series(1, 1e12)'), { scenarioTimeout: 1000 }),
+      played(own('  - A: SELECT count(*) FROM (SELECT generate_series(1, 1e12)) AS numbers'), {
+        scenarioTimeout: 1000,
+      }),
       played(rows),
     ]);
     expect(results.map(({ verdict, problems }) => [verdict, ...problems])).toEqual([
@@ -288,7 +290,7 @@ describe('limits', () => {
   test('use the real clock, even if a test fakes it', async () => {
     vi.useFakeTimers();
     try {
-      const endless = own('  - A: SELECT count(*) FROM generate_series(1, 1e12)');
+      const endless = own('  - A: SELECT count(*) FROM (SELECT generate_series(1, 1e12)) AS numbers');
       expect((await played(endless, { statementTimeout: 1000 })).problems).toEqual([
         'line 8: step 1 was stopped: a statement took longer than 1s (--statement-timeout allows more)',
       ]);

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { attack } from '../../../src/app/challenge/attack.js';
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { loadFile } from '../../../src/app/load.js';
@@ -11,6 +11,7 @@ import { renderFeedback } from './feedback-text.js';
 import { billing, charge, checkThenInsert, mark, solutions, usual } from './solutions.js';
 
 const server = openServer();
+afterAll(() => server.close());
 const folder = `${root}/scenarios/challenges`;
 const load = (id: string) => loadFile(readScenario(`${folder}/${id}.yaml`), 'en');
 const attacked = (id: string, texts: PartTexts) => attack(load(id), texts, server);

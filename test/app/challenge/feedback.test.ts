@@ -1,6 +1,6 @@
 // The solutions in this file are model-written.
 
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { attack } from '../../../src/app/challenge/attack.js';
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { loadFile } from '../../../src/app/load.js';
@@ -12,6 +12,7 @@ import { renderFeedback } from './feedback-text.js';
 import { billing, charge, checkThenInsert, mark, usual } from './solutions.js';
 
 const server = openServer();
+afterAll(() => server.close());
 const slow = { tags: 'slow', timeout: 120_000 };
 const loadText = (text: string) => loadFile({ target: '', path: '', name: '', text }, 'en');
 /** The input alone defeats some bugs, so their tests skip the search with faults. */

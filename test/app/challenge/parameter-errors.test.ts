@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { attack } from '../../../src/app/challenge/attack.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
+afterAll(() => server.close());
 const loaded = loadFile(readScenario('save-boris'), 'en');
 const definition =
   'CREATE TABLE payments (event_id text, customer text, amount int); CREATE FUNCTION f() RETURNS text AS $$\nSELECT :customer $$ LANGUAGE sql';

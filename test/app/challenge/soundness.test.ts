@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { type BreakChallenge, runWithoutMoves, scoreMoves } from '../../../src/app/challenge/moves.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
@@ -81,6 +81,7 @@ withSlowRows(test, { only: slowRows }).each<Refusal>([
 
 test('a win requires reaching the goal using only the allowed faults', async () => {
   const server = openServer();
+  onTestFinished(() => server.close());
   const loaded = loadFile(readScenario(pathOf('twice-without-a-crash')), 'en');
   const start = await runWithoutMoves(loaded, server);
   const scores = [];

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import type { PlaygroundContext } from '../../../src/app/playground/context.js';
 import { keep } from '../../../src/app/playground/keep.js';
 import { play } from '../../../src/app/playground/play.js';
@@ -11,6 +11,7 @@ import { bundledText } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
+afterAll(() => server.close());
 const context: PlaygroundContext = {
   lang: 'en',
   signal: new AbortController().signal,

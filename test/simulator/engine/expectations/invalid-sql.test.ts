@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { renderSnapshot } from '../../../../src/output/stored/snapshot/snapshot.js';
 import { acceptingInvalidSql } from '../../../../src/simulator/engine/run.js';
 import { createCase } from '../../../../src/simulator/suite/cases.js';
@@ -8,6 +8,7 @@ import { loadValidScenario, play } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 
 const server = openServer();
+afterAll(() => server.close());
 
 /** The code starts at line 19, and the `run` step is at line 11. */
 const withCode = (code: string, { step = '', process = '', schema = '', record = 'n: 1' } = {}) => `id: typo

@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
 import { openServer } from '../../../support/server.js';
 import { explored, naively, noFaults } from './exhaustive.js';
 
 const server = openServer();
+afterAll(() => server.close());
 const oneFault = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
 
 const endpoint = (code: string) => `id: endpoint

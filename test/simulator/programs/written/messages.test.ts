@@ -1,6 +1,6 @@
 // `send` in a handler and `respond` in an endpoint.
 
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../../src/common/base/limits.js';
 import { responseText } from '../../../../src/common/model/response.js';
 import { buildPicture } from '../../../../src/output/report/picture/picture.js';
@@ -12,6 +12,7 @@ import { loadValidScenario, operationLines, outcomes, play } from '../../../supp
 import { openServer } from '../../../support/server.js';
 
 const server = openServer();
+afterAll(() => server.close());
 
 function listErrors(text: string) {
   const loaded = loadScenario(text);

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { loadFile } from '../../../../src/app/load.js';
 import { runBranch } from '../../../../src/simulator/engine/run.js';
 import { leavesTransactionOpen, parseCode } from '../../../../src/simulator/programs/written/code.js';
@@ -6,6 +6,7 @@ import { eventsOf } from '../../../../src/simulator/trace/steps.js';
 import { openServer } from '../../../support/server.js';
 
 const server = openServer();
+afterAll(() => server.close());
 
 /** Returns the statements that the code sends for one request, with the SQLSTATE in place of each failed one. */
 async function listStatements(code: string): Promise<string> {
