@@ -1,8 +1,7 @@
-import type { Schedule } from '../../verify/model/schedule.js';
 import { outcomeAliases } from '../../verify/service-file/service.js';
 import type { OutcomeName } from '../../verify/verdict/severity.js';
 import type { ExplainWording } from '../wording/en/explain.js';
-import { verify as en } from '../wording/en/verify.js';
+import { verify as en, type VerifyWording } from '../wording/en/verify.js';
 import { verify as ru } from '../wording/ru/verify.js';
 import type { TermKind } from '../wording/term-kinds.js';
 import { plainTerm, type Term } from './term.js';
@@ -47,7 +46,8 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
  */
 export function verifyTerms({ verify }: ExplainWording): Term[] {
   const outcomes: Record<Exclude<OutcomeName, 'same'>, string> = verify.outcomes;
-  const schedules: Record<Schedule['kind'], string> = verify.schedules;
+  const kindTexts = ({ kinds }: Pick<VerifyWording, 'kinds'>, text: 'name' | 'about'): Texts =>
+    Object.fromEntries(Object.entries(kinds).map(([kind, texts]) => [kind, texts[text]]));
   const buildTerms = (kind: TermKind, texts: Texts, inReports: readonly Texts[]) =>
     Object.entries(texts).map(([name, text]) => ({
       ...plainTerm(kind, outcomeAliases.get(name) ?? name, [text]),
@@ -57,7 +57,7 @@ export function verifyTerms({ verify }: ExplainWording): Term[] {
   return [
     ...buildTerms('word', verify.concepts, []),
     ...buildTerms('verify-outcome', outcomes, [en.names, ru.names]),
-    ...buildTerms('verify-schedule', schedules, [en.kinds, ru.kinds]),
+    ...buildTerms('verify-schedule', kindTexts(verify, 'about'), [kindTexts(en, 'name'), kindTexts(ru, 'name')]),
   ];
 }
 

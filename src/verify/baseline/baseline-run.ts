@@ -7,6 +7,7 @@ import type { Subscriptions } from '../harness/subscriptions.js';
 import { type BaselineRun, type Checkpoint, extractCommits, isSameSubscription } from '../model/checkpoint.js';
 import { stepsSince } from '../model/input-steps.js';
 import { CannotVerify } from '../model/setup-error.js';
+import { toSideEffect } from '../model/side-effect.js';
 import type { Shift, State } from '../model/state.js';
 import { retryLoopErrors, timing } from '../model/timing.js';
 import { findUnhandledRecord } from './baseline-checks.js';
@@ -132,15 +133,23 @@ async function runInputs(
 async function sendInputOrFail(
   harness: Harness,
   index: number,
-): Promise<Pick<Checkpoint, 'status' | 'hasError' | 'beforeReply'>> {
+): Promise<Pick<Checkpoint, 'status' | 'hasError' | 'beforeReply' | 'changesBeforeReply'>> {
   const reply = await harness.feed(index);
   if (!reply) return { status: null };
   if (reply.isCommand ? reply.status !== 0 : reply.status === null || reply.status >= 500)
     throw new CannotVerify({ kind: reply.isCommand ? 'command-failed' : 'request-failed', input: index, ...reply });
   const part = harness.client.findUnsavedPart(present(harness.service.input[index], 'input'));
   if (part) throw new CannotVerify({ kind: 'not-saved', input: index, from: part.from, ...reply });
-  if (reply.isCommand) return { status: null, beforeReply: stepsSince(harness.journal.timeline, index).steps };
-  return { status: reply.status, ...(reply.hasError && { hasError: true }) };
+  const changesBeforeReply = countChangesBeforeReply(harness.journal);
+  if (reply.isCommand)
+    return { status: null, changesBeforeReply, beforeReply: stepsSince(harness.journal.timeline, index).steps };
+  return { status: reply.status, changesBeforeReply, ...(reply.hasError && { hasError: true }) };
+}
+
+/** The service may have gone on working since it replied. */
+function countChangesBeforeReply({ timeline, changeCount }: Harness['journal']): number {
+  const sinceReply = timeline.slice(timeline.findLastIndex(({ kind }) => kind === 'response'));
+  return Math.max(0, changeCount - sinceReply.filter(toSideEffect).length);
 }
 
 /**

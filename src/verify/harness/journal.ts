@@ -131,6 +131,11 @@ export class Journal {
     return [...this.kafka.lags(), ...this.slots.lags()];
   }
 
+  /** The number of side effects since the last `takeChanges` call. */
+  get changeCount(): number {
+    return this.#changes.length;
+  }
+
   takeChanges() {
     this.#hasFetched = false;
     return this.#changes.splice(0);

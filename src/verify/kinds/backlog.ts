@@ -15,5 +15,4 @@ export const backlogKind: KindDefinition<SideEffectFault> = {
   checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? tested,
   isPromising: ({ change, input }, _, { feed }) =>
     isBusinessEffect(change) && isOverlapFeed(feed) && input === feed.inputs[0],
-  waitsBeforeRestart: false,
 };

@@ -1,14 +1,15 @@
 import type { Baseline } from '../baseline/baseline.js';
 import type { Harness } from '../harness/harness.js';
-import type { Evidence } from '../model/evidence.js';
+import type { Evidence, UntestedOutcome } from '../model/evidence.js';
 import type { RunRecord } from '../model/observations.js';
 import type { Fault, FaultPoint, Schedule } from '../model/schedule.js';
 import type { PlanningContext } from '../plan/planning.js';
 import type { Injection, InjectionContext } from '../run/faults/injection.js';
-import type { DriverContext, ScheduleDriver } from '../run/schedule-driver.js';
+import type { DriverContext, DriverOptions, ScheduleDriver } from '../run/schedule-driver.js';
+import type { Service } from '../service-file/service.js';
 
 /** Everything that distinguishes one kind of schedule from the others. */
-export interface KindDefinition<Injected extends Fault = Fault> {
+export interface KindDefinition<Injected extends Fault = Fault> extends DriverOptions {
   plan(planning: PlanningContext): Schedule<Injected>[];
   /** Arms a planned fault. Its waits record what ended them in `Journal.observations`. */
   inject(fault: Injected, context: InjectionContext): Injection;
@@ -20,6 +21,12 @@ export interface KindDefinition<Injected extends Fault = Fault> {
   isPromising(site: FaultPoint, isRequest: boolean, schedule: Schedule): boolean;
   /** Estimates how long the fault lasts, in milliseconds, unless it is brief. Long schedules start early. */
   estimateWait?(schedule: Schedule, baseline: Baseline): number;
-  /** Whether clients reconnect with their own backoff, so that they get the recovery timeout before we restart them. */
-  readonly waitsBeforeRestart: boolean;
+  /** Returns the outcome if the service file alone rules the schedule out. */
+  checkService?(service: Service): UntestedOutcome | null;
+  /** Set if the service's error handling in such a schedule gets a second fault in a recovery schedule. */
+  readonly getsSecondFault?: true;
+  /** Set if a correct service may be blocked for the whole recovery timeout. */
+  readonly mayBlock?: true;
+  /** Set if the schedule is compared with a control run of its own, so that an idle one is rarely needed. */
+  readonly hasOwnControl?: true;
 }

@@ -11,5 +11,5 @@ export const errorKind: KindDefinition<SideEffectFault> = {
   inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'error' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
   isPromising: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
-  waitsBeforeRestart: false,
+  getsSecondFault: true,
 };

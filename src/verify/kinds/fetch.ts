@@ -23,7 +23,6 @@ export const fetchKind: KindDefinition<FetchFault> = {
     return requireFaults(run) ?? requireDelivery(run, failedAt) ?? tested;
   },
   isPromising: () => false,
-  waitsBeforeRestart: false,
 };
 
 /** Targets a topic's second record if it has one, so that the consumer has a committed offset to resume from. */

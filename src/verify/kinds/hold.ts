@@ -3,7 +3,7 @@ import { carriesInput, sharePartition } from '../model/inputs.js';
 import { type FaultPoint, isOverlapFeed, type SideEffectFault } from '../model/schedule.js';
 import { isSend, rowTexts } from '../model/side-effect.js';
 import { timing, watchTimes } from '../model/timing.js';
-import { findHeldWork } from '../plan/held-work.js';
+import { findHeldWork, holdingDraft } from '../plan/held-work.js';
 import {
   assignIds,
   mayHandleRecord,
@@ -45,17 +45,16 @@ export const holdKind: KindDefinition<SideEffectFault> = {
   },
   isPromising: () => false,
   estimateWait: () => timing.hold,
-  waitsBeforeRestart: false,
 };
 
 /** A later input can overtake the held one within a batch, which takes a backlog, or in a batch of its own. */
 function planWithLaterInputs(planning: PlanningContext): ScheduleDraft<SideEffectFault>[] {
-  return findHeldWork(planning).flatMap(({ site, feed, isFirstOfRecord }) => {
-    const faults = [{ kind: 'hold', site }] as const;
+  return findHeldWork(planning).flatMap((work) => {
+    const { site, feed, isFirstOfRecord } = work;
     // Holding an input between its transactions could give a correct state that no control run has.
-    if (!isFirstOfRecord) return feed.interleaves ? [] : [{ feed, faults }];
+    if (!isFirstOfRecord) return feed.interleaves ? [] : holdingDraft(work, 'hold', 'backlog');
     const hasSuccessor = feed.inputs.slice(1).some((input) => sharePartition(planning.service, site.input, input));
-    return hasSuccessor ? (['backlog', 'spaced'] as const).map((way) => ({ feed: { ...feed, way }, faults })) : [];
+    return hasSuccessor ? (['backlog', 'spaced'] as const).map((way) => holdingDraft(work, 'hold', way)) : [];
   });
 }
 

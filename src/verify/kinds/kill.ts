@@ -15,5 +15,4 @@ export const killKind: KindDefinition<SideEffectFault> = {
     }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
   isPromising: ({ change, next }) => change.kind === 'commit' && next !== null,
-  waitsBeforeRestart: false,
 };

@@ -26,5 +26,5 @@ export const longBacklogKind: KindDefinition = {
   isPromising: () => false,
   estimateWait: (_, { resources }) =>
     resources.service.input.reduce((sum, each) => sum + repeatCount(each), 0) * usualCopyTime,
-  waitsBeforeRestart: false,
+  hasOwnControl: true,
 };

@@ -11,5 +11,4 @@ export const lostReplyKind: KindDefinition<SideEffectFault> = {
   inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'lost-reply' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
   isPromising: ({ change }, isRequest) => change.kind === 'commit' && isRequest,
-  waitsBeforeRestart: false,
 };

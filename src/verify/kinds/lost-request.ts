@@ -11,5 +11,4 @@ export const lostRequestKind: KindDefinition<SideEffectFault> = {
   inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'lost-request' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
   isPromising: ({ change }) => change.kind === 'produce' || change.kind === 'call',
-  waitsBeforeRestart: false,
 };

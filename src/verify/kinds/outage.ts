@@ -44,7 +44,7 @@ export const outageKind: KindDefinition<SideEffectFault> = {
     // A relay makes one attempt per poll, and the quiet time is a little longer than its interval.
     return isPolled ? Math.min(timing.outage, outageAttempts * quietTime) : timing.stall;
   },
-  waitsBeforeRestart: false,
+  getsSecondFault: true,
 };
 
 /** Whether the service repeated the rejected side effect by itself, before we sent an input, aged a row or restarted it. */

@@ -19,5 +19,7 @@ export const poisonKind: KindDefinition<PoisonFault> = {
     return requireFeed(run) ?? requireDelivery(run, releasedAt) ?? requireAvoidableFaults(run) ?? tested;
   },
   isPromising: () => false,
-  waitsBeforeRestart: false,
+  getsSecondFault: true,
+  mayBlock: true,
+  hasOwnControl: true,
 };

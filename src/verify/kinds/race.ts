@@ -22,7 +22,6 @@ export const raceKind: KindDefinition<SideEffectFault> = {
     return run.observations.race === 'serialized' ? cannotApply('serialized') : notTested({ name: 'no-overlap' });
   },
   isPromising: () => false,
-  waitsBeforeRestart: false,
 };
 
 async function overlapInputs(context: InjectionContext, release: () => void): Promise<void> {

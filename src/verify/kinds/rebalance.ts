@@ -16,5 +16,4 @@ export const rebalanceKind: KindDefinition<SideEffectFault> = {
       : holdDuringShutdown(fault, context, () => context.harness.instances.stopSecond()),
   checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? requireSecondInstance(run) ?? tested,
   isPromising: () => false,
-  waitsBeforeRestart: false,
 };

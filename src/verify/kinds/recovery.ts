@@ -1,6 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import { notTested, tested } from '../model/evidence.js';
-import { type Fault, isPoison, type Schedule } from '../model/schedule.js';
+import type { Fault } from '../model/schedule.js';
 import type { KindDefinition } from './definition.js';
 import { errorKind } from './error.js';
 import { killKind } from './kill.js';
@@ -9,21 +9,20 @@ import { poisonKind } from './poison.js';
 import { cannotApply, requireFeed } from './requirements.js';
 import { statementKind } from './statement.js';
 
-/** The kinds whose error handling gets a second fault. */
-export const recoveryParents = new Map<Schedule['kind'] | Fault['kind'], KindDefinition>([
+/** The kinds that inject the two faults of a recovery schedule. */
+const kindByFault = new Map<Fault['kind'], KindDefinition>([
+  ['kill', killKind],
   ['error', errorKind],
   ['outage', outageKind],
   ['statement', statementKind],
-  ['poison', poisonKind],
+  ['garbage', poisonKind],
+  ['refusal', poisonKind],
 ]);
 
 /** Adds a second fault to a schedule. `planRecoveries` derives these from the results of their parents. */
 export const recoveryKind: KindDefinition = {
   plan: () => [],
-  inject(fault, context) {
-    const definition = fault.kind === 'kill' ? killKind : recoveryParents.get(isPoison(fault) ? 'poison' : fault.kind);
-    return present<KindDefinition>(definition, 'parent kind').inject(fault, context);
-  },
+  inject: (fault, context) => present(kindByFault.get(fault.kind), 'kind of the fault').inject(fault, context),
   checkEvidence(run) {
     const { schedule, firedFaults } = run;
     if (firedFaults === schedule.faults.length) return requireFeed(run) ?? tested;
@@ -31,5 +30,4 @@ export const recoveryKind: KindDefinition = {
     return firedFaults > 0 && run.isExtended ? cannotApply('not-needed') : notTested({ name: 'not-fired' });
   },
   isPromising: () => false,
-  waitsBeforeRestart: false,
 };

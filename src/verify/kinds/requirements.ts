@@ -1,8 +1,9 @@
 // The evidence that several kinds need. Each function returns null if the run has it, and otherwise the run's outcome.
 
-import { type CannotApplyReason, notTested, type UntestedOutcome } from '../model/evidence.js';
+import { type CannotApplyReason, type NotTestedReason, notTested, type UntestedOutcome } from '../model/evidence.js';
 import type { RunRecord } from '../model/observations.js';
-import { isOverlapFeed, type SideEffect, type Write } from '../model/schedule.js';
+import type { Outcome } from '../model/result.js';
+import { isOverlapFeed, type Schedule, type SideEffect, type Write } from '../model/schedule.js';
 import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
 
 export const cannotApply = (reason: CannotApplyReason): UntestedOutcome => ({ kind: 'no-occasion', reason });
@@ -62,4 +63,18 @@ export function requireDelivery({ timeline }: RunRecord, sentAt: number): Untest
   if (sentAt < 0) return notTested({ name: 'not-fired' });
   const isDelivered = timeline.slice(sentAt).some(({ kind }) => kind === 'fetched' || kind === 'response');
   return isDelivered ? null : notTested({ name: 'not-delivered' });
+}
+
+const excuses: Partial<Record<NotTestedReason['name'], CannotApplyReason>> = {
+  'not-fired': 'not-held',
+  'no-backlog': 'not-held',
+  'no-second-instance': 'single-instance',
+};
+
+/** An optional schedule that could not hold the work or start a second instance does not apply. */
+export function excuseIfOptional({ isOptional }: Schedule, outcome: Outcome): Outcome {
+  if (!isOptional) return outcome;
+  if (outcome.kind === 'impossible') return cannotApply(outcome.why);
+  const reason = outcome.kind === 'not-tested' ? excuses[outcome.reason.name] : undefined;
+  return reason ? cannotApply(reason) : outcome;
 }

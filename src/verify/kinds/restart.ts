@@ -24,6 +24,8 @@ export const restartKind: KindDefinition<ServerRestart> = {
   },
   isPromising: () => false,
   waitsBeforeRestart: true,
+  retriesFailedRequest: true,
+  dropsConnections: true,
 };
 
 /** The restarts happen after the first input, once the service has opened its long-lived connections. */

@@ -26,7 +26,6 @@ export const retentionKind: KindDefinition<RetentionFault> = {
     return requireDelivery(run, deletedAt) ?? tested;
   },
   isPromising: () => false,
-  waitsBeforeRestart: false,
 };
 
 function planRetention(planning: PlanningContext): RetentionFault[] {

@@ -4,7 +4,7 @@ import { isOverlapFeed, type SideEffect, type SideEffectFault } from '../model/s
 import { isSend, sideEffectKey } from '../model/side-effect.js';
 import { timing, watchTimes } from '../model/timing.js';
 import { transactionFootprints } from '../plan/footprint.js';
-import { findHeldWork } from '../plan/held-work.js';
+import { findHeldWork, holdingDraft } from '../plan/held-work.js';
 import { assignIds } from '../plan/planning.js';
 import type { InjectionContext } from '../run/faults/injection.js';
 import { followSideEffects, holdSideEffect } from '../run/faults/while-held.js';
@@ -16,10 +16,7 @@ export const slowKind: KindDefinition<SideEffectFault> = {
   plan: (planning) =>
     assignIds(
       'slow',
-      findHeldWork(planning).map(({ site, feed }) => ({
-        feed: { ...feed, way: 'spaced' },
-        faults: [{ kind: 'stall', site }],
-      })),
+      findHeldWork(planning).map((work) => holdingDraft(work, 'stall', 'spaced')),
     ),
   inject: (fault, context) => holdSideEffect(fault, context, (release) => stall(fault.site.change, context, release)),
   checkEvidence(run) {
@@ -32,7 +29,7 @@ export const slowKind: KindDefinition<SideEffectFault> = {
   },
   estimateWait: () => timing.inputGap + timing.stall,
   isPromising: () => false,
-  waitsBeforeRestart: false,
+  mayDropRecords: true,
 };
 
 async function stall(held: SideEffect, context: InjectionContext, release: () => void): Promise<void> {

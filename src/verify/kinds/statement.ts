@@ -12,5 +12,6 @@ export const statementKind: KindDefinition<StatementFault> = {
   inject: (fault, context) => new StatementInjection(context, fault),
   checkEvidence: (run) => requireAvoidableFaults(run) ?? tested,
   isPromising: () => false,
-  waitsBeforeRestart: false,
+  getsSecondFault: true,
+  retriesFailedRequest: true,
 };

@@ -13,5 +13,4 @@ export const twiceKind: KindDefinition<never> = {
     return requireDelivery(run, repeatedAt) ?? tested;
   },
   isPromising: () => false,
-  waitsBeforeRestart: false,
 };

@@ -1,19 +1,26 @@
 import { notTested, tested } from '../model/evidence.js';
 import type { SideEffectFault } from '../model/schedule.js';
-import { assignIds, mayHandleRecord, planAtSideEffects } from '../plan/planning.js';
+import { sideEffectKey } from '../model/side-effect.js';
+import { isDeferred } from '../plan/deferred-work.js';
+import type { ObservedFaultPoint } from '../plan/fault-points.js';
+import {
+  assignIds,
+  mayHandleRecord,
+  optionalDraft,
+  type PlanningContext,
+  planAtSideEffects,
+  type ScheduleDraft,
+} from '../plan/planning.js';
 import type { InjectionContext } from '../run/faults/injection.js';
 import { allowTwoPolls, followSideEffects, holdSideEffect, isBlocked } from '../run/faults/while-held.js';
 import { awaitSecondInstance } from '../run/second-instance.js';
+import { instancesSharePort } from '../service-file/fixed-ports.js';
 import type { KindDefinition } from './definition.js';
 import { requireFaults, requireSecondInstance } from './requirements.js';
 
-/** Freezes the service at a commit until a second instance takes over the record. The first then commits late. */
+/** Freezes the service at a commit until a second instance takes over the work. The first then commits late. */
 export const twoCopiesKind: KindDefinition<SideEffectFault> = {
-  plan: (planning) =>
-    assignIds(
-      'two-copies',
-      planning.allowsSecondInstance ? planAtSideEffects(planning, 'takeover', mayHandleRecord) : [],
-    ),
+  plan: (planning) => assignIds('two-copies', planning.allowsSecondInstance ? planTakeovers(planning) : []),
   inject: (fault, context) =>
     holdSideEffect(fault, context, async (release) => {
       context.harness.instances.freeze();
@@ -29,8 +36,20 @@ export const twoCopiesKind: KindDefinition<SideEffectFault> = {
     return requireFaults(run) ?? requireSecondInstance(run) ?? notTested({ name: 'no-second-instance' });
   },
   isPromising: () => false,
-  waitsBeforeRestart: false,
+  checkService: (service) => (instancesSharePort(service) ? { kind: 'impossible', why: 'fixed-port' } : null),
 };
+
+/** Targets the commits that handle a record, and then the other commits of deferred work. */
+function planTakeovers(planning: PlanningContext): ScheduleDraft<SideEffectFault>[] {
+  const { faultPoints, deferredWork } = planning;
+  const handlers = faultPoints.selected.filter(mayHandleRecord).map(({ site }) => sideEffectKey(site.change));
+  const isWorker = ({ site: { change } }: ObservedFaultPoint) =>
+    change.kind === 'commit' && isDeferred(deferredWork, change) && !handlers.includes(sideEffectKey(change));
+  return [
+    ...planAtSideEffects(planning, 'takeover', mayHandleRecord),
+    ...planAtSideEffects(planning, 'takeover', isWorker).map(optionalDraft),
+  ];
+}
 
 async function takeOver(context: InjectionContext): Promise<void> {
   const { harness, limits } = context;

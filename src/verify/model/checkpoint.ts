@@ -14,6 +14,8 @@ export interface Checkpoint {
   readonly hasLoggedIn: boolean;
   /** The HTTP status of the response, if the input is a request. */
   readonly status: number | null;
+  /** How many of the `changes` preceded the reply, if the input is a request or a command. */
+  readonly changesBeforeReply?: number;
   /** For a command input, the steps that occurred before the command exited. */
   readonly beforeReply?: readonly InputStep[];
   /** Set if the response body reports an error even without a fault, so only the status can indicate a failure. */

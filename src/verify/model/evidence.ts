@@ -45,7 +45,10 @@ export type CannotApplyReason =
   | 'synchronous'
   | 'standby'
   | 'dependent'
-  | 'compacted';
+  | 'compacted'
+  | 'not-held'
+  | 'single-instance'
+  | 'fixed-port';
 
 /** The limit at which we ended a fault that a correct service may sit out forever. */
 export type Bound =

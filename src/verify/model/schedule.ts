@@ -67,6 +67,8 @@ export interface OverlapFeed {
    * service may then match no serial order.
    */
   readonly interleaves: boolean;
+  /** Set if the result of another order of the inputs deserves a warning, because each was acknowledged in turn. */
+  readonly expectsOrder?: true;
 }
 
 export type Fault = SideEffectFault | StatementFault | ServerRestart | PoisonFault | ConsumerFault;
@@ -130,6 +132,11 @@ export interface Schedule<Injected extends Fault = Fault> {
   readonly feed: Feed;
   /** Each fault is armed when the previous one fires. */
   readonly faults: readonly Injected[];
+  /**
+   * Set if the schedule targets work whose design we do not recognize. If it cannot hold that work or start a second
+   * instance, it does not apply.
+   */
+  readonly isOptional?: true;
 }
 
 export const serialFeed: Feed = { way: 'serial' };

@@ -3,9 +3,10 @@ import { isRequest, sharePartition, validOrders } from '../model/inputs.js';
 import type { FaultPoint, OverlapFeed, SideEffectFault } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
+import { hasKnownQueue, isDeferred } from './deferred-work.js';
 import { distinctFaultPoints, isBusinessEffect, sortFaultPoints } from './fault-points.js';
 import { interleaves } from './footprint.js';
-import type { PlanningContext, ScheduleDraft } from './planning.js';
+import { optionalDraft, type PlanningContext, type ScheduleDraft } from './planning.js';
 
 /** The limits are small, because a difference is compared with every order of the backlog's inputs. */
 const backlogLimits = { backlogs: 2, inputs: 20, orders: 24, changes: 4 };
@@ -26,19 +27,29 @@ export function backlogFeed({ baseline }: PlanningContext, inputs: readonly numb
   return { way: 'backlog', inputs, copies: 1, interleaves: interleaves(baseline, inputs) };
 }
 
+/** Like {@link backlogFeed}, for a schedule that targets deferred work. Claiming a job is not an intermediate state. */
+export function deferredFeed({ baseline, deferredWork }: PlanningContext, inputs: readonly number[]): OverlapFeed {
+  return { way: 'backlog', inputs, copies: 1, interleaves: interleaves(baseline, inputs, deferredWork.queues) };
+}
+
+type BacklogPlans = Record<'backlog' | 'race' | 'deploy' | 'rebalance', ScheduleDraft<SideEffectFault>[]>;
+
 /** Plans the schedules that use a backlog, grouped by schedule kind. */
-export function planBacklogs(
-  planning: PlanningContext,
-): Record<'backlog' | 'race' | 'deploy' | 'rebalance', ScheduleDraft<SideEffectFault>[]> {
-  const { service, baseline, canAddInstance } = planning;
-  const { checker, subscriptions } = baseline;
-  const hasQueue =
-    subscriptions.topics.length + subscriptions.slots.length > 0 || checker.roles.tablesWithRole('outbox').length > 0;
-  const plans: ReturnType<typeof planBacklogs> = { backlog: [], race: [], deploy: [], rebalance: [] };
-  for (const inputs of splitIntoBacklogs(service)
-    .filter(({ length }) => length > 1 && hasQueue)
-    .slice(0, backlogLimits.backlogs)) {
-    const feed = backlogFeed(planning, inputs);
+export function planBacklogs(planning: PlanningContext): BacklogPlans {
+  const { service, baseline, canAddInstance, deferredWork } = planning;
+  const isKnown = hasKnownQueue(baseline);
+  const hasDeferredWork = (input: number) =>
+    planning.faultPoints.byInput[input]?.some(({ site }) => isDeferred(deferredWork, site.change));
+  const backlogs = splitIntoBacklogs(service).filter(
+    (inputs) => inputs.length > 1 && (isKnown || inputs.some(hasDeferredWork)),
+  );
+  const plans: BacklogPlans = { backlog: [], race: [], deploy: [], rebalance: [] };
+  for (const inputs of backlogs.slice(0, backlogLimits.backlogs)) {
+    const feed = isKnown ? backlogFeed(planning, inputs) : deferredFeed(planning, inputs);
+    const withoutFault: ScheduleDraft<SideEffectFault> = {
+      feed: isKnown ? feed : { ...feed, expectsOrder: true },
+      faults: [],
+    };
     const [head = 0, middle = 0] = [inputs[0], inputs[Math.floor(inputs.length / 2)]];
     const at = (
       kind: SideEffectFault['kind'],
@@ -50,7 +61,7 @@ export function planBacklogs(
     });
     const [first, later] = [queuedFaultPoints(planning, head), queuedFaultPoints(planning, middle)];
     plans.backlog.push(
-      { feed, faults: [] },
+      withoutFault,
       ...first.flatMap((site) => [at('error', site), at('kill', site)]),
       ...later.flatMap((site) => [at('error', site), at('kill', site)]),
     );
@@ -58,14 +69,14 @@ export function planBacklogs(
       ({ site, followsFetch }) => followsFetch && isBusinessEffect(site.change),
     );
     const begin = handled?.site ?? first.find(({ change }) => change.kind !== 'commit');
-    if (begin) plans.deploy.push(at('sigterm', begin));
-    if (handled && canAddInstance && subscriptions.readers.length > 0)
+    if (begin && isKnown) plans.deploy.push(at('sigterm', begin));
+    if (handled && canAddInstance && baseline.subscriptions.readers.length > 0)
       plans.rebalance.push(at('join', handled.site), at('leave', handled.site, 2));
     // Within one partition, only a consumer that processes records concurrently can race with itself.
     if (handled && inputs.slice(1).some((input) => sharePartition(service, head, input)))
       plans.race.push(at('delay', handled.site));
   }
-  return plans;
+  return isKnown ? plans : { ...plans, backlog: plans.backlog.map(optionalDraft) };
 }
 
 /**

@@ -21,11 +21,17 @@ export interface TransactionFootprint {
   readonly ownReads: readonly string[];
 }
 
-export function transactionFootprints(baseline: Baseline, input: number): TransactionFootprint[] {
+/** `queues` are further tables to exclude. */
+export function transactionFootprints(
+  baseline: Baseline,
+  input: number,
+  queues: readonly string[] = [],
+): TransactionFootprint[] {
   const { changes, statements, state } = present(baseline.runs[0].checkpoints[input + 1], 'checkpoint');
   const excluded = [
     ...baseline.checker.roles.tablesWithRole('inbox', 'outbox', 'unsent-outbox'),
     ...baseline.idleWrites,
+    ...queues,
   ];
   const tables = new Map(
     state.tables.filter(({ name }) => !excluded.includes(name)).map((table) => [table.name, table]),
@@ -76,8 +82,8 @@ function identifyRow({ table: name, before, after }: RowChange, table: Table | u
 const mayRead = ({ verb, text }: JournalStatement): boolean => verb !== 'INSERT' || /\bselect\b/i.test(text);
 
 /** Whether an earlier transaction of one input reads a table that a later transaction of another input writes. */
-export function interleaves(baseline: Baseline, inputs: readonly number[]): boolean {
-  const all = inputs.map((input) => transactionFootprints(baseline, input));
+export function interleaves(baseline: Baseline, inputs: readonly number[], queues: readonly string[] = []): boolean {
+  const all = inputs.map((input) => transactionFootprints(baseline, input, queues));
   const readsBeforeWrite = (reader: readonly TransactionFootprint[], writer: readonly TransactionFootprint[]) =>
     reader.some(({ ownReads }, at) =>
       writer.slice(at + 1).some(({ writes }) => writes.some((each) => ownReads.includes(each))),

@@ -1,11 +1,12 @@
 // Selects the side effects to hold while later inputs are pending.
 
 import { isRequest } from '../model/inputs.js';
-import type { FaultPoint, OverlapFeed } from '../model/schedule.js';
+import type { FaultPoint, OverlapFeed, SideEffectFault } from '../model/schedule.js';
 import { isSend, sideEffectKey } from '../model/side-effect.js';
-import { backlogFeed, splitIntoBacklogs } from './backlogs.js';
-import { isBusinessEffect } from './fault-points.js';
-import type { PlanningContext } from './planning.js';
+import { backlogFeed, deferredFeed, splitIntoBacklogs } from './backlogs.js';
+import { isDeferred } from './deferred-work.js';
+import { isBusinessEffect, sortFaultPoints } from './fault-points.js';
+import { optionalDraft, type PlanningContext, type ScheduleDraft } from './planning.js';
 
 const maxSideEffects = 3;
 
@@ -15,20 +16,53 @@ export interface HeldWork {
   readonly feed: OverlapFeed;
   /** Whether this is the first side effect of a record, which only its uncommitted offset protects. */
   readonly isFirstOfRecord: boolean;
+  readonly isOptional?: true;
 }
 
-/** Returns a record's first side effect, and the first send of a record or a relay. Each side effect occurs once. */
+/**
+ * Returns a record's first side effect and the first send of a record or a relay, and then any other deferred work.
+ * Each side effect occurs once.
+ */
 export function findHeldWork(planning: PlanningContext): HeldWork[] {
+  const known = findInBacklogs(planning, findSites, backlogFeed, []);
+  const deferred = findInBacklogs(planning, findDeferredSites, deferredFeed, known);
+  return [...known, ...deferred.map((work) => ({ ...work, isFirstOfRecord: false, isOptional: true }) as const)];
+}
+
+/** Returns the schedule that holds the work, with one of the ways to send the later inputs. */
+export function holdingDraft(
+  { site, feed, isOptional }: HeldWork,
+  kind: 'hold' | 'stall',
+  way: OverlapFeed['way'],
+): ScheduleDraft<SideEffectFault> {
+  const draft = { feed: { ...feed, way }, faults: [{ kind, site }] };
+  return isOptional ? optionalDraft(draft) : draft;
+}
+
+function findInBacklogs(
+  planning: PlanningContext,
+  find: typeof findSites,
+  createFeed: typeof backlogFeed,
+  taken: readonly HeldWork[],
+): HeldWork[] {
   const found = splitIntoBacklogs(planning.service).flatMap((group) => {
-    const start = group.slice(0, -1).findIndex((input) => findSites(planning, input).length > 0);
+    const start = group.slice(0, -1).findIndex((input) => find(planning, input).length > 0);
     const head = group[start];
     if (head === undefined) return [];
-    const feed = backlogFeed(planning, group.slice(start));
+    const feed = createFeed(planning, group.slice(start));
     const isRecord = !isRequest(planning.service.input[head]);
-    return findSites(planning, head).map((site, at) => ({ site, feed, isFirstOfRecord: isRecord && at === 0 }));
+    return find(planning, head).map((site, at) => ({ site, feed, isFirstOfRecord: isRecord && at === 0 }));
   });
-  const keys = found.map(({ site }) => sideEffectKey(site.change));
-  return found.filter(({ site }, at) => keys.indexOf(sideEffectKey(site.change)) === at).slice(0, maxSideEffects);
+  const keys = [...taken, ...found].map(({ site }) => sideEffectKey(site.change));
+  return found
+    .filter(({ site }, at) => keys.indexOf(sideEffectKey(site.change)) === taken.length + at)
+    .slice(0, maxSideEffects);
+}
+
+function findDeferredSites({ faultPoints, deferredWork }: PlanningContext, input: number): FaultPoint[] {
+  return sortFaultPoints(faultPoints.byInput[input] ?? []).flatMap(({ site }) =>
+    isDeferred(deferredWork, site.change) ? site : [],
+  );
 }
 
 function findSites({ service, baseline, faultPoints }: PlanningContext, input: number): FaultPoint[] {

@@ -8,6 +8,7 @@ import type { BaselineSummary } from '../model/result.js';
 import { type Schedule, scheduleKinds } from '../model/schedule.js';
 import { instancesSharePort } from '../service-file/fixed-ports.js';
 import type { Service } from '../service-file/service.js';
+import { findDeferredWork } from './deferred-work.js';
 import { findFaultPoints } from './fault-points.js';
 import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
 import type { PlanningContext } from './planning.js';
@@ -35,12 +36,13 @@ export function planSchedules(
 
 const selectedSites = ({ faultPoints }: PlanningContext) => faultPoints.selected.map(({ site }) => site);
 
-function createPlanningContext(service: Service, baseline: Baseline): PlanningContext {
+export function createPlanningContext(service: Service, baseline: Baseline): PlanningContext {
   const allowsSecondInstance = service.allowsMultipleInstances && baseline.subscriptions.slots.length === 0;
   return {
     service,
     baseline,
     faultPoints: findFaultPoints(service, baseline),
+    deferredWork: findDeferredWork(baseline),
     allowsSecondInstance,
     canAddInstance: allowsSecondInstance && !instancesSharePort(service),
   };

@@ -2,6 +2,7 @@ import type { Baseline } from '../baseline/baseline.js';
 import { databaseCount } from '../model/database-names.js';
 import { type Fault, type FaultPoint, type Schedule, type SideEffectFault, serialFeed } from '../model/schedule.js';
 import type { Service } from '../service-file/service.js';
+import type { DeferredWork } from './deferred-work.js';
 import { distinctFaultPoints, type FaultPoints, isBusinessEffect, type ObservedFaultPoint } from './fault-points.js';
 
 /** The data shared by all planning functions. */
@@ -9,6 +10,7 @@ export interface PlanningContext {
   readonly service: Service;
   readonly baseline: Baseline;
   readonly faultPoints: FaultPoints;
+  readonly deferredWork: DeferredWork;
   /** Whether the service is meant to run as several instances. */
   readonly allowsSecondInstance: boolean;
   /** Whether its ports also allow that. */
@@ -16,10 +18,14 @@ export interface PlanningContext {
 }
 
 /** A schedule that has no id yet. */
-export type ScheduleDraft<Injected extends Fault> = Pick<Schedule<Injected>, 'feed' | 'faults'>;
+export type ScheduleDraft<Injected extends Fault> = Pick<Schedule<Injected>, 'feed' | 'faults' | 'isOptional'>;
 
 /** The maximum number of fault points per database at which a deployment or a single-process kill is tested. */
 const maxWorkFaultPoints = 4;
+
+export function optionalDraft<Injected extends Fault>(draft: ScheduleDraft<Injected>): ScheduleDraft<Injected> {
+  return { ...draft, isOptional: true };
+}
 
 export function serialDraft<Injected extends Fault>(fault: Injected): ScheduleDraft<Injected> {
   return { feed: serialFeed, faults: [fault] };

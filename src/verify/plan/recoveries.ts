@@ -1,7 +1,7 @@
 // Plans recovery schedules, which inject a second fault at a side effect that occurs only after a first fault.
 
 import type { Baseline } from '../baseline/baseline.js';
-import { recoveryParents } from '../kinds/recovery.js';
+import { kindDefinitions } from '../kinds/kinds.js';
 import type { BaselineSummary, ScheduleResult } from '../model/result.js';
 import { faultedInput, firstFaultPoint, type Schedule, type SideEffect } from '../model/schedule.js';
 import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
@@ -13,7 +13,7 @@ const maxSideEffects = 3;
 /** Returns the id of the schedule that a recovery schedule extends. Other ids are returned unchanged. */
 export const parentScheduleId = (id: string): string => id.replace(/\+\d+[a-z]$/, '');
 
-export const mayRecover = ({ kind }: Schedule): boolean => recoveryParents.has(kind);
+export const mayRecover = ({ kind }: Schedule): boolean => kindDefinitions[kind].getsSecondFault === true;
 
 /**
  * Plans schedules such as `3d+1a`, which is `3d` plus a kill at the first side effect of its recovery. Unless

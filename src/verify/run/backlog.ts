@@ -1,12 +1,13 @@
 import type { Baseline } from '../baseline/baseline.js';
 import { Gate } from '../harness/gate.js';
 import type { Harness } from '../harness/harness.js';
-import { qualifiedText, referencedTables } from '../model/statement.js';
+import { normalizeStatement, qualifiedText, referencedTables } from '../model/statement.js';
 import { timing } from '../model/timing.js';
+import { findDeferredWork } from '../plan/deferred-work.js';
 import { followSideEffects } from './faults/while-held.js';
 import type { WaitLimits } from './wait-limits.js';
 
-/** Blocks the service's fetches and its reads of the outbox, so that records and outbox rows pile up. */
+/** Blocks the service's fetches and its reads of an outbox or a job table, so that records and rows pile up. */
 export class Backlog {
   readonly #outbox = new Gate();
   readonly #hasOutbox: boolean;
@@ -20,13 +21,19 @@ export class Backlog {
     const outboxes = baseline.checker.roles.tablesWithRole('outbox');
     const hasSlot = baseline.subscriptions.slots.length > 0;
     this.#hasOutbox = outboxes.length > 0 || hasSlot;
+    const jobTables = this.#hasOutbox ? [] : findDeferredWork(baseline).queues;
+    const requestShapes = findRequestShapes(baseline);
     harness.servers.watchers.push({
       statement: async (statement) => {
         const { text, verb, kind } = statement;
         // With a replication slot, a request may delete the outbox row that it just inserted.
         const adds = verb === 'INSERT' || kind === 'other' || (hasSlot && verb === 'DELETE');
         const reads = !adds && referencedTables(qualifiedText(statement), outboxes).length > 0;
-        if (reads || /\bpg_logical_slot_/i.test(text)) await this.#outbox.pass();
+        const takesJob =
+          !adds &&
+          referencedTables(qualifiedText(statement), jobTables).length > 0 &&
+          !requestShapes.has(normalizeStatement(statement));
+        if (reads || takesJob || /\bpg_logical_slot_/i.test(text)) await this.#outbox.pass();
         return null;
       },
       change: () => this.#outbox.pass(),
@@ -38,12 +45,13 @@ export class Backlog {
   async build(inputs: readonly number[], feed: (input: number) => Promise<unknown>): Promise<void> {
     const { harness } = this;
     const { journal, servers, service } = harness;
-    for (const gate of [servers.fetches, this.#outbox]) gate.close();
+    const areRecords = service.input[inputs[0] ?? 0]?.kind === 'send';
+    servers.fetches.close();
+    if (this.#hasOutbox || !areRecords) this.#outbox.close();
     journal.add({ kind: 'backlog', what: 'grows' });
     // Wait until the fetches that are already past the gate have returned empty.
     await harness.pause(2 * timing.fetchWait);
     journal.observations.backlog = 'built';
-    const areRecords = service.input[inputs[0] ?? 0]?.kind === 'send';
     for (const input of inputs) await (areRecords ? feed(input) : this.#awaitResponse(feed(input)));
     if (!this.#isReleased) journal.add({ kind: 'backlog', what: 'is-free' });
     this.#isReleased = true;
@@ -86,4 +94,12 @@ export class Backlog {
     this.#isReleased = true;
     for (const gate of [this.harness.servers.fetches, this.#outbox]) gate.open();
   }
+}
+
+/** Returns the statements with which a request stores its job: those before its first side effect, except polls. */
+function findRequestShapes({ runs: [{ checkpoints }] }: Baseline): Set<string> {
+  const [idle, ...inputs] = checkpoints;
+  const polls = new Set(idle?.statements.map(({ shape }) => shape));
+  const leading = inputs.flatMap(({ statements }) => statements.filter(({ changesBefore }) => changesBefore === 0));
+  return new Set(leading.map(({ shape }) => shape).filter((shape) => !polls.has(shape)));
 }

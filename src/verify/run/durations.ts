@@ -28,11 +28,11 @@ export function estimateDuration(schedule: Schedule, baseline: Baseline): number
  * recovery timeout, so otherwise those schedules run last.
  */
 export function orderByWait(schedules: readonly Schedule[], baseline: Baseline, concurrency: number): Schedule[] {
-  const isPoison = ({ kind }: Schedule) => kind === 'poison';
+  const mayBlock = ({ kind }: Schedule) => kindDefinitions[kind].mayBlock === true;
   if (concurrency <= lowConcurrencyLimit)
-    return [...schedules.filter((each) => !isPoison(each)), ...schedules.filter(isPoison)];
+    return [...schedules.filter((each) => !mayBlock(each)), ...schedules.filter(mayBlock)];
   const longestWait = (each: Schedule) =>
-    isPoison(each) ? Math.max(timing.hold, baseline.resources.service.recoveryTimeout) : estimateWait(each, baseline);
+    mayBlock(each) ? Math.max(timing.hold, baseline.resources.service.recoveryTimeout) : estimateWait(each, baseline);
   const rest = schedules.slice(leadingSchedules).sort((one, other) => longestWait(other) - longestWait(one));
   return [...schedules.slice(0, leadingSchedules), ...rest];
 }

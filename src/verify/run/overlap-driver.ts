@@ -112,7 +112,7 @@ export class OverlapDriver extends ScheduleDriver {
     }
     const recover = (result: GoalResult) =>
       result === 'stalled' ? this.attemptRecovery(goal, before, [...this.#failed]) : result;
-    const mayHaveDropped = goalResult === 'stalled' && this.schedule.kind === 'slow' && context.feedsAhead;
+    const mayHaveDropped = goalResult === 'stalled' && context.definition.mayDropRecords && context.feedsAhead;
     let end = await (mayHaveDropped
       ? recoverAfterRepeat(goal, feed.inputs, async () => recover('stalled'))
       : recover(goalResult));
@@ -120,8 +120,22 @@ export class OverlapDriver extends ScheduleDriver {
       end = await recover((await this.watchForLateWork(goal)) ?? end);
     if (typeof end === 'object') return end;
     await this.checkQuestionsAndOrder(goal, goal.after.state, feed.way !== 'race' && this.#keepsOrder());
-    this.addQuestions(this.#batchingQuestions(await harness.state()) ?? []);
-    return this.reordered ?? 'same';
+    const state = await harness.state();
+    this.addQuestions(this.#batchingQuestions(state) ?? []);
+    return this.reordered ?? this.#findReorderedInputs(state) ?? 'same';
+  }
+
+  /** Returns a warning if the state matches only another order, although each input was acknowledged in turn. */
+  #findReorderedInputs(state: State): UnconfirmedFinding | null {
+    const { checker } = this.context.baseline;
+    const goal = this.#goal;
+    if (!this.feed.expectsOrder || this.#failed.size > 0) return null;
+    const differences = checker.compare(goal.after.state, state);
+    const matchesOther = goal.alternativeStates.some((other) => checker.compare(other, state).length === 0);
+    if (differences.length === 0 || !matchesOther) return null;
+    const diagnosis = { name: 'reordered', isForbidden: false, ofInputs: true } as const;
+    const finding = { ...buildFinding(goal, this.#before, state, false), diagnosis, differences };
+    return { finding, state, hasWaited: false, mayBeUndone: false };
   }
 
   async #feedBacklog(): Promise<void> {

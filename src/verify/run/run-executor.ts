@@ -79,7 +79,7 @@ export class RunExecutor {
     for (let round = 1; run.end !== 'same' && run.end.neededControlRuns; round++) {
       const { neededControlRuns, state, finding } = run.end;
       const ends = await Promise.all(neededControlRuns.map((order) => this.#controls.run(order)));
-      const isSettled = finding.diagnosis.name !== 'stuck';
+      const isSettled = finding.diagnosis.name !== 'stuck' && !(isOverlapFeed(feed) && feed.expectsOrder);
       if (isSettled && ends.some((end) => checker.compare(end, state).length === 0)) return { ...run, end: 'same' };
       if (round === maxControlRounds) return { ...run, end: 'same', evidence: notTested({ name: 'no-control-run' }) };
       run = await this.#runOnce(schedule, next);
@@ -112,7 +112,7 @@ export class RunExecutor {
         silentSignatures: this.#silentSignatures,
         onWaitStart: (end: () => number) => {
           tracked.waitEnd = end;
-          if (queue.limits.live > 1 && schedule.kind !== 'poison' && schedule.kind !== 'long-backlog')
+          if (queue.limits.live > 1 && !kindDefinitions[schedule.kind].hasOwnControl)
             this.#controls.idleStatesAfter(input, true).catch(() => {});
           permit.markWaiting();
         },

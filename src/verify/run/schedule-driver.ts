@@ -18,10 +18,21 @@ import { runRecoveryStages } from './recovery-stages.js';
 import { computeWaitLimits, type WaitLimits } from './wait-limits.js';
 import { reachWithRecoveryTimeout } from './without-fault.js';
 
+/** The parts of a `KindDefinition` that change how its driver works. */
+export interface DriverOptions {
+  /** Set if clients reconnect with their own backoff, so that they get the recovery timeout before we restart them. */
+  readonly waitsBeforeRestart?: true;
+  /** Set if a request that failed without any effect is sent again, to check that the service recovered. */
+  readonly retriesFailedRequest?: true;
+  /** Set if the fault closes idle connections before its input is sent. */
+  readonly dropsConnections?: true;
+  /** Set if the fault can make a consumer drop records, which shows only when it commits a later offset. */
+  readonly mayDropRecords?: true;
+}
+
 export interface DriverContext {
   readonly baseline: Baseline;
-  /** The parts of the schedule's `KindDefinition` that a driver needs. */
-  readonly definition: { readonly inject: FaultSequence['inject']; readonly waitsBeforeRestart: boolean };
+  readonly definition: DriverOptions & { readonly inject: FaultSequence['inject'] };
   /** Whether to also wait for the recovery timeout before restarting a service that missed its goal. */
   readonly waitsBeforeRestart: boolean;
   /** Whether this is a rerun with longer limits. */
@@ -112,7 +123,7 @@ export abstract class ScheduleDriver {
   }
 
   protected get waitsBeforeRestart(): boolean {
-    return this.context.waitsBeforeRestart || this.context.definition.waitsBeforeRestart;
+    return this.context.waitsBeforeRestart || this.context.definition.waitsBeforeRestart === true;
   }
 
   /**

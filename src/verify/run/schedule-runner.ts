@@ -1,4 +1,6 @@
 import { baselineMismatchError } from '../baseline/baseline-checks.js';
+import { kindDefinitions } from '../kinds/kinds.js';
+import { excuseIfOptional } from '../kinds/requirements.js';
 import { notTested } from '../model/evidence.js';
 import { isIntended } from '../model/policy.js';
 import type { Finding, Outcome, ScheduleResult } from '../model/result.js';
@@ -6,7 +8,6 @@ import { firstFaultPoint, type Schedule, scheduleTrigger } from '../model/schedu
 import { CannotVerify } from '../model/setup-error.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
-import { instancesSharePort } from '../service-file/fixed-ports.js';
 import { Confirmations } from '../verdict/confirmations.js';
 import { orderByWait } from './durations.js';
 import { planRerun, type RunConditions } from './reruns.js';
@@ -141,8 +142,9 @@ export class ScheduleRunner {
 
   /** Performs the first run. Returns null if the outcome was already reported. */
   async #runFirst(schedule: Schedule): Promise<TimedRun | null> {
-    if (schedule.kind === 'two-copies' && instancesSharePort(this.executor.baseline.resources.service)) {
-      this.listener.onResult(notRunResult(schedule, { kind: 'impossible', why: 'fixed-port' }));
+    const ruledOut = kindDefinitions[schedule.kind].checkService?.(this.executor.baseline.resources.service);
+    if (ruledOut) {
+      this.listener.onResult(notRunResult(schedule, excuseIfOptional(schedule, ruledOut)));
       return null;
     }
     const options = {
@@ -226,6 +228,6 @@ export class ScheduleRunner {
 
   #report(schedule: Schedule, run: TimedRun, outcome: Outcome): void {
     this.unconfirmed.delete(schedule.id);
-    this.listener.onResult(toScheduleResult(schedule, run, outcome));
+    this.listener.onResult(toScheduleResult(schedule, run, excuseIfOptional(schedule, outcome)));
   }
 }

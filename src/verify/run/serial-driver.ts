@@ -63,16 +63,16 @@ export class SerialDriver extends ScheduleDriver {
   /** Sends the goal's input, with its fault or its duplicate, and waits for the goal. */
   async #sendInput(goal: Goal): Promise<GoalResult> {
     const { harness } = this;
-    const { kind } = this.schedule;
+    const { dropsConnections = false, retriesFailedRequest } = this.context.definition;
     const index = goal.input;
     const isFaulted = this.#isFaulted(index);
     if (isFaulted) await this.arm(goal);
-    if (this.hasFired && kind === 'restart') await this.#awaitListener();
+    if (this.hasFired && dropsConnections) await this.#awaitListener();
     this.isFeeding = true;
     goal.mayBeUndone = !succeeded(await harness.feed(index), goal) && !(await this.retryIfIdempotent(goal));
     this.isFeeding = false;
     // If the restart cuts off the reply to the last COMMIT, it triggers a retry, which may hide a dead connection.
-    const mustBecomeIdle = kind === 'restart' && this.#isFaulted(index + 1);
+    const mustBecomeIdle = dropsConnections && this.#isFaulted(index + 1);
     let result = await this.reach(goal, isFaulted || mustBecomeIdle || !this.#canSend(index + 1));
     if (isFaulted && !this.hasFired && result !== 'stalled') result = (await this.watchForLateWork(goal)) ?? result;
     if (this.#isRepeated(index) && result === 'handled') {
@@ -81,7 +81,7 @@ export class SerialDriver extends ScheduleDriver {
       await harness.feed(index, true);
       result = await this.reach(goal, true);
     }
-    if (result !== 'undone' || (kind !== 'statement' && kind !== 'restart')) return result;
+    if (result !== 'undone' || !retriesFailedRequest) return result;
     // The service may still retry the request by itself, and our retry would then duplicate it.
     return (await this.watchForLateWork(goal)) ?? this.#repeatUntilHandled(goal);
   }

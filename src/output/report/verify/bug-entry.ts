@@ -1,7 +1,6 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
 import type { Difference, Item } from '../../../verify/compare/difference.js';
-import { isConsumerFault } from '../../../verify/model/consumer-fault.js';
 import type { UntestedOutcome } from '../../../verify/model/evidence.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
@@ -14,6 +13,7 @@ import { type FoundBug, wouldFail } from './bugs.js';
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
 import { lessonByFix } from './fix-lessons.js';
+import { presentationOf } from './kinds.js';
 import { knownText } from './known.js';
 import { findDifferenceOrigin } from './origin.js';
 import { explainDiagnosis } from './outcome.js';
@@ -72,6 +72,8 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const differences = finding ? rankDifferences(finding, baselineSummary, view) : [];
   const [place] = differences.map((each) => each.place.name);
   const impact = impactName(representative) as BugOutcome;
+  const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.ofInputs;
+  const harm = reordersInputs ? words.bug.inputsReordered : words.bug.harms[impact];
   const when = scheduleText(schedule, view, timeline);
   const fact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
     const texts = lines.filter((line) => typeof line === 'string');
@@ -84,10 +86,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       place === undefined || !isPlaceSpecific[impact]
         ? words.names[impact]
         : words.bug.name(words.names[impact], place),
-    sentence: [
-      words.bug.sentence(words.bug.harms[impact], when, isOverlapFeed(schedule.feed)),
-      outcomeRemark(representative, view),
-    ]
+    sentence: [words.bug.sentence(harm, when, isOverlapFeed(schedule.feed)), outcomeRemark(representative, view)]
       .filter(Boolean)
       .join(' '),
     facts: [
@@ -195,8 +194,7 @@ function findRelevantStatement(
 ): string | undefined {
   const differences = rankDifferences(finding, baselineSummary, view);
   const [fault] = schedule.faults;
-  // These schedules test how the service reads, so none of its writes is to blame.
-  if (isConsumerFault(fault) || schedule.kind === 'long-backlog') return undefined;
+  if (presentationOf(schedule).blamesNoWrite) return undefined;
   const change = fault && 'site' in fault ? fault.site.change : null;
   const differing = differences.flatMap(({ place }) => (place.kind === 'table' ? place.name : []));
   const written = change?.kind === 'commit' ? change.writes.map(({ table }) => table) : differing;

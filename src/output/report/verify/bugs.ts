@@ -12,8 +12,9 @@ import { differingPlaces, findingIn, impactName } from '../../../verify/verdict/
 import { reportedSeverity } from '../../../verify/verdict/verdict.js';
 import { isSameDualWrite } from './dual-writes.js';
 import type { SuggestedFix } from './fix-lessons.js';
+import { presentationOf } from './kinds.js';
 import { isExplainedBySkipping } from './skipped-records.js';
-import { fixForNeededRestart, suggestFix, suggestPoisonFix } from './suggested-fix.js';
+import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import type { ReportSubject } from './view.js';
 
 /** One report entry: a failure, a warning about a difference, a suspected bug or a known bug. */
@@ -152,7 +153,8 @@ const differInSamePlaces = (one: Symptom, other: Symptom): boolean =>
   countShared(one.places, other.places) > 0 || one.places.length === 0 || other.places.length === 0;
 
 /** `not-retried` leaves the cause open, so it is grouped with the other stalls after the same kind of fault. */
-const groupingFix = ({ fix, result }: Symptom) => (fix === 'not-retried' ? fixForNeededRestart(result.schedule) : fix);
+const groupingFix = ({ fix, result: { schedule } }: Symptom) =>
+  fix === 'not-retried' ? presentationOf(schedule).fixForNeededRestart(schedule) : fix;
 
 /**
  * Whether two findings are the same bug. If both have differences, they must share a differing table, topic or stub.

@@ -131,10 +131,12 @@ export function coverageLines({ results, reuses, baselineSummary }: Verification
   const fired = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
   const kinds = scheduleKinds.flatMap((kind) => {
     const count = fired.get(kind)?.length ?? 0;
-    return count === 0 ? [] : words.kinds[kind] + (count > 1 ? ` ×${count}` : '');
+    return count === 0 ? [] : words.kinds[kind].name + (count > 1 ? ` ×${count}` : '');
   });
   const suspected = new Set(results.flatMap((each) => (outcomeName(each) === 'suspected' ? each.schedule.kind : [])));
-  const untried = scheduleKinds.flatMap((kind) => (fired.has(kind) || suspected.has(kind) ? [] : words.kinds[kind]));
+  const untried = scheduleKinds.flatMap((kind) =>
+    fired.has(kind) || suspected.has(kind) ? [] : words.kinds[kind].name,
+  );
   const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
   const lacksRepeat = hasQueue && service.input.every((input) => repeatCount(input) === 0);
   const hasPlainRequest = service.input.some((input) => input.kind !== 'send' && !input.idempotent);

@@ -9,6 +9,7 @@ import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { brokerId, databaseId } from '../../picture/nodes.js';
 import type { Message, Moment, PictureChange } from '../../picture/picture.js';
+import { presentationOf } from './kinds.js';
 import { isSameSideEffect, sideEffectText, statementText } from './phrases.js';
 import { databaseOfStatement } from './pictured-databases.js';
 import { pictureLimits, type SideEffectEvent, sceneChanges, targetServerId } from './scene-changes.js';
@@ -237,8 +238,8 @@ class MomentBuilder {
     } as const;
     const state = what in states ? states[what as keyof typeof states] : 'running';
     const actor = what === 'second-copy' || what === 'second-leaves' ? actors.second : actors.first;
-    // Only after a takeover do we know that the second instance is doing the work.
-    this.#service = what === 'second-copy' && this.result.schedule.kind === 'two-copies' ? actor : actors.first;
+    this.#service =
+      what === 'second-copy' && presentationOf(this.result.schedule).secondTakesOver ? actor : actors.first;
     const hasSecond = what === 'stopped' && this.moments.some((each) => each.actor === actors.second);
     const names: string[] = [actor, ...(hasSecond ? [actors.second] : [])];
     const changes: PictureChange[] = names.map((name) => ({ kind: 'participant', name, state }));

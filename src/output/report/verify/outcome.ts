@@ -52,6 +52,7 @@ export function explainDiagnosis(
     if (outageMilliseconds === undefined) return parked;
     return `${parked} ${meanings.parkedByOutage(Math.max(1, Math.ceil(outageMilliseconds / 1000)))}`;
   }
+  if (diagnosis.name === 'reordered' && diagnosis.ofInputs) return meanings.inputsReordered;
   if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? meanings.orderDemanded : meanings.reordered;
   if (diagnosis.name === 'interleaved') return meanings.interleaved;
   if (diagnosis.name !== 'stuck') return null;

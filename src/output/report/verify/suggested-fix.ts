@@ -19,8 +19,9 @@ import {
 } from './fix-context.js';
 import type { SuggestedFix } from './fix-lessons.js';
 import { fixForHeldWork } from './held-work-fix.js';
+import { presentationOf } from './kinds.js';
 import { attributeToInput, commitsOffsetInHold } from './phrases.js';
-import { fixForConsumerFault, fixForLongBacklog } from './reading-fixes.js';
+import { fixForConsumerFault } from './reading-fixes.js';
 import { mayHaveSkippedRecord } from './skipped-records.js';
 import type { ReportSubject } from './view.js';
 
@@ -36,9 +37,10 @@ export function suggestFix(
   if (isConsumerFault(fault)) return fixForConsumerFault(fault, result, finding);
   const context = createFixContext(result, finding, fullBaseline, subject);
   if (!context) return null;
-  if (schedule.kind === 'long-backlog') return fixForLongBacklog(result, context);
+  const presentation = presentationOf(schedule);
+  if (presentation.suggestFix) return presentation.suggestFix(result, context);
   if (outcome.kind === 'needs-restart')
-    return mayHaveSkippedRecord(result) ? 'not-retried' : fixForNeededRestart(schedule);
+    return mayHaveSkippedRecord(result) ? 'not-retried' : presentation.fixForNeededRestart(schedule);
   if (finding.replay) return fixForReplay(finding);
   if (finding.diagnosis.name !== 'interleaved' && losesWithoutAcks(context)) return 'acks-0';
   return fixForHeldWork(context) ?? fixForFault(context, timeline, subject);
@@ -56,7 +58,8 @@ function fixForFault(
   if (diagnosis.name === 'parked' && hasLaterRecordWithKey(schedule, subject)) return 'poison-parks-key';
   if (faultKind === 'garbage' || faultKind === 'refusal')
     return diagnosis.name === 'doubled' ? fixForDuplicated(context) : 'poison-spreads';
-  if (schedule.kind === 'recovery' && diagnosis.name !== 'parked') return fixForRecovery(context);
+  const ownRule = presentationOf(schedule).fixForFault;
+  if (ownRule && diagnosis.name !== 'parked') return ownRule(context);
   const { feed } = schedule;
   const owners =
     isOverlapFeed(feed) && feed.way !== 'race'
@@ -155,25 +158,18 @@ function holdsWorker({ schedule, faultKind, baselineSummary }: FixContext): bool
   );
 }
 
-export function fixForNeededRestart({ kind, faults: [first] }: Schedule): SuggestedFix | null {
-  if (first?.kind === 'server-restart' && first.isSilent) return 'silent-stream';
-  if (kind === 'restart') return 'no-reconnect';
-  if (kind === 'race' || (kind === 'backlog' && !first)) return 'missed-wake-up';
-  return kind === 'slow' || kind === 'rebalance' || kind === 'process' ? null : 'stops-trying';
-}
-
 /** Suggests a fix for how a poison record was handled. Returns null if that handling is intended. */
 export function suggestPoisonFix({ schedule, outcome }: ScheduleResult): SuggestedFix | null {
   if (outcome.kind !== 'poison' || outcome.isMeant) return null;
   if (outcome.fate.name === 'blocks') return 'poison-blocks';
-  return schedule.kind === 'recovery' ? 'dead-letter-write' : 'poison-drops';
+  return presentationOf(schedule).fixForDroppedRecord ?? 'poison-drops';
 }
 
 /** Suggests a fix for a finding caused by overlapping inputs alone, without any failure. */
 function fixForOverlap(context: FixContext): SuggestedFix | null {
   const { finding, baselineSummary, faultKind } = context;
   const { diagnosis, differences } = finding;
-  if (diagnosis.name === 'reordered') return 'unordered';
+  if (diagnosis.name === 'reordered') return diagnosis.ofInputs ? null : 'unordered';
   if (diagnosis.name === 'stuck' || diagnosis.name === 'parked') return null;
   const inTables = differences.filter(
     ({ place }) => place.kind === 'table' && !baselineSummary.outboxes.includes(place.name),
@@ -190,13 +186,6 @@ function fixForOverlap(context: FixContext): SuggestedFix | null {
 function fixForReplay({ diagnosis: { name }, replay }: Finding): SuggestedFix | null {
   if (name === 'different') return replay?.isReordered ? 'replay-unordered' : null;
   return name === 'doubled' ? 'replay-repeats' : 'replay-drops';
-}
-
-function fixForRecovery({ schedule, finding: { diagnosis }, baselineSummary }: FixContext): SuggestedFix | null {
-  const second = schedule.faults[1];
-  if (!second || !('site' in second) || (diagnosis.name !== 'lost' && diagnosis.name !== 'half-done')) return null;
-  if (writesAny(second.site.change, baselineSummary.outboxes)) return 'claim-stays';
-  return second.kind === 'error' ? 'dead-letter-write' : null;
 }
 
 function fixForDuplicated(context: FixContext): SuggestedFix | null {

@@ -1,3 +1,5 @@
+import { kinds } from './verify-kinds.js';
+
 /** Descriptions of `verify` outcomes and schedule kinds. */
 export const verify = {
   concepts: {
@@ -55,44 +57,5 @@ export const verify = {
     'out-of-time':
       'The time budget ran out before the schedule finished, so it has no result. Increase --budget, split the schedules with --shard, or reduce --recovery-timeout if your leases and retry backoffs are short.',
   },
-  schedules: {
-    kill: 'The service is killed after the server applies a side effect but before the reply arrives, and is then restarted. It must finish processing the input without duplicating anything. The id is the side effect number followed by "a", as in 3a.',
-    'lost-request':
-      'A request is lost before it reaches the server, and the connection breaks. The side effect is not applied. The id is the side effect number followed by "b", as in 3b.',
-    'lost-reply':
-      'The server applies a side effect, but the reply is lost and the connection breaks. A retry must not duplicate the effect. The id is the side effect number followed by "c", as in 3c.',
-    error:
-      'The server returns an error once, and the side effect is not applied. Only errors that a real server could return at that point are used. The id is the side effect number followed by "d", as in 3d.',
-    twice:
-      'Each record, and each request with "idempotent: true", is delivered twice. The duplicate must have no effect.',
-    hold: 'A COMMIT, a produce or a call is delayed until the service commits the offset or marks its row, for at most 7 seconds. Then the service is killed. This detects an offset that is committed before processing, for example by auto-commit or by a worker that finishes a later record first. The ids are hold-1, hold-2 and so on.',
-    outage:
-      'The server returns an error for up to 12 attempts, and then recovers. This detects a service that drops a message after its last retry. The ids are outage-1, outage-2 and so on.',
-    'two-copies':
-      'The service is paused at a COMMIT, a second instance takes over its record, and then the first instance resumes. This detects deduplication that is not protected by a unique key or a lock. The ids are two-copies-1, two-copies-2 and so on.',
-    backlog:
-      'Records accumulate in their topic and arrive in one fetch, and rows accumulate in the outbox. The backlog runs without a fault, and with an error or a kill at the first item and at a middle item. This detects batch processing bugs. The ids are backlog-1, backlog-2 and so on.',
-    race: 'One input is paused before its COMMIT while another input is processed as far as possible and the relay polls. This detects lost updates, check-then-act races, and a relay that skips a row that commits late. The ids are race-1, race-2 and so on.',
-    slow: 'One COMMIT, produce or call takes several seconds, while the remaining inputs arrive one by one. This detects work that is dropped when a buffer is full, and workers that all wait for one locked row. The ids are slow-1, slow-2 and so on.',
-    statement:
-      'One SQL statement or connection attempt fails once, with a deadlock, a timeout, a read-only error or a broken connection. This detects transient errors that are swallowed or treated as permanent. The ids are statement-1, statement-2 and so on.',
-    deploy:
-      'The service receives SIGTERM while processing an input or a backlog, has 5 seconds to exit, and is restarted. This detects a shutdown that commits the offsets of unprocessed records. The ids are deploy-1, deploy-2 and so on.',
-    rebalance:
-      'A second instance joins or leaves the consumer group while a backlog is being processed. The ids are rebalance-1 and rebalance-2. These schedules are skipped if the service file has "instances: 1".',
-    restart:
-      'PostgreSQL or Kafka closes all connections, including idle ones, and is briefly unavailable. This detects a client that never reconnects. The ids are restart-postgres and restart-kafka.',
-    process:
-      'One process of the service is killed after a side effect and restarted, while the others keep running. The ids are process-1, process-2 and so on.',
-    fetch:
-      'One fetch fails as it does during a leader change: with NOT_LEADER_OR_FOLLOWER, or with a broken connection. The consumer must resume by itself. The ids are fetch-1, fetch-2 and so on.',
-    retention:
-      'While the service is down, retention deletes records past its committed offset. It must then process the records that survive. Stopping with an error is a warning. The ids are retention-1, retention-2 and so on.',
-    'long-backlog':
-      'All copies of an input with "repeat" pile up and are released together. The result must match a run in which they arrive gradually. This finds bugs at batch and page boundaries.',
-    poison:
-      'A backlog contains a poison record: one that is malformed or that PostgreSQL always rejects. The report says whether the record blocks the partition, is dropped or is dead-lettered. Any impact on another record is a failure. The ids are poison-1, poison-2 and so on.',
-    recovery:
-      'A second fault is injected into a side effect that occurs only during recovery from the first fault, such as a dead-letter write. The id 3d+1a means schedule 3d plus a kill at the first such side effect; 3d+1d injects an error there instead.',
-  },
+  kinds,
 };

@@ -25,6 +25,7 @@ export const bug = {
     'needs-restart': 'Processing stalls',
     'not-confirmed': 'The final state may differ from the baseline',
   },
+  inputsReordered: 'Inputs take effect out of order',
   sentence: (harm: string, when: string, isOverlap: boolean) => `${harm}${isOverlap ? ':' : ' when'} ${when}.`,
   beginsIn: (database: string) => `The difference originates in ${database}.`,
   labels: {

@@ -1,6 +1,8 @@
 import type { NotTestedReason } from '../../../verify/model/evidence.js';
 import { pluralize } from './pluralize.js';
 
+const fixedPort = 'Two instances cannot share a fixed port. Read the port from PORT, or on Linux add --isolate.';
+
 export const evidence = {
   /** Each text gives the reason, and then says what to change. */
   notTested(reason: NotTestedReason): string {
@@ -46,9 +48,13 @@ export const evidence = {
     compacted: 'The topic is compacted, so retention does not delete its records.',
     standby: 'The second instance waits for a database lock before it takes any work.',
     dependent: 'The service cannot process these inputs in a different order: one waits for the other.',
+    'not-held': 'The work that follows the acknowledgment could not be held back.',
+    'single-instance':
+      'Two instances were not tested, because the second one exited or did not start working. If you only ever run one, set "instances: 1".',
+    'fixed-port': fixedPort,
   },
   outOfTime: 'The time budget ran out first.',
-  fixedPort: 'Two instances cannot share a fixed port. Read the port from PORT, or on Linux add --isolate.',
+  fixedPort,
   watched: (schedule: string, baseline: string) =>
     `Watched for late work for ${schedule} after each schedule, and ${baseline} after the baseline. If the service has longer timers, increase "watch-time".`,
   heldFor: (duration: string) => `The operation was held for ${duration}. A longer delay was not tested.`,

@@ -51,11 +51,11 @@ export const fixes = {
   'in-memory':
     'Likely cause: the input is acknowledged while it is only queued in memory. Acknowledge it after COMMIT.',
   'marks-first':
-    "Likely cause: the relay marks or deletes the outbox row before publishing it. For at-least-once delivery, publish first and mark the row after the broker's ack.",
+    'Likely cause: the relay marks or deletes the outbox row before publishing it. For at-least-once delivery, publish first and mark the row after the receiver has acknowledged it.',
   'no-ack':
-    "Likely cause: the relay marks the outbox row as sent without waiting for the broker's ack, or ignores a send error. Mark the row only after the ack.",
+    "Likely cause: the relay marks the outbox row as sent without waiting for the receiver's acknowledgment, or ignores a send error. Mark the row only after the send has succeeded.",
   'confirms-first':
-    "Likely cause: the relay confirms its replication slot position before the broker's ack, so PostgreSQL never resends that transaction. Confirm only after the ack. pg_logical_slot_get_changes confirms on read, so instead peek at the changes, publish them, and then advance the slot.",
+    "Likely cause: the relay confirms its replication slot position before the receiver's ack, so PostgreSQL never resends that transaction. Confirm only after the ack. pg_logical_slot_get_changes confirms on read, so instead peek at the changes, publish them, and then advance the slot.",
   'starts-ahead':
     'Likely cause: the relay starts from the end of the WAL instead of the slot position. Either the slot is temporary or recreated, or the relay takes a snapshot, which misses deleted rows. Use one permanent slot and resume from it. In Debezium, set snapshot.mode=no_data.',
   'acks-0':

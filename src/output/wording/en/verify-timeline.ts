@@ -21,7 +21,7 @@ export const story = {
     'lost-request': (change: string) => `${change} never reaches the server`,
     'lost-reply': (change: string) => `${change} succeeds, but its reply is lost`,
     takeover: (change: string) =>
-      `the service is paused at ${change}, a second instance takes over its record, and the first instance resumes`,
+      `the service is paused at ${change}, a second instance takes over its work, and the first instance resumes`,
     delay: (change: string) => `${change} is delayed while the service keeps running`,
     stall: (change: string) => `${change} takes several seconds`,
     sigterm: (change: string) => `the service receives SIGTERM during ${change}`,
@@ -92,7 +92,7 @@ export const story = {
   aged: (columns: string) => `inbox-sim moves ${columns} back in time, so that the lease or backoff expires now`,
   garbageComes: (topic: string) => `a malformed record arrives in ${topic}`,
   gates: {
-    grows: 'fetches and outbox reads are paused to build up a backlog',
+    grows: 'fetches and reads of the outbox or job table are paused to build up a backlog',
     'is-free': 'the backlog is ready, and the service resumes',
   },
   server: {

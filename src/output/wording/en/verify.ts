@@ -5,6 +5,7 @@ import { effects, expectations, keyCheck } from './verify-baseline.js';
 import { bug } from './verify-bug.js';
 import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
+import { kinds } from './verify-kinds.js';
 import { policies } from './verify-policies.js';
 import { story } from './verify-timeline.js';
 
@@ -22,6 +23,7 @@ export const verify = {
   expectations,
   fixes,
   keyCheck,
+  kinds,
   policies,
   story,
 
@@ -92,6 +94,8 @@ export const verify = {
     parked: (place: string) => `The service stopped retrying and saved the message in ${place}. This is a warning.`,
     reordered:
       'All inputs were processed, but events with the same key are out of order. This is a warning; "ordered: true" on the topic makes it a failure.',
+    inputsReordered:
+      'The service acknowledged these inputs one after the other, but the result matches only a different order. This is a warning, because independent jobs may be reordered.',
     parkedByOutage: (seconds: number) =>
       `An outage of ${pluralize(seconds, 'second')} is enough to park every event that is retried throughout it.`,
     orderDemanded: 'Events with the same key are out of order in a topic that has "ordered: true".',
@@ -171,29 +175,6 @@ export const verify = {
   refused: (server: 'kafka' | 'postgres', why: string) =>
     `${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} rejected a request from the service: ${why}`,
   tried: (what: string) => `Tested: ${what}.`,
-  kinds: {
-    kill: 'kill',
-    'lost-request': 'lost request',
-    'lost-reply': 'lost reply',
-    error: 'error',
-    twice: 'duplicate input',
-    hold: 'delay and kill',
-    outage: 'outage',
-    'two-copies': 'two instances',
-    backlog: 'backlog',
-    race: 'race',
-    slow: 'slow dependency',
-    statement: 'SQL failure',
-    deploy: 'deployment',
-    rebalance: 'rebalance',
-    restart: 'server restart',
-    process: 'single-process kill',
-    fetch: 'fetch failure',
-    retention: 'retention',
-    'long-backlog': 'long backlog',
-    poison: 'poison record',
-    recovery: 'fault during recovery',
-  },
   notTried: (kinds: string) =>
     `${kinds === '' ? '' : `Not covered in this run: ${kinds}. `}Never covered: two independent faults at once, and races of three inputs. Faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
   noRoute: (stub: string, request: string) =>

@@ -25,6 +25,7 @@ export const bug: typeof en = {
     'needs-restart': 'Обработка останавливается',
     'not-confirmed': 'Итоговое состояние может отличаться от эталонного',
   },
+  inputsReordered: 'Входы применяются не по порядку',
   sentence: (harm, when, isOverlap) => `${harm}${isOverlap ? ':' : ', когда'} ${when}.`,
   beginsIn: (database) => `Расхождение начинается в ${database}.`,
   labels: {

@@ -1,5 +1,8 @@
 import type { VerifyWording } from '../en/verify.js';
 
+const fixedPort =
+  'Два инстанса не могут слушать один порт. Пусть сервис берёт порт из PORT, а в Linux можно добавить --isolate.';
+
 export const evidence = {
   notTested(reason) {
     switch (reason.name) {
@@ -43,10 +46,13 @@ export const evidence = {
     compacted: 'У топика cleanup.policy=compact, поэтому retention не удаляет его записи.',
     standby: 'Второй инстанс ждёт блокировку в базе и до этого работу не берёт.',
     dependent: 'В другом порядке сервис эти входы не обрабатывает: один ждёт другого.',
+    'not-held': 'Не удалось задержать работу, которую сервис делает после подтверждения входа.',
+    'single-instance':
+      'Два инстанса не проверены: второй завершился или не начал работать. Если инстанс всегда один, укажите "instances: 1".',
+    'fixed-port': fixedPort,
   },
   outOfTime: 'Не хватило лимита времени.',
-  fixedPort:
-    'Два инстанса не могут слушать один порт. Пусть сервис берёт порт из PORT, а в Linux можно добавить --isolate.',
+  fixedPort,
   watched: (schedule, baseline) =>
     `Отложенную работу ждали ${schedule} после каждого расписания и ${baseline} после эталонного прогона. Если таймеры сервиса длиннее, увеличьте "watch-time".`,
   heldFor: (duration) => `Операцию задержали на ${duration}. Более долгая задержка не проверялась.`,

@@ -5,6 +5,7 @@ import { effects, expectations, keyCheck } from './verify-baseline.js';
 import { bug } from './verify-bug.js';
 import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
+import { kinds } from './verify-kinds.js';
 import { policies } from './verify-policies.js';
 import { story } from './verify-timeline.js';
 
@@ -23,6 +24,7 @@ export const verify = {
   expectations,
   fixes,
   keyCheck,
+  kinds,
   policies,
   story,
 
@@ -95,6 +97,8 @@ export const verify = {
     parked: (place) => `Сервис прекратил ретраи, но сохранил сообщение (${place}). Это предупреждение.`,
     reordered:
       'Все входы обработаны, но события с одним ключом поменялись местами. Это предупреждение; с "ordered: true" у топика это будет ошибкой.',
+    inputsReordered:
+      'Сервис подтвердил эти входы один за другим, но результат соответствует другому порядку. Это предупреждение, потому что независимые задачи можно переставлять.',
     parkedByOutage: (seconds) =>
       `Достаточно ${seconds} с недоступности, чтобы попытки кончились у всех событий, которые всё это время ретраятся.`,
     orderDemanded: 'События с одним ключом поменялись местами, а топик в файле сервиса помечен как ordered.',
@@ -174,29 +178,6 @@ export const verify = {
   tableOfDatabase: (example) => `Когда баз несколько, таблицу пишут так: ${example}.`,
   refused: (server, why) => `${server === 'kafka' ? 'Kafka отклонила' : 'PostgreSQL отклонил'} запрос сервиса: ${why}`,
   tried: (what) => `Проверено: ${what}.`,
-  kinds: {
-    kill: 'kill',
-    'lost-request': 'потеря запроса',
-    'lost-reply': 'потеря ответа',
-    error: 'ошибка',
-    twice: 'каждый вход дважды',
-    hold: 'задержка и kill',
-    outage: 'долгий отказ',
-    'two-copies': 'два инстанса',
-    backlog: 'очередь',
-    race: 'гонка',
-    slow: 'медленный ответ',
-    statement: 'ошибка SQL-запроса',
-    deploy: 'деплой',
-    rebalance: 'ребаланс',
-    restart: 'перезапуск сервера',
-    process: 'kill одного процесса',
-    fetch: 'сбой fetch',
-    retention: 'retention',
-    'long-backlog': 'длинная очередь',
-    poison: 'битая запись',
-    recovery: 'сбой при восстановлении',
-  },
   notTried: (kinds) =>
     `Не охвачено: ${kinds === '' ? '' : `${kinds}; `}два независимых сбоя сразу; гонка трёх входов; сбои более чем в двух однотипных входах или более чем в трёх одинаковых побочных эффектах одного входа.`,
   noRoute: (stub, request) =>

@@ -35,7 +35,7 @@ export function mapMarkup(baselineSummary: BaselineSummary, view: PageView): Con
     </tbody>`;
   });
   const headings = kinds.map(
-    (kind) => html`<th scope="col" title="${view.words.kinds[kind]}">${map.columns[kind]}</th>`,
+    (kind) => html`<th scope="col" title="${view.words.kinds[kind].name}">${view.words.kinds[kind].column}</th>`,
   );
   return [
     html`<p class="report-aside">${map.about}</p>`,
@@ -78,7 +78,7 @@ function rowMarkup({ input, site, number, schedules }: MapRow, kinds: Schedule['
   const heading = site ? html`<code>${faultPointText(site, view)}</code>` : input === null ? ofFeed : ofInput;
   const cells = kinds.map((kind) => {
     const marks = schedules.filter((each) => each.kind === kind).map((each) => markMarkup(toMark(each, view), view));
-    return marks.length === 0 ? html`<td></td>` : html`<td data-kind="${view.words.kinds[kind]}">${marks}</td>`;
+    return marks.length === 0 ? html`<td></td>` : html`<td data-kind="${view.words.kinds[kind].name}">${marks}</td>`;
   });
   return html`<tr><th scope="row"><div><b>${number}</b> <span>${heading}</span></div></th>${cells}</tr>`;
 }
