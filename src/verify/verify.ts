@@ -16,9 +16,12 @@ import { InstancePool, mayReuse } from './run/instance-pool.js';
 import { reportProgress } from './run/progress.js';
 import { RunExecutor } from './run/run-executor.js';
 import { RunQueue } from './run/run-queue.js';
-import { notRunResult, type RecoveryPlan, ScheduleRunner } from './run/schedule-runner.js';
+import { outOfTimeResult, type RecoveryPlan, ScheduleRunner } from './run/schedule-runner.js';
 import { schedulesSharePort } from './service-file/fixed-ports.js';
 import type { Service } from './service-file/service.js';
+import { isBug } from './stress/choices.js';
+import { namesStress, selectStressSchedules } from './stress/selection.js';
+import { StressRunner } from './stress/stress-runner.js';
 
 const outOfTimeReason = new Error('the time budget ran out');
 const finishedReason = new Error('the verification finished');
@@ -86,7 +89,7 @@ export async function verify(
     await launcher.close();
   }
   const reportOutOfTime = (schedule: Schedule): ScheduleResult => {
-    const each = notRunResult(schedule, { kind: 'out-of-time' });
+    const each = outOfTimeResult(schedule);
     options.onResult(each);
     return each;
   };
@@ -106,8 +109,10 @@ async function runPlan(
 ): Promise<void> {
   const { service, signal } = baseline.resources;
   const prioritized = prioritizeSchedules(plan.schedules, plan.baselineSummary, service);
-  const first = selectSchedules(plan.schedules, prioritized, options);
-  const requested = first.filter((each) => isRequested(each, options));
+  const stressSchedules = selectStressSchedules(options);
+  const selection = { ...options, replay: options.replay?.filter((name) => !namesStress(name)) ?? null };
+  const first = selectSchedules(plan.schedules, prioritized, selection);
+  const requested = [...first.filter((each) => isRequested(each, options)), ...stressSchedules];
   [run.baselineSummary, run.schedules] = [plan.baselineSummary, options.onlyLists ? [] : requested];
   options.onBaseline(plan.baselineSummary, requested, plan.schedules);
   if (options.onlyLists) return;
@@ -120,16 +125,20 @@ async function runPlan(
   const backgroundTables = baseline.checker.roles
     .tablesWithRole('background', 'tooling', 'ignored')
     .filter((name) => baseline.idleWrites.includes(name));
-  const onResult = (result: ScheduleResult) => {
+  const differed = new AbortController();
+  const onResult = (result: ScheduleResult, isWanted = isRequested(result.schedule, options)) => {
     const each = collapseBackgroundCommits(result, backgroundTables);
     run.results.set(each.schedule.id, each);
-    if (isRequested(each.schedule, options)) options.onResult(each);
+    if (isBug(each)) differed.abort();
+    if (isWanted) options.onResult(each);
   };
   const onSuspected = (each: ScheduleResult) =>
     isRequested(each.schedule, options) && options.onSuspected(collapseBackgroundCommits(each, backgroundTables));
   const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.copies), { onResult, onSuspected, fail: end });
   // Report immediately, because the caller may not wait for the cleanup to finish.
-  signal.addEventListener('abort', () => runner.unconfirmed.forEach(onResult));
+  signal.addEventListener('abort', () => {
+    for (const result of runner.unconfirmed.values()) onResult(result);
+  });
   const findRecoveries = () => {
     if (signal.aborted) return [];
     const results = first.flatMap(({ id }) => run.results.get(id) ?? []);
@@ -146,13 +155,30 @@ async function runPlan(
       return found;
     },
   };
-  const timers = [reportProgress(runner, run, options.onProgress), ...(options.workers ? [] : [adaptToLoad(queue)])];
-  await runner.run(
+  const finished = runner.run(
     prioritized.filter((each) => first.includes(each)),
     recoveries,
   );
+  const others = {
+    finished,
+    differed: differed.signal,
+    results: () => first.flatMap(({ id }) => run.results.get(id) ?? []),
+  };
+  const stress = new StressRunner(plan.planning, runner.executor, others, options, {
+    onAdded(schedule) {
+      run.schedules = [...run.schedules, schedule];
+      options.onFollowUps([schedule]);
+    },
+    onResult: (result) => onResult(result, true),
+  });
+  const timers = [
+    reportProgress(runner, run, () => stress.endsAt, options.onProgress),
+    ...(options.workers ? [] : [adaptToLoad(queue)]),
+  ];
+  await Promise.all([finished, stress.run(stressSchedules).catch(end)]);
   for (const timer of timers) clearInterval(timer);
   end(finishedReason);
+  await stress.close();
   await runner.executor.end();
 }
 

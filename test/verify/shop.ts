@@ -105,7 +105,7 @@ export function runTestVerification(service: Service, databases: Databases, chan
     onSuspected() {},
     onResult() {},
   };
-  const all = { replay: null, shard: null, budget: 230_000, workers: null, kafka: null };
+  const all = { replay: null, shard: null, budget: 230_000, workers: null, kafka: null, stress: 0 };
   return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
 }
 

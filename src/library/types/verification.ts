@@ -10,8 +10,10 @@ export interface VerifyOptions {
   readonly replay?: readonly string[] | undefined;
   /** Runs one of `count` parts of the schedules. `index` starts at 1. */
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
-  /** Limits the total time. Unlike `signal`, it gives a result for the finished schedules. Default: 30 minutes. */
+  /** Limits the total time. Unlike `signal`, it gives a result for the finished schedules. Default: 30 minutes plus `stress`. */
   readonly budget?: { readonly milliseconds: number } | undefined;
+  /** Tries new stress seeds for this long; 0 turns stress off. Default: one seed, and none with `quick`. Excludes `replay`. */
+  readonly stress?: { readonly milliseconds: number } | undefined;
   /** Overrides the recovery timeout of the service file, in milliseconds. */
   readonly recoveryTimeout?: number | undefined;
   /** The maximum number of schedules that run in parallel. */

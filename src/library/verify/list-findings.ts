@@ -5,6 +5,7 @@ import { groupIntoBugs } from '../../output/report/verify/bugs.js';
 import { toSuiteSummary } from '../../output/report/verify/cases.js';
 import type { VerificationResult as Verification } from '../../output/report/verify/verdict.js';
 import type { ReportView } from '../../output/report/verify/view.js';
+import { replayId } from '../../verify/model/schedule.js';
 import { impactName } from '../../verify/verdict/symptoms.js';
 import type { VerificationResult } from '../types/verification.js';
 
@@ -20,7 +21,7 @@ export function listFindings(
       name: escapeControlChars(buildBugEntry(bug, present(baselineSummary, 'baseline'), view).name),
       code: impactName(bug.representative),
       severity: bug.severity,
-      schedules: bug.shown.map(({ schedule }) => schedule.id),
+      schedules: bug.shown.map(({ schedule }) => replayId(schedule)),
     })),
     cases: cases.map(({ name, status, durationMs = 0, findings }) => {
       assert(status === 'passed' || status === 'failed' || status === 'inconclusive', `a case is ${status}`);

@@ -9,7 +9,7 @@ import {
   type VerifyOptions,
 } from '../../verify/model/result.js';
 import type { Schedule } from '../../verify/model/schedule.js';
-import { notRunResult } from '../../verify/run/schedule-runner.js';
+import { outOfTimeResult } from '../../verify/run/schedule-runner.js';
 
 /** Receives the events of a running verification. */
 export interface VerificationObserver {
@@ -64,7 +64,7 @@ export class RunListener {
   };
 
   partialResult(stoppedBy: VerificationResult['stoppedBy']): VerificationResult {
-    const rest = (schedule: Schedule) => (stoppedBy === null ? notRunResult(schedule, { kind: 'out-of-time' }) : []);
+    const rest = (schedule: Schedule) => (stoppedBy === null ? outOfTimeResult(schedule) : []);
     const results = this.#schedules.flatMap((each) => this.#results.get(each.id) ?? rest(each));
     return {
       baselineSummary: this.#baselineSummary,

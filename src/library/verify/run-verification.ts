@@ -65,6 +65,7 @@ export async function runVerification(
     limit.signal.addEventListener('abort', close);
     const verifying = verify(service, databases, {
       ...{ replay, shard, isQuick: part === 'quick', onlyLists: settings.list === true },
+      stress: settings.stress,
       ...(picks && { picks }),
       ...(settings.fresh && { reuse: false }),
       ...{ budget: limit.remaining, signal, workers: settings.workers ?? null, kafka: settings.kafka ?? null },

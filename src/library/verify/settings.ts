@@ -13,6 +13,8 @@ export interface VerifySettings {
   readonly recoveryTimeout?: string | undefined;
   /** The total time limit, in milliseconds. */
   readonly budget: number;
+  /** How long to try new stress seeds, in milliseconds; 0 for none. */
+  readonly stress?: number | undefined;
   readonly workers?: number | undefined;
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   readonly list?: boolean | undefined;
@@ -26,5 +28,6 @@ export interface VerifySettings {
   readonly isolate?: boolean | undefined;
 }
 
+/** The time for stress seeds is added to it. */
 export const defaultBudget = 30 * 60_000;
 export const verifyLimits = { budget: 24 * 3_600_000, workers: 64, shards: 1000 };

@@ -29,6 +29,7 @@ const checks: OptionChecks<VerifyOptions> = {
   ),
   shard: shapeCheck({ index: integerCheck(1, verifyLimits.shards), count: integerCheck(1, verifyLimits.shards) }),
   budget: shapeCheck({ milliseconds: integerCheck(1, verifyLimits.budget) }),
+  stress: shapeCheck({ milliseconds: integerCheck(0, verifyLimits.budget) }),
   recoveryTimeout: integerCheck(1, serviceLimits.waitMilliseconds, 'milliseconds'),
   workers: integerCheck(1, verifyLimits.workers),
   fresh: checkBoolean,
@@ -48,14 +49,16 @@ export function toServicePath(serviceFile: string | URL): string {
 /** @throws TypeError, RangeError */
 export function toSettings(options: VerifyOptions): VerifySettings {
   checkOptions(options, checks);
-  const { kafka, quick, replay, shard, budget, recoveryTimeout, isolate } = options;
+  const { kafka, quick, replay, shard, budget, stress, recoveryTimeout, isolate } = options;
   if (shard) integerCheck(1, shard.count)(shard.index, 'shard.index');
   if (replay?.length === 0) throw new RangeError('replay must name at least one schedule; omit it to run all of them');
   if (replay && (quick || shard)) throw new TypeError(`replay cannot be used with ${quick ? 'quick' : 'shard'}`);
+  if (replay && stress) throw new TypeError('replay cannot be used with stress');
   return {
     ...options,
     kafka: parseHostAndPort(kafka ?? '') ?? undefined,
-    budget: budget?.milliseconds ?? defaultBudget,
+    budget: budget?.milliseconds ?? defaultBudget + (stress?.milliseconds ?? 0),
+    stress: stress?.milliseconds,
     recoveryTimeout: recoveryTimeout === undefined ? undefined : formatDuration(recoveryTimeout),
     // As on the command line, the isolation that a service file asks for cannot be turned off.
     isolate: isolate || undefined,

@@ -19,6 +19,7 @@ const schemasQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WH
         UNION ALL SELECT t.typname, t.typtype, t.typbasetype FROM pg_type t JOIN types ON t.oid = types.typbasetype)
       SELECT CASE typtype WHEN 'e' THEN 'enum' ELSE typname END FROM types WHERE typtype <> 'd'),
     'isKey', coalesce(a.attnum = ANY (k.conkey), false),
+    'isUnique', EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisunique AND a.attnum = ANY (indkey)),
     'sequence', (SELECT ${tableNameSql('s')} FROM pg_class s WHERE s.relkind = 'S' AND s.oid = ANY (ARRAY(
       SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND refclassid = 'pg_class'::regclass
         AND refobjid = c.oid AND refobjsubid = a.attnum AND deptype = 'i'

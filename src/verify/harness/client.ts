@@ -1,5 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import { createBatch } from '../../servers/kafka/protocol/record-text.js';
+import { groupBy } from '../compare/groups.js';
 import type { ServiceInstance } from '../launch/service-instance.js';
 import { choosePartition } from '../model/inputs.js';
 import { contentToBytes } from '../service-file/bytes.js';
@@ -10,6 +11,8 @@ import { runCommand } from './command-input.js';
 import { sendRequest } from './http-input.js';
 import { hasSuccessStatus, type Reply } from './reply.js';
 import type { Servers } from './servers.js';
+
+const emptyBatch = () => createBatch({ key: null, value: null, headers: [] }, Date.now());
 
 /** Sends records, requests and commands to the service, and saves the response values that later inputs use. */
 export class Client {
@@ -50,17 +53,37 @@ export class Client {
     return input.saves ? { ...reply, body: reply.body.replace(/([\w.~+/=-]{8})[\w.~+/=-]{32,}/g, '$1…') } : reply;
   }
 
-  async produce(input: SendInput): Promise<void> {
+  produce(input: SendInput): Promise<void> {
+    return this.produceTogether([input]);
+  }
+
+  /**
+   * Sends the records as one batch for each partition. With `whileOpen`, they are written in a transaction, which
+   * commits when that function resolves.
+   */
+  async produceTogether(inputs: readonly SendInput[], whileOpen?: () => Promise<unknown>): Promise<void> {
+    const { client } = this.servers;
+    const groups = groupBy(inputs, (input) => `${input.topic} ${this.partitionOf(input)}`);
+    const writes = [...groups.values()].map((group) => {
+      const first = present(group[0], 'record');
+      const records = group.map((input, offsetDelta) => ({ ...this.#toRecord(input), offsetDelta }));
+      const batch = { ...emptyBatch(), records, lastOffsetDelta: records.length - 1 };
+      return { topic: first.topic, partition: this.partitionOf(first), batch };
+    });
+    if (whileOpen) return client.produceInTransaction(writes, whileOpen);
+    for (const { topic, partition, batch } of writes) await client.produce(topic, partition, batch);
+  }
+
+  #toRecord(input: SendInput) {
     const { key, value, headers, binary = [] } = input.uses ? fillSavedValues(input, this.#saved) : input;
     const encode = (text: string | null, part: (typeof binary)[number]) =>
       text === null ? null : contentToBytes(text, binary.includes(part));
-    const batch = createBatch({ key: null, value: null, headers: [] }, Date.now());
-    const record = {
-      ...present(batch.records[0], 'record'),
-      ...{ key: encode(key, 'key'), value: encode(value, 'content') },
+    return {
+      ...present(emptyBatch().records[0], 'record'),
+      key: encode(key, 'key'),
+      value: encode(value, 'content'),
       headers: headers.map(([name, text], at) => ({ key: name, value: encode(text, at) })),
     };
-    await this.servers.client.produce(input.topic, this.partitionOf(input), { ...batch, records: [record] });
   }
 
   partitionOf(record: SendInput): number {

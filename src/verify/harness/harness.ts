@@ -3,7 +3,7 @@ import type { StateChecker } from '../compare/state-checker.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { State } from '../model/state.js';
 import { timing } from '../model/timing.js';
-import type { Service } from '../service-file/service.js';
+import type { Input, Service } from '../service-file/service.js';
 import { Client } from './client.js';
 import { startHelpers } from './helpers.js';
 import { Instances } from './instances.js';
@@ -195,11 +195,20 @@ export class Harness {
    * Sends an input and returns its reply, or null for a record. An input that depends on a lost reply fails without
    * being sent.
    */
-  async feed(index: number, isRepeat = false, to = this.first): Promise<Reply | null> {
-    const input = present(this.service.input[index], 'input');
+  feed(index: number, isRepeat = false, to = this.first): Promise<Reply | null> {
+    return this.feedCopy({ index, isRepeat }, present(this.service.input[index], 'input'), to);
+  }
+
+  /** Like {@link feed}, but sends `input` in place of the service file's. */
+  async feedCopy(
+    name: { readonly index: number; readonly isRepeat: boolean; readonly copy?: number },
+    input: Input,
+    to = this.first,
+  ): Promise<Reply | null> {
+    const { index } = name;
     if (!this.client.canSend(input)) return { status: null, body: '' };
     const toSecond = input.kind !== 'send' && to !== this.first;
-    this.journal.add({ kind: 'input', index, isRepeat, ...(toSecond && { toSecond }) });
+    this.journal.add({ kind: 'input', ...name, ...(toSecond && { toSecond }) });
     const reply = await this.client.send(input, to.instance);
     if (reply) this.journal.add({ kind: 'response', index, ...reply });
     this.journal.markActive();

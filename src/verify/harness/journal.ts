@@ -102,7 +102,7 @@ export class Journal {
         timelineEvent.offset,
       );
     }
-    if (this.#firstInputAt === null || this.timeline.length >= journalLimits.timeline) return;
+    if (this.#firstInputAt === null || this.isFull) return;
     this.timeline.push({ ...timelineEvent, at: Math.round(this.clock.now() - this.#firstInputAt) });
   }
 
@@ -129,6 +129,11 @@ export class Journal {
   /** Returns the lags of consumer groups and replication slots. */
   lags(): Lag[] {
     return [...this.kafka.lags(), ...this.slots.lags()];
+  }
+
+  /** Whether the timeline has reached its limit, so that events may be missing. */
+  get isFull(): boolean {
+    return this.timeline.length >= journalLimits.timeline;
   }
 
   /** The number of side effects since the last `takeChanges` call. */

@@ -64,6 +64,8 @@ export class Servers {
   readonly fetches = new Gate();
   /** For each topic, the work that its fetches wait for. */
   readonly beforeFetch = new Map<string, () => Promise<void>>();
+  /** If set, a fetch returns about this many bytes at most, but at least one batch. */
+  maxFetchBytes: number | null = null;
   /** Set when the schema changed, so that our triggers must be installed again. */
   hasNewTables = false;
   readonly #login = new Gate();
@@ -144,10 +146,16 @@ export class Servers {
       faults?.[how]();
   }
 
+  /** Removes the faults that have not fired. Held requests and replies stay held. */
+  disarmFaults(): void {
+    for (const faults of [this.port.faults, this.proxy?.faults, this.proxy?.confirmFaults, this.callFaults])
+      faults?.disarm();
+    this.watchers.length = 0;
+  }
+
   /** Removes all faults, added gates and records, and the committed offsets for which `keeps` returns false. */
   reset(keeps: (group: string, topic: string) => boolean): void {
-    for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.disarm();
-    this.watchers.length = 0;
+    this.disarmFaults();
     this.beforeFetch.clear();
     for (const gate of this.gates.splice(2)) gate.open();
     present(this.#broker, 'simulated broker').purge(keeps);
@@ -220,6 +228,7 @@ export class Servers {
       view: journal.kafka,
       waitUntilAllowed: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
       beforeFetch: (topic) => this.beforeFetch.get(topic)?.(),
+      maxFetchBytes: () => this.maxFetchBytes,
       onRequest: () => journal.kafkaRequests++,
       // Ignore errors here: the broker itself rejects an invalid topic name.
       onSubscribe: (topics) => this.#createTopics(topics).catch(() => {}),

@@ -18,6 +18,7 @@ export interface ClusterWatcher {
   waitUntilAllowed(api: 'Produce' | 'Fetch'): Promise<void>;
   /** The broker gets a fetch of the topic only after this resolves. */
   beforeFetch(topic: string): Promise<void> | undefined;
+  maxFetchBytes(): number | null;
   onRequest(): void;
   /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
   onSubscribe(topics: readonly string[]): Promise<void>;
@@ -54,7 +55,8 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     for (const { topic, topicId } of request.body.topics)
       await watcher.beforeFetch(topic || (topicName(topicId) ?? ''));
     const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
-    const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs } });
+    const maxBytes = Math.min(request.body.maxBytes, watcher.maxFetchBytes() ?? Number.POSITIVE_INFINITY);
+    const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs, maxBytes } });
     const meaning = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
     if (meaning) watcher.onFetched(meaning.partitions);
     if (request.body.isolationLevel === readUncommitted)

@@ -23,6 +23,8 @@ export interface KindDefinition<Injected extends Fault = Fault> extends DriverOp
   estimateWait?(schedule: Schedule, baseline: Baseline): number;
   /** Returns the outcome if the service file alone rules the schedule out. */
   checkService?(service: Service): UntestedOutcome | null;
+  /** The outcome if the time budget ends first, for a kind that must not make the verification inconclusive. */
+  readonly whenOutOfTime?: UntestedOutcome;
   /** Set if the service's error handling in such a schedule gets a second fault in a recovery schedule. */
   readonly getsSecondFault?: true;
   /** Set if a correct service may be blocked for the whole recovery timeout. */

@@ -19,6 +19,7 @@ import { restartKind } from './restart.js';
 import { retentionKind } from './retention.js';
 import { slowKind } from './slow.js';
 import { statementKind } from './statement.js';
+import { stressKind } from './stress.js';
 import { twiceKind } from './twice.js';
 import { twoCopiesKind } from './two-copies.js';
 
@@ -44,4 +45,5 @@ export const kindDefinitions: Readonly<Record<Schedule['kind'], KindDefinition>>
   fetch: fetchKind,
   retention: retentionKind,
   'long-backlog': longBacklogKind,
+  stress: stressKind,
 };

@@ -20,7 +20,7 @@ export function requireFaults({ schedule, firedFaults, timeline }: RunRecord): U
 }
 
 /** In a batch, an upsert may insert the row that it updates in the baseline, so one matching kind of write is enough. */
-function includesWork(found: SideEffect, target: SideEffect): boolean {
+export function includesWork(found: SideEffect, target: SideEffect): boolean {
   if (found.kind !== 'commit' || target.kind !== 'commit') return sideEffectKey(found) === sideEffectKey(target);
   const hasTable = ({ table }: Write) => found.writes.some((each) => each.table === table);
   const hasWrite = ({ table, kind }: Write) => found.writes.some((each) => each.table === table && each.kind === kind);

@@ -2,6 +2,7 @@
 
 import type { AgingProblem } from './aging.js';
 import type { PolicyWarning } from './policy.js';
+import type { StressProblem } from './stress.js';
 
 /** Why a schedule has no verdict. The report has a text for each reason, which says what to change. */
 export type NotTestedReason =
@@ -37,7 +38,7 @@ export const rerunMayHelp: Readonly<Record<NotTestedReason['name'], boolean>> = 
   'not-refuted': false,
 };
 
-/** The observed behavior that rules out the schedule's fault. */
+/** The observed behavior that rules out the schedule's fault, or a verdict on a stress schedule. */
 export type CannotApplyReason =
   | 'batched'
   | 'not-needed'
@@ -48,7 +49,8 @@ export type CannotApplyReason =
   | 'compacted'
   | 'not-held'
   | 'single-instance'
-  | 'fixed-port';
+  | 'fixed-port'
+  | StressProblem;
 
 /** The limit at which we ended a fault that a correct service may sit out forever. */
 export type Bound =

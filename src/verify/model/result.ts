@@ -143,6 +143,8 @@ export type Progress =
       /** The number of schedules that differed once and await confirmation. */
       readonly differing: number;
       readonly waiting: number;
+      /** The ids of the unfinished schedules. */
+      readonly unfinished: readonly string[];
       readonly longestWait: number;
       readonly left: number;
     };
@@ -160,6 +162,8 @@ export interface VerifyOptions {
    * Whether a running instance may be reused for the next schedule. By default, only slow-starting services are reused.
    */
   readonly reuse?: boolean;
+  /** How long to try new stress seeds, in milliseconds; 0 for none. By default, a full run has one seed. */
+  readonly stress?: number | undefined;
   /** The shard to run. `index` starts at 1. */
   readonly shard: { readonly index: number; readonly count: number } | null;
   /** The total time limit, in milliseconds. */
@@ -175,7 +179,7 @@ export interface VerifyOptions {
   onProgress(progress: Progress): void;
   /** Called after the baseline, with the selected schedules and the full plan. */
   onBaseline(baselineSummary: BaselineSummary, schedules: readonly Schedule[], plan: readonly Schedule[]): void;
-  /** Called with the recovery schedules that were planned from earlier results. */
+  /** Called with the schedules that are added during the run: recovery schedules, and further stress seeds. */
   onFollowUps(schedules: readonly Schedule[]): void;
   /** Called just before the verification ends, even if it fails. */
   onCompared(compared: ComparisonSummary): void;

@@ -3,6 +3,7 @@
 import type { RowChange } from '../../common/model/sql.js';
 import type { KnownBug } from '../service-file/service.js';
 import type { ConsumerFault } from './consumer-fault.js';
+import type { StressFeed } from './stress.js';
 
 /** A durable write or external call by the service, described by its kind and target rather than its data. */
 export type SideEffect =
@@ -39,7 +40,7 @@ export interface FaultPoint {
  * How inputs are sent. `serial` sends each one after the previous one is handled. `twice` also sends each repeatable
  * input a second time.
  */
-export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed | LongBacklogFeed;
+export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed | LongBacklogFeed | StressFeed;
 
 export interface LongBacklogFeed {
   readonly way: 'long-backlog';
@@ -91,6 +92,8 @@ export interface SideEffectFault {
   /** How many identical side effects the earlier inputs in the backlog cause. */
   readonly earlier?: number;
   readonly process?: string;
+  /** Set for a stall of a fixed length, which holds either the request or the reply. */
+  readonly stall?: { readonly milliseconds: number; readonly holds: 'request' | 'reply' };
 }
 
 export interface StatementFault {
@@ -120,10 +123,29 @@ export type PoisonFault =
 
 /** All schedule kinds, in report order. */
 export const scheduleKinds = [
-  ...(['kill', 'lost-request', 'lost-reply', 'error', 'twice', 'hold', 'outage', 'two-copies'] as const),
-  ...(['backlog', 'race', 'slow', 'statement', 'deploy', 'rebalance', 'restart', 'process'] as const),
-  ...(['poison', 'recovery', 'fetch', 'retention', 'long-backlog'] as const),
-];
+  'kill',
+  'lost-request',
+  'lost-reply',
+  'error',
+  'twice',
+  'hold',
+  'outage',
+  'two-copies',
+  'backlog',
+  'race',
+  'slow',
+  'statement',
+  'deploy',
+  'rebalance',
+  'restart',
+  'process',
+  'poison',
+  'recovery',
+  'fetch',
+  'retention',
+  'long-backlog',
+  'stress',
+] as const;
 
 export interface Schedule<Injected extends Fault = Fault> {
   /** The id that `--replay` accepts: a fault point number and a letter, such as `3c`, or the kind and a number. */
@@ -148,22 +170,44 @@ export const isPoison = (fault: Fault | undefined): fault is PoisonFault =>
 export const isDelay = ({ kind }: Fault): boolean => kind === 'delay' || kind === 'stall';
 export const faultedInput = (fault: Fault): number => ('site' in fault ? fault.site.input : fault.input);
 
-type Trigger = KnownBug['after'][number];
+export type Trigger = KnownBug['after'][number];
 
 const triggerByFault: Readonly<Record<Fault['kind'], Trigger>> = {
-  ...({ kill: 'kill', 'kill-process': 'kill', hold: 'kill', sigterm: 'kill' } as const),
-  ...({ 'lost-request': 'error', 'lost-reply': 'error', error: 'error', outage: 'error' } as const),
-  ...({ fetch: 'error', retention: 'error' } as const),
-  ...({ statement: 'error', 'server-restart': 'error', garbage: 'poison', refusal: 'poison' } as const),
-  ...({ delay: 'overlap', stall: 'overlap', takeover: 'overlap', join: 'overlap', leave: 'overlap' } as const),
+  kill: 'kill',
+  'kill-process': 'kill',
+  hold: 'kill',
+  sigterm: 'kill',
+  'lost-request': 'error',
+  'lost-reply': 'error',
+  error: 'error',
+  outage: 'error',
+  fetch: 'error',
+  retention: 'error',
+  statement: 'error',
+  'server-restart': 'error',
+  garbage: 'poison',
+  refusal: 'poison',
+  delay: 'overlap',
+  stall: 'overlap',
+  takeover: 'overlap',
+  join: 'overlap',
+  leave: 'overlap',
 };
+
+export const faultTrigger = ({ kind }: Fault): Trigger => triggerByFault[kind];
 
 /** Returns the category of event that triggers a difference in this schedule, as used in `known`. */
 export function scheduleTrigger({ feed, faults: [fault] }: Schedule): Trigger {
-  return fault ? triggerByFault[fault.kind] : feed.way === 'twice' ? 'repeat' : 'overlap';
+  if (fault) return faultTrigger(fault);
+  return feed.way === 'twice' ? 'repeat' : 'overlap';
 }
 
 /** Returns the first fault's injection point, or null if that fault does not target a side effect. */
 export function firstFaultPoint({ faults: [first] }: Schedule): FaultPoint | null {
   return first && 'site' in first ? first.site : null;
+}
+
+/** Returns the id to pass to `--replay`. For a stress schedule, it also selects the inputs and faults of the result. */
+export function replayId({ id, feed }: Schedule): string {
+  return feed.way === 'stress' ? (feed.summary?.replayId ?? id) : id;
 }

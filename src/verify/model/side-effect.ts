@@ -41,7 +41,8 @@ export function toSideEffect(timelineEvent: TimelineEvent): SideEffect | null {
   const { event } = timelineEvent;
   if (event.kind === 'offset-committed') return { kind: 'offset-commit', group: event.group, topic: event.topic };
   if (event.kind === 'offset-sent') return { kind: 'send-offsets' };
-  if (event.kind === 'transaction-ended' && event.outcome === 'commit') return { kind: 'commit-transaction' };
+  if (event.kind === 'transaction-ended' && event.outcome === 'commit' && !isInput(event))
+    return { kind: 'commit-transaction' };
   return event.kind === 'batch-appended' && !isInput(event) ? { kind: 'produce', topic: event.topic } : null;
 }
 

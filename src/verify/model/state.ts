@@ -45,6 +45,8 @@ export interface Column {
   /** The `pg_type` name, such as `int8` or `timestamptz`. A domain has its base type, and every enum is `enum`. */
   readonly type: string;
   readonly isKey: boolean;
+  /** Whether the column is part of a unique index, including the primary key. */
+  readonly isUnique?: boolean;
   /** The sequence behind an identity column or a `nextval` default. */
   readonly sequence: string | null;
   readonly references: { readonly table: string; readonly column: string } | null;

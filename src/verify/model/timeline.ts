@@ -5,8 +5,14 @@ import type { ServerRestart, SideEffect } from './schedule.js';
 import type { Call } from './state.js';
 
 /** An event during a schedule. `at` is the time since the first input, in milliseconds. */
-export type TimelineEvent = { readonly at: number } & (
-  | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
+export type TimelineEvent = { readonly at: number } /** `copy` numbers a copy of the input with fresh ids. */ & (
+  | {
+      readonly kind: 'input';
+      readonly index: number;
+      readonly isRepeat: boolean;
+      readonly toSecond?: true;
+      readonly copy?: number;
+    }
   /** A fetch failed. `code` is null for a closed connection. */
   | { readonly kind: 'fetch-fault'; readonly topic: string; readonly code: string | null }
   /** We deleted records that the service had yet to read. */

@@ -22,21 +22,22 @@ import { applyReservedIds, applyReservedNumbers, withHeartbeatsAsWork } from './
 export function planSchedules(
   service: Service,
   baseline: Baseline,
-): { baselineSummary: BaselineSummary; schedules: Schedule[] } {
+): { baselineSummary: BaselineSummary; schedules: Schedule[]; planning: PlanningContext } {
   const planning = createPlanningContext(service, baseline);
   const [baselineSummary, schedules] = [summarizeBaseline(planning), planAllKinds(planning)];
-  if (baseline.heartbeats.length === 0) return { baselineSummary, schedules };
+  if (baseline.heartbeats.length === 0) return { baselineSummary, schedules, planning };
   const reserved = createPlanningContext(service, withHeartbeatsAsWork(baseline));
   const numbered = applyReservedNumbers(selectedSites(planning), selectedSites(reserved));
   return {
     baselineSummary: { ...baselineSummary, numbered },
     schedules: applyReservedIds(schedules, planAllKinds(reserved)),
+    planning,
   };
 }
 
 const selectedSites = ({ faultPoints }: PlanningContext) => faultPoints.selected.map(({ site }) => site);
 
-export function createPlanningContext(service: Service, baseline: Baseline): PlanningContext {
+function createPlanningContext(service: Service, baseline: Baseline): PlanningContext {
   const allowsSecondInstance = service.allowsMultipleInstances && baseline.subscriptions.slots.length === 0;
   return {
     service,

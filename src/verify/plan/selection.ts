@@ -6,6 +6,7 @@ import { type BaselineSummary, UnknownSchedule, type VerifyOptions } from '../mo
 import { firstFaultPoint, type Schedule } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
+import { createStressSchedule } from '../stress/selection.js';
 import { isBusinessEffect } from './fault-points.js';
 import { mayRecover, parentScheduleId } from './recoveries.js';
 
@@ -73,7 +74,7 @@ export function selectSchedules(
   }
   const names = (each: Schedule) => [each.id, each.kind, ...(mayRecover(each) ? ['recovery'] : [])];
   const unknown = replay.find((name) => !plan.some((each) => names(each).includes(parentScheduleId(name))));
-  if (unknown !== undefined) throw new UnknownSchedule(unknown, plan);
+  if (unknown !== undefined) throw new UnknownSchedule(unknown, [...plan, createStressSchedule(1)]);
   return plan.filter((each) => replay.some((name) => names(each).includes(parentScheduleId(name))));
 }
 

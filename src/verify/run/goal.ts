@@ -49,6 +49,11 @@ export class Goal {
     this.stallTimeout = Math.max(minTimeout, this.processingTime);
   }
 
+  /** Whether a surplus in these differences is permanent, rather than the effect of work that is still to come. */
+  isSurplusFinal(_differences: readonly Difference[]): boolean {
+    return true;
+  }
+
   alsoAccept(isCorrect: (state: State) => boolean): void {
     [this.#accepts, this.#lastComparison] = [isCorrect, null];
   }

@@ -7,10 +7,16 @@ import type { PoisonHandling } from '../model/result.js';
 import type { OverlapFeed, PoisonFault } from '../model/schedule.js';
 import type { State, Table } from '../model/state.js';
 import { referencedTables } from '../model/statement.js';
-import { timing, watchTimes } from '../model/timing.js';
+import { crashLoopExits, timing, watchTimes } from '../model/timing.js';
 import { malformedRecord } from './faults/malformed-record.js';
 import type { Goal } from './goal.js';
-import { buildFinding, maxRecoveryTimeouts, type RecoveryWait, type UnconfirmedFinding } from './recovery.js';
+import {
+  buildFinding,
+  isDuplicatedWork,
+  maxRecoveryTimeouts,
+  type RecoveryWait,
+  type UnconfirmedFinding,
+} from './recovery.js';
 
 export interface PoisonContext {
   readonly goal: Goal;
@@ -42,7 +48,13 @@ export async function awaitPoisonHandling(
   let isWaitingLong = false;
   for (; ; await harness.pause(isWaitingLong ? 250 : undefined)) {
     const state = await harness.state();
-    if (isBusy() || (journal.idleFor < quietTime && harness.now < latest)) continue;
+    if (isBusy()) continue;
+    if (journal.idleFor < quietTime && harness.now < latest) {
+      // A consumer that crashes on the record may repeat the earlier ones forever, and so never becomes idle.
+      const early = journal.exits.length >= crashLoopExits ? classifyHandling(context, state) : null;
+      if (early && 'finding' in early && isDuplicatedWork(goal, early.finding)) return { ...early, hasWaited: false };
+      continue;
+    }
     const handling = classifyHandling(context, state);
     const hasMovedOn = 'name' in handling && handling.name !== 'blocks';
     if (hasMovedOn || harness.now >= end()) return handling;

@@ -16,6 +16,8 @@ interface Results {
 export function reportProgress(
   { executor, unconfirmed }: ScheduleRunner,
   state: Results,
+  /** Returns the time until which new stress seeds are started. */
+  getStressEnd: () => number,
   onProgress: VerifyOptions['onProgress'],
 ): NodeJS.Timeout {
   const { baseline, queue, runs, startedIds } = executor;
@@ -46,7 +48,8 @@ export function reportProgress(
       phase: 'schedules',
       done: state.schedules.length - unfinished.length,
       total: state.schedules.length,
-      left: remainingTime.update(workload, now - sampledAt),
+      unfinished: unfinished.map(({ id }) => id),
+      left: Math.max(remainingTime.update(workload, now - sampledAt), getStressEnd() - now),
       longestWait: Math.max(0, ...waits),
       differing: unconfirmed.size,
       waiting: waits.length,

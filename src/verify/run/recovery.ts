@@ -59,10 +59,11 @@ export async function waitForRecovery(goal: Goal, waiting: RecoveryWait): Promis
 }
 
 /** An extra inbox or outbox row does not count, because it may still be deleted. */
-export function isDuplicatedWork({ baseline }: Goal, { diagnosis, differences }: Finding): boolean {
-  const messageTables = baseline.checker.roles.tablesWithRole('inbox', 'outbox', 'unsent-outbox');
+export function isDuplicatedWork(goal: Goal, { diagnosis, differences }: Finding): boolean {
+  const messageTables = goal.baseline.checker.roles.tablesWithRole('inbox', 'outbox', 'unsent-outbox');
   return (
     diagnosis.name === 'doubled' &&
+    goal.isSurplusFinal(differences) &&
     differences.every(({ kind }) => kind !== 'missing') &&
     differences.some(({ place }) => place.kind !== 'table' || !messageTables.includes(place.name))
   );

@@ -30,7 +30,7 @@ export interface ExecutionOptions extends QueueOptions {
 const maxControlRounds = 4;
 
 /** A run that is queued or in progress. */
-interface UnfinishedRun {
+export interface UnfinishedRun {
   readonly schedule: Schedule;
   readonly isAlone: boolean;
   startedAt: number | null;
@@ -46,7 +46,7 @@ export class RunExecutor {
   readonly startedIds = new Set<string>();
   readonly #silentSignatures = new Set<string>();
   readonly #knownQuestions = new Set<string>();
-  readonly #controls: ControlRuns;
+  readonly controls: ControlRuns;
   readonly #startedRuns: Promise<unknown>[] = [];
 
   constructor(
@@ -54,7 +54,7 @@ export class RunExecutor {
     readonly queue: RunQueue,
     readonly pool: InstancePool,
   ) {
-    this.#controls = new ControlRuns(baseline, queue, pool);
+    this.controls = new ControlRuns(baseline, queue, pool);
   }
 
   /**
@@ -62,7 +62,7 @@ export class RunExecutor {
    * a schedule that has since passed.
    */
   async end(): Promise<void> {
-    await Promise.all([this.#controls.close(), ...this.#startedRuns]);
+    await Promise.all([this.controls.close(), ...this.#startedRuns]);
     await this.pool.close();
   }
 
@@ -72,13 +72,13 @@ export class RunExecutor {
     const control = isOverlapFeed(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
     // A run that already waited for a control run skips the queue.
     const next: ExecutionOptions = { ...options, priority: options.priority === 'usual' ? 'first' : options.priority };
-    if (control) await this.#controls.run(control, options.priority);
+    if (control) await this.controls.run(control, options.priority);
     const isLong = feed.way === 'long-backlog';
-    if (isLong) await this.#controls.runPaced(options.priority);
+    if (isLong) await this.controls.runPaced(options.priority);
     let run = await this.#runOnce(schedule, control || isLong ? next : options);
     for (let round = 1; run.end !== 'same' && run.end.neededControlRuns; round++) {
       const { neededControlRuns, state, finding } = run.end;
-      const ends = await Promise.all(neededControlRuns.map((order) => this.#controls.run(order)));
+      const ends = await Promise.all(neededControlRuns.map((order) => this.controls.run(order)));
       const isSettled = finding.diagnosis.name !== 'stuck' && !(isOverlapFeed(feed) && feed.expectsOrder);
       if (isSettled && ends.some((end) => checker.compare(end, state).length === 0)) return { ...run, end: 'same' };
       if (round === maxControlRounds) return { ...run, end: 'same', evidence: notTested({ name: 'no-control-run' }) };
@@ -87,7 +87,7 @@ export class RunExecutor {
     const { end, hasFired } = run;
     for (const { entry } of run.questions) this.#knownQuestions.add(entry);
     if (end === 'same') return run;
-    if (end.aged && (await this.#controls.isChangedByAging(end.finding.input, end.aged))) {
+    if (end.aged && (await this.controls.isChangedByAging(end.finding.input, end.aged))) {
       const evidence = notTested({ name: 'aging-interferes', columns: columnNames(end.aged.columns) });
       return { ...run, end: 'same', fixedByRestart: null, evidence };
     }
@@ -113,7 +113,7 @@ export class RunExecutor {
         onWaitStart: (end: () => number) => {
           tracked.waitEnd = end;
           if (queue.limits.live > 1 && !kindDefinitions[schedule.kind].hasOwnControl)
-            this.#controls.idleStatesAfter(input, true).catch(() => {});
+            this.controls.idleStatesAfter(input, true).catch(() => {});
           permit.markWaiting();
         },
       });
@@ -135,8 +135,8 @@ export class RunExecutor {
         waitingAt,
         knownQuestions: this.#knownQuestions,
         fresh: priority === 'usual' ? null : runResources,
-        pacedControl: this.#controls.paced,
-        finalStateFor: this.#controls.finalStateFor.bind(this.#controls),
+        pacedControl: this.controls.paced,
+        finalStateFor: this.controls.finalStateFor.bind(this.controls),
         onUnconfirmed: (run: ScheduleRun) => options.onUnconfirmed?.(timed(run)),
       };
       return timed(await runSchedule(schedule, context));
@@ -157,8 +157,8 @@ export class RunExecutor {
     mayBeUndone,
   }: UnconfirmedFinding): Promise<boolean> {
     const controls = [
-      this.#controls.idleStatesAfter(input, hasWaited),
-      ...(mayBeUndone ? [this.#controls.idleStatesAfter(input - 1, false)] : []),
+      this.controls.idleStatesAfter(input, hasWaited),
+      ...(mayBeUndone ? [this.controls.idleStatesAfter(input - 1, false)] : []),
     ];
     return (await Promise.all(controls)).flat().some((each) => this.baseline.checker.compare(each, state).length === 0);
   }

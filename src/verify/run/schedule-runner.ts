@@ -9,6 +9,7 @@ import { CannotVerify } from '../model/setup-error.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { mayRecover } from '../plan/recoveries.js';
 import { Confirmations } from '../verdict/confirmations.js';
+import { RepeatedFindings } from '../verdict/repeated-findings.js';
 import { orderByWait } from './durations.js';
 import { planRerun, type RunConditions } from './reruns.js';
 import type { ExecutionOptions, RunExecutor, TimedRun } from './run-executor.js';
@@ -25,6 +26,10 @@ const refutesFinding = ({ end, evidence }: ScheduleRun): boolean => end === 'sam
 
 export function notRunResult(schedule: Schedule, outcome: Outcome): ScheduleResult {
   return { schedule, outcome, questions: [], start: null, timeline: [], milliseconds: 0 };
+}
+
+export function outOfTimeResult(schedule: Schedule): ScheduleResult {
+  return notRunResult(schedule, kindDefinitions[schedule.kind].whenOutOfTime ?? { kind: 'out-of-time' });
 }
 
 export interface RunnerListener {
@@ -65,6 +70,8 @@ export class ScheduleRunner {
   /** Provisional results by schedule id, reported if the verification ends before a difference is confirmed. */
   readonly unconfirmed = new Map<string, ScheduleResult>();
   readonly #confirmations: Confirmations<TimedRun>;
+  readonly #repeats: RepeatedFindings;
+  readonly #reportedIds = new Set<string>();
   /** The conditions of each schedule's latest rerun, which its confirmation run must share. */
   readonly #conditions = new Map<Schedule, RunConditions>();
   /** The first run of each schedule, by id. */
@@ -76,6 +83,7 @@ export class ScheduleRunner {
     readonly executor: RunExecutor,
     readonly listener: RunnerListener,
   ) {
+    this.#repeats = new RepeatedFindings(executor.baseline.resources);
     this.#confirmations = new Confirmations(
       executor.baseline.resources.service.known.length > 0,
       async (schedule, priority, signal) => {
@@ -116,9 +124,16 @@ export class ScheduleRunner {
   }
 
   async #runToOutcome(schedule: Schedule): Promise<void> {
-    try {
+    const conclude = async () => {
       const first = await this.#runFirst(schedule);
       if (first) await this.#conclude(schedule, first);
+    };
+    const reportRepeat = async () => {
+      const { result, finding } = await this.#repeats.whenOverdue(schedule);
+      this.#reportResult({ ...result, outcome: { kind: 'finding', finding } });
+    };
+    try {
+      await Promise.race([conclude(), reportRepeat()]);
       this.#confirmations.cancel(schedule);
     } catch (error) {
       this.listener.fail(error);
@@ -126,10 +141,11 @@ export class ScheduleRunner {
   }
 
   #reportSuspected(schedule: Schedule, run: TimedRun): void {
-    if (run.end === 'same' || !run.hasFired) return;
+    if (run.end === 'same' || !run.hasFired || this.#reportedIds.has(schedule.id)) return;
     const result = toScheduleResult(schedule, run, { kind: 'out-of-time', unconfirmed: run.end.finding });
     const isNew = !this.unconfirmed.has(schedule.id);
     this.unconfirmed.set(schedule.id, result);
+    this.#repeats.onSuspected(result, run.end.finding);
     if (isNew) this.listener.onSuspected(result);
     if (this.executor.queue.limits.live > 1) this.#confirmations.startEarly(schedule, run.end.finding);
   }
@@ -167,7 +183,10 @@ export class ScheduleRunner {
   }
 
   async #conclude(schedule: Schedule, first: TimedRun): Promise<void> {
-    if (first.end === 'same') this.#confirmations.cancel(schedule);
+    if (first.end === 'same') {
+      this.#confirmations.cancel(schedule);
+      this.#repeats.forget(schedule);
+    }
     const run = await this.#rerunUntilConclusive(schedule, first, { priority: 'first' });
     if (run.end === 'same') return this.#report(schedule, run, this.#outcomeWithoutDifference(run));
     if (!run.hasFired) return this.#report(schedule, run, notTested({ name: 'not-fired' }));
@@ -221,13 +240,22 @@ export class ScheduleRunner {
     const secondRun = (await this.#confirmations.confirm(schedule, finding)) ?? first;
     const found = secondRun.end !== 'same' && secondRun.hasFired ? secondRun.end.finding : null;
     if (found) this.#confirmedTargets.add(faultTargetKey(schedule));
+    if (found) this.#repeats.onConfirmed(found);
     if (found) this.#report(schedule, secondRun, { kind: 'finding', finding: found });
     else if (refutesFinding(secondRun)) this.#report(schedule, first, { kind: 'not-confirmed', finding });
     else this.#report(schedule, first, notTested({ name: 'not-refuted' }));
   }
 
   #report(schedule: Schedule, run: TimedRun, outcome: Outcome): void {
+    this.#reportResult(toScheduleResult(schedule, run, excuseIfOptional(schedule, outcome)));
+  }
+
+  #reportResult(result: ScheduleResult): void {
+    const { schedule } = result;
+    if (this.#reportedIds.has(schedule.id)) return;
+    this.#reportedIds.add(schedule.id);
     this.unconfirmed.delete(schedule.id);
-    this.listener.onResult(toScheduleResult(schedule, run, excuseIfOptional(schedule, outcome)));
+    this.#repeats.forget(schedule);
+    this.listener.onResult(result);
   }
 }

@@ -32,6 +32,7 @@ const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | 
   'not-tested': null,
   'out-of-time': null,
   'no-occasion': null,
+  undecided: null,
   same: null,
 };
 
@@ -75,8 +76,17 @@ export function matchKnownBugs(
   return accepted;
 }
 
-/** Returns an entry that accepts the schedule under the alias of its diagnosis. */
-export function matchByAlias(lines: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
+/** Whether the entry has the result's outcome and places, whatever its triggers. */
+export function isCoveredBy(line: KnownBug, result: ScheduleResult): boolean {
+  return matchScore({ ...line, after: triggers }, [result]) > 0;
+}
+
+/**
+ * Returns an entry that accepts the schedule on its own: under the alias of its diagnosis or, for a mix of random
+ * faults, whatever its triggers.
+ */
+export function matchAlone(lines: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
+  if (result.schedule.feed.way === 'stress') return lines.find((line) => isCoveredBy(line, result)) ?? null;
   const diagnosis = findingIn(result)?.diagnosis;
   if (diagnosis?.name !== 'half-done' || !diagnosis.alias) return null;
   const alias = knownNameByOutcome[diagnosis.alias];

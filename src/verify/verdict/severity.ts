@@ -3,6 +3,7 @@
 import type { UntestedOutcome } from '../model/evidence.js';
 import type { PolicyWarning } from '../model/policy.js';
 import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../model/result.js';
+import { isUndecided } from '../model/stress.js';
 
 export type OutcomeName =
   | Exclude<Outcome['kind'], 'finding' | 'poison' | 'policy'>
@@ -11,7 +12,8 @@ export type OutcomeName =
   | (typeof poisonOutcomeNames)[PoisonHandling['name']]
   | 'not-fired'
   | 'question'
-  | 'suspected';
+  | 'suspected'
+  | 'undecided';
 
 /**
  * `warning`, `inapplicable` and `known` count as neither passed nor failed. `known` can be assigned only after the
@@ -27,6 +29,7 @@ export function outcomeName({ outcome, questions }: ScheduleResult): OutcomeName
   if (outcome.kind === 'policy') return outcome.warning.name;
   if (outcome.kind === 'out-of-time' && outcome.unconfirmed) return 'suspected';
   if (outcome.kind === 'not-tested' && outcome.reason.name === 'not-fired') return 'not-fired';
+  if (outcome.kind === 'no-occasion' && isUndecided(outcome.reason)) return 'undecided';
   return outcome.kind === 'same' && questions.length > 0 ? 'question' : outcome.kind;
 }
 
@@ -55,6 +58,7 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   'out-of-time': 'inconclusive',
   kept: 'passed',
   'no-occasion': 'inapplicable',
+  undecided: 'inapplicable',
   same: 'passed',
 };
 

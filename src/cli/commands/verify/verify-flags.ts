@@ -41,6 +41,11 @@ export function defineVerify(program: Command): Command {
     .addOption(
       new Option('--budget <duration>', verifyHelp.budget).argParser(parseBudget).default(defaultBudget, '30m'),
     )
+    .addOption(new Option('--stress <duration>', verifyHelp.stress).argParser(parseStress).conflicts('replay'))
+    .hook('preAction', (command) => {
+      if (command.getOptionValueSource('budget') === 'default')
+        command.setOptionValue('budget', defaultBudget + (command.getOptionValue('stress') ?? 0));
+    })
     .option('--workers <n>', verifyHelp.workers, (text) => parseInteger(text, [1, verifyLimits.workers]))
     .option('--shard <i/n>', verifyHelp.shard, parseShard)
     .addOption(new Option('--list', verifyHelp.list).conflicts(['format', 'reporter']))
@@ -67,6 +72,10 @@ function parseBudget(text: string): number {
   const milliseconds = parseDuration(text);
   if (milliseconds && milliseconds <= verifyLimits.budget) return milliseconds;
   throw new InvalidArgumentError(cliMessages().usage.duration(formatDuration(verifyLimits.budget)));
+}
+
+function parseStress(text: string): number {
+  return text === '0' || parseDuration(text) === 0 ? 0 : parseBudget(text);
 }
 
 function parseIds(text: string, earlier: readonly string[] = []): string[] {

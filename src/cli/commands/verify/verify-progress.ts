@@ -6,6 +6,10 @@ import { StatusLine } from '../../terminal/status-line.js';
 
 /** Waits longer than this are explained to the user. */
 const longWaitMilliseconds = 15_000;
+/** The recovery timeout that the explanation suggests. */
+const suggestedTimeout = 10_000;
+/** The last schedules are named once only this many are left. */
+const namedSchedules = 2;
 
 /** Shows the progress of a verification in the status line. */
 export class VerifyProgress {
@@ -25,7 +29,10 @@ export class VerifyProgress {
     if (progress.phase !== 'schedules' || progress.longestWait < longWaitMilliseconds || this.#hasExplainedWait) return;
     this.#hasExplainedWait = true;
     this.clear();
-    const note = view.words.progress.longWait(durationText(view.service.recoveryTimeout, view.lang));
+    const { longWait, shortenWait } = view.words.progress;
+    const { recoveryTimeout } = view.service;
+    const advice = recoveryTimeout > suggestedTimeout ? ` ${shortenWait}` : '';
+    const note = longWait(durationText(recoveryTimeout, view.lang)) + advice;
     writeStderr(`\n${view.prose(note, 0).join('\n')}\n`);
   }
 
@@ -53,10 +60,14 @@ function progressText(progress: Progress, view: ReportView): string {
   if (progress.phase === 'clean-run')
     return progress.input < progress.inputs ? words.baseline(progress.input + 1, progress.inputs) : words.tail;
   if (progress.phase !== 'schedules') return words[progress.phase];
-  const { done, total, differing, waiting, left } = progress;
+  const { done, total, differing, waiting, left, unfinished } = progress;
+  const summary = [words.schedules(done, total), words.left(Math.max(5, 5 * Math.ceil(left / 5000)))];
+  if (unfinished.length > 0 && unfinished.length <= namedSchedules) {
+    const ids = unfinished.join(', ');
+    return [...summary, waiting > 0 ? words.recovering(ids) : words.running(ids)].join('; ');
+  }
   return [
-    words.schedules(done, total),
-    words.left(Math.max(5, 5 * Math.ceil(left / 5000))),
+    ...summary,
     ...(differing > 0 ? [words.differing(differing)] : []),
     ...(waiting > 0 ? [words.waiting(waiting)] : []),
   ].join('; ');

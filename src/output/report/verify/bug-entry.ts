@@ -4,7 +4,7 @@ import type { Difference, Item } from '../../../verify/compare/difference.js';
 import type { UntestedOutcome } from '../../../verify/model/evidence.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
-import { faultedInput, isOverlapFeed } from '../../../verify/model/schedule.js';
+import { faultedInput, isOverlapFeed, replayId } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import { toKnownBug } from '../../../verify/verdict/known.js';
 import { isUntested, type OutcomeName } from '../../../verify/verdict/severity.js';
@@ -16,7 +16,7 @@ import { lessonByFix } from './fix-lessons.js';
 import { presentationOf } from './kinds.js';
 import { knownText } from './known.js';
 import { findDifferenceOrigin } from './origin.js';
-import { explainDiagnosis } from './outcome.js';
+import { explainDiagnosis, reproductionText } from './outcome.js';
 import { scheduleText, splitAtFault } from './phrases.js';
 import { briefTimeline } from './timeline-summary.js';
 import { ellipsize, type ReportView } from './view.js';
@@ -38,7 +38,7 @@ export interface BugFact {
 /** The outcomes that get an entry. A new outcome is included unless it is listed here. */
 type BugOutcome = Exclude<
   OutcomeName,
-  UntestedOutcome['kind'] | 'same' | 'kept' | 'question' | 'suspected' | 'not-fired' | 'out-of-time'
+  UntestedOutcome['kind'] | 'same' | 'kept' | 'question' | 'suspected' | 'undecided' | 'not-fired' | 'out-of-time'
 >;
 
 /** Whether an outcome concerns a specific table, topic or stub, rather than the whole service. */
@@ -86,7 +86,11 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       place === undefined || !isPlaceSpecific[impact]
         ? words.names[impact]
         : words.bug.name(words.names[impact], place),
-    sentence: [words.bug.sentence(harm, when, isOverlapFeed(schedule.feed)), outcomeRemark(representative, view)]
+    sentence: [
+      words.bug.sentence(harm, when, isOverlapFeed(schedule.feed) || schedule.feed.way === 'stress'),
+      outcomeRemark(representative, view),
+      reproductionText(schedule, view),
+    ]
       .filter(Boolean)
       .join(' '),
     facts: [
@@ -97,7 +101,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...fact('fix', 'prose', [warning ? words.policies.fixes[warning.name] : fix && words.fixes[fix]]),
       ...fact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
       ...fact('shownBy', 'prose', [view.truncateList(ids, displayLimits.ids).join(', ')]),
-      ...fact('replay', 'code', [subject.verifyCommand(subject.invocation, schedule.id)]),
+      ...fact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...fact('harmless', 'code', [finding?.mayIgnore.length ? listLine('ignore', finding.mayIgnore, view) : null]),
       ...fact('meant', 'code', [
         outcome.kind === 'poison' ? `on-poison: ${outcome.fate.name}` : warning && policyLine(warning),
@@ -218,6 +222,7 @@ function requestTexts(
   baselineSummary: BaselineSummary,
   view: ReportView,
 ): string[] {
+  if (schedule.feed.way === 'stress') return [];
   const { input: index, before, after } = splitAtFault(schedule, timeline, finding.input);
   const input = view.service.input[index];
   if (!input || input.kind === 'send') return [];

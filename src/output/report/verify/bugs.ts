@@ -6,7 +6,7 @@ import type { BaselineSummary, ScheduleResult } from '../../../verify/model/resu
 import { isDelay, isOverlapFeed, type Schedule, scheduleTrigger } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
-import { matchByAlias, matchKnownBugs, matchScore } from '../../../verify/verdict/known.js';
+import { matchAlone, matchKnownBugs, matchScore } from '../../../verify/verdict/known.js';
 import { type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { differingPlaces, findingIn, impactName } from '../../../verify/verdict/symptoms.js';
 import { reportedSeverity } from '../../../verify/verdict/verdict.js';
@@ -50,10 +50,12 @@ export function groupIntoBugs(
   if (!baselineSummary) return [];
   const symptoms = results.flatMap((each) => toSymptom(each, baselineSummary, subject) ?? []);
   const { known: lines } = subject.service;
-  const byAlias = groupBy(symptoms, ({ result }) => matchByAlias(lines, result));
+  const acceptedAlone = groupBy(symptoms, ({ result }) => matchAlone(lines, result));
   // Warnings and failures are grouped separately, because a `known` entry accepts only one or the other.
   const groups = [
-    ...groupBy(byAlias.get(null) ?? [], ({ result: each, impact }) => (wouldFail(each) ? 'failed' : impact)).values(),
+    ...groupBy(acceptedAlone.get(null) ?? [], ({ result: each, impact }) =>
+      wouldFail(each) ? 'failed' : impact,
+    ).values(),
   ].flatMap(groupSymptoms);
   const resultsIn = (group: readonly Symptom[]) =>
     results.filter((each) => group.some(({ result }) => result === each));
@@ -65,7 +67,7 @@ export function groupIntoBugs(
   const accepted = matchKnownBugs(lines, groups.map(resultsIn));
   const bugs = [
     ...groups.map((group, at) => toBug(group, accepted[at] ?? null)),
-    ...[...byAlias].flatMap(([line, group]) => (line ? toBug(group, line) : [])),
+    ...[...acceptedAlone].flatMap(([line, group]) => (line ? toBug(group, line) : [])),
   ];
   const merged = mergeRelatedBugs(bugs, results, baselineSummary);
   return severityOrder.flatMap((severity) => merged.filter((bug) => bug.severity === severity));
@@ -210,7 +212,7 @@ function similarity(one: Symptom, other: Symptom): number {
 function pickRepresentative(group: readonly Symptom[]): Symptom {
   const computeCosts = ({ result, fix, trigger }: Symptom) => [
     Number(result.outcome.kind === 'out-of-time'),
-    Number(trigger === 'overlap'),
+    Number(trigger === 'overlap') + 2 * Number(result.schedule.feed.way === 'stress'),
     fix === null ? 0 : -group.filter((other) => other.fix === fix).length,
     Number(isOverlapFeed(result.schedule.feed)) + Math.max(1, result.schedule.faults.length),
     result.timeline.filter(({ kind }) => kind !== 'broker' && kind !== 'service').length,

@@ -3,8 +3,6 @@
 import type { IgnoredItem } from '../../../verify/compare/difference.js';
 import { groupBy } from '../../../verify/compare/groups.js';
 import type { ScheduleResult } from '../../../verify/model/result.js';
-import { scheduleKinds } from '../../../verify/model/schedule.js';
-import { repeatCount } from '../../../verify/service-file/counter.js';
 import {
   hasFired,
   isUntested,
@@ -16,6 +14,7 @@ import {
 import { buildBugEntry } from './bug-entry.js';
 import { bugParagraphs } from './bug-lines.js';
 import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
+import { coverageLines, exitLines } from './coverage.js';
 import { limitLines, untestedText } from './evidence.js';
 import { severityStyle } from './outcome.js';
 import { countGeneralWarnings, explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
@@ -45,8 +44,9 @@ export function closingLines(verification: VerificationResult, view: ReportView)
   const paragraphs = [
     showsAll || isReplay ? ignoredItemLines(setAside, view).map(paint.quiet) : [],
     !isReplay && results.some(hasFired) && (showsAll || shortfall)
-      ? coverageLines(verification, view).map(paint.quiet)
+      ? coverageLines(verification, view, subject.isVerbose).map(paint.quiet)
       : [],
+    showsAll ? exitLines(results, view) : [],
     isReplay && showsAll ? limitLines(results, view).map(paint.quiet) : [],
     lateWarnings(verification, view).flatMap((each) => warningLines(each, view)),
     hasTotal ? outcomeListLines(results, bugs, view) : [],
@@ -79,8 +79,9 @@ export function overallVerdict(
   const count = (severity: Severity) => results.filter((each) => effectiveSeverity(bugs, each) === severity).length;
   const [failed, warned, passed, known] = [count('failed'), count('warning'), count('passed'), count('known')];
   const others = countGeneralWarnings(verification, subject);
-  const inapplicable = count('inapplicable');
-  const notTested = schedules.length - failed - warned - passed - known - inapplicable;
+  const undecided = results.filter((result) => outcomeName(result) === 'undecided').length;
+  const inapplicable = count('inapplicable') - undecided;
+  const notTested = schedules.length - failed - warned - passed - known - inapplicable - undecided;
   const status = verificationStatus(verification, subject);
   const hasWarnings = warned + others > 0;
   const passSeverity = hasWarnings || known > 0 ? 'warning' : 'passed';
@@ -93,7 +94,7 @@ export function overallVerdict(
   ];
   const sentences = [
     ...(counts.length > 0 ? [`${counts.join(', ')}.`] : []),
-    words.total({ all: schedules.length, failed, warned, passed, known, notTested, inapplicable }),
+    words.total({ all: schedules.length, failed, warned, passed, known, notTested, inapplicable, undecided }),
     ...(others > 0 ? [words.otherWarnings(others)] : []),
     ...(subject.isStrict && hasWarnings ? [words.strict] : []),
   ];
@@ -124,32 +125,6 @@ export function ignoredItemLines(setAside: readonly IgnoredItem[], view: ReportV
     return lines.length > 0 ? [...view.prose(heading, 0), ...lines] : [];
   };
   return [...section(words.renamed, true), ...section(words.leftOut, false)];
-}
-
-export function coverageLines({ results, reuses, baselineSummary }: VerificationResult, view: ReportView): string[] {
-  const { words, service, subject } = view;
-  const fired = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
-  const kinds = scheduleKinds.flatMap((kind) => {
-    const count = fired.get(kind)?.length ?? 0;
-    return count === 0 ? [] : words.kinds[kind].name + (count > 1 ? ` ×${count}` : '');
-  });
-  const suspected = new Set(results.flatMap((each) => (outcomeName(each) === 'suspected' ? each.schedule.kind : [])));
-  const untried = scheduleKinds.flatMap((kind) =>
-    fired.has(kind) || suspected.has(kind) ? [] : words.kinds[kind].name,
-  );
-  const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
-  const lacksRepeat = hasQueue && service.input.every((input) => repeatCount(input) === 0);
-  const hasPlainRequest = service.input.some((input) => input.kind !== 'send' && !input.idempotent);
-  return [
-    words.tried(kinds.join(', ')),
-    words.notTried(untried.join(', ')) + (hasPlainRequest ? ` ${words.notRepeated}` : ''),
-    ...(lacksRepeat ? [words.noLongBacklog] : []),
-    ...(service.helpers.length > 0 ? [words.helpers(service.helpers.map(({ name }) => name).join(', '))] : []),
-    ...(reuses > 0 ? [words.reused(reuses)] : []),
-    subject.hasRealKafka ? words.realBroker : words.simulatedBroker,
-  ]
-    .flatMap((text) => view.item(text, 0))
-    .concat(limitLines(results, view));
 }
 
 /** Lists the schedules by outcome. Unless the report is verbose, it skips those that a bug or a question below covers. */

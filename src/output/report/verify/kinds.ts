@@ -49,6 +49,7 @@ const presentations: Readonly<Record<Schedule['kind'], KindPresentation>> = {
   fetch: { ...stopsTrying, blamesNoWrite: true },
   retention: { ...stopsTrying, blamesNoWrite: true },
   'long-backlog': { ...stopsTrying, suggestFix: fixForLongBacklog, blamesNoWrite: true },
+  stress: { ...unknownCause, suggestFix: () => null, blamesNoWrite: true },
 };
 
 export const presentationOf = ({ kind }: Schedule): KindPresentation => presentations[kind];

@@ -1,6 +1,6 @@
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
-import { type Feed, isOverlapFeed } from '../../../verify/model/schedule.js';
+import { type Feed, isOverlapFeed, replayId } from '../../../verify/model/schedule.js';
 import { isUntested } from '../../../verify/verdict/severity.js';
 import { collectEvidence } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
@@ -8,13 +8,18 @@ import { suggestIgnore, suggestionLines } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { boundText, untestedText } from './evidence.js';
 import { lessonByFix, type SuggestedFix } from './fix-lessons.js';
-import { explainDiagnosis, poisonHandlingText } from './outcome.js';
+import { explainDiagnosis, poisonHandlingText, reproductionText } from './outcome.js';
 import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import { summarizeTimeline } from './timeline-summary.js';
 import type { ReportView } from './view.js';
 
 /** The lines below the heading of one schedule. */
 export function outcomeDetails(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): string[] {
+  const reproduction = reproductionText(result.schedule, view);
+  return [...(reproduction ? view.prose(reproduction) : []), ...describeOutcome(result, baselineSummary, view)];
+}
+
+function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): string[] {
   const { outcome, schedule } = result;
   const { words, subject } = view;
   if (outcome.kind === 'same') return outcome.bound ? view.prose(boundText(outcome.bound, view)) : [];
@@ -23,7 +28,9 @@ export function outcomeDetails(result: ScheduleResult, baselineSummary: Baseline
     `  ${label.padEnd(Math.max(words.lesson.length, words.again.length))} ${view.code([text], 0).join('')}`;
   const commandsFor = (fix: SuggestedFix | null) => [
     ...(fix ? [command(words.lesson, subject.lessonCommand(lessonByFix[fix]))] : []),
-    ...(subject.replay === null ? [command(words.again, subject.verifyCommand(subject.invocation, schedule.id))] : []),
+    ...(subject.replay === null
+      ? [command(words.again, subject.verifyCommand(subject.invocation, replayId(schedule)))]
+      : []),
   ];
   if (outcome.kind === 'poison') {
     const fix = suggestPoisonFix(result);
@@ -65,5 +72,6 @@ export function outcomeDetails(result: ScheduleResult, baselineSummary: Baseline
 
 function comparisonHeading(feed: Feed, input: number, { words }: ReportView): string {
   if (feed.way === 'long-backlog') return words.differsFromPaced;
+  if (feed.way === 'stress') return words.stress.differs;
   return isOverlapFeed(feed) ? words.differsFromOrders : words.differs(input + 1);
 }

@@ -1,6 +1,7 @@
 // Describes the outcome of one schedule.
 
 import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../../../verify/model/result.js';
+import type { Schedule } from '../../../verify/model/schedule.js';
 import { isUntested, outcomeName, type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { untestedText } from './evidence.js';
 import { scheduleText } from './phrases.js';
@@ -60,4 +61,10 @@ export function explainDiagnosis(
   if (diagnosis.how === 'not-resumed') return meanings.notResumed(diagnosis.topic);
   if (diagnosis.how === 'slot') return meanings.slotLag(diagnosis.source, diagnosis.transactions);
   return diagnosis.how === 'lag' ? meanings.lag(diagnosis.group, diagnosis.topic, diagnosis.records) : meanings.noStart;
+}
+
+/** Says how often a stress schedule's inputs and faults failed, if they ran several times. */
+export function reproductionText({ feed }: Schedule, { words }: ReportView): string | null {
+  const reproduced = feed.way === 'stress' ? feed.summary?.reproduced : undefined;
+  return reproduced ? words.stress.reproduced(reproduced.times, reproduced.runs) : null;
 }

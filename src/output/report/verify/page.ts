@@ -2,6 +2,7 @@
 
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
+import { replayId } from '../../../verify/model/schedule.js';
 import type { Table } from '../../../verify/model/state.js';
 import { scheduleSeverity } from '../../../verify/verdict/severity.js';
 import type { TraceDocument } from '../../json-trace/document.js';
@@ -152,7 +153,7 @@ function buildPictureEnd(
   const summary = local((view) => outcomeSentence(result, view));
   const again = {
     text: local(({ words }) => words.story.page.again),
-    command: subject.verifyCommand(subject.invocation, schedule.id),
+    command: subject.verifyCommand(subject.invocation, replayId(schedule)),
   };
   const warnings =
     outcome.kind === 'same' || outcome.kind === 'finding' ? [] : [local((view) => explainOutcome(outcome, view))];

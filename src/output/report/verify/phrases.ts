@@ -13,13 +13,14 @@ import {
 } from '../../../verify/model/schedule.js';
 import type { RejectedRequest } from '../../../verify/model/setup-error.js';
 import { sideEffectKey, toSideEffect } from '../../../verify/model/side-effect.js';
+import type { StressFeed } from '../../../verify/model/stress.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { proxyRefusalText } from '../serve/commit-lines.js';
 import { refusalText, serveWordings } from '../serve/port-narrator.js';
 import { ellipsize, type ReportView } from './view.js';
 
-const displayLimits = { tables: 4, name: 60, key: 24, statement: 70 };
+const displayLimits = { tables: 4, name: 60, key: 24, statement: 70, faults: 3 };
 
 export function sideEffectText(change: SideEffect, view: ReportView): string {
   const { story } = view.words;
@@ -134,6 +135,7 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
   const { story } = view.words;
   const { feed } = schedule;
   if (feed.way === 'long-backlog') return longBacklogText(feed.counts, view);
+  if (feed.way === 'stress') return stressText(schedule, feed, view);
   const faults = schedule.faults.map((fault, at) => faultText(fault, schedule, view, at === 0 ? timeline : []));
   const [first, second] = faults;
   const faultsText = second === undefined ? first : story.andThen(first ?? '', second);
@@ -149,6 +151,20 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
       .join(', '),
   );
   return faultsText === undefined ? backlog : story.inBacklog(backlog, faultsText);
+}
+
+function stressText(schedule: Schedule, { seed, summary }: StressFeed, view: ReportView): string {
+  const { stress } = view.words;
+  if (!summary) return stress.planned(seed);
+  const { faults } = schedule;
+  if (faults.length > displayLimits.faults) return stress.ran(summary, [stress.manyFaults(faults.length)]);
+  const describe = (fault: Fault) => {
+    if (fault.kind === 'server-restart') return stress.serverRestart(serverNames[fault.server]);
+    if (!('site' in fault) || !fault.stall) return faultText(fault, schedule, view, []);
+    const { milliseconds, holds } = fault.stall;
+    return stress.stall(faultPointText(fault.site, view), milliseconds / 1000, holds === 'reply');
+  };
+  return stress.ran(summary, faults.map(describe));
 }
 
 function longBacklogText(counts: readonly number[], { words: { story } }: ReportView): string {

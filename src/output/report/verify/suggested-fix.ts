@@ -20,7 +20,7 @@ import {
 import type { SuggestedFix } from './fix-lessons.js';
 import { fixForHeldWork } from './held-work-fix.js';
 import { presentationOf } from './kinds.js';
-import { attributeToInput, commitsOffsetInHold } from './phrases.js';
+import { attributeToInput, commitsOffsetInHold, isSameSideEffect } from './phrases.js';
 import { fixForConsumerFault } from './reading-fixes.js';
 import { mayHaveSkippedRecord } from './skipped-records.js';
 import type { ReportSubject } from './view.js';
@@ -34,11 +34,11 @@ export function suggestFix(
 ): SuggestedFix | null {
   const { schedule, timeline, outcome } = result;
   const [fault] = schedule.faults;
-  if (isConsumerFault(fault)) return fixForConsumerFault(fault, result, finding);
   const context = createFixContext(result, finding, fullBaseline, subject);
-  if (!context) return null;
   const presentation = presentationOf(schedule);
-  if (presentation.suggestFix) return presentation.suggestFix(result, context);
+  if (presentation.suggestFix) return context && presentation.suggestFix(result, context);
+  if (isConsumerFault(fault)) return fixForConsumerFault(fault, result, finding);
+  if (!context) return null;
   if (outcome.kind === 'needs-restart')
     return mayHaveSkippedRecord(result) ? 'not-retried' : presentation.fixForNeededRestart(schedule);
   if (finding.replay) return fixForReplay(finding);
@@ -106,8 +106,22 @@ function fixForFault(
       if (diagnosis.how === 'no-start') return 'leftover';
       return context.appliedEffects.some(isCommit) || faultKind === 'takeover' ? 'fails-on-repeat' : 'never-recovers';
     case 'different':
-      return ['error', 'outage', 'lost-request'].includes(faultKind) ? 'took-for-refusal' : 'not-repeatable';
+      if (['error', 'outage', 'lost-request'].includes(faultKind)) return 'took-for-refusal';
+      return repeatsWork(context) ? 'not-repeatable' : null;
   }
+}
+
+/** Whether the input was delivered again, or one of its side effects occurred both before and after the fault. */
+function repeatsWork({ faultKind, appliedEffects, after }: FixContext): boolean {
+  const isRetry = (event: TimelineEvent) => event.kind === 'fetched' || (event.kind === 'input' && event.isRepeat);
+  const isRepeated = (change: SideEffect) => appliedEffects.some((applied) => isSameSideEffect(applied, change));
+  const untilNextInput = after.findIndex((event) => event.kind === 'input' && !event.isRepeat);
+  const own = untilNextInput < 0 ? after : after.slice(0, untilNextInput);
+  return (
+    faultKind === 'twice' ||
+    own.some(isRetry) ||
+    sideEffectsIn(own).filter(isRepeated).length >= Math.max(1, appliedEffects.length)
+  );
 }
 
 /** Whether a record whose write is rejected is followed by another record with its key. */

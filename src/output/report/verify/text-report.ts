@@ -47,7 +47,8 @@ export class TextReport {
   followUps(schedules: readonly Schedule[]): string {
     const { view } = this;
     const { replay, isVerbose } = view.subject;
-    return replay === null && isVerbose
+    const areRecoveries = schedules.some(({ faults }) => faults.length > 0);
+    return replay === null && isVerbose && areRecoveries
       ? joinLines(['', ...view.prose(view.words.followUps(schedules.length), 0)])
       : '';
   }
@@ -108,7 +109,7 @@ export class TextReport {
       ({ entry }) => !this.#printedQuestions.has(entry) && this.#printedQuestions.add(entry),
     );
     const shouldPrint =
-      name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion'].includes(name);
+      name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion', 'undecided'].includes(name);
     if (!isReplay && !shouldPrint) return '';
     const heading = view.item(view.words.replays(schedule.id, scheduleText(schedule, view)), 0).map(view.paint.heading);
     const story = result.timeline.length > 0 ? ['', ...timelineLines(result, view)] : [];

@@ -19,6 +19,7 @@ export function summarizeTimeline(result: ScheduleResult, lastInput: number, vie
   const { schedule, timeline } = result;
   const { words } = view;
   const { feed } = schedule;
+  if (feed.way === 'stress') return `${words.inOrder} ${wholeChain(timeline, view)}.`;
   const { input, before, after } = splitAtFault(schedule, timeline, lastInput);
   if (!isOverlapFeed(feed)) {
     const read = new Set(before.flatMap((each) => (each.kind === 'fetched' ? recordName(each) : [])));
@@ -48,6 +49,7 @@ function overlapChain({ schedule, timeline }: ScheduleResult, feed: OverlapFeed,
 export function briefTimeline(result: ScheduleResult, lastInput: number, view: ReportView): string {
   const { schedule, timeline } = result;
   if (isOverlapFeed(schedule.feed)) return overlapChain(result, schedule.feed, view).join(' → ');
+  if (schedule.feed.way === 'stress') return wholeChain(timeline, view);
   const { before, after } = splitAtFault(schedule, timeline, lastInput);
   const fault = timeline[timeline.length - after.length - 1];
   const read = new Set<string>();
@@ -60,6 +62,12 @@ export function briefTimeline(result: ScheduleResult, lastInput: number, view: R
   const lead = begin.filter((link) => link !== known);
   const links = [...(lead.length > maxLinks.untilFault ? [lead[0] ?? '', '…', ...lead.slice(-3)] : lead)];
   return [...links, ...compactChain(describeAll(after), maxLinks.afterFault - 1, view)].join(' → ');
+}
+
+function wholeChain(timeline: readonly TimelineEvent[], view: ReportView): string {
+  const read = new Set<string>();
+  const links = timeline.flatMap((event) => describeFault(event, view) ?? describeEvent(event, read, view) ?? []);
+  return compactChain(links, maxLinks.ofOverlap, view).join(' → ');
 }
 
 function describeFault(timelineEvent: TimelineEvent, view: ReportView): string | null {

@@ -37,8 +37,9 @@ export class TimelineNarrator {
     const { story } = view.words;
     switch (timelineEvent.kind) {
       case 'input': {
+        const input = inputText(timelineEvent.index, view);
         const text = story.comes(
-          inputText(timelineEvent.index, view),
+          timelineEvent.copy ? view.words.stress.copy(input, timelineEvent.copy) : input,
           timelineEvent.isRepeat,
           timelineEvent.toSecond === true,
         );

@@ -39,6 +39,8 @@ export const verify = {
       'Retention deleted records past the committed offset, and the service exits instead of continuing with the remaining records. This is a warning, unless the service file says "on-retention: stops".',
     interleaved:
       'Inputs that each take several transactions ran concurrently, and the final state matches no sequential order of those inputs. This can happen in a correct service, for example when an order is canceled before its stock is reserved. This is a warning.',
+    undecided:
+      'A stress schedule ran, but cannot tell whether the result is correct, for example because the result depends on the order of the inputs. The report gives the reason. This never changes the exit code, even with --strict.',
     'no-occasion':
       'The run showed that this fault cannot happen to the service. For example, the fault targets the second COMMIT, but the service commits the whole backlog at once. Such schedules are counted apart from passes, and do not affect the exit code.',
     question:

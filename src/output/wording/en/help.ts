@@ -103,7 +103,9 @@ export const help = {
       'local starts a temporary server; postgres://user@host/database creates test databases on your server (default: local)',
     recoveryTimeout:
       'how long to wait for the service to recover from a fault; must exceed your timers and retry backoffs (default: 70s)',
-    budget: 'time limit for the whole verification',
+    budget: 'time limit for the whole verification; --stress extends the default',
+    stress:
+      'keep trying random faults with new seeds for this long, such as 10m; 0 turns stress off (default: one seed)',
     workers: 'maximum number of schedules to run in parallel (default: based on CPU cores and memory)',
     shard: 'run only one shard of the schedules, such as 1/4',
     list: 'run only the baseline, then list its side effects and the planned schedules',

@@ -1,5 +1,6 @@
 import type { NotTestedReason } from '../../../verify/model/evidence.js';
 import { pluralize } from './pluralize.js';
+import { stress } from './verify-stress.js';
 
 const fixedPort = 'Two instances cannot share a fixed port. Read the port from PORT, or on Linux add --isolate.';
 
@@ -52,6 +53,7 @@ export const evidence = {
     'single-instance':
       'Two instances were not tested, because the second one exited or did not start working. If you only ever run one, set "instances: 1".',
     'fixed-port': fixedPort,
+    ...stress.problems,
   },
   outOfTime: 'The time budget ran out first.',
   fixedPort,

@@ -56,13 +56,13 @@ export const kinds: Readonly<Record<Schedule['kind'], KindWording>> = {
     name: 'two instances',
     column: 'two instances',
     about:
-      'The service is paused at a COMMIT, a second instance takes over its record, and then the first instance resumes. This detects deduplication that is not protected by a unique key or a lock. The ids are two-copies-1, two-copies-2 and so on.',
+      'The service is paused at a COMMIT, a second instance takes over its work, and then the first instance resumes. This detects deduplication that is not protected by a unique key or a lock. The ids are two-copies-1, two-copies-2 and so on.',
   },
   backlog: {
     name: 'backlog',
     column: 'backlog',
     about:
-      'Records accumulate in their topic and arrive in one fetch, and rows accumulate in the outbox. The backlog runs without a fault, and with an error or a kill at the first item and at a middle item. This detects batch processing bugs. The ids are backlog-1, backlog-2 and so on.',
+      'Records accumulate in their topic and arrive in one fetch, and rows accumulate in the outbox or job table. The backlog runs without a fault, and with an error or a kill at the first item and at a middle item. This detects batch processing bugs. The ids are backlog-1, backlog-2 and so on.',
   },
   race: {
     name: 'race',
@@ -135,5 +135,11 @@ export const kinds: Readonly<Record<Schedule['kind'], KindWording>> = {
     column: 'fault in recovery',
     about:
       'A second fault is injected into a side effect that occurs only during recovery from the first fault, such as a dead-letter write. The id 3d+1a means schedule 3d plus a kill at the first such side effect; 3d+1d injects an error there instead.',
+  },
+  stress: {
+    name: 'stress',
+    column: 'stress',
+    about:
+      'A few dozen copies of the inputs arrive in bursts, at two instances, under a random mix of faults. The result must match a fault-free run of the same inputs. A failure is shrunk to few inputs and faults. The ids are stress-1, stress-2 and so on, where the number is the seed; --stress 10m tries more seeds.',
   },
 };

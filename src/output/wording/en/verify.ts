@@ -7,12 +7,15 @@ import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
 import { kinds } from './verify-kinds.js';
 import { policies } from './verify-policies.js';
+import { stress } from './verify-stress.js';
 import { story } from './verify-timeline.js';
 
 const schedules = (count: number) => pluralize(count, 'schedule');
 const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
 
-type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'notTested' | 'inapplicable', number>>;
+type Counts = Readonly<
+  Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'notTested' | 'inapplicable' | 'undecided', number>
+>;
 
 /** Messages for `verify`. Each line is escaped as a whole, so callers pass names unescaped. */
 export const verify = {
@@ -26,6 +29,7 @@ export const verify = {
   kinds,
   policies,
   story,
+  stress,
 
   begins: (target: string) => `Verifying ${target}, starting with a baseline run (no faults).`,
   baseline: 'Side effects in the baseline run:',
@@ -66,6 +70,7 @@ export const verify = {
     'stops-after-retention': 'Stops after retention',
     interleaved: 'Interleaved',
     'no-occasion': 'Cannot apply',
+    undecided: 'Undecided',
     'needs-restart': 'Needs a restart',
     question: 'Question',
     'not-confirmed': 'Not confirmed',
@@ -176,20 +181,23 @@ export const verify = {
     `${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} rejected a request from the service: ${why}`,
   tried: (what: string) => `Tested: ${what}.`,
   notTried: (kinds: string) =>
-    `${kinds === '' ? '' : `Not covered in this run: ${kinds}. `}Never covered: two independent faults at once, and races of three inputs. Faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
+    `${kinds === '' ? '' : `Not covered in this run: ${kinds}. `}Only stress schedules combine independent faults, or more than two inputs in a race. Other faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
   noRoute: (stub: string, request: string) =>
     `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
   helpers: (names: string) =>
     `No faults were injected into helper processes (${names}), and their data is not compared.`,
   noLongBacklog:
     'To test a long backlog, add "repeat: 200" to a "send" or "http" input in the service file, and put ${n} in its id.',
+  oneInstance: 'Two instances were not tested, because the service file has "instances: 1".',
+  exited: (process: string, ids: string) =>
+    `The process ${process} exited after a fault (${ids}), and verify restarted it. Make sure that production restarts it too.`,
   notRepeated: 'Requests not marked "idempotent: true" in the service file were sent only once.',
   reused: (count: number) =>
     `The service starts slowly, so ${schedules(count)} reused a running instance. Use --fresh to start a new instance for each schedule.`,
   simulatedBroker:
     'Kafka was simulated: groups had no initial rebalance delay, dead members were removed immediately, and fetches waited at most 100 ms.',
   realBroker: 'Kafka was real, but dead group members were removed immediately, and fetches waited at most 100 ms.',
-  total: ({ all, failed, warned, passed, known, notTested, inapplicable }: Counts) =>
+  total: ({ all, failed, warned, passed, known, notTested, inapplicable, undecided }: Counts) =>
     `${schedules(all)}: ${[
       `${passed} passed`,
       `${failed} failed`,
@@ -197,6 +205,7 @@ export const verify = {
       ...(warned > 0 ? [`${warned} with a warning`] : []),
       ...(notTested > 0 ? [`${notTested} not tested`] : []),
       ...(inapplicable > 0 ? [`${inapplicable} cannot apply`] : []),
+      ...(undecided > 0 ? [`${undecided} undecided`] : []),
     ].join(', ')}.`,
   otherWarnings: (count: number) => `${pluralize(count, 'other warning')}.`,
   strict: 'With --strict, warnings count as failures.',
@@ -222,7 +231,10 @@ export const verify = {
     cleaningUp: 'Cleaning up',
     elapsed: (seconds: number) => `${seconds} s`,
     longWait: (recoveryTimeout: string) =>
-      `A schedule differs from the baseline. Waiting up to ${recoveryTimeout} for the service to recover, in case a lease or retry backoff is pending. If yours are shorter, save time with --recovery-timeout 10s.`,
+      `A schedule differs from the baseline. Waiting up to ${recoveryTimeout} for the service to recover, in case a lease or retry backoff is pending.`,
+    shortenWait: 'If yours are shorter, save time with --recovery-timeout 10s.',
+    recovering: (ids: string) => `${ids} recovering`,
+    running: (ids: string) => `running ${ids}`,
   },
 
   needsUnix: 'verify stops and pauses processes with Unix signals; on Windows, run it in WSL',

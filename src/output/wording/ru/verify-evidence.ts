@@ -1,4 +1,5 @@
 import type { VerifyWording } from '../en/verify.js';
+import { stress } from './verify-stress.js';
 
 const fixedPort =
   'Два инстанса не могут слушать один порт. Пусть сервис берёт порт из PORT, а в Linux можно добавить --isolate.';
@@ -50,6 +51,7 @@ export const evidence = {
     'single-instance':
       'Два инстанса не проверены: второй завершился или не начал работать. Если инстанс всегда один, укажите "instances: 1".',
     'fixed-port': fixedPort,
+    ...stress.problems,
   },
   outOfTime: 'Не хватило лимита времени.',
   fixedPort,

@@ -7,6 +7,7 @@ import { evidence } from './verify-evidence.js';
 import { fixes } from './verify-fixes.js';
 import { kinds } from './verify-kinds.js';
 import { policies } from './verify-policies.js';
+import { stress } from './verify-stress.js';
 import { story } from './verify-timeline.js';
 
 const places = { table: 'таблица', topic: 'топик', stub: 'заглушка' };
@@ -27,6 +28,7 @@ export const verify = {
   kinds,
   policies,
   story,
+  stress,
 
   begins: (target) => `Проверяем ${target}. Сначала эталонный прогон (без сбоев).`,
   baseline: 'Побочные эффекты эталонного прогона:',
@@ -69,6 +71,7 @@ export const verify = {
     'stops-after-retention': 'Остановка после retention',
     interleaved: 'Чередование транзакций',
     'no-occasion': 'Неприменимо',
+    undecided: 'Без вердикта',
     'needs-restart': 'Нужен перезапуск',
     question: 'Вопрос',
     'not-confirmed': 'Не подтвердилось',
@@ -179,19 +182,22 @@ export const verify = {
   refused: (server, why) => `${server === 'kafka' ? 'Kafka отклонила' : 'PostgreSQL отклонил'} запрос сервиса: ${why}`,
   tried: (what) => `Проверено: ${what}.`,
   notTried: (kinds) =>
-    `Не охвачено: ${kinds === '' ? '' : `${kinds}; `}два независимых сбоя сразу; гонка трёх входов; сбои более чем в двух однотипных входах или более чем в трёх одинаковых побочных эффектах одного входа.`,
+    `${kinds === '' ? '' : `В этом прогоне не охвачено: ${kinds}. `}Независимые сбои и гонки более чем двух входов сочетаются только в стресс-расписаниях. Остальные сбои вносятся не более чем в два однотипных входа и в три одинаковых побочных эффекта одного входа.`,
   noRoute: (stub, request) =>
     `У заглушки ${stub} нет маршрута для ${request}, и она ответила 404. Добавьте его в её "routes".`,
   helpers: (names) => `Вспомогательные процессы (${names}) работали без сбоев, и их данные не сравниваются.`,
   noLongBacklog:
     'Чтобы проверить длинную очередь, добавьте "repeat: 200" в "send" или "http" в файле сервиса и вставьте ${n} в id.',
+  oneInstance: 'Два инстанса не проверялись, потому что в файле сервиса указано "instances: 1".',
+  exited: (process, ids) =>
+    `Процесс ${process} завершился после сбоя (${ids}), и verify перезапустил его. Убедитесь, что в проде его тоже перезапустят.`,
   notRepeated: 'Запрос без "idempotent: true" отправлялся только один раз.',
   reused: (count) =>
     `Сервис запускается долго, поэтому часть расписаний (${count}) шла на уже работающем инстансе. С --fresh он запускается для каждого.`,
   simulatedBroker:
     'Вместо Kafka работал симулятор: группа стартует без начальной задержки, упавший участник исключается сразу, fetch ждёт не дольше 100 мс.',
   realBroker: 'Kafka была настоящей, но упавший участник исключался из группы сразу, а fetch ждал не дольше 100 мс.',
-  total: ({ all, failed, warned, passed, known, notTested, inapplicable }) =>
+  total: ({ all, failed, warned, passed, known, notTested, inapplicable, undecided }) =>
     `Расписаний: ${all}. ${[
       `Успешно: ${passed}`,
       `с ошибкой: ${failed}`,
@@ -199,6 +205,7 @@ export const verify = {
       ...(warned > 0 ? [`с предупреждением: ${warned}`] : []),
       ...(notTested > 0 ? [`не проверено: ${notTested}`] : []),
       ...(inapplicable > 0 ? [`неприменимо: ${inapplicable}`] : []),
+      ...(undecided > 0 ? [`без вердикта: ${undecided}`] : []),
     ].join(', ')}.`,
   otherWarnings: (count) => `Общих предупреждений: ${count}.`,
   strict: 'С --strict предупреждение считается ошибкой.',
@@ -222,7 +229,10 @@ export const verify = {
     cleaningUp: 'Убираем за собой',
     elapsed: (seconds) => `${seconds} с`,
     longWait: (recoveryTimeout) =>
-      `В одном из расписаний состояние пока отличается от эталонного. Ждём восстановления ${recoveryTimeout}: у сервиса ещё может истечь lease или пауза между ретраями. Если они у вас короче, сократите ожидание: --recovery-timeout 10s.`,
+      `В одном из расписаний состояние пока отличается от эталонного. Ждём восстановления ${recoveryTimeout}: у сервиса ещё может истечь lease или пауза между ретраями.`,
+    shortenWait: 'Если они у вас короче, сократите ожидание: --recovery-timeout 10s.',
+    recovering: (ids) => `ждём ${ids}`,
+    running: (ids) => `идёт ${ids}`,
   },
 
   needsUnix: 'verify останавливает и замораживает процессы сигналами Unix; в Windows запускайте его в WSL',

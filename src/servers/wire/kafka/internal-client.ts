@@ -21,10 +21,14 @@ const newestVersions = {
   DeleteRecords: 2,
   FindCoordinator: 3,
   OffsetCommit: 8,
+  InitProducerId: 4,
+  AddPartitionsToTxn: 3,
+  EndTxn: 3,
 } as const;
 
 /** Errors returned while a new topic or the first group waits for a leader. Nothing was stored, so a retry is safe. */
 const retriableErrors: readonly ErrorName[] = [
+  'CONCURRENT_TRANSACTIONS',
   'COORDINATOR_LOAD_IN_PROGRESS',
   'COORDINATOR_NOT_AVAILABLE',
   'LEADER_NOT_AVAILABLE',
@@ -79,17 +83,55 @@ export class InternalClient {
     );
   }
 
-  produce(name: string, index: number, batch: RecordBatch): Promise<void> {
+  produce(name: string, index: number, batch: RecordBatch, transactionalId: string | null = null): Promise<void> {
     return this.#atLeader(name, index, async (leader) => {
       const topicData = [{ name, partitionData: [{ index, records: encodeBatches([batch], -1) }] }];
       const { responses } = await this.#request(leader, 'Produce', {
-        transactionalId: null,
+        transactionalId,
         acks: -1,
         timeoutMs,
         topicData,
       });
       return responses[0]?.partitionResponses[0];
     });
+  }
+
+  /** Writes the batches, one for each partition, in a transaction that commits when `whileOpen` resolves. */
+  async produceInTransaction(
+    writes: readonly { readonly topic: string; readonly partition: number; readonly batch: RecordBatch }[],
+    whileOpen: () => Promise<unknown>,
+  ): Promise<void> {
+    const transactionalId = this.clientId;
+    const atCoordinator = (attempt: (coordinator: Address) => Promise<Result | undefined>) =>
+      this.#retry(writes[0]?.topic ?? '', async () => {
+        const found = await this.#request(this.port, 'FindCoordinator', { key: transactionalId, keyType: 1 });
+        return found.errorCode === 0 ? attempt(found) : found;
+      });
+    let producer = { producerId: -1, producerEpoch: -1 };
+    await atCoordinator(async (coordinator) => {
+      const request = { transactionalId, transactionTimeoutMs: replyMilliseconds };
+      const reply = await this.#request(coordinator, 'InitProducerId', request);
+      producer = { producerId: reply.producerId, producerEpoch: reply.producerEpoch };
+      return reply;
+    });
+    for (const { topic, partition, batch } of writes) {
+      await atCoordinator(async (coordinator) => {
+        const { resultsByTopicV3AndBelow } = await this.#request(coordinator, 'AddPartitionsToTxn', {
+          v3AndBelowTransactionalId: transactionalId,
+          v3AndBelowProducerId: producer.producerId,
+          v3AndBelowProducerEpoch: producer.producerEpoch,
+          v3AndBelowTopics: [{ name: topic, partitions: [partition] }],
+        });
+        const result = resultsByTopicV3AndBelow[0]?.resultsByPartition[0];
+        return result && { errorCode: result.partitionErrorCode };
+      });
+      const transactional = { ...batch, ...producer, baseSequence: 0, isTransactional: true };
+      await this.produce(topic, partition, transactional, transactionalId);
+    }
+    await whileOpen();
+    await atCoordinator((coordinator) =>
+      this.#request(coordinator, 'EndTxn', { transactionalId, ...producer, committed: true }),
+    );
   }
 
   /** Makes an empty partition start at `offset`, as if retention had deleted the earlier records. */

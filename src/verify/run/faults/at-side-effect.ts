@@ -14,6 +14,8 @@ const kafkaError = 'UNKNOWN_SERVER_ERROR';
 export interface SideEffectAction {
   /** What happens to the request or the reply. With `delay` and `late-reply`, `afterHit` must end the hold. */
   readonly wire: WireFault<string>['kind'];
+  /** Ends a `delay` or a `late-reply` after this long. */
+  readonly milliseconds?: number;
   /** Whether the fault may hit more than once. */
   readonly isLasting?: true;
   /** Exempts a commit by the values in its rows, or a call by its body. */
@@ -84,7 +86,9 @@ export class SideEffectInjection extends Injection {
   #wireFault<Code extends string>(code: Code): WireFault<Code> {
     const kind = this.action.wire;
     if (kind === 'error') return { kind, code };
-    return kind === 'delay' || kind === 'late-reply' ? { kind, milliseconds: null } : { kind };
+    return kind === 'delay' || kind === 'late-reply'
+      ? { kind, milliseconds: this.action.milliseconds ?? null }
+      : { kind };
   }
 
   protected isTarget(change: SideEffect): boolean {

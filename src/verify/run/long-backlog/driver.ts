@@ -19,7 +19,7 @@ import { drainTimeout, listCopies, sendCopy } from './copies.js';
 import type { PacedStep } from './paced-control.js';
 
 /** A table is written in batches if it gets less than this share of the commits. A few lost copies stay above it. */
-const batchedShare = 0.85;
+export const batchedShare = 0.85;
 
 /** Sends the copies of each repeated input as a backlog. The service must reach the states of the paced control run. */
 export class LongBacklogDriver extends ScheduleDriver {

@@ -2,7 +2,8 @@
 
 import { hasFired } from '../../../../verify/verdict/severity.js';
 import { type Content, html, type Markup } from '../../html/template.js';
-import { coverageLines, ignoredItemLines } from '../closing.js';
+import { ignoredItemLines } from '../closing.js';
+import { coverageLines, exitLines } from '../coverage.js';
 import { findInputEffects, groupInputs } from '../input-summary.js';
 import { hintText } from '../opening.js';
 import { setupErrorDetails } from '../setup-error.js';
@@ -47,7 +48,9 @@ export function warningsMarkup(view: PageView): Content[] {
 
 export function coverageMarkup(view: PageView): Content[] {
   const { ending } = view.results;
-  return ending.results.some(hasFired) ? linesMarkup(coverageLines(ending, view)) : [];
+  return ending.results.some(hasFired)
+    ? linesMarkup([...coverageLines(ending, view, true), ...exitLines(ending.results, view)])
+    : [];
 }
 
 /**

@@ -1,0 +1,80 @@
+// What a verification tested, and what the user can do to test more.
+
+import { groupBy } from '../../../verify/compare/groups.js';
+import type { ScheduleResult } from '../../../verify/model/result.js';
+import { scheduleKinds } from '../../../verify/model/schedule.js';
+import { repeatCount } from '../../../verify/service-file/counter.js';
+import { instancesSharePort } from '../../../verify/service-file/fixed-ports.js';
+import { hasFired, isUntested, outcomeName, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { limitLines } from './evidence.js';
+import type { VerificationResult } from './verdict.js';
+import type { ReportView } from './view.js';
+
+const shownIds = 6;
+
+/** With `showsLimits`, also states the general limits, which are the same for most services. */
+export function coverageLines(verification: VerificationResult, view: ReportView, showsLimits: boolean): string[] {
+  const { results } = verification;
+  const { words, subject } = view;
+  const fired = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
+  const tested = scheduleKinds.flatMap((kind) => {
+    const count = fired.get(kind)?.length ?? 0;
+    return count === 0 ? [] : words.kinds[kind].name + (count > 1 ? ` ×${count}` : '');
+  });
+  const specific = [words.tried(tested.join(', ')), ...stressTexts(results, view), ...adviceTexts(verification, view)];
+  const lines = specific.flatMap((text) => view.item(text, 0));
+  if (!showsLimits) return lines;
+  const suspected = new Set(
+    results.flatMap((result) => (outcomeName(result) === 'suspected' ? result.schedule.kind : [])),
+  );
+  const untried = scheduleKinds.filter((kind) => !fired.has(kind) && !suspected.has(kind));
+  const general = [
+    words.notTried(untried.map((kind) => words.kinds[kind].name).join(', ')),
+    subject.hasRealKafka ? words.realBroker : words.simulatedBroker,
+  ];
+  return [...lines, ...general.flatMap((text) => view.item(text, 0)), ...limitLines(results, view)];
+}
+
+const summariesOf = (results: readonly ScheduleResult[]) =>
+  results.flatMap(({ schedule: { feed } }) => (feed.way === 'stress' ? (feed.summary ?? []) : []));
+
+function stressTexts(results: readonly ScheduleResult[], { words: { stress } }: ReportView): string[] {
+  const passed = results.filter(({ schedule, outcome }) => schedule.feed.way === 'stress' && outcome.kind === 'same');
+  if (passed.length === 0) return [];
+  const inputs = summariesOf(passed).reduce((sum, summary) => sum + summary.inputs, 0);
+  const text = stress.passed(passed.length, inputs, passed.flatMap(({ schedule }) => schedule.faults).length);
+  return [summariesOf(results).length > 1 ? text : `${text} ${stress.tryMore}`];
+}
+
+function adviceTexts(
+  { results, reuses, baselineSummary }: VerificationResult,
+  { words, service }: ReportView,
+): string[] {
+  const texts: string[] = [];
+  const mentionsPort = results.some(
+    ({ outcome }) => isUntested(outcome) && (outcome.kind === 'impossible' || outcome.reason === 'fixed-port'),
+  );
+  if (!service.allowsMultipleInstances) texts.push(words.oneInstance);
+  else if (instancesSharePort(service) && !mentionsPort) texts.push(words.evidence.fixedPort);
+  if (service.input.some((input) => input.kind !== 'send' && !input.idempotent)) texts.push(words.notRepeated);
+  const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
+  const lacksRepeat = service.input.every((input) => repeatCount(input) === 0);
+  if (summariesOf(results).some(({ hasCopies }) => !hasCopies)) texts.push(words.stress.noCopies);
+  else if (hasQueue && lacksRepeat) texts.push(words.noLongBacklog);
+  if (service.helpers.length > 0) texts.push(words.helpers(service.helpers.map(({ name }) => name).join(', ')));
+  if (reuses > 0) texts.push(words.reused(reuses));
+  return texts;
+}
+
+/** Names the processes that exited in a schedule that passed. They recovered only because we restarted them. */
+export function exitLines(results: readonly ScheduleResult[], view: ReportView): string[] {
+  const exits = results
+    .filter((result) => scheduleSeverity(result) === 'passed')
+    .flatMap(({ schedule, timeline }) =>
+      timeline.flatMap((event) => (event.kind === 'exited' ? { process: event.process, id: schedule.id } : [])),
+    );
+  return [...groupBy(exits, ({ process }) => process)].flatMap(([process, own]) => {
+    const ids = view.truncateList([...new Set(own.map(({ id }) => id))], shownIds);
+    return view.item(`${view.words.note} ${view.words.exited(process, ids.join(', '))}`, 0);
+  });
+}

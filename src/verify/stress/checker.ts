@@ -1,0 +1,84 @@
+import type { Baseline } from '../baseline/baseline.js';
+import { batchingQuestions } from '../compare/batching.js';
+import type { Difference } from '../compare/difference.js';
+import { inputValues } from '../model/inputs.js';
+import type { State } from '../model/state.js';
+import { StressUndecided } from '../model/stress.js';
+import { batchedShare } from '../run/long-backlog/driver.js';
+import type { ControlResult, StressControls } from './control.js';
+import { findStableDifferences, hasParkedWork } from './evidence.js';
+import { type StressInput, shareLane } from './input-source.js';
+import type { ObservedCommits } from './observed-order.js';
+import { closestOrder, listAllOrders, listExtremeOrders } from './orders.js';
+
+export type StressVerdict =
+  | { readonly kind: 'same' }
+  /** No order of the inputs can explain the differences. */
+  | { readonly kind: 'differs'; readonly differences: readonly Difference[] }
+  /** The control runs agree, but the order in which the service worked is unknown. Fewer inputs may decide it. */
+  | { readonly kind: 'suspect'; readonly differences: readonly Difference[] }
+  /** The state differs only in values that also differ between the control runs. */
+  | { readonly kind: 'order-dependent' };
+
+/** The observed order is tried for this many of the differing tables. */
+const maxOrderedTables = 2;
+
+/**
+ * Compares a stress run's state with control runs of the inputs that took effect.
+ * @throws StressUndecided
+ */
+export async function checkStressState(
+  baseline: Baseline,
+  controls: Pick<StressControls, 'run'>,
+  { state, applied, commits }: { state: State; applied: readonly StressInput[]; commits: ObservedCommits },
+): Promise<StressVerdict> {
+  const { checker } = baseline;
+  const matches = (control: ControlResult) => checker.compare(control.state, state).length === 0;
+  const sent = await controls.run(applied);
+  const differences = checker.compare(sent.state, state);
+  if (differences.length === 0) return { kind: 'same' };
+  if (hasParkedWork(checker, sent.state, state)) throw new StressUndecided('stress-parked');
+
+  const tables = [...new Set(differences.flatMap(({ place }) => (place.kind === 'table' ? place.name : [])))];
+  const orderedTables = tables.slice(0, maxOrderedTables);
+  const observed = [
+    commits.order(applied, 'first'),
+    commits.order(applied, 'last'),
+    ...orderedTables.map((table) => commits.order(applied, 'last', table)),
+  ].map((order) => closestOrder(order, applied, shareLane));
+  const all = listAllOrders(applied);
+  const orders = all ?? [...observed, ...listExtremeOrders(applied)];
+  const others = await Promise.all(orders.map((order) => controls.run(order)));
+  if (others.some(matches)) return { kind: 'same' };
+  if (mayBeBatched(baseline, differences, { applied, commits, control: sent }))
+    throw new StressUndecided('stress-batching');
+
+  const stable = findStableDifferences(
+    checker,
+    [sent, ...others].map((control) => control.state),
+    state,
+  );
+  if (all) return { kind: 'differs', differences: stable.length > 0 ? stable : differences };
+  if (stable.length === 0) return { kind: 'order-dependent' };
+  const isOrderKnown = ({ place }: Difference) =>
+    place.kind === 'table'
+      ? orderedTables.includes(place.name) && commits.showsOrderOf(place.name)
+      : commits.showsOrderOf(null);
+  return { kind: stable.some(isOrderKnown) ? 'differs' : 'suspect', differences: stable };
+}
+
+function mayBeBatched(
+  { resources: { service } }: Baseline,
+  differences: readonly Difference[],
+  { applied, commits, control }: { applied: readonly StressInput[]; commits: ObservedCommits; control: ControlResult },
+): boolean {
+  const countInControl = (table: string) =>
+    control.changes.filter(({ rows }) => rows.some((row) => row.table === table)).length;
+  const tables = differences.map(({ place }) => place.name);
+  const rarelyWritten = new Set(
+    tables.filter((table) => commits.countCommits(table) < batchedShare * countInControl(table)),
+  );
+  const values = [...new Set(applied.flatMap(({ content }) => inputValues(content)))];
+  const questions = batchingQuestions(differences, { values, inputs: applied.length, rarelyWritten });
+  return questions?.every(({ entry }) => !service.compare.includes(entry)) ?? false;
+}

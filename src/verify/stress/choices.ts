@@ -1,0 +1,72 @@
+// Derives from the baseline what the stress plans of a service can vary, and what they must leave out.
+
+import type { Baseline } from '../baseline/baseline.js';
+import { fetchKind } from '../kinds/fetch.js';
+import { restartKind } from '../kinds/restart.js';
+import { statementKind } from '../kinds/statement.js';
+import type { ScheduleResult } from '../model/result.js';
+import { scheduleTrigger, type Trigger } from '../model/schedule.js';
+import { timing } from '../model/timing.js';
+import { isDeferred } from '../plan/deferred-work.js';
+import { distinctFaultPoints, sortFaultPoints } from '../plan/fault-points.js';
+import type { PlanningContext } from '../plan/planning.js';
+import type { Service } from '../service-file/service.js';
+import { scheduleSeverity, severityByOutcome } from '../verdict/severity.js';
+import type { InputSource } from './input-source.js';
+import type { StressChoices, StressPlan } from './plan.js';
+import { keepSteps } from './plan-parts.js';
+
+/** A control run sends one input at a time. It should take about this long, but a plan keeps `minInputs`. */
+const controlLimit = { milliseconds: 25_000, minInputs: 8 };
+
+export function findChoices(planning: PlanningContext, inputs: InputSource, hasCopies: boolean): StressChoices {
+  const { baseline, faultPoints, deferredWork, canAddInstance } = planning;
+  const sites = distinctFaultPoints(
+    sortFaultPoints(inputs.sources.flatMap((source) => faultPoints.byInput[source] ?? [])),
+  );
+  return {
+    inputs,
+    hasCopies,
+    sites,
+    deferredSites: sites.filter(({ change }) => isDeferred(deferredWork, change)),
+    // A read-only session would stay that way after the faults have stopped, and so would a silent connection.
+    statementFaults: statementKind
+      .plan(planning)
+      .flatMap(({ faults }) => faults.filter(({ trouble }) => trouble !== 'read-only')),
+    serverFaults: [
+      ...restartKind.plan(planning).flatMap(({ faults }) => faults.filter(({ isSilent }) => !isSilent)),
+      ...fetchKind.plan(planning).flatMap(({ faults }) => faults),
+    ],
+    canAddInstance,
+    // A transaction's marker takes an offset. A real cluster would keep our transactional id.
+    allowsTransactions: baseline.mayShift && baseline.resources.realKafka === null,
+  };
+}
+
+/** Cuts the plan of a service that handles inputs slowly, and leaves one restart to a service that starts slowly. */
+export function fitToSpeed(plan: StressPlan, { runs }: Baseline): StressPlan {
+  const { checkpoints } = runs[0];
+  const times = checkpoints.slice(1).map(({ milliseconds }) => milliseconds);
+  const inputTime = Math.max(1, ...times, runs[0].longestPause);
+  const maxInputs = Math.max(controlLimit.minInputs, controlLimit.milliseconds / inputTime);
+  const countBefore = (index: number) => plan.steps.slice(0, index).flatMap(({ inputs }) => inputs).length;
+  const cut = keepSteps(plan, (index) => countBefore(index) < maxInputs);
+  if (runs.some(({ startMilliseconds }) => startMilliseconds < timing.slowStart)) return cut;
+  const restarts = cut.steps.filter(({ fault }) => fault?.kind === 'kill' || fault?.kind === 'sigterm');
+  return { ...cut, steps: cut.steps.map((step) => (restarts.indexOf(step) > 0 ? { ...step, fault: null } : step)) };
+}
+
+/** Whether the result is a bug that a stress schedule would only show again. */
+export const isBug = (result: ScheduleResult): boolean =>
+  scheduleSeverity(result) === 'failed' || result.outcome.kind === 'needs-restart';
+
+/** Returns the kinds of fault that already expose a found or known bug. */
+export function findExposingTriggers(results: readonly ScheduleResult[], { known }: Service): Set<Trigger> {
+  const entries = known.filter(({ is }) =>
+    is.some((name) => severityByOutcome[name] === 'failed' || name === 'needs-restart'),
+  );
+  return new Set([
+    ...results.filter(isBug).map(({ schedule }) => scheduleTrigger(schedule)),
+    ...entries.flatMap(({ after }) => after),
+  ]);
+}

@@ -1,0 +1,121 @@
+// The control runs of stress schedules send the inputs one at a time, to one instance, without faults.
+
+import type { Baseline } from '../baseline/baseline.js';
+import type { Harness } from '../harness/harness.js';
+import type { RecordedSideEffect } from '../harness/journal.js';
+import { CannotVerify } from '../model/setup-error.js';
+import type { State } from '../model/state.js';
+import { StressUndecided } from '../model/stress.js';
+import { watchTimes } from '../model/timing.js';
+import { isBusinessEffect } from '../plan/fault-points.js';
+import { Goal } from '../run/goal.js';
+import type { RunExecutor } from '../run/run-executor.js';
+import { feedInOrder } from '../run/without-fault.js';
+import { type InputSource, inputKey, type StressInput } from './input-source.js';
+
+export interface ControlResult {
+  readonly state: State;
+  readonly changes: readonly RecordedSideEffect[];
+  /** The amount of work that each input caused. */
+  readonly work: readonly number[];
+  /** How many SQL errors the service got for each input. */
+  readonly errors: readonly number[];
+}
+
+/** Runs each order once. A run throws `StressUndecided` if the service does not finish the inputs. */
+export class StressControls {
+  readonly #runs = new Map<string, Promise<ControlResult>>();
+
+  constructor(
+    private readonly executor: RunExecutor,
+    private readonly inputs: InputSource,
+  ) {}
+
+  has(order: readonly StressInput[]): boolean {
+    return this.#runs.has(order.map(inputKey).join());
+  }
+
+  run(order: readonly StressInput[]): Promise<ControlResult> {
+    const { queue, pool, baseline } = this.executor;
+    const key = order.map(inputKey).join();
+    const run =
+      this.#runs.get(key) ??
+      queue.withPermit('first', (permit) =>
+        pool.useOnce(permit, async (harness) => {
+          permit.markWaiting();
+          await feedInOrder(harness, baseline, this.inputs.prelude);
+          return sendPaced(harness, baseline, order);
+        }),
+      );
+    run.catch(() => {});
+    this.#runs.set(key, run);
+    return run;
+  }
+
+  /** Whether a second round of copies does new work, without errors that the first round does not cause. */
+  async doCopiesWork(): Promise<boolean> {
+    if (this.inputs.maxRounds < 2) return false;
+    const first = this.inputs.round(1);
+    try {
+      const { work, errors } = await this.run([...first, ...this.inputs.round(2)]);
+      const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+      const hasNewErrors = sum(errors.slice(first.length)) > sum(errors.slice(0, first.length));
+      return sum(work.slice(first.length)) > 0 && !hasNewErrors;
+    } catch (error) {
+      if (error instanceof StressUndecided || error instanceof CannotVerify) return false;
+      throw error;
+    }
+  }
+
+  async close(): Promise<void> {
+    await Promise.allSettled(this.#runs.values());
+  }
+}
+
+/** Counts rows, produce requests and calls. */
+function countWork(changes: readonly RecordedSideEffect[], { idleWrites }: Baseline): number {
+  const sizes = changes.map(({ change, rows }) =>
+    change.kind === 'commit'
+      ? rows.filter(({ table }) => !idleWrites.includes(table)).length
+      : Number(isBusinessEffect(change)),
+  );
+  return sizes.reduce((sum, size) => sum + size, 0);
+}
+
+/** An input is done when it has caused as much work as in the baseline, so it usually needs no quiet period. */
+async function sendPaced(harness: Harness, baseline: Baseline, order: readonly StressInput[]): Promise<ControlResult> {
+  const { journal, service } = harness;
+  const changes: RecordedSideEffect[] = [];
+  const work: number[] = [];
+  const errors: number[] = [];
+  journal.takeChanges();
+  for (const { source, round, content } of order) {
+    const goal = new Goal(harness, baseline, source);
+    const usual = countWork(goal.after.changes, baseline);
+    const errorsBefore = journal.sqlErrors;
+    let done = 0;
+    const isWorking = () => {
+      const recent = journal.takeChanges();
+      changes.push(...recent);
+      if (countWork(recent, baseline) > 0) journal.markActive();
+      done += countWork(recent, baseline);
+      return (done < usual || usual === 0) && journal.idleFor < goal.processingTime;
+    };
+    const reply = await harness.feedCopy({ index: source, isRepeat: false, copy: round }, content);
+    if (reply && (reply.status === null || reply.status >= 500)) throw new StressUndecided('stress-control-unfinished');
+    await harness.waitWhile(isWorking, 2 * goal.stallTimeout);
+    work.push(done);
+    errors.push(journal.sqlErrors - errorsBefore);
+  }
+  const last = new Goal(harness, baseline, service.input.length - 1);
+  const quietTime = Math.max(last.stallTimeout, watchTimes(service).schedule);
+  const lagTime = Math.max(quietTime, watchTimes(service).baseline);
+  const isBusy = async () => {
+    await harness.state();
+    return journal.idleFor < (last.lags().length > 0 ? lagTime : quietTime);
+  };
+  const end = await harness.waitWhile(isBusy, 2 * lagTime + service.recoveryTimeout);
+  if (end === 'timeout' || last.lags().length > 0 || journal.exits.length > 0)
+    throw new StressUndecided('stress-control-unfinished');
+  return { state: await harness.state(), changes: [...changes, ...journal.takeChanges()], work, errors };
+}

@@ -1,0 +1,206 @@
+// Runs one stress plan against the service, lets it recover, and returns the state that it ends in.
+
+import { present } from '../../common/base/assert.js';
+import type { Baseline } from '../baseline/baseline.js';
+import type { Difference } from '../compare/difference.js';
+import type { Harness } from '../harness/harness.js';
+import { NotTested } from '../model/evidence.js';
+import type { Finding } from '../model/result.js';
+import { type Fault, type SideEffect, serialFeed } from '../model/schedule.js';
+import type { State } from '../model/state.js';
+import { StressUndecided } from '../model/stress.js';
+import type { TimelineEvent } from '../model/timeline.js';
+import { timing, watchTimes } from '../model/timing.js';
+import { findDeferredWork } from '../plan/deferred-work.js';
+import { isBackground } from '../plan/fault-points.js';
+import { workQueues } from '../run/aging/waiting-times.js';
+import { Goal } from '../run/goal.js';
+import type { RecoveryWait, UnconfirmedFinding } from '../run/recovery.js';
+import { runRecoveryStages } from '../run/recovery-stages.js';
+import { computeWaitLimits } from '../run/wait-limits.js';
+import { feedInOrder } from '../run/without-fault.js';
+import { hasNoExternalState } from '../service-file/external-state.js';
+import { checkStressState } from './checker.js';
+import type { StressControls } from './control.js';
+import { StressFaults } from './faults.js';
+import { StressFeeder } from './feeder.js';
+import type { InputSource, StressInput } from './input-source.js';
+import { ObservedCommits } from './observed-order.js';
+import type { StressPlan } from './plan.js';
+
+export interface StressContext {
+  readonly baseline: Baseline;
+  readonly inputs: InputSource;
+  readonly controls: StressControls;
+  /** Whether a control run can start while this run's service is up. A fixed port rules that out. */
+  readonly runsControlsMeanwhile: boolean;
+  /** Called when the faults have stopped. */
+  onFaultsEnd(): void;
+  readonly waiting: RecoveryWait;
+}
+
+/** How a stress run ended. Whether that is correct depends on the control runs. */
+export interface StressEnd {
+  readonly state: State;
+  readonly applied: readonly StressInput[];
+  readonly commits: ObservedCommits;
+  /** The difference from the control run in the order of sending, if it outlasted the recovery. */
+  readonly candidate: UnconfirmedFinding | null;
+  readonly fixedByRestart: Finding | null;
+}
+
+/** How often the other orders are tried before the long wait, if the service keeps changing its state meanwhile. */
+const maxEarlyChecks = 3;
+
+export class StressDriver {
+  readonly #faults: StressFaults;
+  readonly #feeder: StressFeeder;
+  /** The baseline's goal for its slowest input, which gives the waits their lengths. */
+  readonly #slowest: Goal;
+  hadSecondInstance = false;
+
+  constructor(
+    private readonly harness: Harness,
+    private readonly context: StressContext,
+  ) {
+    const { baseline, inputs } = context;
+    const goals = inputs.sources.map((source) => new Goal(harness, baseline, source));
+    this.#slowest = goals.reduce((slowest, goal) => (goal.processingTime > slowest.processingTime ? goal : slowest));
+    this.#faults = new StressFaults({
+      harness,
+      baseline,
+      limits: computeWaitLimits(goals, harness.service, false),
+      feed: serialFeed,
+      hasLag: () => this.#slowest.lags().length > 0,
+      isFeeding: () => false,
+      onLongFault() {},
+    });
+    this.#feeder = new StressFeeder(harness, baseline, this.#faults);
+  }
+
+  get firedFaults(): readonly Fault[] {
+    return this.#faults.fired;
+  }
+
+  get timeline(): readonly TimelineEvent[] {
+    return [...this.harness.journal.timeline];
+  }
+
+  /** @throws StressUndecided */
+  async run(plan: StressPlan): Promise<StressEnd> {
+    const { harness, context } = this;
+    const { journal, servers, service } = harness;
+    await feedInOrder(harness, context.baseline, context.inputs.prelude);
+    const before = await harness.state();
+    if (plan.instances === 2) await this.#faults.startSecond();
+    this.hadSecondInstance = this.#faults.hasSecond;
+    journal.faultLog.begin(harness.first.instance);
+    servers.maxFetchBytes = plan.maxFetchBytes;
+    for (const step of plan.steps) await this.#feeder.send(step);
+    // The last faults may still hit the work that is queued.
+    await this.#awaitQuiet(this.#slowest.processingTime);
+    servers.disarmFaults();
+    await harness.waitWhile(() => this.#faults.isBusy, 2 * service.startTimeout + timing.outage);
+    context.onFaultsEnd();
+    await this.#feeder.retryIdempotent();
+    await this.#awaitQuiet(this.#slowest.processingTime);
+    try {
+      return await this.#awaitRecovery(before);
+    } catch (error) {
+      throw error instanceof NotTested ? new StressUndecided('stress-timers') : error;
+    }
+  }
+
+  async #awaitQuiet(quietTime: number): Promise<void> {
+    const { harness } = this;
+    const isBusy = async () => {
+      await harness.state();
+      return this.#faults.isBusy || harness.journal.idleFor < quietTime;
+    };
+    await harness.waitWhile(isBusy, quietTime + harness.service.startTimeout + harness.service.recoveryTimeout);
+  }
+
+  async #observe(): Promise<StressEnd> {
+    const state = await this.harness.state();
+    if (this.harness.journal.isFull) throw new StressUndecided('stress-unknown-request');
+    const commits = new ObservedCommits(this.timeline, this.#feeder.sent);
+    const applied = commits.findApplied(({ source }) => findFirstCommit(this.context.baseline, source));
+    return { state, applied, commits, candidate: null, fixedByRestart: null };
+  }
+
+  async #awaitRecovery(before: State): Promise<StressEnd> {
+    const { harness, context } = this;
+    const { baseline, controls } = context;
+    const { applied } = await this.#observe();
+    const watchTime = watchTimes(harness.service).schedule;
+    if (!context.runsControlsMeanwhile && !controls.has(applied)) {
+      await this.#awaitQuiet(Math.max(watchTime, timing.tail));
+      return this.#observe();
+    }
+    const goal = new StressGoal(harness, baseline, (await controls.run(applied)).state, this.#slowest);
+    const hasRecovered = async () => {
+      if ((await goal.reach(baseline.quietTime)) === 'stalled') return false;
+      await this.#awaitQuiet(watchTime);
+      return (await goal.match()) !== 'stalled';
+    };
+    for (let checks = 0; checks < maxEarlyChecks; checks++) {
+      if (await hasRecovered()) return this.#observe();
+      if (!context.runsControlsMeanwhile) break;
+      const mayBeWaiting = async () =>
+        harness.journal.idleFor < timing.tail && goal.hasPendingWork(goal.compare(await harness.state()).differences);
+      await harness.waitWhile(mayBeWaiting, harness.service.recoveryTimeout);
+      const end = await this.#observe();
+      const { kind } = await checkStressState(baseline, controls, end);
+      if (baseline.checker.compare(end.state, await harness.state()).length > 0) continue;
+      if (kind === 'differs' || kind === 'suspect') break;
+      goal.alsoAccept((state) => baseline.checker.compare(end.state, state).length === 0);
+    }
+    if (await hasRecovered()) return this.#observe();
+    return this.#runRecoveryStages(goal, before, applied);
+  }
+
+  async #runRecoveryStages(goal: Goal, before: State, applied: readonly StressInput[]): Promise<StressEnd> {
+    let fixedByRestart: Finding | null = null;
+    const result = await runRecoveryStages(goal, before, {
+      waiting: this.context.waiting,
+      waitsBeforeRestart: true,
+      hasFired: () => true,
+      lastFaultAt: () => this.#faults.lastHitAt,
+      onRecoveryWait() {},
+      onFixedByRestart: (finding) => {
+        fixedByRestart = finding;
+      },
+    });
+    const end = await this.#observe();
+    // The service finished a failed request only now, so the run was compared with the wrong control run.
+    if (end.applied.length !== applied.length) return end;
+    return typeof result === 'object' ? { ...end, state: result.state, candidate: result } : { ...end, fixedByRestart };
+  }
+}
+
+function findFirstCommit(baseline: Baseline, source: number): SideEffect | null {
+  const changes = baseline.runs[0].checkpoints[source + 1]?.changes.map(({ change }) => change) ?? [];
+  return changes.find((change) => change.kind === 'commit' && !isBackground(change, baseline)) ?? null;
+}
+
+/** The state of a control run, in place of the baseline's last checkpoint. */
+class StressGoal extends Goal {
+  constructor(harness: Harness, baseline: Baseline, state: State, slowest: Goal) {
+    const [first, second] = baseline.runs;
+    const last = present(first.checkpoints.at(-1), 'checkpoint');
+    const checkpoints = first.checkpoints.with(-1, { ...last, state, milliseconds: slowest.after.milliseconds });
+    super(harness, { ...baseline, runs: [{ ...first, checkpoints }, second] }, checkpoints.length - 2);
+  }
+
+  hasPendingWork(differences: readonly Difference[]): boolean {
+    const queues = [...workQueues(this.baseline.checker.roles), ...findDeferredWork(this.baseline).queues];
+    return (
+      this.lags().length > 0 || differences.some(({ place }) => place.kind === 'table' && queues.includes(place.name))
+    );
+  }
+
+  /** A balance is also too high while a withdrawal is still queued. */
+  override isSurplusFinal(differences: readonly Difference[]): boolean {
+    return hasNoExternalState(this.harness.service) && !this.hasPendingWork(differences);
+  }
+}

@@ -1,0 +1,70 @@
+// Decides which differences of a stress run cannot be the result of the order of its inputs.
+
+import type { Difference, Place } from '../compare/difference.js';
+import { placeKey, recordEntry, rowEntry } from '../compare/entries.js';
+import type { StateChecker } from '../compare/state-checker.js';
+import type { State } from '../model/state.js';
+import { workQueues } from '../run/aging/waiting-times.js';
+
+/** What varies in one table, topic or stub between the control runs. */
+interface Variation {
+  count: boolean;
+  /** Set if different items exist, so that only their number can be compared. */
+  items: boolean;
+  readonly fields: Set<string>;
+}
+
+/** Returns the differences from the first control run in values on which all control runs agree, and stuck work. */
+export function findStableDifferences(checker: StateChecker, controls: readonly State[], found: State): Difference[] {
+  const [first = found, ...others] = controls;
+  const variations = new Map<string, Variation>();
+  for (const difference of others.flatMap((other) => checker.compare(first, other))) {
+    const key = placeKey(difference.place);
+    const variation = variations.get(key) ?? { count: false, items: false, fields: new Set() };
+    variations.set(key, variation);
+    variation.count ||= difference.count.found !== difference.count.expected;
+    variation.items ||= difference.kind !== 'changed';
+    for (const field of changedFields(difference)) variation.fields.add(field);
+  }
+  return checker.compare(first, found).filter((difference) => {
+    const variation = variations.get(placeKey(difference.place));
+    if (!variation || isStuckWork(checker, controls, difference)) return true;
+    if (variation.count) return false;
+    // Where values vary, a row with several of them changed looks like a missing row and an extra one.
+    if (difference.kind !== 'changed') return difference.count.found !== difference.count.expected;
+    return !variation.items && changedFields(difference).some((field) => !variation.fields.has(field));
+  });
+}
+
+const changedFields = (difference: Difference): string[] =>
+  difference.kind === 'changed' ? difference.fields.map(({ field }) => field.replace(/\[\d+\]/g, '')) : [];
+
+/** Whether a job has a status that the baseline shows only in passing, and in which no control run leaves a job. */
+function isStuckWork({ roles }: StateChecker, controls: readonly State[], difference: Difference): boolean {
+  const { name } = difference.place;
+  if (difference.kind !== 'changed' || !workQueues(roles).includes(name)) return false;
+  const entries = controls.flatMap((control) => listEntries(control, difference.place));
+  return difference.fields.some(({ field, found }) =>
+    entries.every((entry) => {
+      const leaf = entry.leaves.find(({ path }) => path === field);
+      return (
+        leaf && leaf.type !== 'number' && leaf.text !== found && roles.isUnfinished(entry, { ...leaf, text: found })
+      );
+    }),
+  );
+}
+
+/** Whether the service gave up on more messages than in the control run. It may do that after many faults. */
+export function hasParkedWork(checker: StateChecker, control: State, found: State): boolean {
+  const places = checker.compare(control, found).map(({ place }) => place);
+  const countParked = (state: State, place: Place) =>
+    listEntries(state, place).filter((entry) => checker.roles.isDeadLettered(entry, false)).length;
+  const distinct = new Map(places.map((place) => [placeKey(place), place]));
+  return [...distinct.values()].some((place) => countParked(found, place) > countParked(control, place));
+}
+
+function listEntries({ tables, records }: State, { kind, name }: Place) {
+  if (kind === 'topic') return records.filter(({ topic }) => topic === name).map(recordEntry);
+  const table = tables.find((candidate) => kind === 'table' && candidate.name === name);
+  return table?.rows.map((row) => rowEntry(table, row)) ?? [];
+}

@@ -1,0 +1,85 @@
+import type { Baseline } from '../baseline/baseline.js';
+import type { Harness } from '../harness/harness.js';
+import { mayRepeat } from '../model/inputs.js';
+import { outageAttempts, timing } from '../model/timing.js';
+import { Goal, succeeded } from '../run/goal.js';
+import type { SendInput } from '../service-file/service.js';
+import type { StressFaults } from './faults.js';
+import { areRelated, type StressInput } from './input-source.js';
+import type { SentInput } from './observed-order.js';
+import type { StressStep } from './plan.js';
+
+/** Long enough for a few fetches to find the transaction open. */
+const openTransactionTime = 4 * timing.fetchWait;
+
+/** Sends the bursts of a stress schedule, and arms their faults. */
+export class StressFeeder {
+  /** The inputs in the order of their last attempts. */
+  sent: SentInput[] = [];
+  #requests = 0;
+
+  constructor(
+    private readonly harness: Harness,
+    private readonly baseline: Baseline,
+    private readonly faults: StressFaults,
+  ) {}
+
+  async send({ fault, inputs, sending, pause }: StressStep): Promise<void> {
+    if (!fault && inputs.length === 0) return;
+    await this.#awaitService();
+    if (fault) await this.faults.arm(fault);
+    const records = inputs.flatMap(({ content }) => (content.kind === 'send' ? content : []));
+    const areIndependent = inputs.every(
+      (input, at) => input.markers.length > 0 && !inputs.slice(0, at).some((other) => areRelated(input, other)),
+    );
+    if (sending !== 'single' && records.length === inputs.length)
+      await this.#produce(inputs, records, sending === 'transaction');
+    else if (sending !== 'single' && areIndependent)
+      await Promise.all(inputs.map((input) => this.#sendOne(input, false)));
+    else for (const input of inputs) await this.#awaitService().then(() => this.#sendOne(input, false));
+    await this.harness.waitWhile(() => true, pause * Math.min(this.baseline.quietTime, timing.inputGap));
+  }
+
+  /** Retries the failed requests that are idempotent, as their client would. No other request is ever sent twice. */
+  async retryIdempotent(): Promise<void> {
+    for (const failed of this.sent.filter(({ input, isAcknowledged }) => !isAcknowledged && mayRepeat(input.content))) {
+      for (let attempt = 0; attempt < outageAttempts; attempt++) {
+        this.sent = this.sent.filter(({ input }) => input !== failed.input);
+        await this.#awaitService();
+        if (await this.#sendOne(failed.input, true)) break;
+        await this.harness.pause(100);
+      }
+    }
+  }
+
+  async #produce(inputs: readonly StressInput[], records: readonly SendInput[], isTransaction: boolean): Promise<void> {
+    const { harness } = this;
+    const { journal } = harness;
+    if (inputs.length === 0) return;
+    for (const input of inputs) {
+      this.sent.push({ input, isAcknowledged: true, sentAt: journal.timeline.length });
+      journal.add({ kind: 'input', index: input.source, isRepeat: false, copy: input.round });
+    }
+    await harness.client.produceTogether(records, isTransaction ? () => harness.pause(openTransactionTime) : undefined);
+    journal.markActive();
+  }
+
+  async #sendOne(input: StressInput, isRepeat: boolean): Promise<boolean> {
+    const { harness, faults } = this;
+    const sent = { input, isAcknowledged: false, sentAt: harness.journal.timeline.length };
+    this.sent.push(sent);
+    const second = faults.hasSecond && this.#requests++ % 2 === 1 ? harness.second : undefined;
+    const reply = await harness.feedCopy({ index: input.source, isRepeat, copy: input.round }, input.content, second);
+    sent.isAcknowledged = succeeded(reply, new Goal(harness, this.baseline, input.source));
+    return sent.isAcknowledged;
+  }
+
+  async #awaitService(): Promise<void> {
+    const { harness, faults } = this;
+    const isDown = async () => faults.isRestarting || (await harness.readinessProblem()) !== null;
+    await harness.waitWhile(
+      async () => (await isDown()) && !harness.detectCrashLoop(),
+      2 * harness.service.startTimeout,
+    );
+  }
+}

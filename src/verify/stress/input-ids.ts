@@ -1,0 +1,94 @@
+// Finds the ids in a service's inputs, and replaces them to make copies that are new work.
+
+import type { Baseline } from '../baseline/baseline.js';
+import { flattenValue, type Leaf, rowEntry } from '../compare/entries.js';
+import { isIdName } from '../compare/roles/names.js';
+import type { Checkpoint } from '../model/checkpoint.js';
+import { referencedTables } from '../model/statement.js';
+import type { HttpInput, SendInput } from '../service-file/service.js';
+
+export type CopyableInput = SendInput | HttpInput;
+
+/** Keeps the copies of a numeric id apart from amounts and sequence values. */
+export const numericIdStep = 1_000_003;
+
+const isInteger = (text: string): boolean => /^\d{1,18}$/.test(text);
+
+/** Returns the values in an input's content, key, path and headers. Copies of an input list them in the same order. */
+export function listValues(input: CopyableInput): Leaf[] {
+  if (input.kind === 'send')
+    return [
+      ...flattenValue('', input.value),
+      ...flattenValue('key', input.key),
+      ...input.headers.flatMap(([name, value]) => flattenValue(name, value)),
+    ];
+  return [
+    ...flattenValue('', input.body),
+    ...input.path.split(/[/?&=]/).flatMap((word) => flattenValue('', word)),
+    ...Object.entries(input.headers).flatMap(([name, value]) => flattenValue(name, value)),
+  ];
+}
+
+/** Returns the input's values that the baseline stored in a unique key of a new row. A control run checks this guess. */
+export function inferIds({ runs: [{ checkpoints }] }: Baseline, input: CopyableInput, index: number): string[] {
+  const checkpoint = checkpoints[index + 1];
+  if (!checkpoint || input.binary) return [];
+  const seeded = new Set(checkpoints[0]?.state.tables.flatMap(({ rows }) => rows.flat()));
+  // A number may equal a seed row's key or an amount by chance, so its name must say that it is an id.
+  const values = listValues(input).filter(({ name, text }) =>
+    text !== null && isInteger(text) ? isIdName(name) : text !== '' && !seeded.has(text),
+  );
+  const found = listNewKeys(checkpoint).map(({ table, keys }) => {
+    const stored = values.filter(({ text }) => keys.includes(text));
+    // The other columns of a composite key hold a tenant or a type.
+    const named = stored.filter(({ name }) => isIdName(name));
+    return { table, ids: (named.length > 0 ? named : stored).flatMap(({ text }) => text ?? []) };
+  });
+  // Copies that share an upserted row, such as a balance, compete for it.
+  const upserts = checkpoint.statements.filter(({ shape }) => /\bon conflict\b.*\bdo update\b/i.test(shape));
+  const isUpserted = (table: string) => upserts.some(({ shape }) => referencedTables(shape, [table]).length > 0);
+  const required = found.flatMap(({ table, ids }) => (isUpserted(table) ? [] : ids));
+  return [...new Set(required.length > 0 ? required : found.flatMap(({ ids }) => ids))];
+}
+
+function listNewKeys({ changes, state }: Checkpoint): { table: string; keys: (string | null)[] }[] {
+  return changes
+    .flatMap(({ rows }) => rows)
+    .flatMap(({ table: name, kind, after }) => {
+      const table = state.tables.find((candidate) => candidate.name === name);
+      if (!table || kind !== 'insert' || !after) return [];
+      const keys = rowEntry(table, after).leaves.filter(
+        ({ column }) => column?.isUnique && !column.sequence && !column.references,
+      );
+      return { table: name, keys: keys.map(({ text }) => text) };
+    });
+}
+
+/** Returns the id for one round of copies, in the same format. */
+export function freshId(id: string, round: number): string {
+  if (isInteger(id)) return String(BigInt(id) + BigInt(round * numericIdStep));
+  if (!/^[\da-f]{8}-?[\da-f-]{16,28}$/i.test(id)) return `${id}-${round}`;
+  const prefix = (Number.parseInt(id.slice(0, 4), 16) + round) % 0x10000;
+  return prefix.toString(16).padStart(4, '0') + id.slice(4);
+}
+
+/** Replaces the ids wherever they are a whole value. All inputs of a round get the same replacements. */
+export function replaceIds(input: CopyableInput, ids: ReadonlySet<string>, round: number): CopyableInput {
+  if (input.binary) return input;
+  const whole = (text: string) => (ids.has(text) ? freshId(text, round) : text);
+  const named = (name: string, text: string) => (isInteger(text) && !isIdName(name) ? text : whole(text));
+  const inJson = (json: string) =>
+    json.replace(/("(?:[^"\\]|\\.)*"\s*:\s*)?(?:"((?:[^"\\]|\\.)*)"|(-?[\d.]+))/g, (all, key = '', text, number) => {
+      if (text !== undefined) return `${key}"${named(key, text)}"`;
+      return number === undefined ? all : key + named(key, number);
+    });
+  const inForm = (form: string) =>
+    form.replace(/([^/?&=]*=)?([^/?&=]+)/g, (_, key, text) => (key ? key + named(key, text) : whole(text)));
+  const content = (text: string | null) => text && (/^\s*[[{]/.test(text) ? inJson(text) : inForm(text));
+  if (input.kind === 'send') {
+    const headers = input.headers.map(([name, value]) => [name, value && named(name, value)] as const);
+    return { ...input, key: input.key && whole(input.key), value: content(input.value), headers };
+  }
+  const headers = Object.entries(input.headers).map(([name, value]) => [name, named(name, value)]);
+  return { ...input, path: inForm(input.path), headers: Object.fromEntries(headers), body: content(input.body) };
+}

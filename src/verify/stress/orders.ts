@@ -1,0 +1,44 @@
+// The orders of a stress run's inputs that get control runs.
+
+import { areRelated, type StressInput, shareLane } from './input-source.js';
+
+/** Each order costs a control run. Three independent inputs have six. */
+const maxOrders = 6;
+
+/** Returns every distinct order that keeps the records of a key in sequence, or null if there are too many. */
+export function listAllOrders(inputs: readonly StressInput[]): StressInput[][] | null {
+  if (inputs.length === 0) return [[]];
+  const orders: StressInput[][] = [];
+  const heads = new Set<string>();
+  for (const [at, head] of inputs.entries()) {
+    const content = JSON.stringify(head.content);
+    if (heads.has(content) || inputs.slice(0, at).some((earlier) => shareLane(earlier, head))) continue;
+    heads.add(content);
+    const tails = listAllOrders(inputs.toSpliced(at, 1));
+    if (!tails || orders.length + tails.length > maxOrders) return null;
+    orders.push(...tails.map((tail) => [head, ...tail]));
+  }
+  return orders;
+}
+
+/** Returns two opposite orders that group the copies of each input. They reveal a limit or a last writer. */
+export function listExtremeOrders(inputs: readonly StressInput[]): StressInput[][] {
+  const grouped = inputs.toSorted((one, other) => one.source - other.source || one.round - other.round);
+  return [grouped, grouped.toReversed()].map((wanted) => closestOrder(wanted, inputs, areRelated));
+}
+
+/** Follows `wanted` as far as possible, while the pairs that `areBound` accepts stay in the order of `sent`. */
+export function closestOrder(
+  wanted: readonly StressInput[],
+  sent: readonly StressInput[],
+  areBound: (one: StressInput, other: StressInput) => boolean,
+): StressInput[] {
+  const order = new Set<StressInput>();
+  const add = (input: StressInput) => {
+    for (const earlier of sent.slice(0, sent.indexOf(input)))
+      if (!order.has(earlier) && areBound(earlier, input)) add(earlier);
+    order.add(input);
+  };
+  for (const input of wanted) add(input);
+  return [...order];
+}

@@ -1,0 +1,38 @@
+// Selects the stress schedules of a verification.
+
+import type { VerifyOptions } from '../model/result.js';
+import type { Schedule } from '../model/schedule.js';
+import { formatStressId, parseStressId, type StressFeed } from '../model/stress.js';
+
+export type StressSchedule = Schedule & { readonly feed: StressFeed };
+
+type StressSelection = Pick<VerifyOptions, 'replay' | 'shard' | 'isQuick' | 'picks' | 'stress'>;
+
+/** How far to look for the seed that failed last time. */
+const maxPickedSeed = 10_000;
+
+export function createStressSchedule(seed: number, parts: string | null = null): StressSchedule {
+  return { id: formatStressId(seed, parts), kind: 'stress', feed: { way: 'stress', seed, parts }, faults: [] };
+}
+
+/** Whether `--replay` names a stress schedule with this word. */
+export const namesStress = (name: string): boolean => name === 'stress' || parseStressId(name) !== null;
+
+/** Returns the schedules that are known at the start. With a duration, {@link nextSeed} follows them. */
+export function selectStressSchedules({ replay, shard, isQuick, picks, stress }: StressSelection): StressSchedule[] {
+  if (replay) {
+    const feeds = [...new Set(replay.map((name) => (name === 'stress' ? formatStressId(1, null) : name)))].map(
+      parseStressId,
+    );
+    return feeds.flatMap((feed) => (feed ? createStressSchedule(feed.seed, feed.parts) : []));
+  }
+  const index = shard?.index ?? 1;
+  if (stress === 0 || (stress === undefined && (isQuick || index > 1))) return [];
+  if (!picks || stress !== undefined) return [createStressSchedule(index)];
+  for (let seed = 1; seed <= maxPickedSeed; seed++)
+    if (picks(createStressSchedule(seed))) return [createStressSchedule(seed)];
+  return [];
+}
+
+/** Shards take the seeds in turn. */
+export const nextSeed = (seed: number, { shard }: StressSelection): number => seed + (shard?.count ?? 1);

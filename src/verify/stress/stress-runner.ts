@@ -1,0 +1,190 @@
+import { cannotApply } from '../kinds/requirements.js';
+import type { Outcome, ScheduleResult, VerifyOptions } from '../model/result.js';
+import { formatStressId, type StressSummary } from '../model/stress.js';
+import type { PlanningContext } from '../plan/planning.js';
+import type { RunExecutor } from '../run/run-executor.js';
+import { notRunResult } from '../run/schedule-runner.js';
+import { isCoveredBy, toKnownBug } from '../verdict/known.js';
+import { type Attempt, AttemptRunner } from './attempt.js';
+import { findChoices, findExposingTriggers, fitToSpeed, isBug } from './choices.js';
+import { type CountedAttempt, findingOf, isFailure, StressConfirmation } from './confirmation.js';
+import { StressControls } from './control.js';
+import { InputSource } from './input-source.js';
+import { planStress, type StressChoices, type StressPlan, withoutTriggers } from './plan.js';
+import { decodeParts, encodeParts, listInputs } from './plan-parts.js';
+import { createStressSchedule, nextSeed, type StressSchedule } from './selection.js';
+
+/** The other schedules of the verification. */
+export interface OtherSchedules {
+  readonly finished: Promise<void>;
+  /** Aborted when one of them shows a difference. */
+  readonly differed: AbortSignal;
+  results(): readonly ScheduleResult[];
+}
+
+export interface StressListener {
+  onAdded(schedule: StressSchedule): void;
+  onResult(result: ScheduleResult): void;
+}
+
+/** An attempt needs room for two instances and several control runs. */
+const attemptLimits = { permits: 4, width: 4 };
+
+/** Runs the stress schedules of a verification. */
+export class StressRunner {
+  readonly #inputs: InputSource;
+  readonly #attempts: AttemptRunner;
+  /** How many attempts may run at once. */
+  readonly #width: number;
+  #choices: Promise<StressChoices> | null = null;
+  #confirmations: Promise<unknown> = Promise.resolve();
+  #hasFailed = false;
+  /** When no more seeds are started. */
+  endsAt = 0;
+
+  constructor(
+    private readonly planning: PlanningContext,
+    private readonly executor: RunExecutor,
+    private readonly others: OtherSchedules,
+    private readonly options: VerifyOptions,
+    private readonly listener: StressListener,
+  ) {
+    this.#inputs = new InputSource(planning.baseline);
+    this.#attempts = new AttemptRunner(executor, this.#inputs, new StressControls(executor, this.#inputs));
+    const room = Math.floor(executor.queue.limits.live / attemptLimits.permits);
+    this.#width = planning.baseline.runs[0].readsSnapshots ? 1 : Math.max(1, Math.min(attemptLimits.width, room));
+  }
+
+  /** Runs the schedules, and then new seeds until the requested time is over or one of them fails. */
+  async run(schedules: readonly StressSchedule[]): Promise<void> {
+    const { baseline, queue } = this.executor;
+    const { clock } = baseline.resources;
+    const [last] = schedules.slice(-1);
+    if (!last) return;
+    // A stall would hold back the snapshots of the other schedules, and a fixed port allows only one run.
+    if (baseline.runs[0].readsSnapshots || queue.limits.live < attemptLimits.permits) await this.others.finished;
+    const duration = this.options.stress ?? 0;
+    this.endsAt = clock.now() + duration;
+    const runSelected = async () => {
+      for (const schedule of schedules) await this.#runAndReport(schedule);
+    };
+    let { seed } = last.feed;
+    const runMore = async () => {
+      while (clock.now() < this.endsAt && !this.#hasFailed && this.#inputs.sources.length > 0) {
+        seed = nextSeed(seed, this.options);
+        const schedule = createStressSchedule(seed);
+        this.listener.onAdded(schedule);
+        await this.#runAndReport(schedule);
+      }
+    };
+    const extraWorkers = Array.from({ length: this.#width - 1 }, () => this.others.finished.then(runMore));
+    await Promise.all([runSelected().then(runMore), ...extraWorkers]);
+  }
+
+  /** Abort the verification's signal first. */
+  close(): Promise<void> {
+    return this.#attempts.close();
+  }
+
+  async #runAndReport(schedule: StressSchedule): Promise<void> {
+    const { clock } = this.executor.baseline.resources;
+    if (this.#inputs.sources.length === 0)
+      return this.listener.onResult(notRunResult(schedule, cannotApply('stress-no-inputs')));
+    const startedAt = clock.now();
+    this.#choices ??= this.#findChoices();
+    const choices = await this.#choices;
+    const whole = planStress(schedule.feed.seed, choices);
+    const toResult = (attempt: CountedAttempt) =>
+      toStressResult(schedule, attempt, { whole, hasCopies: choices.hasCopies });
+    const attempt = await this.#runSeed(schedule, whole, toResult);
+    this.listener.onResult({ ...toResult(attempt), milliseconds: clock.now() - startedAt });
+  }
+
+  async #findChoices(): Promise<StressChoices> {
+    return findChoices(this.planning, this.#inputs, await this.#attempts.controls.doCopiesWork());
+  }
+
+  async #runSeed(
+    schedule: StressSchedule,
+    whole: StressPlan,
+    toResult: (attempt: Attempt) => ScheduleResult,
+  ): Promise<CountedAttempt> {
+    const { baseline, service } = this.planning;
+    const confirmation = new StressConfirmation(this.#attempts, schedule, this.#width);
+    if (schedule.feed.parts !== null) {
+      await this.others.finished;
+      return confirmation.replay(decodeParts(schedule.feed.parts, whole));
+    }
+    const findTriggers = () => findExposingTriggers(this.others.results(), service);
+    const run = (signal?: AbortSignal) =>
+      this.#attempts.run(schedule, withoutTriggers(fitToSpeed(whole, baseline), findTriggers()), signal && { signal });
+    // Most services pass, so the run starts at once. It is repeated if the other schedules rule out some of its faults.
+    const triggers = findTriggers();
+    const early = this.others.differed.aborted ? null : await run(this.others.differed);
+    if (early?.verdict.kind === 'same') return early;
+    const wasStopped = !early || (early.verdict.kind === 'undecided' && early.verdict.problem === 'stress-out-of-time');
+    if (!wasStopped && !findingOf(early)) return early;
+    await this.others.finished;
+    const attempt = wasStopped || findTriggers().size > triggers.size ? await run() : early;
+    if (!findingOf(attempt) || (isFailure(attempt) && this.#showsKnownBug(toResult(attempt)))) return attempt;
+    return this.#confirmInTurn(confirmation, attempt);
+  }
+
+  /**
+   * Only one seed is shrunk at a time. Once one has failed, the others are left undecided. A result that depends on the
+   * order is usually correct, so it is shrunk only within the time that the user gave.
+   */
+  #confirmInTurn(confirmation: StressConfirmation, attempt: Attempt): Promise<CountedAttempt> {
+    const confirmed = this.#confirmations.then(async (): Promise<CountedAttempt> => {
+      const isLate =
+        attempt.verdict.kind === 'order-dependent' && this.executor.baseline.resources.clock.now() > this.endsAt;
+      if (isLate) return attempt;
+      if (this.#hasFailed) return { ...attempt, verdict: { kind: 'undecided', problem: 'stress-out-of-time' } };
+      const result = await confirmation.confirm(attempt);
+      this.#hasFailed ||= isFailure(result);
+      return result;
+    });
+    this.#confirmations = confirmed.catch(() => {});
+    return confirmed;
+  }
+
+  /** Such a finding needs no second run, because it is itself one. */
+  #showsKnownBug(result: ScheduleResult): boolean {
+    const found = this.others.results().flatMap((other) => (isBug(other) ? (toKnownBug([other]) ?? []) : []));
+    return [...this.planning.service.known, ...found].some((entry) => isCoveredBy(entry, result));
+  }
+}
+
+function toStressResult(
+  schedule: StressSchedule,
+  { plan, verdict, firedFaults, hadSecondInstance, start, timeline, reproduced }: CountedAttempt,
+  { whole, hasCopies }: { whole: StressPlan; hasCopies: boolean },
+): ScheduleResult {
+  const summary: StressSummary = {
+    inputs: listInputs(plan).length,
+    hasCopies,
+    instances: hadSecondInstance ? 2 : 1,
+    hasTransactions: plan.steps.some(({ sending, inputs }) => sending === 'transaction' && inputs.length > 0),
+    hasSmallFetches: plan.maxFetchBytes !== null,
+    replayId: formatStressId(schedule.feed.seed, encodeParts(plan, whole)),
+    ...(reproduced && { reproduced }),
+  };
+  const ran = { ...schedule, feed: { ...schedule.feed, summary }, faults: firedFaults };
+  return { schedule: ran, outcome: toOutcome(verdict), questions: [], start, timeline, milliseconds: 0 };
+}
+
+function toOutcome(verdict: Attempt['verdict']): Outcome {
+  switch (verdict.kind) {
+    case 'same':
+      return verdict;
+    case 'undecided':
+      return cannotApply(verdict.problem);
+    case 'differs':
+      return { kind: 'finding', finding: verdict.finding };
+    case 'needs-restart':
+      return { kind: 'needs-restart', finding: verdict.finding };
+    case 'suspect':
+    case 'order-dependent':
+      return cannotApply('stress-order');
+  }
+}
