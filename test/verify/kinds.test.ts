@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { kindDefinitions } from '../../src/verify/kinds/kinds.js';
 import { estimateNextBackoff } from '../../src/verify/kinds/outage.js';
-import { cannotApply } from '../../src/verify/kinds/requirements.js';
+import { cannotApply, excuseIfOptional } from '../../src/verify/kinds/requirements.js';
 import { type Evidence, notTested, tested } from '../../src/verify/model/evidence.js';
 import type { Observations, RunRecord } from '../../src/verify/model/observations.js';
+import type { Outcome } from '../../src/verify/model/result.js';
 import {
   type Feed,
   type Schedule,
@@ -151,7 +152,8 @@ test.each<[Schedule['kind'], string, Partial<RunRecord> & { feed?: Feed }, Evide
 });
 
 test('no kind passes with an empty journal', () => {
-  expect(scheduleKinds.filter((kind) => check(kind, { firedFaults: 0 }).kind === 'tested')).toEqual([]);
+  const driven = scheduleKinds.filter((kind) => kind !== 'stress');
+  expect(driven.filter((kind) => check(kind, { firedFaults: 0 }).kind === 'tested')).toEqual([]);
 });
 
 test.each([1, 2, 3, 5])('the wait after an outage covers a backoff that grows %d times', (factor) => {
@@ -171,3 +173,28 @@ function check(kind: Schedule['kind'], { feed = serialFeed, ...run }: Partial<Ru
     ...run,
   });
 }
+
+test.each<[Outcome, Outcome]>([
+  [
+    { kind: 'not-tested', reason: { name: 'no-backlog' } },
+    { kind: 'no-occasion', reason: 'not-held' },
+  ],
+  [
+    { kind: 'not-tested', reason: { name: 'no-second-instance' } },
+    { kind: 'no-occasion', reason: 'single-instance' },
+  ],
+  [
+    { kind: 'impossible', why: 'fixed-port' },
+    { kind: 'no-occasion', reason: 'fixed-port' },
+  ],
+  [
+    { kind: 'not-tested', reason: { name: 'not-refuted' } },
+    { kind: 'not-tested', reason: { name: 'not-refuted' } },
+  ],
+])('only an optional schedule turns %o into %o', (outcome, excused) => {
+  const schedule = { id: 'slow-1', kind: 'slow', feed: { way: 'serial' }, faults: [] } as const;
+  expect([excuseIfOptional(schedule, outcome), excuseIfOptional({ ...schedule, isOptional: true }, outcome)]).toEqual([
+    outcome,
+    excused,
+  ]);
+});

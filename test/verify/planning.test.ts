@@ -4,6 +4,7 @@ import type { Baseline } from '../../src/verify/baseline/baseline.js';
 import { firstFaultPoint, type Schedule } from '../../src/verify/model/schedule.js';
 import { toCommitEffect } from '../../src/verify/model/side-effect.js';
 import { planBacklogs } from '../../src/verify/plan/backlogs.js';
+import { findDeferredWork } from '../../src/verify/plan/deferred-work.js';
 import { findFaultPoints } from '../../src/verify/plan/fault-points.js';
 import { assignIds, type PlanningContext, planAtEveryFaultPoint } from '../../src/verify/plan/planning.js';
 import { planRaces } from '../../src/verify/plan/races.js';
@@ -30,7 +31,7 @@ const checkpoint = {
   })),
 };
 const withRenewal = { ...checkpoint, changes: [committed(renewal), ...checkpoint.changes] };
-const run = { end, checkpoints: [checkpoint, checkpoint, withRenewal] };
+const run = { end, polled: ['pending'], checkpoints: [checkpoint, checkpoint, withRenewal] };
 const { checker } = trainChecker(() => end, {
   input: service.input,
   producedBefore: [0, 1],
@@ -51,6 +52,7 @@ const planningFor = (baseline: Baseline): PlanningContext => ({
   service,
   baseline,
   faultPoints: findFaultPoints(service, baseline),
+  deferredWork: findDeferredWork(baseline),
   allowsSecondInstance: false,
   canAddInstance: false,
 });

@@ -1,18 +1,19 @@
 import { Bug } from '../../common/base/assert.js';
-import { tested } from '../model/evidence.js';
 import type { KindDefinition } from './definition.js';
 import { cannotApply } from './requirements.js';
 
 /** The usual length of a stress run and its control run, in milliseconds. */
 const usualTime = 40_000;
 
+function runsElsewhere(): never {
+  throw new Bug('a stress schedule has its own runner');
+}
+
 /** Sends many inputs under random faults. `src/verify/stress` selects, runs and checks these schedules. */
 export const stressKind: KindDefinition = {
   plan: () => [],
-  inject() {
-    throw new Bug('a stress schedule arms its own faults');
-  },
-  checkEvidence: () => tested,
+  inject: runsElsewhere,
+  checkEvidence: runsElsewhere,
   isPromising: () => false,
   estimateWait: () => usualTime,
   whenOutOfTime: cannotApply('stress-out-of-time'),

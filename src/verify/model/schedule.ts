@@ -198,6 +198,7 @@ export const faultTrigger = ({ kind }: Fault): Trigger => triggerByFault[kind];
 
 /** Returns the category of event that triggers a difference in this schedule, as used in `known`. */
 export function scheduleTrigger({ feed, faults: [fault] }: Schedule): Trigger {
+  if (feed.way === 'stress') return 'stress';
   if (fault) return faultTrigger(fault);
   return feed.way === 'twice' ? 'repeat' : 'overlap';
 }

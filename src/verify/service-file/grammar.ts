@@ -107,7 +107,7 @@ const knownBug = mapping({
     oneOrMore(text),
   ),
   after: requiredKey(
-    'What triggers the bug: kill, error, repeat, overlap or poison.',
+    'What triggers the bug: kill, error, repeat, overlap, poison or stress.',
     oneOrMore(oneOf('knob-value', triggers)),
   ),
 });

@@ -87,7 +87,7 @@ export const knownOutcomes = [
 ];
 
 /** The categories of events that can trigger a bug. */
-export const triggers = ['kill', 'error', 'repeat', 'overlap', 'poison'] as const;
+export const triggers = ['kill', 'error', 'repeat', 'overlap', 'poison', 'stress'] as const;
 
 /** Describes a bug only by observable facts, so that it does not depend on schedule ids or on the inferred cause. */
 export interface KnownBug {

@@ -2,7 +2,7 @@
 
 import type { Baseline } from '../baseline/baseline.js';
 import { flattenValue, type Leaf, rowEntry } from '../compare/entries.js';
-import { isIdName } from '../compare/roles/names.js';
+import type { Roles } from '../compare/roles/roles.js';
 import type { Checkpoint } from '../model/checkpoint.js';
 import { referencedTables } from '../model/statement.js';
 import type { HttpInput, SendInput } from '../service-file/service.js';
@@ -30,18 +30,22 @@ export function listValues(input: CopyableInput): Leaf[] {
 }
 
 /** Returns the input's values that the baseline stored in a unique key of a new row. A control run checks this guess. */
-export function inferIds({ runs: [{ checkpoints }] }: Baseline, input: CopyableInput, index: number): string[] {
+export function inferIds(
+  { runs: [{ checkpoints }], checker: { roles } }: Baseline,
+  input: CopyableInput,
+  index: number,
+): string[] {
   const checkpoint = checkpoints[index + 1];
   if (!checkpoint || input.binary) return [];
   const seeded = new Set(checkpoints[0]?.state.tables.flatMap(({ rows }) => rows.flat()));
   // A number may equal a seed row's key or an amount by chance, so its name must say that it is an id.
   const values = listValues(input).filter(({ name, text }) =>
-    text !== null && isInteger(text) ? isIdName(name) : text !== '' && !seeded.has(text),
+    text !== null && isInteger(text) ? roles.mayHoldId(name) : text !== '' && !seeded.has(text),
   );
   const found = listNewKeys(checkpoint).map(({ table, keys }) => {
     const stored = values.filter(({ text }) => keys.includes(text));
     // The other columns of a composite key hold a tenant or a type.
-    const named = stored.filter(({ name }) => isIdName(name));
+    const named = stored.filter(({ name }) => roles.mayHoldId(name));
     return { table, ids: (named.length > 0 ? named : stored).flatMap(({ text }) => text ?? []) };
   });
   // Copies that share an upserted row, such as a balance, compete for it.
@@ -73,10 +77,11 @@ export function freshId(id: string, round: number): string {
 }
 
 /** Replaces the ids wherever they are a whole value. All inputs of a round get the same replacements. */
-export function replaceIds(input: CopyableInput, ids: ReadonlySet<string>, round: number): CopyableInput {
+export function replaceIds(input: CopyableInput, ids: ReadonlySet<string>, round: number, roles: Roles): CopyableInput {
   if (input.binary) return input;
   const whole = (text: string) => (ids.has(text) ? freshId(text, round) : text);
-  const named = (name: string, text: string) => (isInteger(text) && !isIdName(name) ? text : whole(text));
+  const named = (name: string, text: string) =>
+    isInteger(text) && !roles.mayHoldId(name.replace(/^"|"?\s*[:=]\s*$/g, '')) ? text : whole(text);
   const inJson = (json: string) =>
     json.replace(/("(?:[^"\\]|\\.)*"\s*:\s*)?(?:"((?:[^"\\]|\\.)*)"|(-?[\d.]+))/g, (all, key = '', text, number) => {
       if (text !== undefined) return `${key}"${named(key, text)}"`;

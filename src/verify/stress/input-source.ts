@@ -71,7 +71,9 @@ export class InputSource {
   #copy(source: number, round: number): CopyableInput {
     const given = this.#given(source);
     if (round === 0) return given;
-    return given.repeat ? createCopy(given.repeat.template, round) : replaceIds(given, this.#ids, round);
+    return given.repeat
+      ? createCopy(given.repeat.template, round)
+      : replaceIds(given, this.#ids, round, this.baseline.checker.roles);
   }
 
   /** Returns the values that differ from round to round. `isStored` is set if the input's first commit has the value. */

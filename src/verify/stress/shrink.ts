@@ -45,10 +45,12 @@ function listCandidates(plan: StressPlan): StressPlan[] {
     const length = used.length > count ? size + 1 : size;
     return Array.from({ length: count }, (_, at) => used.slice(at * size, at * size + length));
   });
+  const withoutFaults = mapSteps(() => ({ fault: null }));
   return [
+    { ...withoutFaults, instances: 1 },
     ...windows.map((window) => keepSteps(plan, (at) => window.includes(at))),
     mapSteps(({ inputs }) => ({ inputs: inputs.slice(0, 1) })),
-    mapSteps(() => ({ fault: null })),
+    withoutFaults,
     { ...plan, instances: 1 },
     { ...plan, maxFetchBytes: null },
     ...used.map((index) => keepSteps(plan, (at) => at !== index)),

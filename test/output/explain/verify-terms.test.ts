@@ -14,8 +14,8 @@ describe.each(LANGUAGES)('in %s', (language) => {
     ['names', 'verify-outcome'],
     ['kinds', 'verify-schedule'],
   ] as const)("each of verify's %s can be looked up by key and by report label", (table, kind) => {
-    for (const [key, words] of [en, ru].flatMap((wording) => Object.entries(wording[table])))
-      for (const typed of [key, words])
+    for (const [key, words] of [en, ru].flatMap((wording) => Object.entries<string | { name: string }>(wording[table])))
+      for (const typed of [key, typeof words === 'string' ? words : words.name])
         expect(found(typed), `add ${key} to src/output/wording/en/explain-verify.ts`).toContain(
           `${kind} ${outcomeAliases.get(key) ?? key}`,
         );

@@ -12,6 +12,7 @@ import {
   packageRule,
   productRule,
   type Rule,
+  scheduleKindRule,
   storedRule,
 } from './rules.js';
 import { readSources, sourceOf } from './source.js';
@@ -23,6 +24,7 @@ const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['the two products import nothing of each other', productRule],
   ["Kafka's clients only send requests", kafkaClientRule],
   ['only the roles of verify read names', namesRule],
+  ["no code tests a schedule's kind", scheduleKindRule],
   ['stored output has its own messages', storedRule],
   ['the core is deterministic', determinismRule],
   ['packages stay in their folders', packageRule],

@@ -163,6 +163,18 @@ export const namesRule: Rule = (sources) =>
         .map(({ line }) => `${place(source, line)}: only src/verify/compare/roles reads names; ask Roles instead`),
     );
 
+/** What distinguishes a kind of schedule belongs to its definition and its presentation. */
+export const scheduleKindRule: Rule = (sources) =>
+  sources.flatMap((source) =>
+    source.text
+      .split('\n')
+      .flatMap((line, at) =>
+        /\bschedule\.kind [!=]== '/.test(line)
+          ? `${place(source, at + 1)}: add a property to KindDefinition or KindPresentation instead`
+          : [],
+      ),
+  );
+
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],

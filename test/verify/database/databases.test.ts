@@ -5,6 +5,7 @@ import type { Database } from '../../../src/verify/database/database.js';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
 import { maxRows } from '../../../src/verify/database/table-reader.js';
 import type { CannotVerify } from '../../../src/verify/model/setup-error.js';
+import type { Column } from '../../../src/verify/model/state.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 
 let server: EmbeddedServer;
@@ -43,10 +44,11 @@ describe('tables', () => {
       CREATE TABLE notes (body json); CREATE VIEW seen AS TABLE notes;
       INSERT INTO shop."Orders" VALUES (5, 10, '2026-01-02 03:00+03', 'ok'), (NULL, 9, NULL, NULL);
       INSERT INTO lines (o) VALUES (10), (9); INSERT INTO notes VALUES ('2'), ('1')`);
-    const column = (name: string, type: string, more = {}) => ({
+    const column = (name: string, type: string, more: Partial<Column> = {}) => ({
       name,
       type,
       isKey: false,
+      isUnique: more.isKey ?? false,
       sequence: null,
       references: null,
       ...more,

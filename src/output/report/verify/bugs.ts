@@ -212,7 +212,7 @@ function similarity(one: Symptom, other: Symptom): number {
 function pickRepresentative(group: readonly Symptom[]): Symptom {
   const computeCosts = ({ result, fix, trigger }: Symptom) => [
     Number(result.outcome.kind === 'out-of-time'),
-    Number(trigger === 'overlap') + 2 * Number(result.schedule.feed.way === 'stress'),
+    Number(trigger === 'overlap') + 2 * Number(trigger === 'stress'),
     fix === null ? 0 : -group.filter((other) => other.fix === fix).length,
     Number(isOverlapFeed(result.schedule.feed)) + Math.max(1, result.schedule.faults.length),
     result.timeline.filter(({ kind }) => kind !== 'broker' && kind !== 'service').length,

@@ -107,6 +107,7 @@ function fixForFault(
       return context.appliedEffects.some(isCommit) || faultKind === 'takeover' ? 'fails-on-repeat' : 'never-recovers';
     case 'different':
       if (['error', 'outage', 'lost-request'].includes(faultKind)) return 'took-for-refusal';
+      if (finding.differences.every(({ place }) => baselineSummary.outboxes.includes(place.name))) return 'claim-stays';
       return repeatsWork(context) ? 'not-repeatable' : null;
   }
 }

@@ -43,7 +43,9 @@ export function findStaleKnownBugs(
   )
     return [];
   const bugs = groupIntoBugs(results, baselineSummary, subject);
-  return subject.service.known.filter((line) => !bugs.some(({ known }) => known === line));
+  // A stress schedule does not show its bug in every run.
+  const expected = subject.service.known.filter(({ after }) => after.some((trigger) => trigger !== 'stress'));
+  return expected.filter((line) => !bugs.some(({ known }) => known === line));
 }
 
 export function verificationStatus(verification: VerificationResult, subject: ReportSubject): Verdict {

@@ -84,7 +84,7 @@ export const serviceKeys: Readonly<Record<string, string>> = {
   'known.in': 'Таблицы, топики и заглушки, в которых есть отличия.',
   'known.pending':
     'Таблицы, в которых ещё лежит незавершённая работа. Если она исчезла или помечена выполненной, запись не действует.',
-  'known.after': 'Что вызывает баг: kill, error, repeat, overlap или poison.',
+  'known.after': 'Что вызывает баг: kill, error, repeat, overlap, poison или stress.',
   'on-poison': 'Ожидаемое поведение при битой записи, если сервис не отправляет её в DLQ: "blocks" или "drops".',
   'on-slow-dependency':
     'Напишите "blocks", если одна медленная запись или вызов и должны задерживать всё остальное, как в relay со строгим порядком.',

@@ -185,6 +185,11 @@ export class Roles {
     return cells.some(isEventId) ? role('once', 'name') : role('each', 'observation');
   }
 
+  /** Whether a field of an input is named like an id. */
+  mayHoldId(name: string): boolean {
+    return isIdName(name);
+  }
+
   /** Returns the idempotency keys that the called service uses to deduplicate the call. */
   idempotencyKeys({ leaves }: Entry): string[] {
     return leaves.flatMap(({ name, text }) => (text && mayBeIdempotencyKey(name) ? text : []));

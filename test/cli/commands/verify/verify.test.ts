@@ -134,9 +134,35 @@ test.each([
   const stderr = replaceStream('stderr', isTTY);
   const progress = new VerifyProgress(view);
   for (const longestWait of [65_000, 64_000])
-    progress.update({ phase: 'schedules', done: 3, total: 9, differing: 1, waiting: 2, longestWait, left: 110_000 });
+    progress.update({
+      phase: 'schedules',
+      done: 3,
+      total: 9,
+      differing: 1,
+      waiting: 2,
+      longestWait,
+      left: 110_000,
+      unfinished: [...'abcdef'],
+    });
   vi.advanceTimersByTime(milliseconds);
   const text: string = stderr.read();
   progress.end();
   expect([text.match(/--recovery-timeout\s10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
+});
+
+test('progress names the last schedule, and does not suggest a recovery timeout that is already set', () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  const stderr = replaceStream('stderr', false);
+  const service = { ...view.service, recoveryTimeout: 10_000 };
+  const progress = new VerifyProgress(new ReportView({ ...view.subject, service }, 'en'));
+  const counts = { done: 8, total: 9, differing: 1, waiting: 1, longestWait: 20_000, left: 20_000 };
+  progress.update({ phase: 'schedules', ...counts, unfinished: ['poison-1'] });
+  vi.advanceTimersByTime(30_000);
+  const text: string = stderr.read();
+  progress.end();
+  expect(text).toBe(`
+A schedule differs from the baseline. Waiting up to 10 s for the service to
+recover, in case a lease or retry backoff is pending.
+[30 s] Schedules: 8 of 9 done; about 20 s left; poison-1 recovering
+`);
 });

@@ -20,6 +20,7 @@ import { toKnownBug } from '../../../../src/verify/verdict/known.js';
 import { inFolder } from '../../../support/cli.js';
 import { changes, differs, does, made, ofFile, type Sketch } from './result-fixtures.js';
 import { sketches } from './sketches.js';
+import { stressSummary } from './whole-run.js';
 
 const { baselineSummary } = made(sketches['no-inbox']);
 const shown = (id: string, fix: keyof typeof sketches, changed: Partial<Sketch> = {}): ScheduleResult =>
@@ -248,4 +249,40 @@ describe('a known bug', () => {
       writeFileSync(target, `${rest}\nknown:\n${lines.map((each) => `  - ${knownText(each)}\n`).join('')}`);
       expect((await loadServiceOrFail({ target, send: [], setup: [] }, {})).known).toEqual(lines);
     }));
+});
+
+describe('a stress finding', () => {
+  const summary = { ...stressSummary, inputs: 2, replayId: 'stress-1_5k', reproduced: { times: 2, runs: 3 } };
+  const feed = { way: 'stress', seed: 1, parts: null, summary } as const;
+  const found: ScheduleResult = { ...doubled, schedule: { ...doubled.schedule, id: 'stress-1', kind: 'stress', feed } };
+  const entry = toKnownBug([doubled])!;
+
+  test('has the usual entry, which replays the shrunk run and says how often it failed', () => {
+    const [bug] = groupIntoBugs([found], baselineSummary, ofFile);
+    const { sentence, facts } = buildBugEntry(bug!, baselineSummary, new ReportView(ofFile, 'en'));
+    expect([sentence, ...facts.map(({ key, lines }) => `${key}: ${lines.join(' ')}`)]).toMatchInlineSnapshot();
+  });
+
+  test('is accepted by a known entry with its outcome and tables, whatever the trigger', () => {
+    expect(groupsOf([found], knowing({ ...entry, after: ['repeat'] }))).toEqual(['known: stress-1']);
+    expect(groupsOf([found], knowing({ ...entry, is: ['lost'] }))).toEqual(['failed: stress-1']);
+  });
+
+  test('need not occur in every run for its known entry to stay valid', () => {
+    expect(findStaleKnownBugs(endingOf([]), knowing({ ...entry, after: ['stress'] }))).toEqual([]);
+  });
+
+  test('that is undecided passes even with --strict', () => {
+    const undecided: ScheduleResult = { ...found, outcome: { kind: 'no-occasion', reason: 'stress-order' } };
+    const passed: ScheduleResult = { ...doubled, outcome: { kind: 'same' } };
+    expect(verificationStatus(endingOf([passed, undecided]), { ...ofFile, isStrict: true })).toBe('passed');
+  });
+});
+
+test('a passing report names a process that exited', () => {
+  const exit = { kind: 'exited', process: 'worker', status: 'exit code 1', at: 0 } as const;
+  const passed: ScheduleResult = { ...doubled, outcome: { kind: 'same' }, timeline: [exit] };
+  expect(new TextReport(new ReportView(ofFile, 'en')).end(endingOf([passed]))).toContain(
+    'Note: The process worker exited after a fault (1a), and verify restarted it.',
+  );
 });

@@ -40,6 +40,15 @@ const ofKind = (kind: Schedule['kind'], faults: readonly Fault[], feed = serialF
 const at = (kind: SideEffectFault['kind'], sites: readonly FaultPoint[]) => sites.map((site) => ({ kind, site }));
 const work = numbered.filter(({ change }) => change.kind !== 'offset-commit');
 
+export const stressSummary = {
+  inputs: 36,
+  hasCopies: true,
+  instances: 2,
+  hasTransactions: false,
+  hasSmallFetches: false,
+  replayId: 'stress-1',
+} as const;
+
 const schedules: Schedule[] = [
   ...numbered.flatMap((site, index) =>
     (['kill', 'lost-request', 'lost-reply', 'error'] as const).map((kind, letter) => ({
@@ -80,6 +89,12 @@ const schedules: Schedule[] = [
     { kind: 'garbage', input: 0 },
     { kind: 'refusal', input: 0, shape, value: 'e1' },
   ]),
+  {
+    id: 'stress-1',
+    kind: 'stress',
+    feed: { way: 'stress', seed: 1, parts: null, summary: stressSummary },
+    faults: at('kill', work),
+  },
   { id: '1a+1a', kind: 'recovery', feed: serialFeed, faults: at('kill', numbered.slice(0, 2)) },
 ];
 

@@ -8,10 +8,11 @@ import { connectProducer, kafka, retry } from '../kafka.mjs';
 import { logError } from '../loops.mjs';
 import { consumers } from './consumers.mjs';
 import { heldWork } from './held-work.mjs';
+import { jobs } from './jobs.mjs';
 import { servers } from './servers.mjs';
 
 const [name, twin] = process.argv.slice(2);
-const { batch, record, request, relay } = { ...consumers, ...servers, ...heldWork }[name](twin === 'fixed');
+const { batch, record, request, relay } = { ...consumers, ...servers, ...heldWork, ...jobs }[name](twin === 'fixed');
 
 await pool.query('SELECT 1');
 await connectProducer();

@@ -8,3 +8,4 @@ CREATE TABLE outbox (id bigserial PRIMARY KEY, payload jsonb NOT NULL, sent_at t
   transaction xid8 DEFAULT pg_current_xact_id());
 CREATE TABLE relay_position (id bigint, transaction xid8);
 INSERT INTO relay_position VALUES (0, '0');
+CREATE TABLE jobs (id text PRIMARY KEY, seq serial, payload jsonb NOT NULL, state text NOT NULL DEFAULT 'queued');
