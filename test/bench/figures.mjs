@@ -99,21 +99,21 @@ export const measurements = [
     needs: 'quick',
     seconds: 300,
     figures: [
-      time('verify', 1.3),
-      time('verify-quick', 0.5),
-      time('verify-slow-poll', 2),
+      time('verify', 1.5),
+      time('verify-quick'),
+      time('verify-slow-poll'),
       time('verify-wrong'),
       time('verify-failed', 2),
       time('verify-estimate', 2),
     ],
   },
-  { file: 'verify.mjs', run: 'verifyKafkajs', needs: 'quick', seconds: 100, figures: [time('kafkajs-quick', 0.5)] },
+  { file: 'verify.mjs', run: 'verifyKafkajs', needs: 'quick', seconds: 100, figures: [time('kafkajs-quick')] },
   {
     file: 'verify.mjs',
     run: 'verifySpring',
     needs: 'quick',
     seconds: 300,
-    figures: [time('spring-verify', 1.3), time('spring-quick', 0.5)],
+    figures: [time('spring-verify', 1.5), time('spring-quick', 0.5)],
   },
 ];
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { benchFolder, buildCommit, root, temporaryFolder } from './checkouts.mjs';
 
-/** Release 0.4.0, to which the limits refer. */
-const referenceCommit = 'fb89b83';
+/** Release 0.5.0, to which the limits refer. */
+const referenceCommit = 'cd7b61d';
 /** Estimates are rounded up to 5 s, so those for the last seconds of a run say nothing about accuracy. */
 const shortestEstimate = 10_000;
 

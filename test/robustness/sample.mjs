@@ -54,4 +54,5 @@ export const sample = [
   { kind: 'long-backlog', replay: 'long-backlog', ...reader('one-batch', copies) },
   { kind: 'poison', replay: 'poison-1', ...pairedService('drops-batch'), fixed: { shop: 'blocks fixed' } },
   { kind: 'recovery', replay: 'outage-1+1d', ...pairedService('dead-letter-write') },
+  { kind: 'stress', replay: 'stress', ...pairedService('small-buffer') },
 ];
