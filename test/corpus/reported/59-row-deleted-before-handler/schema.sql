@@ -1,0 +1,8 @@
+CREATE TABLE articles (id text PRIMARY KEY, title text NOT NULL);
+CREATE TABLE outbox (
+  id bigserial PRIMARY KEY,
+  topic text NOT NULL,
+  key text NOT NULL,
+  payload jsonb NOT NULL,
+  sent_at timestamptz
+);

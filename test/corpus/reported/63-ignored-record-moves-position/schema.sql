@@ -1,0 +1,1 @@
+CREATE TABLE comments (id text PRIMARY KEY, document text NOT NULL, body text NOT NULL);

@@ -1,0 +1,15 @@
+setup: [./schema.sql]
+topics:
+  tickets: { partitions: 3 }
+processes:
+  service:
+    run: node main.mjs
+input:
+  - http:
+      post: /tickets
+      json: { id: t1, subject: Login fails }
+      idempotent: true
+  - http:
+      post: /tickets
+      json: { id: t2, subject: Missing invoice }
+      idempotent: true
