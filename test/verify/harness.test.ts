@@ -1,18 +1,23 @@
 import { expect, test } from 'vitest';
+import { createBatch } from '../../src/servers/kafka/protocol/record-text.js';
 import type { StateChecker } from '../../src/verify/compare/state-checker.js';
 import { Harness } from '../../src/verify/harness/harness.js';
 import type { KafkaView } from '../../src/verify/harness/kafka-view.js';
 import { ServiceClock } from '../../src/verify/harness/service-clock.js';
 import { mayLackRelay } from '../../src/verify/harness/start-service.js';
+import { fetchKind } from '../../src/verify/kinds/fetch.js';
 import { openLauncher } from '../../src/verify/launch/launcher.js';
 import { realClock } from '../../src/verify/model/clock.js';
+import type { InjectionContext } from '../../src/verify/run/faults/injection.js';
+import { startPendingFetch } from '../servers/wire/kafka/scripted-cluster.js';
 import { shop } from './shop.js';
 
 const timeout = 30_000;
 
 async function withStarted(run: string, use: (harness: Harness) => Promise<void>): Promise<void> {
   const plain = shop('');
-  const service = { ...plain, processes: plain.processes.map((each) => ({ ...each, run })) };
+  const postgres = { ...plain.postgres, connects: 'later' } as const;
+  const service = { ...plain, postgres, processes: plain.processes.map((each) => ({ ...each, run })) };
   const launcher = await openLauncher();
   const { signal } = new AbortController();
   const resources = { service, launcher, postgres: null, realKafka: null, signal, onRejected() {}, clock: realClock };
@@ -27,6 +32,24 @@ test('a kill in the middle of a restart leaves one running service', { tags: 'po
   withStarted('exec sleep 60', async (harness) => {
     await Promise.all([harness.instances.restart('stopped'), harness.instances.restart('killed')]);
     expect(harness.first.isRunning).toBe(true);
+  }),
+);
+
+test('the pending fetch of a killed instance does not use up a fetch fault', { tags: 'posix', timeout }, () =>
+  withStarted('exec sleep 60', async (harness) => {
+    const { servers } = harness;
+    await servers.client.createTopic({ name: 'late', partitions: 1 });
+    await servers.client.produce('late', 0, createBatch({ key: null, value: 'a', headers: [] }, Date.now()));
+    const context = { harness, onFired() {} } as InjectionContext;
+    const injection = fetchKind.inject({ kind: 'fetch', input: 0, topic: 'late', code: null }, context);
+    servers.fetches.close();
+    (await startPendingFetch(servers.port.address, 'late')).socket.destroy();
+    servers.fetches.open();
+    // The broker answers the fetch during this round trip.
+    await servers.client.createTopic({ name: 'other', partitions: 1 });
+    const hasFiredEarly = injection.hasFired;
+    const reply = await (await startPendingFetch(servers.port.address, 'late')).frame();
+    expect([hasFiredEarly, reply, injection.hasFired]).toEqual([false, null, true]);
   }),
 );
 

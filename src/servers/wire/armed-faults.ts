@@ -20,9 +20,19 @@ export interface WireRule<Request> {
 /** The maximum `setTimeout` delay. Node fires a timer with a longer delay immediately. */
 const maxTimerMilliseconds = 2 ** 31 - 1;
 
+interface ArmedRule<Rule> {
+  readonly rule: Rule;
+  /** The position in arming order. */
+  readonly order: number;
+  left: number;
+}
+
 /** Tracks the armed fault rules and the messages that faults are currently holding. */
 export class ArmedFaults<Rule extends WireRule<Request>, Request> {
-  #rules: { readonly rule: Rule; left: number }[] = [];
+  #rules: ArmedRule<Rule>[] = [];
+  #armedCount = 0;
+  /** The rules that `take` has returned, unless they were disarmed since. */
+  #taken = new WeakMap<Rule, ArmedRule<Rule>>();
   readonly #held = new Map<(isReleased: boolean) => void, Rule | undefined>();
   /** Called for each request that is checked against the armed rules. */
   onRequest: (request: Request) => void = () => {};
@@ -32,7 +42,11 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
 
   /** Adds a rule. If several rules match a request, the oldest one wins. */
   arm(rule: Rule): void {
-    this.#rules.push({ rule, left: rule.times ?? 1 });
+    this.#rules.push({ rule, order: this.#armedCount++, left: rule.times ?? 1 });
+  }
+
+  get isArmed(): boolean {
+    return this.#rules.length > 0;
   }
 
   /** Returns the armed rules, with `times` set to the remaining count. */
@@ -42,10 +56,12 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
 
   disarm(): void {
     this.#rules = [];
+    this.#taken = new WeakMap();
   }
 
   disarmRule(rule: Rule): void {
     this.#rules = this.#rules.filter((armed) => armed.rule !== rule);
+    this.#taken.delete(rule);
   }
 
   heldCount(): number {
@@ -71,13 +87,20 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
    * rule is armed.
    */
   take(describeRequest: () => Request | null): { readonly rule: Rule; readonly request: Request } | null {
-    const request = this.#rules.length > 0 ? describeRequest() : null;
+    const request = this.isArmed ? describeRequest() : null;
     if (request) this.onRequest(request);
     const armed =
       request && this.#rules.find(({ rule }) => this.matches(rule, request) && (rule.picks?.(request) ?? true));
     if (!request || !armed) return null;
     if (--armed.left <= 0) this.#rules = this.#rules.filter((other) => other !== armed);
+    this.#taken.set(armed.rule, armed);
     return { rule: armed.rule, request };
+  }
+
+  /** Undoes a `take` whose fault could not take effect. A rule that was disarmed in the meantime stays disarmed. */
+  putBack(rule: Rule): void {
+    const armed = this.#taken.get(rule);
+    if (armed && ++armed.left === 1) this.#rules = [...this.#rules, armed].sort((a, b) => a.order - b.order);
   }
 
   /** Resolves to true after the delay or on `release`, and to false on `drop`. `rule` is for `releaseRule`. */

@@ -2,6 +2,7 @@ import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, onTestFinished, test } from 'vitest';
 import { type KafkaOptions, type KafkaServer, startKafka } from '../../../src/servers.js';
 import { clientOf } from '../../cli/commands/serve/served.js';
+import { startPendingFetch } from '../../servers/wire/kafka/scripted-cluster.js';
 
 async function start(options: KafkaOptions = { topics: { orders: {} } }) {
   const kafka = await startKafka({ waitTimeout: 60_000, ...options });
@@ -31,6 +32,18 @@ test('a lost reply to an offset commit leaves the offset committed', async () =>
   await fault.fired();
   await kafka.waitUntilCaughtUp('billing', 'orders');
   expect([values, fault.count, kafka.committedOffsets('billing', 'orders')]).toEqual([['e1'], 1, [null, 1, null]]);
+});
+
+test('the pending fetch of a closed consumer leaves a fetch fault to the next consumer', async () => {
+  const { kafka, port } = await start();
+  const closed = await startPendingFetch({ host: '127.0.0.1', port }, 'orders');
+  closed.socket.destroy();
+  const fault = kafka.inject('fetch from orders: lost-reply');
+  await kafka.produce('orders', { value: 'e1' });
+  await expect(fault.fired({ timeout: 50 })).rejects.toThrow('no client has sent a request that a fault can affect');
+  const values = await startConsumer(kafka, true);
+  await kafka.waitUntilCaughtUp('billing', 'orders');
+  expect([values, fault.count]).toEqual([['e1'], 1]);
 });
 
 test('an expired member cannot commit, so it gets the record again', async () => {

@@ -6,7 +6,7 @@ import { BrokenMessage, UnsupportedRequest } from './codec/codec-errors.js';
 import { decodeRequest, encodeReply, type WireRequest } from './codec/frames.js';
 import { findFirstError } from './faults/broker-side.js';
 import type { KafkaFaults } from './faults/fault-rule.js';
-import { sendWithFault } from './faults/send-with-fault.js';
+import { expectsReply, sendWithFault } from './faults/send-with-fault.js';
 import type { Refusal } from './port-event.js';
 import { unsupportedFeature } from './unsupported-features.js';
 import { supportsRequest, versionsReply, versionsRetryReply } from './versions.js';
@@ -97,9 +97,9 @@ export class ClientConnection {
       report,
       topicName: (id) => cluster.topicName(id),
       send: (sent) => this.#send(sent),
-      clientWaits: () => this.#client.isOpen,
+      client: this.#client,
     });
-    if (request.api !== 'Produce' || request.body.acks !== 0) return encodeReply(request, reply);
+    if (expectsReply(request)) return encodeReply(request, reply);
     // With acks=0, Kafka can signal an error to the producer only by closing the connection.
     if (findFirstError(reply)) throw new ConnectionLost();
     return null;

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ByteBudget } from './byte-budget.js';
 import { FrameSplitter } from './frame-splitter.js';
 import type { Refusal } from './port-event.js';
@@ -53,6 +54,26 @@ export class ClientSocket {
 
   get isOpen(): boolean {
     return this.#isOpen;
+  }
+
+  /** Unlike `isOpen`, also notices a disconnect that the OS has received but Node has not read yet. */
+  async isStillOpen(): Promise<boolean> {
+    // Only the second turn of the event loop is certain to poll the socket.
+    await nextTurn();
+    await nextTurn();
+    return this.#isOpen && this.socket.readable;
+  }
+
+  /** Resolves to true when `work` succeeds, or to false as soon as it fails or the socket closes. */
+  async staysOpenDuring(work: Promise<unknown>): Promise<boolean> {
+    let hasSucceeded: boolean | null = null;
+    const end = (result: boolean) => () => {
+      hasSucceeded = result;
+      this.#wake();
+    };
+    work.then(end(true), end(false));
+    while (hasSucceeded === null && this.#isOpen) await this.#waitForChange();
+    return hasSucceeded === true && this.#isOpen;
   }
 
   /**

@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
+import { startPendingFetch } from '../../../servers/wire/kafka/scripted-cluster.js';
 import { bin } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { clientOf } from './served.js';
@@ -48,6 +49,18 @@ test('prints the addresses, the events, and one confirmation for each command', 
   await readUntil();
   const text = [ready, ...events].map((event) => `${JSON.stringify(event)}\n`).join('');
   await expect(text.replaceAll(/(?<=127\.0\.0\.1:)\d+/g, 'PORT')).toMatchFileSnapshot('json-events.txt');
+});
+
+test('the pending fetch of a closed consumer does not use up a fault', { tags: 'posix' }, async () => {
+  const rule = 'fetch from orders: lost-reply';
+  const { child, ready, events, readUntil } = await serveJson('--fault', rule);
+  const address = { host: '127.0.0.1', port: Number(ready.brokers[0].split(':')[1]) };
+  (await startPendingFetch(address, 'orders')).socket.destroy();
+  await clientOf(address).produce('orders', 'a');
+  await clientOf(address).produce('orders', 'b');
+  child.kill();
+  await readUntil();
+  expect(events.map(({ type }) => type)).toEqual(['record', 'record', 'unfired']);
 });
 
 test('prints every record in full, however many arrive', async () => {

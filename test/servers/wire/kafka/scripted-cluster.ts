@@ -95,3 +95,16 @@ export async function rawClient({ host, port }: Address, clientId = 'app') {
   }
   return { socket, closed, frame, write, ask };
 }
+
+/** Sends a fetch that waits for the first record of a topic, and returns its client. */
+export async function startPendingFetch(address: Address, topic: string) {
+  const client = await rawClient(address);
+  const topics = [{ topic, partitions: [{ partition: 0, partitionMaxBytes: 1000 }] }];
+  // Both requests arrive together, so the reply to the first shows that the port has the second.
+  client.socket.cork();
+  client.write('ApiVersions', {}, 0);
+  client.write('Fetch', { maxWaitMs: 60_000, minBytes: 1, topics }, 11);
+  client.socket.uncork();
+  await client.frame();
+  return client;
+}

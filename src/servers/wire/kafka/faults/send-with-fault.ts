@@ -1,4 +1,5 @@
 import { injectedMessage } from '../../../kafka/errors.js';
+import type { ClientSocket } from '../client-socket.js';
 import { type AnyReply, ConnectionLost } from '../cluster.js';
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
@@ -12,45 +13,75 @@ import { summarizeFetch, summarizeRequest, type TopicNames } from './request-sum
 export interface Link {
   readonly faults: KafkaFaults;
   readonly topicName: TopicNames;
+  readonly client: Pick<ClientSocket, 'isOpen' | 'isStillOpen' | 'staysOpenDuring'>;
   send(request: WireRequest): Promise<AnyReply>;
   report(event: PortEvent): void;
-  clientWaits(): boolean;
+}
+
+interface Hit {
+  readonly rule: FaultRule;
+  readonly request: RequestSummary;
 }
 
 const nothing: BrokerOutcome = { did: 'nothing' };
+
+export function expectsReply(request: WireRequest): boolean {
+  return request.api !== 'Produce' || request.body.acks !== 0;
+}
 
 /**
  * Sends a request to the cluster and returns its reply, injecting the fault of the first matching rule.
  * @throws ConnectionLost for a lost request or reply.
  */
 export async function sendWithFault(request: WireRequest, link: Link): Promise<AnyReply> {
-  const { faults, topicName } = link;
+  const { topicName } = link;
   if (request.api !== 'Fetch') {
-    const hit = faults.take(() => summarizeRequest(request, topicName));
-    return hit ? inject(request, hit, () => link.send(request), link) : link.send(request);
+    const hit = await takeFault(request, () => summarizeRequest(request, topicName), link);
+    return hit ? inject(request, hit, link) : link.send(request);
   }
   // A fetch may arrive before its records exist. It has no side effects, so rules can be matched against its reply.
   const reply = await link.send(request);
-  const hit = faults.take(() => summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName));
-  return hit ? inject(request, hit, async () => reply, link) : reply;
+  const summarize = () => summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
+  const hit = await takeFault(request, summarize, link);
+  return hit ? inject(request, hit, { ...link, send: async () => reply }) : reply;
 }
 
-async function inject(
+/**
+ * A disconnected client cannot notice a fault, so its requests leave the rules to other clients. The exception is a
+ * producer with acks=0, which may disconnect right after it sends and still loses its records to a fault.
+ */
+async function takeFault(
   request: WireRequest,
-  hit: { readonly rule: FaultRule; readonly request: RequestSummary },
-  send: () => Promise<AnyReply>,
-  { faults, report, clientWaits }: Link,
-): Promise<AnyReply> {
+  summarize: () => RequestSummary | null,
+  { faults, client }: Link,
+): Promise<Hit | null> {
+  const summary = faults.isArmed ? summarize() : null;
+  if (!summary || (expectsReply(request) && !(await client.isStillOpen()))) return null;
+  return faults.take(() => summary);
+}
+
+async function inject(request: WireRequest, hit: Hit, link: Link): Promise<AnyReply> {
+  const { faults, client, send, report } = link;
   const { fault } = hit.rule;
   const fired = (broker: BrokerOutcome) => report({ kind: 'fault', broker, ...hit });
-  const released = (broker: BrokerOutcome) => report({ kind: 'released', broker, clientWaits: clientWaits(), ...hit });
+  const released = (broker: BrokerOutcome) => report({ kind: 'released', broker, clientWaits: client.isOpen, ...hit });
+
+  /** A reply can take long, as in a rebalance. If the client disconnects first, the rule is armed again at once. */
+  async function onReply(pending: Promise<AnyReply>, act: (reply: AnyReply) => Promise<AnyReply>): Promise<AnyReply> {
+    if (!expectsReply(request) || (await client.staysOpenDuring(pending))) return act(await pending);
+    faults.putBack(hit.rule);
+    return pending;
+  }
+
   switch (fault.kind) {
     case 'lost-request':
       fired(nothing);
       throw new ConnectionLost();
     case 'lost-reply':
-      fired(classifyBrokerReply(await send()));
-      throw new ConnectionLost();
+      return onReply(send(request), async (reply) => {
+        fired(classifyBrokerReply(reply));
+        throw new ConnectionLost();
+      });
     case 'error':
       fired(nothing);
       return errorReply(request, fault.code, injectedMessage);
@@ -59,17 +90,17 @@ async function inject(
       const held = faults.hold(fault.milliseconds, hit.rule);
       fired(nothing);
       if (!(await held)) throw new ConnectionLost();
-      const reply = await send();
+      const reply = await send(request);
       released(classifyBrokerReply(reply));
       return reply;
     }
-    case 'late-reply': {
-      const reply = await send();
-      const held = faults.hold(fault.milliseconds, hit.rule);
-      fired(classifyBrokerReply(reply));
-      if (!(await held)) throw new ConnectionLost();
-      released(classifyBrokerReply(reply));
-      return reply;
-    }
+    case 'late-reply':
+      return onReply(send(request), async (reply) => {
+        const held = faults.hold(fault.milliseconds, hit.rule);
+        fired(classifyBrokerReply(reply));
+        if (!(await held)) throw new ConnectionLost();
+        released(classifyBrokerReply(reply));
+        return reply;
+      });
   }
 }

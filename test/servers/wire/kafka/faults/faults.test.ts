@@ -79,6 +79,7 @@ describe('a fault reports both the client side and the server side', () => {
       fault: { kind: 'delay', milliseconds: null },
     });
     app.write('Produce', produce('orders'), 9);
+    await vi.waitFor(() => expect(port.faults.heldCount()).toBe(1));
     app.socket.end();
     await app.closed;
     port.faults.release();
