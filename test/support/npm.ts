@@ -1,5 +1,4 @@
 import { exec } from 'node:child_process';
-import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../project/docs/pages.js';
@@ -26,17 +25,8 @@ export async function runNpm(args: string, cwd: string): Promise<string> {
 
 /** Writes the package's tarball into `folder`. */
 export async function pack(folder: string): Promise<Tarball> {
-  // npm 10 runs `prepare` even with --ignore-scripts, and a rebuild would remove files that tests are using. So pack a
-  // copy without that script.
-  const copy = join(folder, 'packed');
-  const manifest = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
-  delete manifest.scripts.prepare;
-  const listed = manifest.files.map((pattern: string) => pattern.split('/')[0]);
-  for (const entry of await readdir(root, { withFileTypes: true }))
-    if (entry.isFile() || listed.includes(entry.name))
-      await cp(join(root, entry.name), join(copy, entry.name), { recursive: true });
-  await writeFile(join(copy, 'package.json'), JSON.stringify(manifest));
-  const report = JSON.parse(await runNpm('pack --json --pack-destination ..', copy));
+  // A rebuild would remove files that tests are using.
+  const report = JSON.parse(await runNpm(`pack --ignore-scripts --json --pack-destination "${folder}"`, root));
   const { filename, files } = Object.values<{ filename: string; files: { path: string }[] }>(report)[0]!;
   return { path: join(folder, filename), files: files.map(({ path }) => path) };
 }

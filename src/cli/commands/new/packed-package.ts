@@ -13,18 +13,15 @@ const tarBlockBytes = 512;
 
 interface Manifest {
   readonly files: readonly string[];
-  readonly scripts?: unknown;
 }
 
 /** This package as a tarball that npm installs. `npm pack` would try to build it, which an installed copy cannot do. */
 export function buildTarball(): Promise<Uint8Array> {
   const root = platform.files.packagePath('.');
-  // npm warns about the `prepare` script, even though it would not run it.
-  const { scripts: _, ...manifest } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
   const paths = globSync(['package.json', 'README.md', 'LICENSE', ...manifest.files], { cwd: root }).sort();
   const entries = paths.flatMap((path) => {
-    const content =
-      path === 'package.json' ? Buffer.from(JSON.stringify(manifest, null, 2)) : readPublicFile(join(root, path));
+    const content = readPublicFile(join(root, path));
     return [tarHeader(path, content.length), content, Buffer.alloc(-content.length & (tarBlockBytes - 1))];
   });
   return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * tarBlockBytes)]));
