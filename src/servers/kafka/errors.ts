@@ -27,6 +27,7 @@ export type BrokerErrorName =
   | 'LEADER_NOT_AVAILABLE'
   | 'MEMBER_ID_REQUIRED'
   | 'MESSAGE_TOO_LARGE'
+  | 'NON_EMPTY_GROUP'
   | 'NOT_ENOUGH_REPLICAS'
   | 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'
   | 'NOT_LEADER_OR_FOLLOWER'
@@ -128,6 +129,7 @@ const exceptions: Readonly<Record<string, string>> = {
   LEADER_NOT_AVAILABLE: 'LeaderNotAvailableException',
   MEMBER_ID_REQUIRED: 'MemberIdRequiredException',
   MESSAGE_TOO_LARGE: 'RecordTooLargeException',
+  NON_EMPTY_GROUP: 'GroupNotEmptyException',
   NOT_COORDINATOR: 'NotCoordinatorException',
   NOT_ENOUGH_REPLICAS: 'NotEnoughReplicasException',
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'NotEnoughReplicasAfterAppendException',

@@ -59,7 +59,7 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
   L8: ['by-duration', 'requests/logs'],
   L9: ['record-fields'],
   L10: ['timestamp-in-future'],
-  L11: ['keys', 'partitions-added'],
+  L11: ['keys', 'partitions-added', 'requests/topics'],
   L12: ['requests/logs', 'replica-unclean', 'replica-unclean-restart'],
   N1: ['replica-in-sync'],
   N2: ['replica-min-in-sync'],

@@ -3,7 +3,7 @@ import { earliest, type Instant } from '../../../common/base/time.js';
 import { extractEventId } from '../../../common/model/event-id.js';
 import { type BrokerOverrides, brokerSettings, type TopicOverrides } from '../config/broker-config.js';
 import { configure } from '../config/settings.js';
-import { scenarioSetup } from '../config/topic-setup.js';
+import { declaredSetup } from '../config/topic-setup.js';
 import type { Api, Endpoint, Request, Respond } from '../protocol/api.js';
 import type { RecordBatch } from '../protocol/record-batch.js';
 import type { BrokerEvent, EmitEvent, GroupView, ReplicationView } from './broker-event.js';
@@ -127,7 +127,7 @@ export class Broker implements Endpoint {
     now = this.#startedAt,
     replicas: number | null = null,
   ): void {
-    this.#state.topics.create(topic, partitions, scenarioSetup(config), now, replicas);
+    this.#state.topics.create(topic, partitions, declaredSetup(config), now, replicas);
   }
 
   /** Sets a memory limit. A request that would exceed it fails and calls `onRefusal`. */

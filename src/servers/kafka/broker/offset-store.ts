@@ -24,9 +24,14 @@ export class OffsetStore {
   }
 
   deleteTopics(topics: ReadonlySet<string>): void {
-    this.pending.deleteTopics(topics);
+    this.pending.deleteWhere(({ topic }) => topics.has(topic));
     for (const group of this.#groups.keys())
       for (const committed of this.forGroup(group)) if (topics.has(committed.topic)) this.delete(group, committed);
+  }
+
+  deleteGroup(groupId: string): void {
+    this.pending.deleteWhere(({ group }) => group === groupId);
+    this.#groups.delete(groupId);
   }
 
   /** The group's offsets, ordered by each partition's first commit. */

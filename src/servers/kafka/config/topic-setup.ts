@@ -1,8 +1,9 @@
 // Topic settings as real clients set and read them: all of Kafka's settings, as strings (rule T2).
 
 import { KafkaRefusal } from '../errors.js';
-import { configSources, configTypes, type DescribedSetting } from '../protocol/describe-configs.js';
+import { type ConfigSynonym, configSources, configTypes, type DescribedSetting } from '../protocol/describe-configs.js';
 import { type TopicConfig, type TopicOverrides, topicSettings } from './broker-config.js';
+import { brokerNames } from './broker-names.js';
 import { configure } from './settings.js';
 
 export interface TopicSetup {
@@ -105,13 +106,19 @@ const smallSegments = { name: 'internal.segment.bytes', setting: integerSetting(
 
 const settingOf = (name: string) => (name === smallSegments.name ? smallSegments.setting : kafkaSettings.get(name));
 
+/** The settings that a client can give a topic, but a scenario cannot. */
+export const clientOnlySettings: readonly string[] = [...kafkaSettings.keys()].filter((name) => !(name in known));
+
 /**
- * The setup of a scenario's topic.
+ * The setup of a topic that exists from the start. The caller must have checked any of the `clientOnlySettings` with
+ * `requestedSetup`.
  * @throws KafkaRefusal ConfigException
  */
-export function scenarioSetup(overrides: TopicOverrides): TopicSetup {
-  const given = new Map(Object.entries(overrides).map(([name, value]) => [name, String(value)]));
-  return { ...buildSetup(given), config: configure(topicSettings, overrides) };
+export function declaredSetup(overrides: TopicOverrides): TopicSetup {
+  const entries = Object.entries(overrides);
+  const given = new Map(entries.map(([name, value]) => [name, String(value)]));
+  const simulated = Object.fromEntries(entries.filter(([name]) => !clientOnlySettings.includes(name)));
+  return { ...buildSetup(given), config: configure(topicSettings, simulated) };
 }
 
 /**
@@ -140,18 +147,28 @@ export function findUnsimulatedSetting({ given }: TopicSetup): string | null {
 
 /** Describes every setting, sorted by name. */
 export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
-  return [...new Set([...kafkaSettings.keys(), ...given.keys()])].sort().map((name) => ({
-    name,
-    value: getString(given, name),
-    readOnly: false,
-    configSource: given.has(name) ? configSources.topic : sourceOfDefault(name),
-    configType: configTypes[settingOf(name)?.type ?? 'string'],
-  }));
+  return [...new Set([...kafkaSettings.keys(), ...given.keys()])].sort().map((name) => {
+    const synonyms = listSynonyms(name, given.get(name));
+    return {
+      name,
+      value: getString(given, name),
+      readOnly: false,
+      configSource: synonyms[0]?.source ?? configSources.default,
+      configType: configTypes[settingOf(name)?.type ?? 'string'],
+      synonyms,
+    };
+  });
 }
 
-/** A new cluster sets `min.insync.replicas` for all its brokers (KIP-966). */
-function sourceOfDefault(name: string): number {
-  return name === 'min.insync.replicas' ? configSources.allBrokers : configSources.default;
+function listSynonyms(name: string, givenValue: string | undefined): ConfigSynonym[] {
+  const synonyms: ConfigSynonym[] = [];
+  const value = settingOf(name)?.default ?? '';
+  const brokerName = brokerNames[name];
+  if (givenValue !== undefined) synonyms.push({ name, value: givenValue, source: configSources.topic });
+  // A new cluster sets this for all its brokers (KIP-966).
+  if (name === 'min.insync.replicas') synonyms.push({ name, value, source: configSources.allBrokers });
+  if (brokerName !== undefined) synonyms.push({ name: brokerName, value, source: configSources.default });
+  return synonyms;
 }
 
 function buildSetup(given: ReadonlyMap<string, string>): TopicSetup {

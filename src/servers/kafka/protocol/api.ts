@@ -5,6 +5,7 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { CreatePartitionsReply, CreatePartitionsRequest } from './create-partitions.js';
 import type { CreateTopicsReply, CreateTopicsRequest } from './create-topics.js';
+import type { DeleteGroupsReply, DeleteGroupsRequest } from './delete-groups.js';
 import type { DeleteRecordsReply, DeleteRecordsRequest } from './delete-records.js';
 import type { DeleteTopicsReply, DeleteTopicsRequest } from './delete-topics.js';
 import type { DescribeConfigsReply, DescribeConfigsRequest } from './describe-configs.js';
@@ -39,6 +40,7 @@ interface Messages {
   AddPartitionsToTxn: [AddPartitionsToTxnRequest, AddPartitionsToTxnReply];
   CreatePartitions: [CreatePartitionsRequest, CreatePartitionsReply];
   CreateTopics: [CreateTopicsRequest, CreateTopicsReply];
+  DeleteGroups: [DeleteGroupsRequest, DeleteGroupsReply];
   DeleteRecords: [DeleteRecordsRequest, DeleteRecordsReply];
   DeleteTopics: [DeleteTopicsRequest, DeleteTopicsReply];
   DescribeConfigs: [DescribeConfigsRequest, DescribeConfigsReply];

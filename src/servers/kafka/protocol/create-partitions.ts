@@ -5,7 +5,7 @@ export interface CreatePartitionsRequest {
   readonly topics: readonly {
     readonly name: string;
     readonly count: number;
-    readonly assignments?: readonly unknown[] | null;
+    readonly assignments?: readonly { readonly brokerIds: readonly number[] }[] | null;
   }[];
   readonly validateOnly: boolean;
 }

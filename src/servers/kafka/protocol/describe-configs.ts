@@ -17,12 +17,21 @@ export interface DescribeConfigsRequest {
   readonly resources: readonly (Resource & { readonly configurationKeys: readonly string[] | null })[];
 }
 
+/** One place that defines a setting's value. */
+export interface ConfigSynonym {
+  readonly name: string;
+  readonly value: string;
+  readonly source: number;
+}
+
 export interface DescribedSetting {
   readonly name: string;
   readonly value: string;
   readonly readOnly: boolean;
   readonly configSource: number;
   readonly configType: number;
+  /** In order of precedence. */
+  readonly synonyms: readonly ConfigSynonym[];
 }
 
 export interface DescribeConfigsReply {

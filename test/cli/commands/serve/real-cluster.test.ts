@@ -20,9 +20,8 @@ test('a scenario is loaded into the cluster and cleaned up, and existing data st
   expect(await clientOf(address).produce('theirs', 'a')).toBe('TOPIC_AUTHORIZATION_FAILED');
   const { code, out, err } = await stop();
   expect({ code, err, lines: linesOf(out) }).toEqual({
-    // The simulated broker has no DeleteGroups.
-    code: 1,
-    err: 'inbox-sim: still in the cluster, delete manually: group g\n',
+    code: 130,
+    err: '',
     lines: [
       'KAFKA_BROKERS=127.0.0.1:PORT',
       'Requests are forwarded to the cluster at 127.0.0.1:PORT. Only new topics and groups are allowed, and they are removed on exit. Ctrl-C stops it.',
@@ -33,7 +32,7 @@ test('a scenario is loaded into the cluster and cleaned up, and existing data st
       '✓ group g: offset 1 of t partition 0 is committed',
       '✗ app is rejected: this run did not create topic theirs in the real cluster. Use a new name.',
       'Removing the topics and groups that this run created. Press Ctrl-C to skip.',
-      'Removed from the cluster: topic t.',
+      'Removed from the cluster: topic t; group g.',
     ],
   });
   expect(await cli(['serve', '--topic', 'ours', '--topic', 'theirs', ...kafka])).toMatchObject({
@@ -56,6 +55,14 @@ test('a scenario is loaded into the cluster and cleaned up, and existing data st
     out: '',
     err: expect.stringMatching(/^inbox-sim: cannot use the Kafka cluster at 127\.0\.0\.1:\d+: /),
   });
+});
+
+test('a group that an outside client has joined stays in the cluster, and is reported', { tags: 'posix' }, async () => {
+  const { cluster, kafka } = await startCluster();
+  const { stop } = await served([small, '--branch', '2', ...kafka]);
+  await clientOf(cluster.address, 'outsider').join('g');
+  await cluster.shown(/outsider joins group g/);
+  expect(await stop()).toMatchObject({ code: 1, err: 'inbox-sim: still in the cluster, delete manually: group g\n' });
 });
 
 test('a second Ctrl-C aborts the cleanup and lists what may remain', { tags: ['slow', 'posix'] }, async () => {

@@ -17,6 +17,7 @@ export async function groups(broker: Interview): Promise<void> {
   await members(broker);
   await observers(broker);
   await offsets(broker);
+  await deletion(broker);
 }
 
 async function members(broker: Interview): Promise<void> {
@@ -107,4 +108,24 @@ async function offsets(broker: Interview): Promise<void> {
   await broker.askInAll('unknown group', 'OffsetFetch', read('none', [topic]));
   await broker.send('DeleteTopics', { topics: [{ name: topic.name }] });
   await broker.ask('after the deletion of the topic', 'OffsetFetch', read('simple', null));
+}
+
+async function deletion(broker: Interview): Promise<void> {
+  await broker.createTopic('read', 1);
+  const topics = [{ name: 'read', partitions: [{ partitionIndex: 0, committedOffset: 7 }] }];
+  const remove = (what: string, ...groupsNames: string[]) => broker.ask(what, 'DeleteGroups', { groupsNames });
+  await broker.askInAll('with offsets, and unknown', 'DeleteGroups', async () => {
+    await broker.send('OffsetCommit', { groupId: 'doomed', topics }, 8);
+    return { groupsNames: ['doomed', 'never'] };
+  });
+  await broker.ask('after the deletion of the group', 'OffsetFetch', { groupId: 'doomed', topics: null }, 7);
+  await broker.ask('after the deletion of the group', 'DescribeGroups', { groups: ['doomed'] });
+  const member = await joined(broker, 'busy');
+  await remove('rebalancing', 'busy');
+  await broker.send('SyncGroup', { ...member, assignments: [] }, 3);
+  await remove('stable', 'busy');
+  await broker.send('LeaveGroup', member, 2);
+  await remove('empty, and named twice', 'busy', 'busy');
+  await remove('the empty group id, which has an offset', '');
+  await remove('the empty group id again', '');
 }

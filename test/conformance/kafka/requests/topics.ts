@@ -33,6 +33,12 @@ async function creation(broker: Interview): Promise<void> {
   const more = { name: 'assigned', count: 3, assignments: null };
   await grow('named twice', more, more);
   await grow('too few assignments', { ...more, count: 4, assignments: [{ brokerIds: [1] }] });
+  for (const brokerIds of [[10], [0], [], [1, 1]])
+    await grow(`the brokers [${brokerIds}]`, { ...more, assignments: [{ brokerIds }] });
+  await broker.ask('a valid assignment', 'CreatePartitions', {
+    topics: [{ ...more, assignments: [{ brokerIds: [1] }] }],
+    validateOnly: true,
+  });
   await grow('too many', { ...more, count: 20_000 });
   await broker.askInAll('one more', 'CreatePartitions', (version) => ({ topics: [{ ...more, count: 3 + version }] }));
   await broker.askInAll('fewer, and unknown', 'CreatePartitions', { topics: [more, { ...more, name: 'none' }] });
@@ -97,10 +103,23 @@ async function settings(broker: Interview): Promise<void> {
     resources: [resource('set', ['retention.ms'])],
     includeSynonyms: true,
   });
+  await synonyms(broker, 'a topic', resource('set'));
+  await broker.createTopic('overridden', 1, { 'min.insync.replicas': '2', 'segment.ms': '1000' });
+  await synonyms(broker, 'overrides', resource('overridden', ['min.insync.replicas', 'segment.ms']));
   await broker.ask('unknown and bad topic', 'DescribeConfigs', { resources: [resource('none'), resource('a b')] });
   const keys = ['num.partitions', 'auto.create.topics.enable', 'group.initial.rebalance.delay.ms', 'message.max.bytes'];
   await broker.ask('the broker', 'DescribeConfigs', { resources: [resource('1', keys, 4)] });
+  await synonyms(broker, 'the broker', resource('1', keys, 4));
   await broker.ask('other brokers', 'DescribeConfigs', { resources: [resource('2', keys, 4), resource('x', keys, 4)] });
+}
+
+/** A client takes the first synonym that has a value, so their order is recorded too. */
+async function synonyms(broker: Interview, what: string, resource: object): Promise<void> {
+  const { results } = await broker.send('DescribeConfigs', { resources: [resource], includeSynonyms: true });
+  for (const config of results[0]?.configs.toSorted((a, b) => (a.name < b.name ? -1 : 1)) ?? []) {
+    const texts = config.synonyms.map(({ name, value, source }) => `${name}=${value} from ${source}`);
+    await broker.note(`DescribeConfigs, synonyms in ${what}, ${config.name}`, texts.join(', '));
+  }
 }
 
 async function metadata(broker: Interview): Promise<void> {

@@ -23,6 +23,10 @@ export function createPartitions(
       return failure('INVALID_PARTITIONS', `topic ${name} has ${length} partitions; ${count} would not be an increase`);
     if (assignments && assignments.length !== added)
       return failure('INVALID_REPLICA_ASSIGNMENT', `${added} new partitions need as many assignments`);
+    const problem = assignments
+      ?.map(({ brokerIds }) => validateReplicas(brokerIds, topic.replicas ?? 1, topics.nodeCount))
+      .find((text) => text !== null);
+    if (problem) return failure('INVALID_REPLICA_ASSIGNMENT', problem);
     if (created + added > partitionsPerRequest) return failure('POLICY_VIOLATION', tooManyPartitions);
     created += added;
     if (!body.validateOnly) {
@@ -34,4 +38,12 @@ export function createPartitions(
     return { name, errorCode: null, errorMessage: null };
   });
   return { results };
+}
+
+/** Returns why a new partition cannot be placed on these brokers, or null. */
+function validateReplicas(brokerIds: readonly number[], replicas: number, nodeCount: number): string | null {
+  const unknown = brokerIds.find((id) => id < 1 || id > nodeCount);
+  if (unknown !== undefined) return `there is no broker ${unknown}`;
+  if (new Set(brokerIds).size < brokerIds.length) return 'an assignment names a broker twice';
+  return brokerIds.length === replicas ? null : `the topic's replication factor is ${replicas}`;
 }

@@ -43,11 +43,17 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
 
 function describeBroker({ config }: BrokerState): DescribedSetting[] {
   const settings = Object.entries(brokerSettings.known).map(([name, setting]) => {
-    const value = config[name as keyof typeof config];
-    const configSource = value === setting.default ? configSources.default : configSources.brokerFile;
-    const type = setting.type === 'bool' ? 'boolean' : setting.max < 2 ** 31 ? 'int' : 'long';
-    return { name, value: String(value), readOnly: true, configSource, configType: configTypes[type] };
+    const isLong = setting.type !== 'bool' && setting.max >= 2 ** 31;
+    const numberType = isLong ? configTypes.long : configTypes.int;
+    const configType = setting.type === 'bool' ? configTypes.boolean : numberType;
+    return { ...describeValue(name, config[name as keyof typeof config], setting.default), readOnly: true, configType };
   });
-  const fixed = { readOnly: false, configSource: configSources.default, configType: configTypes.int };
-  return [...settings, { name: 'message.max.bytes', value: String(defaultBatchBytes), ...fixed }];
+  const batchBytes = describeValue('message.max.bytes', defaultBatchBytes, defaultBatchBytes);
+  return [...settings, { ...batchBytes, readOnly: false, configType: configTypes.int }];
+}
+
+function describeValue(name: string, value: number | boolean, initial: number | boolean) {
+  const byDefault = { name, value: String(initial), source: configSources.default };
+  const own = value === initial ? byDefault : { name, value: String(value), source: configSources.brokerFile };
+  return { name, value: own.value, configSource: own.source, synonyms: [...new Set([own, byDefault])] };
 }

@@ -3,6 +3,7 @@ import type { BrokerState } from '../broker-state.js';
 import { addOffsetsToTxn, addPartitionsToTxn } from './add-to-txn.js';
 import { createPartitions } from './create-partitions.js';
 import { createTopics } from './create-topics.js';
+import { deleteGroups } from './delete-groups.js';
 import { deleteRecords } from './delete-records.js';
 import { deleteTopics } from './delete-topics.js';
 import { describeConfigs } from './describe-configs.js';
@@ -35,6 +36,7 @@ export const handlers: { readonly [A in Api]: Handler<A> } = {
   AddPartitionsToTxn: neverWaits(addPartitionsToTxn),
   CreatePartitions: neverWaits(createPartitions),
   CreateTopics: neverWaits(createTopics),
+  DeleteGroups: neverWaits(deleteGroups),
   DeleteRecords: neverWaits(deleteRecords),
   DeleteTopics: neverWaits(deleteTopics),
   DescribeConfigs: neverWaits(describeConfigs),

@@ -59,10 +59,10 @@ export class PendingOffsets {
     return winners;
   }
 
-  deleteTopics(topics: ReadonlySet<string>): void {
+  deleteWhere(isDeleted: (pending: PendingOffset) => boolean): void {
     for (const transactionalId of this.#byTransaction.keys())
       for (const pending of this.forTransaction(transactionalId))
-        if (topics.has(pending.topic)) this.#delete(transactionalId, pending);
+        if (isDeleted(pending)) this.#delete(transactionalId, pending);
   }
 
   fingerprint(transactionalId: string): unknown {

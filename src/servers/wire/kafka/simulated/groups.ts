@@ -1,4 +1,4 @@
-// Converters for group membership and group inspection requests.
+// Converters for group membership and group administration requests.
 
 import { errorNumber } from '../codec/error-codes.js';
 import { type Converter, copyBytes, withErrorNumber } from './exchange.js';
@@ -34,5 +34,12 @@ export const describeGroups: Converter<'DescribeGroups'> = async (body, { ask, h
     ...withErrorNumber(group),
     members: group.members.map((member) => ({ ...member, clientHost: `/${host.address.host}` })),
     authorizedOperations: authorizedOperations('group', body.includeAuthorizedOperations && !group.errorCode),
+  })),
+});
+
+export const deleteGroups: Converter<'DeleteGroups'> = async (body, { ask }) => ({
+  results: (await ask('DeleteGroups', body)).results.map((result) => ({
+    ...withErrorNumber(result),
+    errorMessage: null,
   })),
 });

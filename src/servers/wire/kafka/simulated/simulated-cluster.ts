@@ -15,7 +15,7 @@ import type { WireRequest } from '../codec/frames.js';
 import { type ApiName, apiNames, apis } from '../codec/messages.js';
 import type { Refusal } from '../port-event.js';
 import { type Converter, type RequestContext, withErrorNumber } from './exchange.js';
-import { describeGroups, joinGroup, leaveGroup, syncGroup } from './groups.js';
+import { deleteGroups, describeGroups, joinGroup, leaveGroup, syncGroup } from './groups.js';
 import { deleteRecords, fetch, listOffsets, offsetForLeaderEpoch } from './logs.js';
 import { describeCluster, findCoordinator, metadata } from './nodes.js';
 import { offsetCommit, offsetFetch } from './offsets.js';
@@ -29,6 +29,7 @@ const converters: { readonly [A in ApiName]?: Converter<A> } = {
   AddPartitionsToTxn: addPartitionsToTxn,
   CreatePartitions: createPartitions,
   CreateTopics: createTopics,
+  DeleteGroups: deleteGroups,
   DeleteRecords: deleteRecords,
   DeleteTopics: deleteTopics,
   DescribeCluster: describeCluster,

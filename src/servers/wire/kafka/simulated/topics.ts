@@ -1,6 +1,5 @@
 // Converters for topic administration requests.
 
-import { configSources } from '../../../kafka/protocol/describe-configs.js';
 import { noUuid } from '../codec/messages.js';
 import { type Converter, withErrorNumber } from './exchange.js';
 
@@ -30,14 +29,13 @@ export const createPartitions: Converter<'CreatePartitions'> = async (body, { as
   results: (await ask('CreatePartitions', body)).results.map(withErrorNumber),
 });
 
-/** Synonyms list the possible sources of a config value. Here, an explicitly set value has exactly one. */
 export const describeConfigs: Converter<'DescribeConfigs'> = async (body, { ask }) => ({
   results: (await ask('DescribeConfigs', body)).results.map((result) => ({
     ...withErrorNumber(result),
-    configs: result.configs.map((config) => {
-      const { name, value, configSource: source } = config;
-      const synonyms = body.includeSynonyms && source !== configSources.default ? [{ name, value, source }] : [];
-      return { ...config, synonyms, documentation: null };
-    }),
+    configs: result.configs.map((config) => ({
+      ...config,
+      synonyms: body.includeSynonyms ? config.synonyms : [],
+      documentation: null,
+    })),
   })),
 });

@@ -11,7 +11,6 @@ import {
 } from '../../../../../src/servers/wire/kafka/cluster.js';
 import { errorReply } from '../../../../../src/servers/wire/kafka/codec/error-reply.js';
 import type { WireRequest } from '../../../../../src/servers/wire/kafka/codec/frames.js';
-import { apis } from '../../../../../src/servers/wire/kafka/codec/messages.js';
 import { ClusterUnavailable } from '../../../../../src/servers/wire/kafka/forward/cluster-unavailable.js';
 import { forwardLimits } from '../../../../../src/servers/wire/kafka/forward/forward-limits.js';
 import { forwardedCluster } from '../../../../../src/servers/wire/kafka/forward/forwarded-cluster.js';
@@ -23,24 +22,14 @@ import { errorsIn, forwardingPort, KafkaUser } from './kafka-user.js';
 
 type Interception = (request: WireRequest, pass: () => Promise<AnyReply>) => Promise<AnyReply> | AnyReply | null;
 
-/** The simulated broker stands in for a real one. It lacks DeleteGroups, so deleted groups are only hidden. */
+/** The simulated broker stands in for a real one. */
 async function simulatedUpstream(intercept: Interception = () => null, versions: Cluster['versions'] = new Map()) {
   const settings = { 'auto.create.topics.enable': false, 'group.initial.rebalance.delay.ms': 0 };
   const broker = new Broker(settings, Date.now());
   const inner = simulatedCluster(broker);
   const received: WireRequest[] = [];
-  const deleted = new Set<string>();
-  function deleteGroup(groupId: string) {
-    const isEmpty = broker.groups().some(({ group, state }) => group === groupId && state === 'Empty');
-    if (isEmpty) deleted.add(groupId);
-    return { groupId, errorCode: isEmpty ? 0 : 68 };
-  }
   const cluster: Cluster = {
-    versions: new Map([
-      ['DeleteGroups', { min: 0, max: apis.DeleteGroups.maxVersion }],
-      ...inner.versions,
-      ...versions,
-    ]),
+    versions: new Map([...inner.versions, ...versions]),
     transactionVersion: inner.transactionVersion,
     nodes: null,
     transactions: () => inner.transactions(),
@@ -52,11 +41,7 @@ async function simulatedUpstream(intercept: Interception = () => null, versions:
     close: () => inner.close(),
     connect(nodeId, hangUp) {
       const connection = inner.connect(nodeId, hangUp);
-      async function pass(request: WireRequest): Promise<AnyReply> {
-        if (request.api === 'DeleteGroups') return { results: request.body.groupsNames.map(deleteGroup) };
-        if (request.api !== 'ListGroups') return connection.send(request);
-        return { groups: broker.groups().flatMap(({ group }) => (deleted.has(group) ? [] : { groupId: group })) };
-      }
+      const pass = (request: WireRequest) => connection.send(request);
       return {
         close: () => connection.close(),
         send: async (request) => {

@@ -1,0 +1,9 @@
+import type { ErrorCode } from '../errors.js';
+
+export interface DeleteGroupsRequest {
+  readonly groupsNames: readonly string[];
+}
+
+export interface DeleteGroupsReply {
+  readonly results: readonly { readonly groupId: string; readonly errorCode: ErrorCode }[];
+}
