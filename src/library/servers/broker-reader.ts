@@ -5,6 +5,7 @@ import type { PartitionLog } from '../../servers/kafka/broker/partition-log.js';
 import { decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
 import type { BatchRecord } from '../../servers/kafka/protocol/record-batch.js';
 import type { KafkaRecord } from '../types/servers.js';
+import type { ConsumerHistory } from './consumer-history.js';
 import { checkTopicName } from './kafka-options.js';
 
 const shownPartitions = 8;
@@ -15,6 +16,7 @@ export class BrokerReader {
 
   constructor(
     private readonly broker: Broker,
+    private readonly history: ConsumerHistory,
     topics: readonly string[],
   ) {
     this.#topics = new Set(topics);
@@ -95,7 +97,9 @@ export class BrokerReader {
     const behind = (topic === undefined ? [...assigned] : [topic])
       .flatMap((name) => this.broker.partitions(name))
       .filter((log) => this.#isBehind(group, log));
-    const mayHaveSkipped = behind.some((log) => assigned.has(log.topic) && this.#committed(group, log) === null);
+    const reasons = behind
+      .filter((log) => assigned.has(log.topic))
+      .flatMap((log) => this.history.explainLag(view, log, this.#committed(group, log)));
     return [
       describeMembers(view, [...assigned]),
       ...behind.slice(0, shownPartitions).map((log) => {
@@ -103,9 +107,7 @@ export class BrokerReader {
         return `  ${log.topic} partition ${log.partition}: committed offset ${committed}, end offset ${log.end}`;
       }),
       ...(behind.length > shownPartitions ? [`  and ${behind.length - shownPartitions} more`] : []),
-      ...(mayHaveSkipped
-        ? ['A new group skips earlier records unless it sets fromBeginning: true or auto.offset.reset=earliest.']
-        : []),
+      ...new Set(reasons),
     ];
   }
 

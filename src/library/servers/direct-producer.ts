@@ -1,7 +1,7 @@
 import { isUint8Array } from 'node:util/types';
 import { present } from '../../common/base/assert.js';
 import { murmur2Partition } from '../../servers/kafka/producer/murmur2.js';
-import { type BatchRecord, noProducer, type RecordBatch } from '../../servers/kafka/protocol/record-batch.js';
+import { type BatchRecord, noProducer } from '../../servers/kafka/protocol/record-batch.js';
 import type { Cluster } from '../../servers/wire/kafka/cluster.js';
 import { encodeBatches } from '../../servers/wire/kafka/codec/batches.js';
 import { errorName } from '../../servers/wire/kafka/codec/error-codes.js';
@@ -15,38 +15,75 @@ import { checkTopicName } from './kafka-options.js';
 /** A version in which Metadata and Produce identify topics by name. */
 const version = 9;
 
+interface Position {
+  readonly partition: number;
+  readonly offset: number;
+}
+
+interface NewRecord {
+  /** The argument's name, for error messages. */
+  readonly path: string;
+  /** It can be checked only once the topic exists. */
+  readonly partition: unknown;
+  readonly content: Omit<BatchRecord, 'offsetDelta'>;
+}
+
 /** Sends a test's records straight to the cluster, so that they bypass the port and its faults. */
 export class DirectProducer {
-  readonly #keylessCounts = new Map<string, number>();
+  readonly #keylessTurns = new Map<string, number>();
 
   constructor(
     private readonly cluster: Cluster,
     private readonly reader: BrokerReader,
   ) {}
 
-  async produce(topic: string, given: unknown): Promise<{ partition: number; offset: number }> {
-    const named = { name: checkTopicName('topic', topic), topicId: noUuid };
-    const fields = checkFields('record', given, ['key', 'value', 'headers', 'partition']);
-    const record = readRecord(fields);
-    const header = { ...noProducer, baseOffset: 0, lastOffsetDelta: 0 };
-    const batch: RecordBatch = { ...header, timestampType: 'CreateTime', records: [record] };
-    const records = encodeBatches([batch]);
-    await this.#ask('Metadata', { topics: [named], allowAutoTopicCreation: true });
-    const partition = this.#choosePartition(topic, record.key, fields.partition);
-    const topicData = [{ ...named, partitionData: [{ index: partition, records }] }];
-    const { responses } = await this.#ask('Produce', { transactionalId: null, acks: 1, timeoutMs: 0, topicData });
-    const { errorCode, errorMessage, baseOffset } = present(responses[0]?.partitionResponses[0], 'produce reply');
-    if (errorCode === 0) return { partition, offset: baseOffset };
-    throw new Error(`Cannot produce to ${topic}: ${errorName(errorCode)}${errorMessage ? ` (${errorMessage})` : ''}.`);
+  /** Takes one record or an array, and returns one position or an array. */
+  async produce(topic: string, given: unknown): Promise<Position | Position[]> {
+    checkTopicName('topic', topic);
+    if (!Array.isArray(given))
+      return present((await this.#append(topic, [readRecord('record', given)]))[0], 'position');
+    if (given.length === 0) throw new RangeError('records must have at least one record, but it is empty');
+    return this.#append(
+      topic,
+      Array.from(given, (record, index) => readRecord(`records[${index}]`, record)),
+    );
   }
 
-  #choosePartition(topic: string, key: Uint8Array | null, wanted: unknown): number {
+  async #append(topic: string, records: readonly NewRecord[]): Promise<Position[]> {
+    const named = { name: topic, topicId: noUuid };
+    await this.#ask('Metadata', { topics: [named], allowAutoTopicCreation: true });
+    const batches = new Map<number, BatchRecord[]>();
+    const places = this.#choosePartitions(topic, records).map(({ partition, content }) => {
+      const batch = batches.get(partition) ?? [];
+      const offsetDelta = batch.length;
+      batch.push({ ...content, offsetDelta });
+      batches.set(partition, batch);
+      return { partition, offsetDelta };
+    });
+    const partitionData = [...batches].map(([index, batch]) => ({ index, records: encodeBatch(batch) }));
+    const topicData = [{ ...named, partitionData }];
+    const { responses } = await this.#ask('Produce', { transactionalId: null, acks: 1, timeoutMs: 0, topicData });
+    const results = new Map(responses[0]?.partitionResponses.map((result) => [result.index, result]));
+    return places.map(({ partition, offsetDelta }) => {
+      const { errorCode, errorMessage, baseOffset } = present(results.get(partition), 'produce reply');
+      if (errorCode === 0) return { partition, offset: baseOffset + offsetDelta };
+      throw new Error(
+        `Cannot produce to ${topic}: ${errorName(errorCode)}${errorMessage ? ` (${errorMessage})` : ''}.`,
+      );
+    });
+  }
+
+  /** The keyless records of one call share a partition, and the next call takes the next one. */
+  #choosePartitions(topic: string, records: readonly NewRecord[]) {
     const partitions = this.reader.logs(topic).length;
-    if (wanted !== undefined) return checkInteger('record.partition', wanted, 0, partitions - 1);
-    if (key !== null) return murmur2Partition(key, partitions);
-    const count = this.#keylessCounts.get(topic) ?? 0;
-    this.#keylessCounts.set(topic, count + 1);
-    return count % partitions;
+    const turn = this.#keylessTurns.get(topic) ?? 0;
+    return records.map(({ path, partition: wanted, content }) => {
+      if (wanted !== undefined)
+        return { content, partition: checkInteger(`${path}.partition`, wanted, 0, partitions - 1) };
+      if (content.key !== null) return { content, partition: murmur2Partition(content.key, partitions) };
+      this.#keylessTurns.set(topic, turn + 1);
+      return { content, partition: turn % partitions };
+    });
   }
 
   async #ask<A extends ApiName>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
@@ -56,17 +93,24 @@ export class DirectProducer {
   }
 }
 
-function readRecord({ key = null, value, headers = {} }: Readonly<Record<string, unknown>>): BatchRecord {
-  return {
-    offsetDelta: 0,
+function encodeBatch(records: readonly BatchRecord[]): Uint8Array {
+  const lastOffsetDelta = records.length - 1;
+  return encodeBatches([{ ...noProducer, baseOffset: 0, lastOffsetDelta, timestampType: 'CreateTime', records }]);
+}
+
+function readRecord(path: string, given: unknown): NewRecord {
+  const fields = checkFields(path, given, ['key', 'value', 'headers', 'partition']);
+  const { key = null, value, headers = {}, partition } = fields;
+  const content = {
     timestamp: Date.now(),
-    key: readBytes('record.key', key),
-    value: readBytes('record.value', value),
-    headers: Object.entries(checkObject('record.headers', headers)).map(([name, each]) => ({
+    key: readBytes(`${path}.key`, key),
+    value: readBytes(`${path}.value`, value),
+    headers: Object.entries(checkObject(`${path}.headers`, headers)).map(([name, header]) => ({
       key: name,
-      value: readBytes(`record.headers.${name}`, each),
+      value: readBytes(`${path}.headers.${name}`, header),
     })),
   };
+  return { path, partition, content };
 }
 
 function readBytes(name: string, value: unknown): Uint8Array | null {

@@ -1,7 +1,9 @@
-import { present } from '../../common/base/assert.js';
 import { limits } from '../../common/base/limits.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import { brokerSettings, topicSettings } from '../../servers/kafka/config/broker-config.js';
 import { type Setting, type Settings, validateSetting } from '../../servers/kafka/config/settings.js';
+import { clientOnlySettings, findUnsimulatedSetting, requestedSetup } from '../../servers/kafka/config/topic-setup.js';
+import { KafkaRefusal } from '../../servers/kafka/errors.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
 import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
 import type { ConfigValues } from '../../simulator/scenario/setup.js';
@@ -29,18 +31,38 @@ function readTopic(name: string, options: unknown): KafkaContents['topics'][numb
   return {
     name,
     partitions: checkInteger(`${path}.partitions`, partitions, 1, limits.partitions),
-    config: readConfig(`${path}.config`, config, topicSettings),
+    config: readConfig(`${path}.config`, config, topicSettings, clientOnlySettings),
   };
 }
 
-function readConfig(path: string, given: unknown, settings: Settings): ConfigValues {
-  const entries = Object.entries(checkFields(path, given, Object.keys(settings.known))).map(([name, raw]) => {
-    const setting = present(settings.known[name], 'setting');
+function readConfig(
+  path: string,
+  given: unknown,
+  settings: Settings,
+  otherNames: readonly string[] = [],
+): ConfigValues {
+  const names = [...Object.keys(settings.known), ...otherNames];
+  const entries = Object.entries(checkFields(path, given, names)).map(([name, raw]) => {
+    const setting = settings.known[name];
+    if (!setting) return [name, readClientSetting(`${path}['${name}']`, name, raw)];
     const value = parseScalar(raw);
     if (validateSetting(settings, name, value) === null) return [name, value];
     throw invalidArgument(`${path}['${name}']`, raw, describeSetting(setting), typeof setting.default);
   });
   return Object.fromEntries(entries);
+}
+
+/** Accepts what CreateTopics accepts. */
+function readClientSetting(path: string, name: string, raw: unknown): string {
+  if (!['string', 'number', 'boolean'].includes(typeof raw))
+    throw invalidArgument(path, raw, 'a string, a number or a boolean');
+  const value = String(raw).trim();
+  try {
+    if (findUnsimulatedSetting(requestedSetup([{ name, value }])) === null) return value;
+  } catch (error) {
+    throw error instanceof KafkaRefusal ? invalidArgument(path, raw, 'a value that Kafka accepts', typeof raw) : error;
+  }
+  throw new RangeError(escapeControlChars(`${path} cannot be ${value}: the simulated broker does not support that`));
 }
 
 /** Kafka's admin clients pass every value as a string. */

@@ -2,9 +2,11 @@ import { refusalText } from '../../output/report/serve/port-narrator.js';
 import { pluralize } from '../../output/wording/en/pluralize.js';
 import { serve as words } from '../../output/wording/en/serve.js';
 import type { FaultRule, RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.js';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 import type { KafkaOptions, KafkaServer } from '../types/servers.js';
 import { BrokerReader } from './broker-reader.js';
 import { checkChoice, checkFields, checkInteger, checkPort, checkString } from './checks.js';
+import { ConsumerHistory } from './consumer-history.js';
 import { DirectProducer } from './direct-producer.js';
 import { FaultInjector } from './fault-injector.js';
 import { checkTopicName, readKafkaContents } from './kafka-options.js';
@@ -19,14 +21,21 @@ export async function createKafkaServer(options: KafkaOptions): Promise<KafkaSer
   const monitor = new Monitor(options.waitTimeout);
   const backend = simulatedBackend(contents, words, () => {});
   const { broker, cluster } = backend;
-  const reader = new BrokerReader(broker, Object.keys(options.topics ?? {}));
-  const port = await openBackendPort(backend, { port: checkPort(options.port), portOption, words }, (event) => {
+  const history = new ConsumerHistory((topicId) => cluster.topicName(topicId));
+  const reader = new BrokerReader(broker, history, Object.keys(options.topics ?? {}));
+
+  function onEvent(event: PortEvent): void {
     if (event.kind === 'broker') reader.observe(event.event);
-    else if (event.kind === 'fault') injector.recordFiring(event.rule);
-    else if (event.kind === 'bug') monitor.addBug(event.error);
+    else if (event.kind === 'fault') {
+      history.recordFault(event);
+      injector.recordFiring(event.rule);
+    } else if (event.kind === 'bug') monitor.addBug(event.error);
     else if (event.kind === 'refused')
       monitor.addProblem(`A client was rejected: ${refusalText(event.refusal, words)}`);
-  });
+  }
+
+  const listenOptions = { port: checkPort(options.port), portOption, words };
+  const port = await openBackendPort(backend, listenOptions, onEvent, (request) => history.recordRequest(request));
   const injector: FaultInjector<FaultRule, RequestSummary> = new FaultInjector(port.faults, monitor, {
     describeRequest,
     describeServer: ({ operation, group, topic, partition }) => [
@@ -36,6 +45,11 @@ export async function createKafkaServer(options: KafkaOptions): Promise<KafkaSer
   });
   const producer = new DirectProducer(cluster, reader);
 
+  async function produce(topic: string, records: unknown) {
+    monitor.assertOpen('produce');
+    return producer.produce(topic, records);
+  }
+
   async function close(): Promise<void> {
     monitor.close();
     await port.close();
@@ -44,10 +58,7 @@ export async function createKafkaServer(options: KafkaOptions): Promise<KafkaSer
   return {
     brokers: [`${port.address.host}:${port.address.port}`],
     inject: (rule) => injector.inject(readKafkaRule(rule)),
-    async produce(topic, record) {
-      monitor.assertOpen('produce');
-      return producer.produce(topic, record);
-    },
+    produce: produce as KafkaServer['produce'],
     ...createQueries(reader, monitor),
     async expireMembers(group, filter = {}) {
       monitor.assertOpen('expireMembers');

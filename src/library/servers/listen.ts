@@ -1,6 +1,6 @@
 import { UsageError } from '../../app/errors.js';
 import type { ServeWording } from '../../output/wording/en/serve.js';
-import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
+import { type KafkaPort, openKafkaPort, type PortOptions } from '../../servers/wire/kafka/port.js';
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 import type { Backend } from './backend.js';
 
@@ -20,13 +20,14 @@ export async function openBackendPort(
   backend: Backend,
   options: ListenOptions,
   report: (event: PortEvent) => void,
+  onRequest?: PortOptions['onRequest'],
 ): Promise<KafkaPort> {
   const onEvent = (event: PortEvent) => {
     backend.observe(event);
     report(event);
   };
   try {
-    return await openKafkaPort({ port: options.port, cluster: backend.cluster, onEvent });
+    return await openKafkaPort({ port: options.port, cluster: backend.cluster, onEvent, onRequest });
   } catch (error) {
     await backend.cluster.close();
     throw await explainListenError(error, options);

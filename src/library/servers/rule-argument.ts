@@ -4,8 +4,6 @@ import { UsageError } from '../../app/errors.js';
 import { escapeControlChars } from '../../common/text/visible.js';
 import type { ServeRule } from '../../output/report/serve/rule-text.js';
 import { serve as words } from '../../output/wording/en/serve.js';
-import { injectableErrors } from '../../servers/kafka/errors.js';
-import type { WireFault } from '../../servers/wire/armed-faults.js';
 import type { FaultRule } from '../../servers/wire/kafka/faults/fault-rule.js';
 import type { CommitRule } from '../../servers/wire/postgres-proxy/commit-rule.js';
 import {
@@ -25,12 +23,15 @@ import {
   normalizeTable,
   OPERATIONS,
   parseRule,
+  ruleErrors,
+  selectsPartitions,
   tokenize,
 } from './rule-parser.js';
 
 type Operation = ServeRule['operation'];
 
-const faultsByOption = { code: ['error'], duration: ['delay', 'late-reply'] };
+const produceFaults = [...LINK_FAULTS, 'partition-error'] as const;
+const faultsByOption = { code: ['error', 'partition-error'], duration: ['delay', 'late-reply'] };
 
 export function readKafkaRule(given: unknown): FaultRule {
   const operations = OPERATIONS.filter((each) => each !== 'commit');
@@ -55,7 +56,9 @@ function readRule(given: unknown, operations: readonly Operation[]): ServeRule {
 
 function readRuleObject(given: Readonly<Record<string, unknown>>, operations: readonly Operation[]): ServeRule {
   const operation = checkChoice('rule.operation', given.operation, operations);
-  const kind = checkChoice('rule.fault', given.fault, LINK_FAULTS);
+  const kind = checkChoice('rule.fault', given.fault, operation === 'produce' ? produceFaults : LINK_FAULTS);
+  if (kind === 'partition-error' && !selectsPartitions(given))
+    throw new TypeError('a partition-error needs rule.topic or rule.partition');
   const names = operation === 'commit' ? ['table'] : Object.keys(conditionForms[operation]);
   const faultOptions: string[] = [];
   for (const [name, kinds] of Object.entries(faultsByOption)) {
@@ -84,16 +87,17 @@ function readCondition(name: string, value: unknown): string | number {
 
 function readFault(
   operation: Operation,
-  kind: WireFault<string>['kind'],
+  kind: ServeRule['fault']['kind'],
   { code, duration }: Readonly<Record<string, unknown>>,
-): WireFault<string> {
+): ServeRule['fault'] {
   if (kind === 'delay' || kind === 'late-reply') {
     const milliseconds =
       duration === undefined ? null : checkMilliseconds('rule.duration', duration, maxHoldMilliseconds);
     return { kind, milliseconds };
   }
+  if (kind === 'partition-error') return { kind, code: checkChoice('rule.code', code, ruleErrors.produce) };
   if (kind !== 'error') return { kind };
-  if (operation !== 'commit') return { kind, code: checkChoice('rule.code', code, injectableErrors[operation]) };
+  if (operation !== 'commit') return { kind, code: checkChoice('rule.code', code, ruleErrors[operation]) };
   if (typeof code === 'string' && errorSqlState.test(code)) return { kind, code };
   throw invalidArgument('rule.code', code, "the SQLSTATE of an error, such as '40001'", 'string');
 }

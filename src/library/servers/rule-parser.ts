@@ -16,6 +16,18 @@ export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'lat
 
 export const OPERATIONS = [...KAFKA_OPERATIONS, ...TRANSACTION_OPERATIONS, 'commit'] as const;
 
+/** A rule can also inject the errors of a leader change into a fetch, which a scenario causes by stopping a broker. */
+export const ruleErrors = {
+  ...injectableErrors,
+  fetch: [
+    ...injectableErrors.fetch,
+    'FENCED_LEADER_EPOCH',
+    'NOT_LEADER_OR_FOLLOWER',
+    'UNKNOWN_LEADER_EPOCH',
+    'UNKNOWN_TOPIC_OR_PARTITION',
+  ],
+} as const;
+
 export const maxHoldMilliseconds = 3_600_000;
 
 /** Classes 00 to 02 are not errors. */
@@ -81,7 +93,16 @@ export function parseRule(text: string, words: RuleMessages): ServeRule {
   }
   const conditions = parseConditions(operation, given, words);
   const codeOf = (name: string | undefined) => parseKafkaError(operation, name, words);
-  return { operation, ...conditions, fault: parseFault(fault, codeOf, words), ...repeats };
+  if (fault[0] !== 'partition-error')
+    return { operation, ...conditions, fault: parseFault(fault, codeOf, words), ...repeats };
+  if (!selectsPartitions({ operation, ...conditions })) throw new UsageError(words.partitionError);
+  if (fault.length > 2) throw new UsageError(words.fault);
+  return { operation, ...conditions, fault: { kind: fault[0], code: codeOf(fault[1]) }, ...repeats };
+}
+
+/** Whether a rule with these conditions can have a `partition-error`. */
+export function selectsPartitions({ operation, topic, partition }: Readonly<Record<string, unknown>>): boolean {
+  return operation === 'produce' && (topic !== undefined || partition !== undefined);
 }
 
 function ruleSyntax(operation: ServeRule['operation']): string {
@@ -127,9 +148,9 @@ function parseSqlState(code: string | undefined, words: RuleMessages): string {
 }
 
 function parseKafkaError(operation: PortOperation, name: string | undefined, words: RuleMessages) {
-  const code = injectableErrors[operation].find((each) => each === name);
+  const code = ruleErrors[operation].find((each) => each === name);
   if (code) return code;
-  throw new UsageError(words.error(operation, injectableErrors[operation].join(', ')));
+  throw new UsageError(words.error(operation, ruleErrors[operation].join(', ')));
 }
 
 function parseFault<Code>(
@@ -137,6 +158,7 @@ function parseFault<Code>(
   codeOf: (word: string | undefined) => Code,
   words: RuleMessages,
 ): WireFault<Code> {
+  if (name === 'partition-error') throw new UsageError(words.partitionError);
   const kind = LINK_FAULTS.find((each) => each === name);
   if (!kind || extra.length > 0) throw new UsageError(words.fault);
   if (kind === 'error') return { kind, code: codeOf(value) };

@@ -21,7 +21,7 @@ export interface Fault {
   remove(): void;
 }
 
-type FaultEffect = {
+type FaultEffect<ErrorKind = 'error'> = {
   /** How many matching requests get the fault. Default: 1. With `Infinity`, all of them until `remove()`. */
   readonly times?: number | undefined;
 } & (
@@ -30,8 +30,9 @@ type FaultEffect = {
       readonly fault: 'lost-request' | 'lost-reply';
     }
   | {
-      readonly fault: 'error';
-      /** A Kafka error such as `NOT_ENOUGH_REPLICAS`, or a SQLSTATE such as `40001`. The request has no effect. */
+      /** With `error`, the request has no effect. `partition-error` fails only the partitions that the rule matches. */
+      readonly fault: ErrorKind;
+      /** A Kafka error such as `NOT_ENOUGH_REPLICAS`, or a SQLSTATE such as `40001`. */
       readonly code: string;
     }
   | {
@@ -53,13 +54,19 @@ interface OffsetCondition extends PartitionCondition {
 }
 
 /** Applies to the next request that matches the operation and all the given conditions. */
-export type KafkaFaultRule = FaultEffect & { readonly clientId?: string | undefined } & (
-    | ({ readonly operation: 'produce' } & PartitionCondition)
-    | ({ readonly operation: 'fetch' } & OffsetCondition)
-    | ({ readonly operation: 'commit-offset' | 'send-offsets'; readonly group?: string | undefined } & OffsetCondition)
-    | { readonly operation: 'join' | 'leave'; readonly group?: string | undefined }
-    | { readonly operation: 'init-transactions' | 'commit-transaction' | 'abort-transaction' }
-  );
+export type KafkaFaultRule = { readonly clientId?: string | undefined } & (
+  | (FaultEffect<'error' | 'partition-error'> & { readonly operation: 'produce' } & PartitionCondition)
+  | (FaultEffect &
+      (
+        | ({ readonly operation: 'fetch' } & OffsetCondition)
+        | ({
+            readonly operation: 'commit-offset' | 'send-offsets';
+            readonly group?: string | undefined;
+          } & OffsetCondition)
+        | { readonly operation: 'join' | 'leave'; readonly group?: string | undefined }
+        | { readonly operation: 'init-transactions' | 'commit-transaction' | 'abort-transaction' }
+      ))
+);
 
 /** Applies to the next commit that changed rows, including that of an autocommit statement. */
 export type PostgresFaultRule = FaultEffect & {
@@ -117,6 +124,14 @@ export interface KafkaServer extends AsyncDisposable {
   readonly brokers: string[];
   /** Arms a fault, such as `'commit-offset: lost-reply'`. It takes effect immediately. */
   inject(rule: string | KafkaFaultRule): Fault;
+  /**
+   * Appends the records in one request, as one batch per partition, and returns their positions in the same order.
+   * Records with neither a key nor a partition all go to one partition.
+   */
+  produce(
+    topic: string,
+    records: readonly NewKafkaRecord[],
+  ): Promise<{ readonly partition: number; readonly offset: number }[]>;
   /** Appends a record, and creates a missing topic as a producer would. Faults never affect this call. */
   produce(topic: string, record: NewKafkaRecord): Promise<{ readonly partition: number; readonly offset: number }>;
   /** Returns what a `read_committed` consumer can read, ordered by partition and then by offset. */

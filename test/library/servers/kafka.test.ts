@@ -1,8 +1,9 @@
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, onTestFinished, test } from 'vitest';
+import { splitBatches } from '../../../src/servers/wire/kafka/codec/batches.js';
 import { type KafkaOptions, type KafkaServer, startKafka } from '../../../src/servers.js';
 import { clientOf } from '../../cli/commands/serve/served.js';
-import { startPendingFetch } from '../../servers/wire/kafka/scripted-cluster.js';
+import { rawClient, startPendingFetch } from '../../servers/wire/kafka/scripted-cluster.js';
 
 async function start(options: KafkaOptions = { topics: { orders: {} } }) {
   const kafka = await startKafka({ waitTimeout: 60_000, ...options });
@@ -38,7 +39,7 @@ test('the pending fetch of a closed consumer leaves a fetch fault to the next co
   const { kafka, port } = await start();
   const closed = await startPendingFetch({ host: '127.0.0.1', port }, 'orders');
   closed.socket.destroy();
-  const fault = kafka.inject('fetch from orders: lost-reply');
+  const fault = kafka.inject('fetch from orders: error NOT_LEADER_OR_FOLLOWER');
   await kafka.produce('orders', { value: 'e1' });
   await expect(fault.fired({ timeout: 50 })).rejects.toThrow('no client has sent a request that a fault can affect');
   const values = await startConsumer(kafka, true);
@@ -96,6 +97,71 @@ test('produce() creates the topic, keeps the call order and accepts bytes', asyn
   ]);
 });
 
+test('produce() appends an array as one batch per partition', async () => {
+  const { kafka, port } = await start({ topics: { orders: { partitions: 2 } } });
+  await kafka.produce('orders', { value: 'a' });
+  const positions = await kafka.produce('orders', [{ value: 'b' }, { value: 'c', partition: 0 }, { value: 'd' }]);
+  await expect(kafka.produce('orders', [{ value: 'e' }, { value: 'f', partition: 2 }])).rejects.toThrow(RangeError);
+  const partitions = [0, 1].map((partition) => ({ partition, partitionMaxBytes: 1000 }));
+  const client = await rawClient({ host: '127.0.0.1', port });
+  const reply = await client.ask('Fetch', { topics: [{ topic: 'orders', partitions }] }, 11);
+  const batchSizes = reply!.responses[0]!.partitions.map(({ records }) =>
+    splitBatches(records!).map(({ count }) => count),
+  );
+  expect({ positions, batchSizes, values: readValues(kafka) }).toEqual({
+    positions: [
+      { partition: 1, offset: 0 },
+      { partition: 0, offset: 1 },
+      { partition: 1, offset: 1 },
+    ],
+    batchSizes: [[1, 1], [2]],
+    values: ['a', 'c', 'b', 'd'],
+  });
+});
+
+test.each([
+  ['error', []],
+  ['partition-error', ['a']],
+] as const)('after %s for one partition of a request, the broker has %j', async (fault, stored) => {
+  const { kafka } = await start({ topics: { orders: { partitions: 2 } } });
+  const producer = connect(kafka).producer({ createPartitioner: Partitioners.DefaultPartitioner });
+  onTestFinished(() => producer.disconnect());
+  await producer.connect();
+  const { fired } = kafka.inject({
+    operation: 'produce',
+    topic: 'orders',
+    partition: 1,
+    fault,
+    code: 'MESSAGE_TOO_LARGE',
+  });
+  const messages = ['a', 'b'].map((value, partition) => ({ value, partition }));
+  await expect(producer.send({ topic: 'orders', messages })).rejects.toMatchObject({ type: 'MESSAGE_TOO_LARGE' });
+  await fired(now);
+  expect(readValues(kafka)).toEqual(stored);
+});
+
+test('a declared topic takes the settings that CreateTopics takes', async () => {
+  const config = { 'max.message.bytes': 200, 'compression.type': 'zstd', 'retention.ms': '-1' };
+  const { kafka, client } = await start({ topics: { orders: { config } } });
+  const results = [await client.produce('orders', 'a'), await client.produce('orders', 'b'.repeat(200))];
+  expect([results, readValues(kafka)]).toEqual([[null, 'MESSAGE_TOO_LARGE'], ['a']]);
+});
+
+test('an admin client deletes a group with its offsets', async () => {
+  const { kafka, client } = await start();
+  await client.commit('billing', 'orders', 1);
+  const admin = connect(kafka).admin();
+  onTestFinished(() => admin.disconnect());
+  await admin.deleteGroups(['billing']);
+  expect([await admin.listGroups(), kafka.committedOffsets('billing', 'orders')]).toEqual([{ groups: [] }, [null]]);
+});
+
+// NestJS subscribes in this way when it starts, and exits on the error.
+test('kafkajs cannot subscribe to a topic that was not declared', async () => {
+  const { kafka } = await start({});
+  await expect(startConsumer(kafka, true)).rejects.toMatchObject({ type: 'UNKNOWN_TOPIC_OR_PARTITION' });
+});
+
 test('a key gets the same partition as from kafkajs', async () => {
   const { kafka } = await start({ topics: { orders: { partitions: 100 } } });
   const producer = connect(kafka).producer({ createPartitioner: Partitioners.DefaultPartitioner });
@@ -139,6 +205,30 @@ test('a timeout says what happened instead', async () => {
   errors.push(await kafka.waitUntilCaughtUp('billing', 'orders', now).catch(String));
   errors.push(await kafka.waitUntilCaughtUp('biling', 'orders', now).catch(String));
   await expect(`${errors.join('\n\n')}\n`).toMatchFileSnapshot('timeouts.txt');
+});
+
+test('a timeout does not suggest fromBeginning to a consumer that has read the records', async () => {
+  const { kafka } = await start();
+  await kafka.produce('orders', { value: 'e1' });
+  const consumer = connect(kafka).consumer({ groupId: 'billing', maxWaitTimeInMs: 20, retry: { retries: 0 } });
+  onTestFinished(() => consumer.disconnect());
+  await consumer.subscribe({ topic: 'orders', fromBeginning: true });
+  await new Promise<unknown>((resolve) =>
+    consumer.run({ autoCommit: false, eachMessage: async (payload) => resolve(payload) }),
+  );
+  const explain = () =>
+    kafka.waitUntilCaughtUp('billing', 'orders', now).catch((error) => error.message.split('\n').slice(2));
+  const uncommitted = await explain();
+  kafka.inject('commit-offset: lost-request');
+  await consumer.commitOffsets([{ topic: 'orders', partition: 0, offset: '1' }]).catch(() => {});
+  const lag = '  orders partition 0: committed offset none, end offset 1';
+  expect([uncommitted, await explain()]).toEqual([
+    [lag, 'The consumer reads from the first record, but has not committed an offset.'],
+    [
+      lag,
+      'A commit got the fault "commit-offset: lost-request". Some clients commit again only after the next record.',
+    ],
+  ]);
 });
 
 test('a timeout says that the partition of a rule does not exist', async () => {
@@ -208,6 +298,13 @@ test('a bad argument is named, with the valid choices', async () => {
     () => kafka.records('orders', { encoding: 'json' as never }),
     () => kafka.waitUntilCaughtUp('billing', undefined as never),
     () => kafka.expireMembers('billing'),
+    () => kafka.inject({ operation: 'produce', fault: 'partition-error', code: 'MESSAGE_TOO_LARGE' }),
+    () => kafka.inject({ operation: 'fetch', topic: 'a', fault: 'partition-error', code: 'X' } as never),
+    ...each((records) => kafka.produce('orders', records), [[], [{ value: 'a' }, 'b'], [{ value: 'a', key: 1 }]]),
+    ...each(
+      (config) => startKafka({ topics: { a: { config } } }),
+      [{ 'max.message.bytes': '1MB' }, { 'max.message.bytes': null }, { 'remote.storage.enable': true }],
+    ),
   ];
   const errors = await Promise.all(calls.map((call) => Promise.resolve().then(call).catch(String)));
   await expect(`${errors.join('\n')}\n`).toMatchFileSnapshot('argument-errors.txt');

@@ -22,6 +22,20 @@ test.each<[string, ServeRule]>([
     'fetch from orders: delay 5s',
     { operation: 'fetch', topic: 'orders', fault: { kind: 'delay', milliseconds: 5000 } },
   ],
+  [
+    'produce to orders partition 1: partition-error MESSAGE_TOO_LARGE 2 times',
+    {
+      operation: 'produce',
+      topic: 'orders',
+      partition: 1,
+      fault: { kind: 'partition-error', code: 'MESSAGE_TOO_LARGE' },
+      times: 2,
+    },
+  ],
+  [
+    'fetch: error NOT_LEADER_OR_FOLLOWER',
+    { operation: 'fetch', fault: { kind: 'error', code: 'NOT_LEADER_OR_FOLLOWER' } },
+  ],
   ['leave: late-reply 2 times', { operation: 'leave', fault: { kind: 'late-reply', milliseconds: null }, times: 2 }],
   [
     'join group "a: \\"b\\"" client past: lost-request',
@@ -86,6 +100,11 @@ test.each([
   ['produce: delay 0s', /^Write a duration/],
   ['produce: late-reply 2h', /^Write a duration/],
   ['produce: delay 0 times', serve.wrongRule.times],
+  ['produce: partition-error MESSAGE_TOO_LARGE', serve.wrongRule.partitionError],
+  ['fetch from a: partition-error CORRUPT_MESSAGE', serve.wrongRule.partitionError],
+  ['commit: partition-error 40001', serve.wrongRule.partitionError],
+  ['produce to a: partition-error MESSAGE_TOO_LARGE now', serve.wrongRule.fault],
+  ['produce to a: partition-error', /an error that produce can return: /],
   ['leave: error', /^After "error", write an error that leave can return: COORDINATOR_LOAD_IN_PROGRESS, /],
   ['fetch: error NOT_ENOUGH_REPLICAS', /^After "error", write an error that fetch can return: /],
 ])('rejects "%s" and shows the correct syntax', (text, message) => {

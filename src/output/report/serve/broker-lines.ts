@@ -90,6 +90,7 @@ export function describeBrokerEvent(
       return line && (() => [line]);
     }
     case 'group-changed': {
+      if (event.state === 'Dead') return one('-', 'removed', () => words.groupDeleted(nameText(event.group)));
       if (event.state !== 'Stable') return null;
       const handedOver = names.recordAssignments(event);
       return one('·', 'plain', () => groupText(event, handedOver, names, words));

@@ -4,17 +4,17 @@ import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { builtInOperations } from '../../../common/model/operations.js';
 import type { Language } from '../../../common/model/text.js';
 import { durationText } from '../../../common/text/duration.js';
-import type { WireFault } from '../../../servers/wire/armed-faults.js';
-import type { RequestSummary } from '../../../servers/wire/kafka/faults/fault-rule.js';
+import { matchesPartition, type RequestSummary } from '../../../servers/wire/kafka/faults/fault-rule.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 import type { ServeWording } from '../../wording/en/serve.js';
+import type { ServeRule } from './rule-text.js';
 import type { LogEntry } from './serve-line.js';
 import { nameText, truncateTopicName } from './shown-text.js';
 
 type FaultEvent = Extract<PortEvent, { kind: 'fault' | 'released' }>;
 
 /** A fault on either port. */
-type AnyFaultEvent = { readonly rule: { readonly fault: WireFault<string> } } & (
+type AnyFaultEvent = { readonly rule: ServeRule } & (
   | { readonly kind: 'fault' }
   | { readonly kind: 'released'; readonly clientWaits: boolean }
 );
@@ -39,19 +39,26 @@ export function describeBothViews(
   return ['milliseconds' in fault ? ['…', text, 'warning'] : ['✗', text, 'bad'], sides];
 }
 
-function requestText({ operation, clientId, group, partitions }: RequestSummary, words: ServeWording): string {
+function requestText(request: RequestSummary, words: ServeWording): string {
+  const { operation, clientId, group, partitions } = request;
+  const hasPartitions = partitions.length > 0 || group === null;
+  const about = hasPartitions ? partitionsText(request, words) : words.ofGroup(nameText(group));
+  return words.request(operation, nameText(clientId), about);
+}
+
+function partitionsText({ operation, partitions }: RequestSummary, words: ServeWording): string {
   const hasOffsets = operation === 'commit-offset' || operation === 'send-offsets';
   const places = partitions.slice(0, shownPartitions).map((each) => {
     if (!hasOffsets) return `${nameText(each.topic)} [${each.partition}]`;
     return words.offsetOf(each.offset ?? 0, words.places.partition(truncateTopicName(each), 'inside'));
   });
   if (partitions.length > places.length) places.push('…');
-  const about = places.length > 0 || group === null ? places.join(', ') : words.ofGroup(nameText(group));
-  return words.request(operation, nameText(clientId), about);
+  return places.join(', ');
 }
 
-function faultNote(fault: WireFault<string>, words: ServeWording, lang: Language): string {
+function faultNote(fault: ServeRule['fault'], words: ServeWording, lang: Language): string {
   if (fault.kind === 'error') return words.injectedError;
+  if (fault.kind === 'partition-error') return words.injectedPartitionError;
   const note = faultTexts[fault.kind].note?.[lang] ?? fault.kind;
   if (!('milliseconds' in fault)) return note;
   return words.heldFor(note, fault.milliseconds === null ? null : durationText(fault.milliseconds, lang));
@@ -61,18 +68,22 @@ function clientSide(event: AnyFaultEvent, words: ServeWording): string {
   const { client } = words.sides;
   const { fault } = event.rule;
   if (event.kind === 'released') return event.clientWaits ? words.clientGetsReply : words.clientHasGone;
-  if (fault.kind === 'error') return client.gets(fault.code);
+  if ('code' in fault) return client.gets(fault.code);
   return 'milliseconds' in fault ? client.waits : client.knowsNothing;
 }
 
 function brokerSide({ kind, rule, request, broker }: FaultEvent, words: ServeWording, lang: Language): string {
   const { server, broker: name } = words.sides;
   if (broker.did === 'refused') return `${server.refused(name)} (${broker.error})`;
+  if (broker.did === 'partly') {
+    const stored = request.partitions.filter((partition) => !matchesPartition(rule, partition));
+    return words.storedOnly(partitionsText({ ...request, partitions: stored }, words));
+  }
   if (broker.did === 'applied') {
     const [only, ...others] = request.partitions;
     const offset = request.operation === 'commit-offset' && others.length === 0 ? (only?.offset ?? null) : null;
     return offset === null ? `${name} ${builtInOperations[request.operation].done[lang]}` : server.offset(name, offset);
   }
-  if (rule.fault.kind === 'error') return server.refused(name);
+  if ('code' in rule.fault) return server.refused(name);
   return rule.fault.kind === 'delay' && kind === 'fault' ? server.pending(name) : server.nothing(name);
 }

@@ -1,5 +1,4 @@
 import { formatDuration } from '../../../common/base/time.js';
-import type { WireFault } from '../../../servers/wire/armed-faults.js';
 import type { FaultRule, PortOperation } from '../../../servers/wire/kafka/faults/fault-rule.js';
 import type { CommitRule } from '../../../servers/wire/postgres-proxy/commit-rule.js';
 
@@ -31,8 +30,8 @@ function topicWord(operation: PortOperation): string {
   return operation === 'fetch' ? 'from' : 'of';
 }
 
-function faultText(fault: WireFault<string>): string {
-  if (fault.kind === 'error') return `error ${fault.code}`;
+function faultText(fault: ServeRule['fault']): string {
+  if ('code' in fault) return `${fault.kind} ${fault.code}`;
   const milliseconds = 'milliseconds' in fault ? fault.milliseconds : null;
   return milliseconds === null ? fault.kind : `${fault.kind} ${formatDuration(milliseconds)}`;
 }

@@ -52,6 +52,7 @@ export const serve = {
     `${client} sends ${place} again; the producer is idempotent, so the broker drops the duplicate`,
   committed: (group: string, log: string, offset: number, client: string | null, backFrom: number | null) =>
     `group ${group}: offset ${offset} of ${log} is committed${by(client)}${backFrom === null ? '' : `, back from ${backFrom}`}`,
+  groupDeleted: (group: string) => `group ${group} is deleted`,
   joins: (member: string, group: string) => `${member} joins group ${group}`,
   rebalanced: (group: string, generation: number, shares: string) =>
     `group ${group} has rebalanced (generation ${generation}): ${shares}`,
@@ -116,6 +117,8 @@ export const serve = {
   offsetOf: (offset: number, log: string) => `offset ${offset} of ${log}`,
   ofGroup: (group: string) => `group ${group}`,
   injectedError: 'the reply is an error',
+  injectedPartitionError: 'the reply has an error for the matching partitions',
+  storedOnly: (partitions: string) => `the broker has stored only the records for ${partitions}`,
   heldFor: (note: string, duration: string | null) =>
     `${note} ${duration === null ? 'until you release it' : `for ${duration}`}`,
   holdEnds: (request: string, isRequest: boolean) => `${request}: the ${isRequest ? 'request' : 'reply'} is released`,
@@ -202,7 +205,9 @@ export const serve = {
     needsNumber: (word: string, form: string) => `"${word}" needs a whole number. The form is: ${form}`,
     needsName: (word: string, form: string) => `"${word}" needs a name. The form is: ${form}`,
     fault:
-      'After the colon, write one of: lost-request, lost-reply, error NAME, delay [DURATION], late-reply [DURATION]. "N times" may follow.',
+      'After the colon, write one of: lost-request, lost-reply, error NAME, partition-error NAME, delay [DURATION], late-reply [DURATION]. "N times" may follow.',
+    partitionError:
+      'partition-error needs a produce to a topic or partition, such as "produce to orders partition 1: partition-error NOT_ENOUGH_REPLICAS".',
     error: (operation: string, all: string) => `After "error", write an error that ${operation} can return: ${all}.`,
     sqlState:
       'After "error", write the SQLSTATE of an error, such as 40001 (serialization_failure) or 53100 (disk_full).',

@@ -46,6 +46,7 @@ export const serve = {
   repeated: (client, place) => `${client} снова отправил ${place}; продюсер идемпотентный, и брокер отбросил дубль`,
   committed: (group, log, offset, client, backFrom) =>
     `группа ${group}: ${client === null ? 'закоммичен' : `${client} закоммитил`} offset ${offset} в ${log}${backFrom === null ? '' : `, откат с ${backFrom}`}`,
+  groupDeleted: (group) => `группа ${group} удалена`,
   joins: (member, group) => `${member} вступает в группу ${group}`,
   rebalanced: (group, generation, shares) => `ребаланс группы ${group} завершён (generation ${generation}): ${shares}`,
   share: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
@@ -105,6 +106,8 @@ export const serve = {
   offsetOf: (offset, log) => `offset ${offset} в ${log}`,
   ofGroup: (group) => `группа ${group}`,
   injectedError: 'в ответе ошибка',
+  injectedPartitionError: 'в ответе ошибка для партиций из правила',
+  storedOnly: (partitions) => `брокер сохранил только записи для ${partitions}`,
   heldFor: (note, duration) => (duration === null ? `${note}, пока вы его не отпустите` : `${note} на ${duration}`),
   holdEnds: (request, isRequest) => `${request}: ${isRequest ? 'запрос' : 'ответ'} отпущен`,
   clientGetsReply: 'клиент наконец получил ответ',
@@ -186,7 +189,9 @@ export const serve = {
     needsNumber: (word, form) => `После "${word}" нужно целое число. Формат: ${form}`,
     needsName: (word, form) => `После "${word}" нужно имя. Формат: ${form}`,
     fault:
-      'После двоеточия укажите один из сбоев: lost-request, lost-reply, error ИМЯ, delay [ВРЕМЯ], late-reply [ВРЕМЯ]. В конце можно добавить "N times".',
+      'После двоеточия укажите один из сбоев: lost-request, lost-reply, error ИМЯ, partition-error ИМЯ, delay [ВРЕМЯ], late-reply [ВРЕМЯ]. В конце можно добавить "N times".',
+    partitionError:
+      'partition-error работает только для produce с топиком или партицией, например "produce to orders partition 1: partition-error NOT_ENOUGH_REPLICAS".',
     error: (operation, all) => `После "error" укажите ошибку, которая бывает у ${operation}: ${all}.`,
     sqlState: 'После "error" укажите SQLSTATE ошибки, например 40001 (serialization_failure) или 53100 (disk_full).',
     duration: (kind, max) =>

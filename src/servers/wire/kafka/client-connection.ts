@@ -21,6 +21,7 @@ export interface ConnectionHost extends PortHost {
   readonly cluster: Cluster;
   readonly faults: KafkaFaults;
   readonly budget: ByteBudget;
+  readonly onRequest: ((request: WireRequest) => void) | undefined;
 }
 
 /**
@@ -92,6 +93,7 @@ export class ClientConnection {
       return encodeReply(request, unsupported.reply);
     }
     if (!supportsRequest(cluster, request)) return this.#rejectRequest(request.clientId, request.api, request.version);
+    this.host.onRequest?.(request);
     const reply = await sendWithFault(this.#capFetchSize(request), {
       faults,
       report,

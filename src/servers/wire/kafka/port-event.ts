@@ -20,6 +20,8 @@ export type Refusal =
 export type BrokerOutcome =
   | { readonly did: 'nothing' }
   | { readonly did: 'applied' }
+  /** It stored the partitions that a `partition-error` left to it. */
+  | { readonly did: 'partly' }
   | { readonly did: 'refused'; readonly error: string };
 
 interface FaultContext {

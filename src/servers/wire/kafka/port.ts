@@ -16,6 +16,8 @@ export interface PortOptions {
   readonly port: number;
   readonly cluster: Cluster;
   onEvent(event: PortEvent): void;
+  /** Sees each request for the cluster before any fault does. */
+  readonly onRequest?: ConnectionHost['onRequest'];
   readonly limits?: Partial<PortLimits>;
 }
 
@@ -32,7 +34,8 @@ export interface KafkaPort {
  * Serves a cluster over the Kafka protocol.
  * @throws Node's error if it cannot listen. The cluster is left open in that case.
  */
-export async function openKafkaPort({ port, cluster, onEvent, limits: changed }: PortOptions): Promise<KafkaPort> {
+export async function openKafkaPort(options: PortOptions): Promise<KafkaPort> {
+  const { port, cluster, onEvent, onRequest, limits: changed } = options;
   const limits = { ...portLimits, ...changed };
   const servers: Server[] = [];
   const connections = new Set<ClientConnection>();
@@ -74,7 +77,7 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
   const address = await listen(port, null);
   const faults = new ArmedFaults(matchesRule);
   const budget = new ByteBudget(limits.bufferedBytes);
-  const host: ConnectionHost = { address, limits, listenerFor, report: onEvent, cluster, faults, budget };
+  const host: ConnectionHost = { address, limits, listenerFor, report: onEvent, cluster, faults, budget, onRequest };
   cluster.attach(host);
 
   function close(): Promise<CleanupResult | null> {

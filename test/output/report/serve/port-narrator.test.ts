@@ -40,7 +40,7 @@ const committed = (previous: number | null, offset: number) =>
 const member = (memberId: string) => ({ group: 'billing', memberId, clientId: 'app', instanceId: null });
 
 function group(
-  state: 'Stable' | 'PreparingRebalance',
+  state: 'Stable' | 'PreparingRebalance' | 'Dead',
   shares: Record<string, Record<string, number[]>>,
   protocolName = 'range',
 ): PortEvent {
@@ -164,6 +164,13 @@ const everyEvent: readonly PortEvent[] = [
   broker({ kind: 'log-truncated', ...place, from: 506, to: 500 }),
   broker({ kind: 'offset-expired', group: 'billing', ...place, offset: 2 }),
   broker({ kind: 'topic-deleted', clientId: 'app', topic: 'audit' }),
+  group('Dead', {}),
+  {
+    kind: 'fault',
+    rule: { operation: 'produce', partition: 1, fault: { kind: 'partition-error', code: 'MESSAGE_TOO_LARGE' } },
+    request: { ...requests.produce, partitions: [0, 1].map((partition) => ({ ...place, partition, offset: null })) },
+    broker: { did: 'partly' },
+  },
   fault(requests.produce, { kind: 'lost-request' }, { did: 'nothing' }),
   fault(requests.produce, { kind: 'lost-reply' }, { did: 'applied' }),
   fault(requests.commit, { kind: 'lost-reply' }, { did: 'applied' }),

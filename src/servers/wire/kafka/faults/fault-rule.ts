@@ -3,7 +3,14 @@ import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.js';
 import type { ErrorName } from '../codec/error-codes.js';
 
 export type PortOperation = KafkaOperation | TransactionOperation;
-export type LinkFault = WireFault<ErrorName>;
+
+/** Fails the partitions of a produce that match the rule. The broker gets the others. */
+export interface PartitionError {
+  readonly kind: 'partition-error';
+  readonly code: ErrorName;
+}
+
+export type LinkFault = WireFault<ErrorName> | PartitionError;
 
 /** Injects a fault into the first request that matches all the specified conditions. */
 export interface FaultRule extends WireRule<RequestSummary> {
@@ -34,15 +41,19 @@ export interface RequestSummary {
 
 export type KafkaFaults = ArmedFaults<FaultRule, RequestSummary>;
 
+const meets = <Value>(wanted: Value | undefined, found: Value) => wanted === undefined || wanted === found;
+
 export function matchesRule(rule: FaultRule, request: RequestSummary): boolean {
-  const meets = <Value>(wanted: Value | undefined, found: Value) => wanted === undefined || wanted === found;
   if (rule.operation !== request.operation) return false;
   if (!meets(rule.clientId, request.clientId) || !meets<string | null>(rule.group, request.group)) return false;
   if (rule.topic === undefined && rule.partition === undefined && rule.pastOffset === undefined) return true;
-  return request.partitions.some(
-    ({ topic, partition, offset }) =>
-      meets(rule.topic, topic) &&
-      meets(rule.partition, partition) &&
-      (rule.pastOffset === undefined || (offset !== null && offset > rule.pastOffset)),
-  );
+  return request.partitions.some((partition) => matchesPartition(rule, partition));
+}
+
+export function matchesPartition(
+  rule: FaultRule,
+  { topic, partition, offset }: RequestSummary['partitions'][number],
+): boolean {
+  const isPast = rule.pastOffset === undefined || (offset !== null && offset > rule.pastOffset);
+  return meets(rule.topic, topic) && meets(rule.partition, partition) && isPast;
 }

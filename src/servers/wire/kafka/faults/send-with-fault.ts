@@ -7,6 +7,7 @@ import type { Draft, ReplyBody } from '../codec/messages.js';
 import type { BrokerOutcome, PortEvent } from '../port-event.js';
 import { classifyBrokerReply } from './broker-side.js';
 import type { FaultRule, KafkaFaults, RequestSummary } from './fault-rule.js';
+import { mergeProduceReplies, type ProduceReply, splitProduce } from './partial-produce.js';
 import { summarizeFetch, summarizeRequest, type TopicNames } from './request-summary.js';
 
 /** The link between one client and the cluster. */
@@ -85,6 +86,20 @@ async function inject(request: WireRequest, hit: Hit, link: Link): Promise<AnyRe
     case 'error':
       fired(nothing);
       return errorReply(request, fault.code, injectedMessage);
+    case 'partition-error': {
+      const { failed, passed } = splitProduce(request as WireRequest<'Produce'>, hit.rule, link.topicName);
+      const errors = errorReply<'Produce'>(failed, fault.code, injectedMessage);
+      if (passed.body.topicData.length === 0) {
+        fired(nothing);
+        return errors;
+      }
+      const reply = await onReply(send(passed), async (stored) => {
+        const outcome = classifyBrokerReply(stored);
+        fired(outcome.did === 'applied' ? { did: 'partly' } : outcome);
+        return stored;
+      });
+      return mergeProduceReplies(reply as ProduceReply, errors);
+    }
     case 'delay': {
       // Start the hold before reporting it, so that a listener can count or release it.
       const held = faults.hold(fault.milliseconds, hit.rule);

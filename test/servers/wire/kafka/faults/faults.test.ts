@@ -2,6 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { createBatch } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import { encodeBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import { errorNumber } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
+import type { WireRequest } from '../../../../../src/servers/wire/kafka/codec/frames.js';
 import { findFirstError } from '../../../../../src/servers/wire/kafka/faults/broker-side.js';
 import type { FaultRule, LinkFault } from '../../../../../src/servers/wire/kafka/faults/fault-rule.js';
 import { ordersId, scriptedPort } from '../scripted-cluster.js';
@@ -95,6 +96,57 @@ describe('a fault reports both the client side and the server side', () => {
     await vi.waitFor(() => expect(port.faults.heldCount()).toBe(1));
     await port.close();
     expect([await reply, received.length]).toEqual([null, 1]);
+  });
+});
+
+describe('partition-error', () => {
+  const fault: LinkFault = { kind: 'partition-error', code: 'NOT_ENOUGH_REPLICAS' };
+  const topic = (name: string, topicId: string, ...indexes: number[]) => ({
+    name,
+    topicId,
+    partitionData: indexes.map((index) => ({ index })),
+  });
+  const auditId = 'AgAAAAAAAAAAAAAAAAAAAA';
+  const topicData = [topic('orders', ordersId, 0, 1), topic('audit', auditId, 1)];
+  const listTopics = (request: WireRequest) => (request as WireRequest<'Produce'>).body.topicData;
+  const storeAll = (request: WireRequest) => ({
+    responses: listTopics(request).map(({ name, topicId, partitionData }) => ({
+      name,
+      topicId,
+      partitionResponses: partitionData.map(({ index }) => ({ index })),
+    })),
+  });
+
+  test.each([
+    [9, { topic: 'orders', partition: 1 }, { orders: ['0 stored', '1 failed'], audit: ['1 stored'] }],
+    [13, { topic: 'orders', partition: 1 }, { orders: ['0 stored', '1 failed'], audit: ['1 stored'] }],
+    [13, { topic: 'orders' }, { orders: ['0 failed', '1 failed'], audit: ['1 stored'] }],
+    [9, { partition: 1 }, { orders: ['0 stored', '1 failed'], audit: ['1 failed'] }],
+  ])('in version %i, %o fails only its partitions', async (version, conditions, expected) => {
+    const { app, received, events } = await armed({ operation: 'produce', ...conditions, fault }, storeAll);
+    const reply = await app.ask('Produce', { acks: -1, topicData }, version);
+    const nameOf = (part: { name: string; topicId: string }) =>
+      part.name || (part.topicId === ordersId ? 'orders' : 'audit');
+    const results = reply!.responses.map((response) => [
+      nameOf(response),
+      response.partitionResponses.map(({ index, errorCode }) => `${index} ${errorCode === 0 ? 'stored' : 'failed'}`),
+    ]);
+    expect(results.sort()).toEqual(Object.entries(expected).sort());
+    const sent = received
+      .flatMap(listTopics)
+      .flatMap((data) => data.partitionData.map(({ index }) => `${nameOf(data)} ${index} stored`));
+    const all = Object.entries(expected).flatMap(([name, texts]) => texts.map((text) => `${name} ${text}`));
+    expect(sent).toEqual(all.filter((text) => text.endsWith('stored')));
+    expect(events).toMatchObject([{ kind: 'fault', broker: { did: 'partly' } }]);
+  });
+
+  test('sends nothing to the broker if every partition matches', async () => {
+    const { app, received, events } = await armed({ operation: 'produce', topic: 'orders', fault });
+    expect([findFirstError(await app.ask('Produce', produce('orders'), 9)), received]).toEqual([
+      'NOT_ENOUGH_REPLICAS',
+      [],
+    ]);
+    expect(events).toMatchObject([{ kind: 'fault', broker: { did: 'nothing' } }]);
   });
 });
 

@@ -1,0 +1,41 @@
+// Splits a produce request for a `partition-error` fault, and joins the replies to its parts.
+
+import type { WireRequest } from '../codec/frames.js';
+import type { Draft, ReplyBody } from '../codec/messages.js';
+import { type FaultRule, matchesPartition } from './fault-rule.js';
+import type { TopicNames } from './request-summary.js';
+
+type Produce = WireRequest<'Produce'>;
+export type ProduceReply = Draft<ReplyBody<'Produce'>>;
+
+/** `failed` has the partitions that match the rule, and `passed` has the others. */
+export function splitProduce(
+  request: Produce,
+  rule: FaultRule,
+  topicName: TopicNames,
+): { readonly failed: Produce; readonly passed: Produce } {
+  function select(isMatching: boolean): Produce {
+    const topicData = request.body.topicData.flatMap((data) => {
+      const topic = data.name || (topicName(data.topicId) ?? '');
+      const partitionData = data.partitionData.filter(
+        ({ index }) => matchesPartition(rule, { topic, partition: index, offset: null }) === isMatching,
+      );
+      return partitionData.length > 0 ? [{ ...data, partitionData }] : [];
+    });
+    return { ...request, body: { ...request.body, topicData } };
+  }
+  return { failed: select(true), passed: select(false) };
+}
+
+/** Lists each topic once, as a broker does. `failed` identifies topics as the request did, by name or by id. */
+export function mergeProduceReplies(passed: ProduceReply, failed: ProduceReply): ProduceReply {
+  const responses = [...(passed.responses ?? [])];
+  for (const topic of failed.responses ?? []) {
+    const at = responses.findIndex(({ name, topicId }) =>
+      topic.name ? name === topic.name : topicId === topic.topicId,
+    );
+    const partitionResponses = [...(responses[at]?.partitionResponses ?? []), ...(topic.partitionResponses ?? [])];
+    responses[at < 0 ? responses.length : at] = { ...topic, partitionResponses };
+  }
+  return { ...passed, responses };
+}
