@@ -94,7 +94,7 @@ export class CommitInterceptor {
   async #begin(form: OpenCommit['form'], transaction: string, moment: CommitContext): Promise<GateDecision | null> {
     const { faults, report } = this.host;
     const { rows } = moment;
-    const rule = faults.take(() => ({ rows }))?.rule ?? null;
+    const rule = faults.take(() => (this.session.clientWaits() ? { rows } : null))?.rule ?? null;
     const error = rule?.fault.kind === 'error' ? injectedError(rule.fault.code, moment) : null;
     const open: OpenCommit = { form, transaction, rule, error, rows, verdict: null };
     this.#open = open;

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ServerUnavailable } from '../../postgres/server/unavailable.js';
 import { ArmedFaults } from '../armed-faults.js';
 import { type CommitFaults, matchesRule } from './commit-rule.js';
@@ -76,6 +77,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
       if (startup) await Promise.all([...sessions].map((session) => session.cancel(startup.key)));
       return client.destroySoon();
     }
+    if (await hasClosed(client)) return;
     if (isTooMany) throw limitExceeded('connections', limits.connections);
     const host = hostFor(hosts, startup.parameters);
     if (startup.isReplication && !host.upstream.ownsServer) throw noReplication();
@@ -128,6 +130,13 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     },
     close: () => (closing ??= close()),
   };
+}
+
+/** Node reads the end of a connection one turn of the event loop after the data that arrived with it. */
+async function hasClosed(client: Socket): Promise<boolean> {
+  await nextTurn();
+  await nextTurn();
+  return !client.writable;
 }
 
 /** Keeps dropping held messages until `ended` settles, because an in-flight commit may still have its reply held. */

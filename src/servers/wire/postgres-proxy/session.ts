@@ -68,12 +68,12 @@ export class Session {
     this.#shownDatabase = chooseShownDatabase(parameters);
     this.#client = new ReplyBuffer(client);
     this.#written = new WrittenRows(host.upstream);
-    const ends = { cut: () => this.cut(), endWith: (error: InjectedError) => this.endWith(error) };
-    this.#commits = new CommitInterceptor(host, {
-      ...ends,
-      clientWaits: () => this.#client.isWaiting,
-      place: () => this.#commitPosition(),
-    });
+    const ends = {
+      cut: () => this.cut(),
+      endWith: (error: InjectedError) => this.endWith(error),
+      clientWaits: () => this.#clientWaits,
+    };
+    this.#commits = new CommitInterceptor(host, { ...ends, place: () => this.#commitPosition() });
     this.#slots = new SlotSession(host, { ...ends, hasEnded: () => server.socket.destroyed }, isReplication);
   }
 
@@ -115,7 +115,12 @@ export class Session {
   }
 
   get isStreaming(): boolean {
-    return this.#slots.isStreaming;
+    return this.#slots.isStreaming && this.#clientWaits;
+  }
+
+  /** False once the client has closed the connection. Its remaining requests still run, but get no fault. */
+  get #clientWaits(): boolean {
+    return this.#client.isWaiting && !this.#sentTerminate;
   }
 
   /** Simulates a dead server host: the client receives nothing more, and gets a reset only when it sends data. */
@@ -173,6 +178,7 @@ export class Session {
   async #forwardRequests(): Promise<void> {
     for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
       if (this.#isSilent) return void this.#client.socket.resetAndDestroy();
+      this.#sentTerminate ||= batch.some((sent) => messageType(sent) === 'X');
       const messages: Buffer[] = [];
       for (const sent of batch) {
         if (this.#slots.confirms(sent)) {
@@ -197,7 +203,7 @@ export class Session {
   async #applyWatcher(request: Buffer): Promise<Buffer | null> {
     const { watcher } = this.host;
     const statement = watcher && this.#statements.read(request, this.#lastText);
-    const fault = statement ? await watcher.statement(statement, this) : null;
+    const fault = statement && this.#clientWaits ? await watcher.statement(statement, this) : null;
     if (fault === 'cut') return null;
     return fault ? this.#statements.replaceWithFailure(request, fault) : request;
   }
@@ -214,7 +220,6 @@ export class Session {
     this.#lastText = text ?? this.#lastText;
     if (text !== null) this.host.report({ kind: 'statement', text });
     if (text !== null && tableTexts.test(text)) this.#mayHaveNewTables = true;
-    if (type === 'X') this.#sentTerminate = true;
     if ('HSQ'.includes(type)) this.#client.wantsFlush = type === 'H';
     if (type === 'H' && this.#commits.transaction === null) void this.#client.sendUnlessWithheld();
     return message;

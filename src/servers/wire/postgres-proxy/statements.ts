@@ -22,7 +22,7 @@ export interface Statement {
 /** An error to return instead of running the statement, `cut` to close the connection silently, or null to run it. */
 export type StatementFault = InjectedError | 'cut' | null;
 
-/** Intercepts each statement and login before it reaches the server. */
+/** Intercepts each statement and login before it reaches the server, unless the client has closed its connection. */
 export interface StatementWatcher {
   /** The statement is held until the result resolves. `session` identifies the connection. */
   statement(statement: Statement, session: object): StatementFault | Promise<StatementFault>;

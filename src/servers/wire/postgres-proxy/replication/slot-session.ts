@@ -23,7 +23,7 @@ export interface SlotHost {
   report(event: ProxyEvent): void;
 }
 
-interface SessionControl extends Pick<CommitSession, 'cut' | 'endWith'> {
+interface SessionControl extends Pick<CommitSession, 'cut' | 'endWith' | 'clientWaits'> {
   hasEnded(): boolean;
 }
 
@@ -172,7 +172,7 @@ export class SlotSession {
   /** Injects any request fault. Returns the matching rule, or `ended` if the fault closed the session. */
   async #beforeConfirm(slot: Slot): Promise<ConfirmRule | null | 'ended'> {
     const { faults } = this.host.slots;
-    const rule = faults.take(() => slot.state)?.rule ?? null;
+    const rule = faults.take(() => (this.session.clientWaits() ? slot.state : null))?.rule ?? null;
     if (!rule || rule.fault.kind === 'lost-reply' || rule.fault.kind === 'late-reply') return rule;
     const { fault } = rule;
     const shouldContinue = fault.kind === 'delay' && faults.hold(fault.milliseconds);
