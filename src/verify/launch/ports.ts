@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { CannotVerify } from '../model/setup-error.js';
 
 export interface PortRange {
@@ -16,6 +17,9 @@ export interface ReservedPort {
 
 const loopback = ['127.0.0.1', '::1'];
 const wildcards = ['0.0.0.0', '::'];
+
+/** After this time, a probe goes ahead without the lock, which an unrelated program may hold. */
+const probeLockMilliseconds = 5000;
 
 /**
  * Tries to listen on the port, and returns the error code, or null on success. Nothing is sent to a program that is
@@ -36,10 +40,20 @@ async function isInUse(port: number, hosts: readonly string[]): Promise<boolean>
   return false;
 }
 
-/** Whether a connection to `localhost` at this port would reach a program. */
-export function hasListener(port: number): Promise<boolean> {
+/**
+ * Whether a connection to `localhost` at this port would reach a program. The probe itself listens briefly, so
+ * concurrent probes take turns, also across processes.
+ */
+export async function hasListener(port: number): Promise<boolean> {
+  const deadline = performance.now() + probeLockMilliseconds;
+  let reserved = await lock(port);
+  while (!reserved && performance.now() < deadline) {
+    await sleep(5);
+    reserved = await lock(port);
+  }
   // Only on Linux does binding a loopback address fail while another program listens on the wildcard address.
-  return isInUse(port, process.platform === 'linux' ? loopback : [...loopback, ...wildcards]);
+  const hosts = process.platform === 'linux' ? loopback : [...loopback, ...wildcards];
+  return isInUse(port, hosts).finally(() => reserved?.release());
 }
 
 /** @throws CannotVerify if a program listens on the port, at any address. */

@@ -95,3 +95,9 @@ test.for(['127.0.0.1', '::1', '0.0.0.0', '::'])(
     });
   },
 );
+
+test('concurrent checks do not take each other for a listener', () =>
+  inFolder(async (folder) => {
+    const checks = Array.from({ length: 4 }, () => findDataRisks(serviceWith({ folder }), unused));
+    expect(await Promise.all(checks)).toEqual([[], [], [], []]);
+  }));
