@@ -62,7 +62,7 @@ export class Database {
       if (this.#isWatched && !this.#dropping) await this.#watchOnce();
     };
     const { ownsServer, role, rewrites } = host;
-    this.upstream = { address, database: name, ownsServer, role, rewrites, tablesChanged };
+    this.upstream = { address, database: name, controlAddress: server, ownsServer, role, rewrites, tablesChanged };
   }
 
   get isWatched(): boolean {

@@ -92,7 +92,7 @@ export class CommitInterceptor {
   }
 
   async #begin(form: OpenCommit['form'], transaction: string, moment: CommitContext): Promise<GateDecision | null> {
-    const { faults, report } = this.host;
+    const { faults, gatekeeper, report } = this.host;
     const { rows } = moment;
     const rule = faults.take(() => (this.session.clientWaits() ? { rows } : null))?.rule ?? null;
     const error = rule?.fault.kind === 'error' ? injectedError(rule.fault.code, moment) : null;
@@ -104,6 +104,8 @@ export class CommitInterceptor {
       const shouldContinue =
         fault.kind === 'delay' ? faults.hold(fault.milliseconds, rule) : error?.severity === 'ERROR';
       report({ kind: 'fault', rule, rows, committed: false, ...(error && { code: error.code }) });
+      // Without its session, the gate would give up on the held commit.
+      if (fault.kind === 'delay') gatekeeper.query('SELECT').catch(() => {});
       if (!(await shouldContinue)) {
         this.#open = null;
         if (error) await this.session.endWith(error);

@@ -75,10 +75,14 @@ BEGIN
   RETURN NULL;
 END $$`;
 
-/** A PL/pgSQL block that waits for the proxy's decision. It uses the variables `key` and `ticket`. */
+/**
+ * A PL/pgSQL block that waits for the proxy's decision. It uses the variables `key` and `ticket`. The proxy has a few
+ * seconds to reconnect, because a client may have terminated its session.
+ */
 export const awaitTicket = `DECLARE
     pause float8 := 0.001;
     is_alive boolean;
+    last_alive timestamptz := clock_timestamp();
     verdict text;
   BEGIN LOOP
     PERFORM pg_sleep(pause);
@@ -86,7 +90,10 @@ export const awaitTicket = `DECLARE
       FROM pg_locks WHERE locktype = 'advisory' AND classid = key AND objsubid = 2;
     EXIT WHEN verdict = 'ShareLock';
     IF verdict IS NOT NULL THEN RAISE USING ERRCODE = '${gateCodes.refused}'; END IF;
-    IF is_alive IS NOT TRUE THEN RAISE connection_failure USING MESSAGE = 'inbox-sim has gone'; END IF;
+    IF is_alive THEN last_alive := clock_timestamp(); END IF;
+    IF clock_timestamp() > last_alive + interval '3 s' THEN
+      RAISE connection_failure USING MESSAGE = 'inbox-sim has gone';
+    END IF;
     pause := least(pause * 1.2, 0.02);
   END LOOP; END`;
 

@@ -2,6 +2,8 @@ import { randomInt } from 'node:crypto';
 import type { ServerAddress } from '../../postgres/server/address.js';
 import { ServerConnection } from '../../postgres/server/connection.js';
 import { commonSettings } from '../../postgres/server/settings.js';
+import type { TypedResult } from '../../postgres/server-ids.js';
+import { literal } from '../../postgres/sql/quote.js';
 import { toLockTicket } from './gate-sql.js';
 
 export type GateDecision = 'pass' | 'refuse';
@@ -10,12 +12,16 @@ const lockSuffix = { pass: '_shared', refuse: '' } as const;
 
 /**
  * The proxy's control session, which sends decisions to the commit gate (gate-sql.ts) and signals backends. It connects
- * on demand, and reconnects if it is terminated. Every method except `close` may throw `ServerUnavailable`.
+ * on demand, and reconnects if it is terminated. It stays outside the clients' databases, so that a client can drop or
+ * clone a database, or terminate its other sessions. Every method except `close` may throw `ServerUnavailable`.
  */
 export class Gatekeeper {
   /** The advisory lock key. It is large, to avoid the small keys that applications typically use. */
   readonly key = randomInt(2 ** 30, 2 ** 31);
   #connection: Promise<ServerConnection> | null = null;
+  /** The calls that took the current locks. A new session repeats them. */
+  readonly #locks = new Set([`pg_advisory_lock_shared(${this.key}, 0)`]);
+  #isClosed = false;
 
   constructor(private readonly address: ServerAddress) {}
 
@@ -26,12 +32,15 @@ export class Gatekeeper {
   }
 
   async decide(transaction: string, decision: GateDecision): Promise<void> {
-    await this.#select(`pg_advisory_lock${lockSuffix[decision]}(${this.key}, ${toLockTicket(transaction)})`);
+    const call = this.#lockCall('lock', transaction, decision);
+    await this.#select(call);
+    this.#locks.add(call);
   }
 
   /** Releases the decision lock. Call it after the transaction ends. */
   async releaseDecision(transaction: string, decision: GateDecision): Promise<void> {
-    await this.#select(`pg_advisory_unlock${lockSuffix[decision]}(${this.key}, ${toLockTicket(transaction)})`);
+    this.#locks.delete(this.#lockCall('lock', transaction, decision));
+    await this.#select(this.#lockCall('unlock', transaction, decision));
   }
 
   /** Returns `committed`, `aborted` or `in progress`. A prepared transaction is `in progress`. */
@@ -39,12 +48,23 @@ export class Gatekeeper {
     return this.#select(`pg_xact_status('${BigInt(transaction)}')`);
   }
 
-  async signal(pid: number, what: 'cancel' | 'terminate'): Promise<void> {
+  async signal(database: string, pid: number, what: 'cancel' | 'terminate'): Promise<void> {
     await this.#select(`pg_${what}_backend(pid) FROM pg_stat_get_activity(${pid})
-      WHERE datid = (SELECT oid FROM pg_database WHERE datname = current_database())`);
+      WHERE datid = (SELECT oid FROM pg_database WHERE datname = ${literal(database)})`);
+  }
+
+  /** Runs a statement that is safe to repeat, because the session may be terminated while it runs. */
+  async query(sql: string): Promise<TypedResult['rows']> {
+    const connection = await this.connect();
+    const { rows } = await connection.runInternal(sql).catch(async (error: unknown) => {
+      if (!connection.lost || this.#isClosed) throw error;
+      return (await this.connect()).runInternal(sql);
+    });
+    return rows;
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     const connection = await this.#connection?.catch(() => null);
     connection?.close();
     await connection?.ended;
@@ -52,12 +72,16 @@ export class Gatekeeper {
 
   async #open(): Promise<ServerConnection> {
     const connection = await ServerConnection.open(this.address, 'inbox_sim', commonSettings);
-    await connection.runInternal(`SELECT pg_advisory_lock_shared(${this.key}, 0)`);
+    await connection.runInternal(`SELECT ${[...this.#locks].join(', ')}`);
     return connection;
   }
 
+  #lockCall(verb: 'lock' | 'unlock', transaction: string, decision: GateDecision): string {
+    return `pg_advisory_${verb}${lockSuffix[decision]}(${this.key}, ${toLockTicket(transaction)})`;
+  }
+
   async #select(expression: string): Promise<string | null> {
-    const { rows } = await (await this.connect()).runInternal(`SELECT ${expression}`);
+    const rows = await this.query(`SELECT ${expression}`);
     return rows[0]?.[0] ?? null;
   }
 }

@@ -1,10 +1,12 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { present } from '../../../common/base/assert.js';
 import { ServerUnavailable } from '../../postgres/server/unavailable.js';
 import { ArmedFaults } from '../armed-faults.js';
 import { type CommitFaults, matchesRule } from './commit-rule.js';
 import { keySetting } from './gate-sql.js';
+import { Gatekeeper } from './gatekeeper.js';
 import { createReader, errorMessage } from './messages.js';
 import { ConnectionRejected, limitExceeded, noReplication, type ProxyEvent } from './proxy-event.js';
 import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
@@ -48,7 +50,7 @@ export interface PostgresProxy {
 
 /**
  * Proxies clients to a database on a real server. If there are several databases, clients select one by name. The proxy
- * needs one extra server connection per database.
+ * needs one extra server connection.
  * @throws Node's error if it cannot listen.
  */
 export async function openPostgresProxy(options: ProxyOptions): Promise<PostgresProxy> {
@@ -58,9 +60,10 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   const confirmFaults: ConfirmFaults = new ArmedFaults(() => true);
   const fail = (client: Socket, error: unknown) =>
     closeWithError(client, error, (event) => (closing && event.kind === 'refused' ? undefined : report(event)));
-  const hosts = [upstream]
-    .flat()
-    .map((each) => createSessionHost(each, { watcher, faults, report, fail }, confirmFaults));
+  const upstreams = [upstream].flat();
+  const gatekeeper = new Gatekeeper(present(upstreams[0], 'upstream').controlAddress);
+  const shared = { watcher, faults, gatekeeper, report, fail };
+  const hosts = upstreams.map((database) => createSessionHost(database, shared, confirmFaults));
   const clients = new Set<Socket>();
   const sessions = new Set<Session>();
   const serving = new Set<Promise<void>>();
@@ -83,8 +86,8 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     if (startup.isReplication && !host.upstream.ownsServer) throw noReplication();
     const refusal = isAway ? serverErrors.startingUp : watcher?.login();
     if (refusal) return void client.end(errorMessage('FATAL', refusal.code, refusal.message));
-    await host.gatekeeper.connect();
-    const parameters = startup.parameters.set(keySetting, String(host.gatekeeper.key));
+    await gatekeeper.connect();
+    const parameters = startup.parameters.set(keySetting, String(gatekeeper.key));
     parameters.set(requestedDatabaseSetting, parameters.get('database') || (parameters.get('user') ?? ''));
     const server = await logIn(host.upstream, parameters, limits.messageBytes);
     if (client.destroyed) return void server.socket.destroy();
@@ -112,7 +115,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     for (const session of sessions) session.cut();
     for (const client of clients) client.destroy();
     await dropUntil(Promise.all(serving), [faults, confirmFaults]);
-    await Promise.all(hosts.map(({ gatekeeper }) => gatekeeper.close()));
+    await gatekeeper.close();
   }
 
   return {

@@ -1,4 +1,3 @@
-import { Gatekeeper } from './gatekeeper.js';
 import { PreparedTransactions } from './prepared-transactions.js';
 import { ConnectionRejected, type ProxyEvent } from './proxy-event.js';
 import type { ConfirmFaults } from './replication/confirm-rule.js';
@@ -7,7 +6,7 @@ import type { SessionHost } from './session.js';
 import type { StatementWatcher } from './statements.js';
 import type { Upstream } from './upstream.js';
 
-type SharedHostState = Omit<SessionHost, 'upstream' | 'gatekeeper' | 'prepared' | 'slots'>;
+type SharedHostState = Omit<SessionHost, 'upstream' | 'prepared' | 'slots'>;
 
 /**
  * Creates the state shared by one database's sessions. Login and statement events include the database name, if it has
@@ -18,10 +17,10 @@ export function createSessionHost(
   shared: SharedHostState,
   confirmFaults: ConfirmFaults,
 ): SessionHost {
-  const gatekeeper = new Gatekeeper(upstream.address);
+  const { gatekeeper } = shared;
   const prepared = new PreparedTransactions(gatekeeper, shared.report);
   const slots = new Slots(upstream, gatekeeper, shared.report, confirmFaults);
-  const host = { ...shared, upstream, gatekeeper, prepared, slots };
+  const host = { ...shared, upstream, prepared, slots };
   const { name: database } = upstream;
   if (database === undefined) return host;
   const { watcher: inner } = shared;

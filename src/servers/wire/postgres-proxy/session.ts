@@ -106,7 +106,11 @@ export class Session {
    * canceled.
    */
   async cancel(key: Buffer): Promise<void> {
-    if (this.#key?.equals(key) && !this.#commits.isHeld) await this.host.gatekeeper.signal(key.readInt32BE(), 'cancel');
+    if (this.#key?.equals(key) && !this.#commits.isHeld) await this.#signal(key, 'cancel');
+  }
+
+  #signal(key: Buffer, what: 'cancel' | 'terminate'): Promise<void> {
+    return this.host.gatekeeper.signal(this.host.upstream.database, key.readInt32BE(), what);
   }
 
   cut(): void {
@@ -171,7 +175,7 @@ export class Session {
     this.#isTerminating = true;
     clearTimeout(this.#timer);
     if (!this.#key) return void socket.destroy();
-    this.host.gatekeeper.signal(this.#key.readInt32BE(), 'terminate').catch(() => socket.destroy());
+    this.#signal(this.#key, 'terminate').catch(() => socket.destroy());
     this.#timer = setTimeout(() => socket.destroy(), 5 * graceMilliseconds);
   }
 

@@ -26,6 +26,8 @@ export interface Upstream {
   /** The server address, including the database name. */
   readonly address: ServerAddress;
   readonly database: string;
+  /** The address of a database on the same server that clients do not use. */
+  readonly controlAddress: ServerAddress;
   /** Whether the server is temporary, so that roles may be created on it. */
   readonly ownsServer: boolean;
   readonly role: RunRole | null;

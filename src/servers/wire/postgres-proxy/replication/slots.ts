@@ -1,4 +1,6 @@
 import type { RowChange } from '../../../../common/model/sql.js';
+import { ServerConnection } from '../../../postgres/server/connection.js';
+import { commonSettings } from '../../../postgres/server/settings.js';
 import { tokenize } from '../../../postgres/sql/lexer.js';
 import { literal } from '../../../postgres/sql/quote.js';
 import { tableNameSql } from '../gate-sql.js';
@@ -7,7 +9,7 @@ import type { ProxyEvent, SlotEvent } from '../proxy-event.js';
 import { reportedName, type Upstream } from '../upstream.js';
 import type { ConfirmFaults } from './confirm-rule.js';
 import { type PublishedChanges, parseLsn, Slot } from './slot.js';
-import { slotPrefix } from './slot-names.js';
+import { prefixLength, slotPrefix } from './slot-names.js';
 
 const kinds = ['insert', 'update', 'delete', 'truncate'] as const;
 
@@ -46,7 +48,7 @@ export class Slots {
   async open(name: string, options: readonly string[]): Promise<Slot | undefined> {
     const publications = parsePublications(options);
     const published = await this.#publishedBy(publications);
-    const rows = await this.#query('SELECT slot_name, plugin, confirmed_flush_lsn FROM pg_replication_slots');
+    const rows = await this.#listSlots();
     const [, plugin, position] = rows.find(([each]) => each === name) ?? [];
     // A temporary slot is dropped when its session ends.
     for (const gone of [...this.#slots.values()].filter((slot) => !rows.some(([each]) => each === slot.name))) {
@@ -72,7 +74,7 @@ export class Slots {
 
   /** Queries the confirmed position on the server. Returns null if the slot no longer exists. */
   async confirmedPosition({ name }: Slot): Promise<bigint | null> {
-    const position = (await this.#query(`SELECT inbox_sim_position(${literal(name)})`))[0]?.[0];
+    const [, , position] = (await this.#listSlots()).find(([listed]) => listed === name) ?? [];
     return position ? parseLsn(position) : null;
   }
 
@@ -83,7 +85,7 @@ export class Slots {
   async #publishedBy(publications: readonly string[]): Promise<PublishedChanges> {
     if (publications.length === 0) return null;
     const tables = new Map<string, RowChange['kind'][]>();
-    for (const [name, isOfAll, ...flags] of await this.#query(publishedSql(publications))) {
+    for (const [name, isOfAll, ...flags] of await this.#queryDatabase(publishedSql(publications))) {
       if (isOfAll === 't') return null;
       const table = name && reportedName(this.upstream, name);
       if (table) tables.set(table, [...(tables.get(table) ?? []), ...kinds.filter((_, at) => flags[at] === 't')]);
@@ -91,8 +93,15 @@ export class Slots {
     return tables;
   }
 
-  async #query(sql: string) {
-    return (await (await this.gatekeeper.connect()).runInternal(sql)).rows;
+  #listSlots() {
+    return this.gatekeeper.query(`SELECT substr(slot_name, ${prefixLength + 1}), plugin, confirmed_flush_lsn
+      FROM pg_replication_slots WHERE starts_with(slot_name, '${slotPrefix(this.upstream.database)}')`);
+  }
+
+  async #queryDatabase(sql: string) {
+    const connection = await ServerConnection.open(this.upstream.address, 'inbox_sim', commonSettings);
+    const { rows } = await connection.runInternal(sql).finally(() => connection.close());
+    return rows;
   }
 }
 
