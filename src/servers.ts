@@ -14,6 +14,7 @@ export type {
   PostgresOptions,
   PostgresServer,
   ReadOptions,
+  SqlRewrite,
   TopicOptions,
   WaitOptions,
 } from './library/types/servers.js';

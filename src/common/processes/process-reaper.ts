@@ -8,11 +8,14 @@ import { fileURLToPath } from 'node:url';
 import { removeRecursively } from '../platform/node/remove.js';
 import type { ProcessTree, TreeRoot } from './process-tree.js';
 
+/** The environment variable that passes a secret to the job. Unlike the command line, other users cannot read it. */
+export const secretVariable = 'INBOX_SIM_REAPER_SECRET';
+
 /** The reaper's configuration. It is passed on the command line, so it must not contain secrets. */
 export interface ReaperConfig {
   /** A directory to remove after all other cleanup. */
   readonly folder?: string;
-  /** The URL of a module that exports `createJob(argument): ReaperJob`. The job needs a `folder`. */
+  /** The URL of a module that exports `createJob(argument): ReaperJob`. Exit waits for it only with a `folder`. */
   readonly job?: { readonly module: string; readonly argument: unknown };
 }
 
@@ -57,12 +60,12 @@ export class ProcessReaper {
   /** When to stop waiting for the job; null until shutdown is requested. */
   #deadline: number | null = null;
 
-  constructor(plan: ReaperConfig = {}) {
+  constructor(plan: ReaperConfig = {}, secret?: string) {
     this.#plan = plan;
     const script = fileURLToPath(new URL('./reaper-process.js', import.meta.url));
     this.#child = spawn(process.execPath, [script, JSON.stringify(plan)], {
       cwd: '/',
-      env: { ...process.env, NODE_OPTIONS: '' },
+      env: { ...process.env, NODE_OPTIONS: '', [secretVariable]: secret },
       stdio: ['pipe', 'pipe', 'ignore'],
       // Detached because Ctrl-C signals the whole foreground process group.
       detached: true,
@@ -113,6 +116,12 @@ export class ProcessReaper {
     exitCleanups.delete(this.#onExit);
     if (exitCleanups.size === 0) process.off('exit', runExitCleanups);
     removeFolder(this.#plan.folder);
+  }
+
+  /** Ends the reaper without stopping its job, because the caller has done that cleanup itself. */
+  cancel(): Promise<void> {
+    this.#child.kill('SIGKILL');
+    return this.close();
   }
 
   /** An unclosed reaper must not keep this process alive. */

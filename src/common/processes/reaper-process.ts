@@ -48,3 +48,5 @@ try {
   await (await job)?.stop();
   for (const { folder } of [...registered.values(), plan]) removeFolder(folder);
 }
+// A job that timed out may still have open connections.
+process.exit();

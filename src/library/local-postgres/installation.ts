@@ -55,22 +55,31 @@ const executable = (bin: string, name: string) => join(bin, process.platform ===
 
 /**
  * Finds the first usable server, searching PATH, `pg_config`, the standard locations and the project. With
- * `prefersContrib`, a server with extensions such as pgcrypto takes priority.
+ * `prefersContrib`, a server with extensions such as pgcrypto takes priority. With `version`, only that major version
+ * is accepted.
  * @throws UsageError
  */
-export function findInstallation(machine: Machine, prefersContrib = false): Installation {
+export function findInstallation(machine: Machine, prefersContrib = false, version?: number): Installation {
   const reasons = new Map<string, string>();
+  const versions = new Set<number>();
   let first: Installation | undefined;
   for (const installation of usableInstallations(machine, reasons)) {
+    versions.add(installation.majorVersion);
+    if (version !== undefined && installation.majorVersion !== version) continue;
     if (!prefersContrib || hasContrib(installation, machine)) return installation;
     first ??= installation;
   }
   if (first) return first;
-  const { passedOver, notFound } = cliMessages().server.local;
+  const { passedOver, notFound, noSuchVersion } = cliMessages().server.local;
   const lines = [...reasons].map(([place, reason]) =>
     passedOver(escapeControlChars(place), escapeControlChars(reason)),
   );
-  throw new UsageError([notFound(installCommand(machine), withCmdShim('npm', machine.env)), ...lines].join('\n'));
+  const installed = [...versions].sort((one, other) => one - other);
+  const summary =
+    version !== undefined && installed.length > 0
+      ? noSuchVersion(version, installed.join(', '))
+      : notFound(installCommand(machine), withCmdShim('npm', machine.env));
+  throw new UsageError([summary, ...lines].join('\n'));
 }
 
 /** Records in `reasons` why each unusable location was skipped. */

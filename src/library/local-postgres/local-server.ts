@@ -20,6 +20,8 @@ export interface ServerPlan {
   readonly installation: Installation;
   readonly user: ServerUser | null;
   readonly settings: Readonly<Record<string, string | number>>;
+  readonly locale: string | null;
+  readonly trustsLogins: boolean;
 }
 
 /** A temporary server on 127.0.0.1. It never outlives this process. */
@@ -39,6 +41,12 @@ export interface StartOptions {
   readonly allowsPrepared?: boolean;
   /** Enables logical replication, which makes the server write more WAL. */
   readonly allowsReplication?: boolean;
+  /** The major version to search for. By default, the first installation is used. */
+  readonly version?: number | undefined;
+  /** The collation and character classes: an ICU locale such as `en-US`, or a system locale such as `en_US.UTF-8`. */
+  readonly locale?: string | undefined;
+  /** Lets every role log in without a password. Use it only behind a proxy that accepts any password anyway. */
+  readonly trustsLogins?: boolean;
 }
 
 const settings = {
@@ -62,13 +70,13 @@ export async function startLocalServer(
   installation: Installation,
   user: ServerUser | null,
   maxConnections = 100,
-  { signal, allowsPrepared = false, allowsReplication = false }: StartOptions = {},
+  { signal, allowsPrepared = false, allowsReplication = false, locale, trustsLogins = false }: StartOptions = {},
 ): Promise<LocalServer> {
   const password = randomBytes(24).toString('hex');
   const files = createFolder(password, user);
   const limits = { max_connections: maxConnections, max_prepared_transactions: allowsPrepared ? maxConnections : 0 };
   const all = { ...settings, ...limits, ...(allowsReplication && replicationSettings) };
-  const plan: ServerPlan = { ...files, installation, user, settings: all };
+  const plan: ServerPlan = { ...files, installation, user, settings: all, locale: locale ?? null, trustsLogins };
   const job = { module: new URL('./server-job.js', import.meta.url).href, argument: plan };
   const reaper = new ProcessReaper({ folder: plan.folder, job });
   const stop = () => reaper.close();

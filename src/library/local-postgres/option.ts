@@ -1,2 +1,12 @@
+import { oldestVersion } from '../../servers/postgres/server/unavailable.js';
+
 /** The value of the `postgres` option that starts a temporary server. */
 export const localServer = 'local';
+
+/** The major versions that a user may ask for. */
+export const versionRange = [oldestVersion, 99] as const;
+
+/** Only `initdb` knows whether the locale exists. Names on Windows contain spaces and parentheses. */
+export function isLocaleName(text: string): boolean {
+  return /^[a-z][\w.@() -]{0,99}$/i.test(text);
+}

@@ -17,6 +17,9 @@ const portAttempts = 5;
 /** The locales to try. The embedded PostgreSQL uses the first, which older versions of macOS and glibc lack. */
 const characterLocales = ['C.UTF-8', 'en_US.UTF-8', 'C'];
 
+/** An ICU locale, such as `de` or `en-US`. The name of a system locale has an underscore or a dot, or is in capitals. */
+const languageTag = /^[a-z]{2,3}(?:-[a-zA-Z0-9]+)*$/;
+
 export function createJob(plan: ServerPlan): ReaperJob {
   return new ServerJob(plan);
 }
@@ -54,12 +57,13 @@ class ServerJob implements ReaperJob {
   }
 
   async #initialize(ending: AbortSignal): Promise<void> {
-    const { passwordFile, installation, data } = this.plan;
-    const options = ['--username=postgres', `--pwfile=${passwordFile}`, '--auth=scram-sha-256', '--no-sync'];
+    const { passwordFile, installation, data, locale, trustsLogins } = this.plan;
+    const method = trustsLogins ? 'trust' : 'scram-sha-256';
+    const options = ['--username=postgres', `--pwfile=${passwordFile}`, `--auth=${method}`, '--no-sync'];
     // A random password of this length needs no slow hash, and a run opens many connections.
     if (installation.majorVersion >= 16) options.push('--set=scram_iterations=1');
-    for (const locale of characterLocales) {
-      const format = ['--encoding=UTF8', '--locale=C', `--lc-ctype=${locale}`, '--wal-segsize=1'];
+    for (const localeOptions of listLocaleOptions(locale)) {
+      const format = ['--encoding=UTF8', '--locale=C', ...localeOptions, '--wal-segsize=1'];
       if (await this.#run('initdb', [`--pgdata=${data}`, ...options, ...format], ending))
         return unlinkSync(passwordFile);
       if (!this.#logText().includes('invalid locale')) break;
@@ -115,6 +119,13 @@ class ServerJob implements ReaperJob {
     const line = lines.find((each) => /FATAL|PANIC|error:|could not/.test(each)) ?? lines.at(-1);
     return new Error(line?.replace(/^.*(?=FATAL|PANIC)/, '') || `${name} failed`);
   }
+}
+
+/** Returns the alternative locale options for `initdb`, in the order to try them. */
+function listLocaleOptions(locale: string | null): string[][] {
+  if (locale !== null && !languageTag.test(locale)) return [[`--lc-collate=${locale}`, `--lc-ctype=${locale}`]];
+  const icu = locale === null ? [] : ['--locale-provider=icu', `--icu-locale=${locale}`];
+  return characterLocales.map((name) => [`--lc-ctype=${name}`, ...icu]);
 }
 
 async function freePort(): Promise<number> {

@@ -1,19 +1,26 @@
 import { type Databases, openDatabases } from '../../verify/database/databases.js';
+import type { StartOptions } from './local-server.js';
 import { localServer } from './option.js';
 import { startOnThisMachine } from './this-machine.js';
+import { openOnUserServer } from './user-server.js';
 
 /** Many service instances run concurrently, each with its own connection pool. */
 const maxConnections = 500;
 
 /**
  * Opens the databases for real services on the `--postgres` server: `local` or a URL. Closing them removes a local
- * server immediately, which interrupts all pending queries. `signal` aborts that server's startup.
+ * server immediately, which interrupts all pending queries. `signal` and `options` apply to that server's startup.
  * @throws UsageError if there is no local PostgreSQL, or it does not start.
  * @throws ServerUnavailable
  */
-export async function openServiceDatabases(postgres: string, signal?: AbortSignal): Promise<Databases> {
-  if (postgres !== localServer) return openDatabases(postgres);
+export async function openServiceDatabases(
+  postgres: string,
+  signal?: AbortSignal,
+  options: Pick<StartOptions, 'version' | 'locale' | 'trustsLogins'> = {},
+): Promise<Databases> {
+  if (postgres !== localServer) return openOnUserServer(postgres);
   const local = await startOnThisMachine(maxConnections, true, {
+    ...options,
     signal,
     allowsPrepared: true,
     allowsReplication: true,

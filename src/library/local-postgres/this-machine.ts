@@ -12,6 +12,10 @@ export async function startOnThisMachine(
   options: StartOptions = {},
 ): Promise<LocalServer> {
   const user = serverUser();
-  const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user }, prefersContrib);
+  const installation = findInstallation(
+    { env: process.env, cwd: process.cwd(), root: '', user },
+    prefersContrib,
+    options.version,
+  );
   return startLocalServer(installation, user, maxConnections, options);
 }

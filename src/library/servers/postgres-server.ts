@@ -3,20 +3,21 @@ import { proxyRefusalText } from '../../output/report/serve/commit-lines.js';
 import { serve as words } from '../../output/wording/en/serve.js';
 import type { Commit, CommitRule } from '../../servers/wire/postgres-proxy/commit-rule.js';
 import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import { checkPostgres } from '../arguments.js';
-import { localServer } from '../local-postgres/option.js';
-import type { PostgresOptions, PostgresServer } from '../types/servers.js';
-import { checkFields, checkPort } from './checks.js';
+import { checkBoolean, checkPostgres, stringCheck } from '../arguments.js';
+import { isLocaleName, localServer, versionRange } from '../local-postgres/option.js';
+import type { PostgresOptions, PostgresServer, SqlRewrite } from '../types/servers.js';
+import { checkFields, checkInteger, checkPort } from './checks.js';
 import { FaultInjector } from './fault-injector.js';
 import { portOption } from './listen.js';
 import { Monitor } from './monitor.js';
-import { openProxiedDatabase } from './proxied-database.js';
+import { openProxiedDatabase, type TemporaryServerOptions } from './proxied-database.js';
 import { readPostgresRule } from './rule-argument.js';
 
 export async function createPostgresServer(options: PostgresOptions): Promise<PostgresServer> {
-  checkFields('options', options, ['server', 'port', 'waitTimeout']);
+  checkFields('options', options, ['server', 'port', 'waitTimeout', 'version', 'locale', 'mapNames']);
   const { server = localServer } = options;
   checkPostgres(server, 'server');
+  const temporary = checkTemporaryOptions(options, server === localServer);
   const port = checkPort(options.port);
   const monitor = new Monitor(options.waitTimeout);
   let hasClient = false;
@@ -31,11 +32,17 @@ export async function createPostgresServer(options: PostgresOptions): Promise<Po
       monitor.addProblem(`A client was rejected: ${renameFlag(proxyRefusalText(event.refusal, words))}`);
   }
 
-  const database = await openProxiedDatabase({ server, port, portOption, words, files: [], onEvent }).catch(
-    (error: unknown) => {
-      throw error instanceof UsageError ? new UsageError(renameFlag(error.message)) : error;
-    },
-  );
+  const database = await openProxiedDatabase({
+    ...temporary,
+    server,
+    port,
+    portOption,
+    words,
+    files: [],
+    onEvent,
+  }).catch((error: unknown) => {
+    throw error instanceof UsageError ? new UsageError(renameFlag(error.message)) : error;
+  });
   const injector: FaultInjector<CommitRule, Commit> = new FaultInjector(database.faults, monitor, {
     describeRequest: ({ rows }) => `commit to ${[...new Set(rows.map(({ table }) => table))].join(', ')}`,
     describeServer: () => [
@@ -52,9 +59,26 @@ export async function createPostgresServer(options: PostgresOptions): Promise<Po
   return {
     url: database.url,
     inject: (rule) => injector.inject(readPostgresRule(rule)),
+    rewrites: () => database.rewrites() as SqlRewrite[],
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+const checkLocale = stringCheck('a locale name such as "en-US" or "en_US.UTF-8"', isLocaleName);
+
+function checkTemporaryOptions(
+  { version, locale, mapNames }: PostgresOptions,
+  isTemporary: boolean,
+): TemporaryServerOptions {
+  if (version !== undefined) checkInteger('version', version, ...versionRange);
+  if (locale !== undefined) checkLocale(locale, 'locale');
+  if (mapNames !== undefined) checkBoolean(mapNames, 'mapNames');
+  const given = { version: version !== undefined, locale: locale !== undefined, 'mapNames: false': mapNames === false };
+  for (const [name, isGiven] of Object.entries(given))
+    if (isGiven && !isTemporary)
+      throw new RangeError(`${name} applies only to a temporary server; remove it, or remove server`);
+  return { version, locale, mapNames };
 }
 
 /** The messages are shared with the CLI. */

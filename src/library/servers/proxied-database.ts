@@ -5,22 +5,33 @@ import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js'
 import type { CommitFaults } from '../../servers/wire/postgres-proxy/commit-rule.js';
 import { openPostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
-import type { Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
+import type { Rewrite, Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
 import type { SqlFile } from '../../verify/database/run-file.js';
 import { CannotVerify } from '../../verify/model/setup-error.js';
+import { localServer } from '../local-postgres/option.js';
 import { openServiceDatabases } from '../local-postgres/service-databases.js';
 import { explainListenError, type ListenOptions } from './listen.js';
+import { RealNames, withoutIdleSession } from './real-names.js';
 
 export interface ProxiedDatabase {
   readonly url: string;
   /** Where the database is, for the startup banner. */
   readonly about: string;
   readonly faults: CommitFaults;
+  rewrites(): Rewrite[];
   /** Rejects if the database could not be removed from the user's server. */
   close(): Promise<void>;
 }
 
-interface DatabaseOptions extends ListenOptions {
+/** These apply only to a temporary server. */
+export interface TemporaryServerOptions {
+  readonly version?: number | undefined;
+  readonly locale?: string | undefined;
+  /** Maps every database and role name to the default ones, as on the user's server. */
+  readonly mapNames?: boolean | undefined;
+}
+
+interface DatabaseOptions extends ListenOptions, TemporaryServerOptions {
   /** `local` or a URL. */
   readonly server: string;
   /** They run before the port opens. */
@@ -34,8 +45,10 @@ interface DatabaseOptions extends ListenOptions {
  * @throws UsageError
  */
 export async function openProxiedDatabase(options: DatabaseOptions): Promise<ProxiedDatabase> {
-  const { server, port, files, words, onEvent, onRewrite } = options;
-  const databases = await openServiceDatabases(server).catch(async (error: unknown) => {
+  const { server, port, files, words, onEvent, onRewrite, version, locale } = options;
+  const hasRealNames = server === localServer && !options.mapNames;
+  const startOptions = { version, locale, trustsLogins: hasRealNames };
+  const databases = await openServiceDatabases(server, undefined, startOptions).catch(async (error: unknown) => {
     throw await explainError(error, options);
   });
   if (onRewrite) databases.rewrites.onNew = onRewrite;
@@ -43,13 +56,16 @@ export async function openProxiedDatabase(options: DatabaseOptions): Promise<Pro
     const database = await databases.create(null);
     await database.runFiles(files);
     await database.watch();
-    const { upstream } = database;
+    await database.disconnect();
+    const upstream = withoutIdleSession(database);
     const { place } = upstream.address;
-    const proxy = await openPostgresProxy({ port, upstream, onEvent });
+    const names = hasRealNames ? new RealNames(databases, database.name) : undefined;
+    const proxy = await openPostgresProxy({ port, upstream, route: names?.route.bind(names), onEvent });
     return {
       url: `postgres://app:app@${proxy.address.host}:${proxy.address.port}/app?sslmode=disable`,
       about: upstream.ownsServer ? words.postgres.local : words.postgres.onServer(place),
       faults: proxy.faults,
+      rewrites: () => databases.rewrites.all,
       async close() {
         await proxy.close();
         await databases.close().catch((cause: unknown) => {

@@ -154,6 +154,32 @@ export interface PostgresOptions extends ServerOptions {
    * CREATEDB.
    */
   readonly server?: string | undefined;
+  /** The major version of the temporary server, such as 18. It must be installed. Default: the first that is found. */
+  readonly version?: number | undefined;
+  /**
+   * The locale of the temporary server: an ICU locale such as `en-US`, or a system locale such as `en_US.UTF-8`.
+   * Default: the collation `C`, which sorts by code point.
+   */
+  readonly locale?: string | undefined;
+  /**
+   * Maps every database and role name to the default ones, and skips or rewrites the statements that manage them.
+   * Default: false on a temporary server. On your own server, names are always mapped.
+   */
+  readonly mapNames?: boolean | undefined;
+}
+
+/** A statement that the proxy skipped or rewrote. */
+export interface SqlRewrite {
+  /**
+   * - `server`: skipped, because it changes a role, a database or the server;
+   * - `owner`: the owner was ignored;
+   * - `database`: redirected to the test database;
+   * - `if-possible`: errors about a missing or existing role were ignored;
+   * - `superuser`: run as a superuser.
+   */
+  readonly kind: 'server' | 'owner' | 'database' | 'if-possible' | 'superuser';
+  /** The start of the statement, without its string literals. */
+  readonly statement: string;
 }
 
 export interface PostgresServer extends AsyncDisposable {
@@ -161,6 +187,8 @@ export interface PostgresServer extends AsyncDisposable {
   readonly url: string;
   /** Arms a fault, such as `'commit to payments: lost-reply'`. It takes effect immediately. */
   inject(rule: string | PostgresFaultRule): Fault;
+  /** Returns the distinct statements that were skipped or rewritten so far, because names are mapped. */
+  rewrites(): SqlRewrite[];
   /** Closes all connections, rejects pending waits and removes the database. Safe to call again. */
   close(): Promise<void>;
 }

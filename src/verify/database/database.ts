@@ -79,6 +79,10 @@ export class Database {
 
   /** Lets all clones of this database use the same replication slot names. Requires a superuser. */
   async separateSlots(): Promise<void> {
+    const { rows } = await this.#withConnection((connection) =>
+      connection.runInternal(`SELECT FROM pg_proc WHERE proname = 'inbox_sim_slot'`),
+    );
+    if (rows.length > 0) return;
     const { failure } = await this.#withConnection((connection) => connection.script(slotSql));
     if (failure) throw new ServerUnavailable('other', this.upstream.address.place, failure.message);
   }

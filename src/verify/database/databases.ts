@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../common/base/assert.js';
 import { readAddress, type ServerAddress } from '../../servers/postgres/server/address.js';
 import type { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { oldestVersion, ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import type { TypedResult } from '../../servers/postgres/server-ids.js';
 import { literal } from '../../servers/postgres/sql/quote.js';
 import { Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
 import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
@@ -19,6 +21,10 @@ export interface Databases {
   readonly rewrites: Rewrites;
   /** Creates an empty database, or clones `template`, which must have no open sessions. */
   create(template: Database | null): Promise<Database>;
+  /** Returns a database that a client created. It is not dropped by `close`. */
+  attach(name: string): Database;
+  /** Runs SQL outside the run's databases. */
+  adminQuery(sql: string): Promise<TypedResult>;
   /** Drops the remaining databases and the run's role, unless the server is temporary. */
   close(): Promise<void>;
 }
@@ -26,6 +32,8 @@ export interface Databases {
 export interface DatabasesOptions {
   /** Whether the server is temporary, in which case the service may create roles in it. */
   readonly ownsServer?: boolean;
+  /** The result of {@link createRunName}. */
+  readonly run?: string;
 }
 
 /** The capture group is the run name, which is also the `application_name` of the run's admin sessions. */
@@ -34,13 +42,21 @@ const namePattern = '^(inbox_sim_[0-9a-f]{24})_[0-9]+$';
 /** How many databases are created or dropped at a time. */
 const adminSessions = 3;
 
+/** How long to wait for the terminated sessions of a run to exit. */
+const terminateMilliseconds = 30_000;
+
+/** Returns a new prefix for the names of a run's databases and roles. */
+export function createRunName(): string {
+  return `inbox_sim_${randomBytes(12).toString('hex')}`;
+}
+
 /**
  * Connects to `url`, and drops databases left behind by killed runs. The user needs the CREATEDB privilege.
  * @throws ServerUnavailable
  */
-export async function openDatabases(url: string, { ownsServer = false }: DatabasesOptions = {}): Promise<Databases> {
+export async function openDatabases(url: string, options: DatabasesOptions = {}): Promise<Databases> {
+  const { ownsServer = false, run = createRunName() } = options;
   const address = readAddress(url);
-  const run = `inbox_sim_${randomBytes(12).toString('hex')}`;
   const admins = Array.from({ length: adminSessions }, () => new InternalSession(address, run));
   const admin = () => admins.reduce((best, other) => (other.load < best.load ? other : best));
   const adminQuery = (sql: string) => admin().use((connection) => connection.runInternal(sql));
@@ -52,19 +68,25 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
   let count = 0;
   let closing: Promise<void> | null = null;
 
+  function attach(name: string, isWatched = false): Database {
+    const dropped = () => remaining.delete(database);
+    const database: Database = new Database(name, address, {
+      ownsServer,
+      role,
+      rewrites,
+      isWatched,
+      adminQuery,
+      dropped,
+    });
+    return database;
+  }
+
   async function create(template: Database | null): Promise<Database> {
     if (closing) throw new ServerUnavailable('gone', address.place);
     const files = template?.filesWithSlots;
     if (files) return create(null).then((database) => database.runFiles(files).then(() => database));
     const name = `${run}_${++count}`;
-    const database: Database = new Database(name, address, {
-      ownsServer,
-      role,
-      rewrites,
-      isWatched: template?.isWatched ?? false,
-      adminQuery,
-      dropped: () => remaining.delete(database),
-    });
+    const database = attach(name, template?.isWatched);
     remaining.add(database);
     await template?.disconnect();
     // FILE_COPY is faster, but it forces checkpoints, which would slow down a shared server.
@@ -97,6 +119,8 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
     return {
       maxConnections,
       rewrites,
+      attach,
+      adminQuery,
       create(template) {
         const created = create(template).finally(() => creating.delete(created));
         creating.add(created);
@@ -107,6 +131,27 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
   } catch (error) {
     await closeAdmins();
     throw error;
+  }
+}
+
+/**
+ * Drops the databases and roles of a run whose process has ended or is exiting.
+ * @throws ServerUnavailable
+ */
+export async function dropRun(url: string, run: string): Promise<void> {
+  const address = readAddress(url);
+  const session = new InternalSession(address, 'inbox_sim');
+  const terminate = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = ${literal(run)}`;
+  const deadline = performance.now() + terminateMilliseconds;
+  try {
+    await session.use(async (admin) => {
+      // These sessions mark the run as alive, and one of them may still be creating a database.
+      while ((await admin.runInternal(terminate)).rows.length > 0 && performance.now() < deadline) await sleep(5);
+      await dropAbandoned(admin, address);
+      await dropAbandonedRoles(admin);
+    });
+  } finally {
+    await session.close();
   }
 }
 

@@ -1,6 +1,7 @@
 // Tests `inbox-sim/servers` and `serve --format json` in the example project, with the tarball installed.
 
 import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { hasListener } from '../../../src/verify/launch/ports.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { User } from './user.js';
 
@@ -17,6 +18,14 @@ function extractExamples(language: string, names: readonly string[]): User {
   expect(blocks).toHaveLength(names.length);
   for (const [index, name] of names.entries()) author.write(name, blocks[index]!);
   return author;
+}
+
+/** `command` runs a test that prints the broker's address, and is then killed before its cleanup. */
+async function expectServeToStop(author: User, command: string): Promise<void> {
+  const { out } = await author.attempt(command);
+  expect(out).toMatch(/broker 127\.0\.0\.1:\d+/);
+  const port = Number(/broker 127\.0\.0\.1:(\d+)/.exec(out)?.[1]);
+  await expect.poll(() => hasListener(port), { timeout: 30_000 }).toBe(false);
 }
 
 test('the vitest test of the guide passes with an inbox, and finds the duplicate without one', async () => {
@@ -63,13 +72,36 @@ def test_exit():
 `,
     );
     expect(await author.run('.venv/bin/pytest')).toContain('4 passed');
+    author.write(
+      'killed.py',
+      `import os
+
+def test_killed(sim):
+    print("broker", sim.brokers, flush=True)
+    os.kill(os.getpid(), 9)
+`,
+    );
+    await expectServeToStop(author, '.venv/bin/pytest -s killed.py');
   });
 
   test('go test', async () => {
     const author = extractExamples('go', ['sim_test.go', 'orders_test.go']);
     for (const name of ['go.mod', 'go.sum']) author.write(name, readText(`examples/service-go/${name}`));
     author.write('url_test.go', 'package shop\n\nvar _ string = Sim{}.DatabaseURL\n');
-    expect(await author.run('go test -v')).toContain('--- PASS: TestRetryIsDeduplicated');
+    author.write(
+      'killed_test.go',
+      `package shop
+
+import ("fmt"; "os"; "syscall"; "testing")
+
+func TestKilled(t *testing.T) {
+	fmt.Println("broker", StartSim(t).Brokers[0])
+	syscall.Kill(os.Getpid(), syscall.SIGKILL)
+}
+`,
+    );
+    expect(await author.run('go test -v -skip Killed')).toContain('--- PASS: TestRetryIsDeduplicated');
+    await expectServeToStop(author, 'go test -run Killed');
   });
 
   test('node:test', async () => {

@@ -24,7 +24,7 @@ const embedded = (version: string): Files => ({
 });
 
 /** The installation found on a machine with these files, or the error message. `-> path` makes a symlink. */
-function foundIn(files: Files, prefersContrib = false): Promise<string> {
+function foundIn(files: Files, prefersContrib = false, version?: number): Promise<string> {
   return inFolder(async (folder) => {
     const root = realpathSync(folder);
     for (const [name, text] of Object.entries(files)) {
@@ -37,6 +37,7 @@ function foundIn(files: Files, prefersContrib = false): Promise<string> {
       const { bin, majorVersion, needsCopy } = findInstallation(
         { env, cwd: `${root}/project/test`, root, user: null },
         prefersContrib,
+        version,
       );
       return `${bin.slice(root.length + 1)} ${majorVersion}${needsCopy ? ' copied' : ''}`;
     } catch (error) {
@@ -54,6 +55,15 @@ test('prefers a server with the contrib extensions only when asked to', { tags: 
     'usr/lib/postgresql/16/bin 16',
     'first 17',
     'first 17',
+  ]);
+});
+
+test('selects the requested version, or lists the installed ones', { tags: 'posix' }, async () => {
+  const files = { ...server('first', '17.2'), ...server('second', '14.9'), ...debian, ...embedded('18.4') };
+  expect(await Promise.all([16, 18, 15].map((version) => foundIn(files, true, version)))).toEqual([
+    'usr/lib/postgresql/16/bin 16',
+    `${binaries}/native/bin 18`,
+    'PostgreSQL 15 was not found. Install it, or choose an installed version: 16, 17, 18.\nSkipped /second: version 14 is too old.',
   ]);
 });
 

@@ -1,3 +1,5 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
 import { type PostgresServer, startPostgres } from '../../../src/servers.js';
@@ -53,6 +55,71 @@ test('close() drops the database and its role, even while a commit is held', { t
   await hold.fired();
   await postgres.close();
   expect([await held, (await list()).filter((name) => !before.includes(name))]).toEqual(['lost', []]);
+});
+
+test("on the user's server, rewrites() lists what did not run as written", { tags: 'posix' }, async () => {
+  const postgres = await start();
+  const statements = ['CREATE DATABASE w1', 'ALTER TABLE payments OWNER TO anna', 'GRANT SELECT ON payments TO anna'];
+  for (const text of ["CREATE ROLE anna PASSWORD 'secret'", ...statements]) await query(postgres, text);
+  const created = "SELECT 1 FROM pg_database WHERE datname = 'w1' UNION SELECT 2 FROM pg_roles WHERE rolname = 'anna'";
+  expect([await query(postgres, created), postgres.rewrites()]).toEqual([
+    [],
+    [
+      { kind: 'server', statement: "CREATE ROLE anna PASSWORD '...'" },
+      { kind: 'server', statement: statements[0] },
+      { kind: 'owner', statement: statements[1] },
+      { kind: 'if-possible', statement: statements[2] },
+    ],
+  ]);
+});
+
+test("on the user's server, a client can terminate the other sessions", { tags: 'posix' }, async () => {
+  const postgres = await start();
+  const terminate = `SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+    WHERE datname = current_database() AND pid <> pg_backend_pid() AND application_name <> ''`;
+  expect([await query(postgres, terminate), await query(postgres, 'INSERT INTO payments VALUES (1)')]).toEqual([
+    ['0'],
+    [],
+  ]);
+});
+
+test.for(['SIGINT', 'SIGKILL', 'exit'] as const)(
+  "after %s, no database or role remains on the user's server",
+  { tags: ['slow', 'posix'] },
+  async (ending) => {
+    const server = await sharedServer();
+    const list = async () =>
+      (await server.ask('SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles ORDER BY 1')).flat();
+    const before = await list();
+    const script = `import pg from 'pg';
+      import { startPostgres } from 'inbox-sim/servers';
+      await new pg.Client((await startPostgres({ server: process.env.SERVER })).url).connect();
+      process.stdin.on('data', () => process.exit());
+      console.log('ready');`;
+    const child = spawn(process.execPath, ['--input-type=module', '-e', script], { env: { SERVER: server.url } });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    await once(child.stdout, 'data');
+    const added = (await list()).filter((name) => !before.includes(name));
+    expect(added.map((name) => name.split('_').at(-1))).toEqual(['1', 'service', 'superuser']);
+    if (ending === 'exit') child.stdin.write('\n');
+    else child.kill(ending);
+    await expect
+      .poll(async () => (await list()).filter((name) => added.includes(name)), { timeout: 30_000 })
+      .toEqual([]);
+  },
+);
+
+test.each([
+  [{ version: 14 }, 'RangeError: version must be a whole number from 15 to 99, but it is 14'],
+  [{ version: '18' }, 'TypeError: version must be a whole number'],
+  [{ version: 99 }, 'UsageError: PostgreSQL 99 was not found. Install it, or choose an installed version: '],
+  [{ locale: '--help' }, 'RangeError: locale must be a locale name such as "en-US" or "en_US.UTF-8"'],
+  [{ mapNames: 'yes' }, 'TypeError: mapNames must be'],
+  [{ server: 'postgres://a@b', version: 18 }, 'RangeError: version applies only to a temporary server'],
+  [{ server: 'postgres://a@b', locale: 'C' }, 'RangeError: locale applies only to a temporary server'],
+  [{ server: 'postgres://a@b', mapNames: false }, 'RangeError: mapNames: false applies only to a temporary server'],
+])('rejects %j', async (options, expected) => {
+  expect(await startPostgres(options as never).catch(String)).toContain(expected);
 });
 
 test.each([

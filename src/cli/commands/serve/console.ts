@@ -1,5 +1,6 @@
 import { createPalette } from '../../../common/text/paint.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
+import { exitCodes } from '../../exit-codes.js';
 import { LineReader } from '../../external-handler/line-reader.js';
 import { whileInForeground } from '../../terminal/foreground.js';
 import { detectDisplay, isInCi } from '../../terminal/terminal.js';
@@ -22,7 +23,10 @@ export interface ServeConsole {
  * Uses single keys and a legend on a terminal, and line commands otherwise. The text measurement code is loaded only
  * for a terminal.
  */
-export async function openConsole({ plain, format }: ServeFlags, words: ServeWording): Promise<ServeConsole> {
+export async function openConsole(
+  { plain, format, stopOnEof }: ServeFlags,
+  words: ServeWording,
+): Promise<ServeConsole> {
   const { stdin, stdout, env } = process;
   // Under `nohup`, stdin cannot be read. After the terminal closes, its mode cannot be restored.
   stdin.on('error', () => {});
@@ -30,11 +34,19 @@ export async function openConsole({ plain, format }: ServeFlags, words: ServeWor
   const isJson = format === 'json';
   const screen = stdout.isTTY && !isJson ? new (await import('./screen.js')).Screen(stdout, paint) : null;
   const sink = screen ?? (isJson ? jsonSink(stdout) : pipeSink(stdout, paint));
-  if (!stdin.isTTY) return { sink, hint: words.hints.stop, listen: (controls) => lineInput(controls)() };
+  const readLines = (controls: Controls, stop: (exitCode: number) => void) =>
+    lineInput(controls, () => {
+      if (stopOnEof) stop(exitCodes.success);
+    });
+  if (!stdin.isTTY) return { sink, hint: words.hints.stop, listen: (controls, stop) => readLines(controls, stop)() };
   // The terminal belongs to the program that reads the output, such as a test or a pager.
   if (!stdout.isTTY) return { sink, hint: words.hints.stop, listen: () => () => {} };
   if (!screen || plain || env.TERM === 'dumb' || isInCi(env))
-    return { sink, hint: words.hints.lines, listen: (controls) => whileInForeground(lineInput(controls)).end };
+    return {
+      sink,
+      hint: words.hints.lines,
+      listen: (controls, stop) => whileInForeground(readLines(controls, stop)).end,
+    };
   const { Keyboard } = await import('./keyboard.js');
   const { Legend } = await import('./legend.js');
   return {
@@ -55,10 +67,10 @@ export async function openConsole({ plain, format }: ServeFlags, words: ServeWor
 }
 
 /**
- * Returns a function that starts reading commands, which in turn returns a function that pauses. End of input does not
- * stop the server.
+ * Returns a function that starts reading commands, which in turn returns a function that pauses. `onEnd` is called
+ * when the input ends or fails.
  */
-function lineInput(controls: Controls): () => () => void {
+function lineInput(controls: Controls, onEnd: () => void): () => () => void {
   const { stdin } = process;
   let reader: LineReader | null = null;
   return () => {
@@ -69,6 +81,7 @@ function lineInput(controls: Controls): () => () => void {
         (line) => controls.execute(line),
       );
       stdin.on('end', () => controls.execute(reader?.partialLine ?? ''));
+      stdin.on('end', onEnd).on('error', onEnd);
     }
     stdin.resume();
     return () => void stdin.pause();

@@ -1,6 +1,6 @@
 import { currentLanguage } from '../../../app/cli-messages.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { openProxiedDatabase } from '../../../library/servers/proxied-database.js';
+import { openProxiedDatabase, type TemporaryServerOptions } from '../../../library/servers/proxied-database.js';
 import {
   describeCommit,
   describeCommitFault,
@@ -33,6 +33,7 @@ interface PortOptions {
   /** `local` or a URL. */
   readonly postgres: string;
   readonly port: number;
+  readonly temporary: TemporaryServerOptions;
   readonly scenario: Scenario | null;
   readonly narrator: PortNarrator;
   readonly feed: Pick<LineFeed, 'add'>;
@@ -48,6 +49,7 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
   const { words } = narrator;
   const files = scenario ? await buildSetupFiles(scenario) : [];
   const opening = openProxiedDatabase({
+    ...options.temporary,
     server,
     port,
     portOption: '--postgres-port',
@@ -56,7 +58,9 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
     onEvent: (event) => reportEvent(event, options),
     onRewrite({ kind, statement }) {
       const text = `${safetyWordings[currentLanguage()].rewrites.kinds[kind]}: ${escapeControlChars(statement)}`;
-      feed.add(() => [narrator.line('·', text, 'quiet')]);
+      feed.add(() =>
+        withJson([narrator.line('·', text, 'quiet')], (message) => [{ type: 'rewrite', kind, statement, message }]),
+      );
     },
   });
   const database = await withStartupStatus(server, opening);

@@ -4,6 +4,7 @@ import { limits } from '../../../common/base/limits.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import { parseHostAndPort } from '../../../library/address.js';
 import { launcher } from '../../../library/launcher.js';
+import { isLocaleName, versionRange } from '../../../library/local-postgres/option.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { exitCodesHelp } from '../../help.js';
@@ -22,6 +23,10 @@ export interface ServeFlags {
   readonly kafka?: Address;
   readonly postgres?: string;
   readonly postgresPort?: number;
+  readonly postgresVersion?: number;
+  readonly postgresLocale?: string;
+  readonly postgresMapNames?: boolean;
+  readonly stopOnEof?: boolean;
   readonly branch?: string;
   readonly plain?: boolean;
   readonly format?: 'text' | 'json';
@@ -51,8 +56,12 @@ export function defineServe(program: Command): Command {
     .option('--kafka <host:port>', help.kafka, parseAddress)
     .option('--postgres <local|url>', help.postgres)
     .option('--postgres-port <n>', help.port, (text) => parseInteger(text, [0, 65_535]))
+    .option('--postgres-version <n>', help.postgresVersion, (text) => parseInteger(text, versionRange))
+    .option('--postgres-locale <name>', help.postgresLocale, parseLocale)
+    .option('--postgres-map-names', help.postgresMapNames)
     .option('--branch <branch>', help.branch)
     .option('--plain', help.plain)
+    .option('--stop-on-eof', help.stopOnEof)
     .addOption(
       new Option('--format <format>', cliMessages().help.shared.format).choices(['text', 'json']).default('text'),
     )
@@ -69,6 +78,11 @@ function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[]
     throw new InvalidArgumentError(usage.topic(limits.partitions));
   if (earlier.some((topic) => topic.name === name)) throw new InvalidArgumentError(usage.topicTwice);
   return [...earlier, { name, partitions }];
+}
+
+function parseLocale(text: string): string {
+  if (!isLocaleName(text)) throw new InvalidArgumentError(cliMessages().usage.locale);
+  return text;
 }
 
 /** Parses `host:port`. An IPv6 address must be in brackets. */

@@ -1,6 +1,7 @@
 import { cliMessages as cliWords, currentLanguage, fileErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { unlessAborted } from '../../../library/abort.js';
+import { localServer } from '../../../library/local-postgres/option.js';
 import type { Backend } from '../../../library/servers/backend.js';
 import { openBackendPort } from '../../../library/servers/listen.js';
 import { PortFaults } from '../../../library/servers/port-faults.js';
@@ -29,11 +30,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   const narrator = new PortNarrator({ lang: currentLanguage(), now: Date.now, bugText });
   const { words } = narrator;
   const rules = (flags.fault ?? []).map((text) => parseFlagRule(text, words));
-  if (
-    flags.postgres === undefined &&
-    (flags.postgresPort !== undefined || rules.some(({ operation }) => operation === 'commit'))
-  )
-    throw new UsageError(words.postgres.needed);
+  checkPostgresFlags(flags, rules, words);
   const { scenario, contents, sentences } = await readContents(target, flags, words);
   const { sink, hint, listen } = await openConsole(flags, words);
   const feed = new LineFeed(sink, (counts) => describeOmitted(counts, narrator));
@@ -61,6 +58,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
       postgres = await openPostgresPort({
         postgres: flags.postgres,
         port: flags.postgresPort ?? 0,
+        temporary: { version: flags.postgresVersion, locale: flags.postgresLocale, mapNames: flags.postgresMapNames },
         scenario,
         narrator,
         feed,
@@ -87,6 +85,17 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   const result = hasMetBug ? exitCodes.bug : isClean ? code : exitCodes.unexpected;
   exitIfOutputUnread(result);
   return result;
+}
+
+function checkPostgresFlags(flags: ServeFlags, rules: readonly ServeRule[], words: ServeWording): void {
+  const { postgres, postgresPort, postgresVersion, postgresLocale, postgresMapNames } = flags;
+  if (postgres === undefined && (postgresPort !== undefined || rules.some(({ operation }) => operation === 'commit')))
+    throw new UsageError(words.postgres.needed);
+  if (postgres === localServer) return;
+  if (postgresVersion !== undefined) throw new UsageError(words.postgres.needsLocal('--postgres-version'));
+  if (postgresLocale !== undefined) throw new UsageError(words.postgres.needsLocal('--postgres-locale'));
+  if (postgresMapNames && postgres === undefined)
+    throw new UsageError(words.postgres.needsLocal('--postgres-map-names'));
 }
 
 function parseFlagRule(text: string, words: ServeWording): ServeRule {

@@ -128,8 +128,12 @@ export const help = {
     fault: 'inject a fault into the next matching request; can be repeated',
     kafka: 'proxy Kafka traffic to this real cluster; the topics and groups must not exist yet',
     postgres: 'also serve a new PostgreSQL database: on a temporary server, or on the one at this URL',
+    postgresVersion: 'the major version of the temporary server (default: the first that is found)',
+    postgresLocale: 'the locale of the temporary server, such as en-US (default: C)',
+    postgresMapNames: 'map every database and role name to the default ones, as with a URL',
     branch: 'the branch of the scenario, by number or name (default: the first)',
     plain: 'read typed lines instead of keys, for screen readers',
+    stopOnEof: 'stop when standard input closes, as it does when the parent process is killed',
     examples: 'Examples of faults:',
     input:
       'On a terminal, press a key to inject a fault. Otherwise, write rules, "release",\n"disarm" or "expire CLIENT" to standard input, one per line.',

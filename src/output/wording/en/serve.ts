@@ -181,6 +181,7 @@ export const serve = {
       messageBytes: (size: number) => `a statement or a row is larger than ${size} MiB. Use smaller values.`,
     },
     needed: '--postgres-port and commit faults need PostgreSQL; add --postgres local',
+    needsLocal: (flag: string) => `${flag} applies to a temporary server; use it with --postgres local`,
     notArmed: 'not armed: a commit fault needs PostgreSQL; start serve with --postgres local',
     left: (place: string) => `the database ${place} could not be dropped; the next run on this server drops it`,
   },

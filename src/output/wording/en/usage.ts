@@ -18,6 +18,7 @@ export const usage = {
   regularExpression: (reason: string) => `Expected a regular expression. ${reason}.`,
   faults: (kinds: string) => `Expected "all", "none", or a comma-separated list of ${kinds}.`,
   budget: 'Expected a number of schedules, such as 5000, or a duration, such as 30s.',
+  locale: 'Expected a locale name, such as en-US or en_US.UTF-8.',
   reporter: (names: string) => `Expected one of ${names}, or one of them with a file: junit:FILE.`,
   address: 'Expected HOST:PORT, such as localhost:9092.',
   topic: (max: number) =>

@@ -167,6 +167,7 @@ export const serve = {
       messageBytes: (size) => `запрос или строка больше ${size} МиБ. Уменьшите значения.`,
     },
     needed: 'для --postgres-port и сбоев commit нужен PostgreSQL; добавьте --postgres local',
+    needsLocal: (flag) => `${flag} относится к временному серверу; укажите --postgres local`,
     notArmed: 'не включён: для сбоя commit нужен PostgreSQL; запустите serve с --postgres local',
     left: (place) => `не удалось удалить базу ${place}; её удалит следующий запуск на этом сервере`,
   },

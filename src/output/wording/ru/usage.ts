@@ -37,6 +37,7 @@ export const usage = {
   regularExpression: (reason) => `Укажите регулярное выражение. ${reason}.`,
   faults: (kinds) => `Укажите "all", "none" или сбои через запятую: ${kinds}.`,
   budget: 'Укажите число расписаний, например 5000, или длительность, например 30s.',
+  locale: 'Укажите имя локали, например en-US или en_US.UTF-8.',
   reporter: (names) => `Укажите один из форматов: ${names}. Можно добавить файл: junit:FILE.`,
   address: 'Укажите ХОСТ:ПОРТ, например localhost:9092.',
   topic: (max) =>

@@ -5,6 +5,8 @@ import { ServerUnavailable } from './unavailable.js';
 export interface ServerAddress {
   /** May contain the password. Never print it. */
   readonly connectionString: string;
+  /** Overrides the database in `connectionString`, where `pg` cannot decode every name. */
+  readonly database?: string;
   /** The URL's `options` parameter: settings in the form `-c name=value`. */
   readonly options: string;
   /** `host:port/database`, which is safe to print. */
@@ -46,12 +48,13 @@ export function readAddress(url: string): ServerAddress {
   }
 }
 
-/** Returns the address of another database with the same server and user. `database` is not escaped. */
+/** Returns the address of another database with the same server and user. */
 export function inDatabase(address: ServerAddress, database: string): ServerAddress {
   return {
     ...address,
-    connectionString: address.connectionString.replace(/^(\w+:\/\/[^/?]*)[^?]*/, `$1/${database}`),
-    place: address.place.replace(/(:\d+)\/.*$/s, `$1/${database}`),
+    database,
+    connectionString: address.connectionString.replace(/^(\w+:\/\/[^/?]*)[^?]*/, `$1/${encodeURIComponent(database)}`),
+    place: address.place.replace(/(?<=:\d+)\/.*$/s, () => `/${database}`),
   };
 }
 

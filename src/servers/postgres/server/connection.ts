@@ -51,6 +51,8 @@ export class ServerConnection {
       connectionTimeoutMillis: connectMilliseconds(address),
       keepAlive: true,
     });
+    const { connectionParameters } = this.#client as unknown as { connectionParameters: { database: string } };
+    if (address.database !== undefined) connectionParameters.database = address.database;
     let forward: (messages: Uint8Array) => void = () => {};
     this.#reader = new ReplyReader(null, (messages) =>
       forward(withHexColumns(messages, this.#current?.query.binaryColumns)),

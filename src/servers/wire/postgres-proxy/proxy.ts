@@ -13,8 +13,9 @@ import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
 import { serverErrors } from './real-errors.js';
 import type { ConfirmFaults } from './replication/confirm-rule.js';
 import { requestedDatabaseSetting } from './replication/slot-sql.js';
-import { Session } from './session.js';
-import { createSessionHost, hostFor } from './session-hosts.js';
+import { type Login, type Route, readLogin, routeByName } from './routes.js';
+import { Session, type SessionHost } from './session.js';
+import { createSessionHost } from './session-hosts.js';
 import { readStartup } from './startup.js';
 import type { StatementWatcher } from './statements.js';
 import { logIn, type Upstream } from './upstream.js';
@@ -26,6 +27,8 @@ export interface ProxyOptions {
   /** Pass 0 to pick a free port. */
   readonly port: number;
   readonly upstream: Upstream | readonly Upstream[];
+  /** Selects the database and the role on the server of `upstream`. By default, a client selects an upstream by name. */
+  readonly route?: ((login: Login) => Promise<Route>) | undefined;
   onEvent(event: ProxyEvent): void;
   readonly watcher?: StatementWatcher;
   readonly limits?: Partial<ProxyLimits>;
@@ -63,7 +66,8 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   const upstreams = [upstream].flat();
   const gatekeeper = new Gatekeeper(present(upstreams[0], 'upstream').controlAddress);
   const shared = { watcher, faults, gatekeeper, report, fail };
-  const hosts = upstreams.map((database) => createSessionHost(database, shared, confirmFaults));
+  const route = options.route ?? (async (login: Login) => routeByName(upstreams, login));
+  const hosts = new WeakMap<Upstream, SessionHost>();
   const clients = new Set<Socket>();
   const sessions = new Set<Session>();
   const serving = new Set<Promise<void>>();
@@ -82,14 +86,16 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     }
     if (await hasClosed(client)) return;
     if (isTooMany) throw limitExceeded('connections', limits.connections);
-    const host = hostFor(hosts, startup.parameters);
+    const target = await route(readLogin(startup.parameters));
+    const host = hosts.get(target.upstream) ?? createSessionHost(target.upstream, shared, confirmFaults);
+    hosts.set(target.upstream, host);
     if (startup.isReplication && !host.upstream.ownsServer) throw noReplication();
     const refusal = isAway ? serverErrors.startingUp : watcher?.login();
     if (refusal) return void client.end(errorMessage('FATAL', refusal.code, refusal.message));
     await gatekeeper.connect();
     const parameters = startup.parameters.set(keySetting, String(gatekeeper.key));
     parameters.set(requestedDatabaseSetting, parameters.get('database') || (parameters.get('user') ?? ''));
-    const server = await logIn(host.upstream, parameters, limits.messageBytes);
+    const server = await logIn({ ...host.upstream, address: target.address }, parameters, limits.messageBytes);
     if (client.destroyed) return void server.socket.destroy();
     const session = new Session(client, reader, server, host, startup);
     sessions.add(session);

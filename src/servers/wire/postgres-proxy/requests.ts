@@ -4,6 +4,7 @@ import { confineSql } from './confine.js';
 import { brokenMessage, noReplication } from './proxy-event.js';
 import { withDatabaseName } from './replication/database-name.js';
 import { createsSlot } from './replication/slot-names.js';
+import type { Rewrite } from './rewrites.js';
 import type { Upstream } from './upstream.js';
 
 const clientTypes = 'BCDEFHPQSXcdf';
@@ -28,11 +29,10 @@ export function readRequest(message: Buffer, upstream: Upstream, shownDatabase: 
   // Latin-1 preserves the bytes of any client encoding.
   const sent = message.toString('latin1', start, end);
   if (!upstream.ownsServer && createsSlot(sent)) throw noReplication();
-  const confined = confineSql(
-    shownDatabase === null ? sent : withDatabaseName(sent, shownDatabase),
-    upstream,
-    ({ kind, statement }) => upstream.rewrites.add({ kind, statement: Buffer.from(statement, 'latin1').toString() }),
-  );
+  const named = shownDatabase === null ? sent : withDatabaseName(sent, shownDatabase);
+  const record = ({ kind, statement }: Rewrite) =>
+    upstream.rewrites.add({ kind, statement: Buffer.from(statement, 'latin1').toString() });
+  const confined = upstream.rewriteSql?.(named) ?? confineSql(named, upstream, record);
   if (confined === sent) return { message, text };
   const parts = [message.subarray(headerBytes, start), Buffer.from(confined, 'latin1'), message.subarray(end)];
   return { message: encodeMessage(type, ...parts), text };

@@ -1,5 +1,5 @@
 import { PreparedTransactions } from './prepared-transactions.js';
-import { ConnectionRejected, type ProxyEvent } from './proxy-event.js';
+import type { ProxyEvent } from './proxy-event.js';
 import type { ConfirmFaults } from './replication/confirm-rule.js';
 import { Slots } from './replication/slots.js';
 import type { SessionHost } from './session.js';
@@ -32,18 +32,4 @@ export function createSessionHost(
   const report = (event: ProxyEvent) =>
     shared.report(event.kind === 'login' || event.kind === 'statement' ? { ...event, database } : event);
   return { ...host, watcher, report };
-}
-
-/**
- * Selects the database for a client. An unnamed database accepts every client.
- * @throws ConnectionRejected
- */
-export function hostFor(hosts: readonly SessionHost[], parameters: ReadonlyMap<string, string>): SessionHost {
-  // As in PostgreSQL, the database name defaults to the user name.
-  const name = Buffer.from(parameters.get('database') || parameters.get('user') || '', 'latin1').toString();
-  const host = hosts.find(({ upstream }) => (upstream.name ?? name) === name);
-  if (host) return host;
-  const known = hosts.flatMap(({ upstream }) => upstream.name ?? []);
-  const message = `database "${name}" does not exist; inbox-sim has ${known.join(', ')}`;
-  throw new ConnectionRejected({ reason: 'unknown-database', name, known }, '3D000', message);
 }

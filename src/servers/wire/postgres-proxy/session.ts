@@ -24,8 +24,11 @@ export interface SessionHost extends CommitHost, SlotHost {
 /** The grace period for an in-flight commit, or for the last requests of a client that sent Terminate. */
 const graceMilliseconds = 1000;
 
-/** CREATE TABLE AS returns the command tag SELECT, so the statement text is checked too. */
-const tableTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA)|DO\0)/;
+/**
+ * The command tags after which the upstream checks the catalog. CREATE TABLE AS returns the tag SELECT, so the statement
+ * text is checked too.
+ */
+const tableTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA|DATABASE|ROLE)|DO\0)/;
 const tableTexts = /\bcreate\s+(?:unlogged\s+)?table\b/i;
 
 /** The server flushes its buffer after these: ReadyForQuery, errors, notifications and CopyInResponse. */

@@ -32,6 +32,8 @@ export interface Upstream {
   readonly ownsServer: boolean;
   readonly role: RunRole | null;
   readonly rewrites: Rewrites;
+  /** Replaces the rewriting in confine.ts. The text holds the client's bytes as Latin-1. */
+  rewriteSql?(text: string): string;
   /** Starts watching new tables. The session that created them waits for this to finish. */
   tablesChanged(): Promise<void>;
 }
@@ -59,7 +61,13 @@ export async function logIn(
   const open = async (as: ServerAddress, last: readonly [string, string][] = []) => {
     const startupOf = (user: string) =>
       startupMessage(
-        new Map([...parameters, ['options', options], ['user', asBytes(user)], ['database', database], ...last]),
+        new Map([
+          ...parameters,
+          ['options', options],
+          ['user', asBytes(user)],
+          ['database', asBytes(database)],
+          ...last,
+        ]),
       );
     const { socket, received } = await openRawSession(as, startupOf);
     return { socket, reader: createReader(socket, maxBytes, received) };
@@ -84,7 +92,7 @@ export async function logIn(
 }
 
 /** Sets the credentials as query parameters, which override the URL's user and password. */
-export function asRole(address: ServerAddress, { name, password }: RunRole): ServerAddress {
+export function asRole(address: ServerAddress, { name, password }: Pick<RunRole, 'name' | 'password'>): ServerAddress {
   const [base, query] = address.connectionString.split(/\?(.*)/s);
   const parameters = new URLSearchParams(query);
   parameters.set('user', name);

@@ -44,6 +44,7 @@ test('prints the addresses, the events, and one confirmation for each command', 
   await database.query('CREATE TABLE t (id int)');
   await expect(database.query('INSERT INTO t VALUES (1)')).rejects.toMatchObject({ code: '40001' });
   await database.query('INSERT INTO t VALUES (1)');
+  await database.query('CREATE DATABASE w1');
   await database.end();
   child.kill();
   await readUntil();

@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import pg from 'pg';
 import { expect, test } from 'vitest';
 import { ruleForKey } from '../../../../src/cli/commands/serve/legend.js';
 import { ruleText } from '../../../../src/output/report/serve/rule-text.js';
+import { cli } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { linesOf, served } from './served.js';
 
@@ -114,4 +116,35 @@ test('serve --postgres local supports replication slots, and logs the confirmed 
   await shown(/slot relay: position confirmed; unconfirmed transactions: 0\n/);
   await client.end();
   await stop();
+});
+
+test('serve passes the version, the locale and the mapping to its server, and stops when its input closes', {
+  tags: ['slow', 'posix'],
+}, async () => {
+  const flags = ['--postgres-version', '18', '--postgres-locale', 'en-US', '--postgres-map-names', '--stop-on-eof'];
+  const { opening, shown, child, end } = await served(['--postgres', 'local', ...flags]);
+  const client = new pg.Client({ connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1] }).on('error', () => {});
+  await client.connect();
+  await client.query('CREATE DATABASE w1');
+  await shown(/whole server: CREATE DATABASE w1\n/);
+  const { rows } = await client.query(`SELECT current_setting('server_version_num')::int / 10000 AS version,
+    'apple' < 'Banana' AS is_alphabetical, current_setting('data_directory') AS data`);
+  child.stdin.end();
+  const { code } = await end;
+  const { data, ...settings } = rows[0];
+  expect([code, settings, existsSync(data)]).toEqual([0, { version: 18, is_alphabetical: true }, false]);
+});
+
+test.each([
+  [['--postgres-version', '18'], '--postgres-version applies to a temporary server; use it with --postgres local'],
+  [['--postgres', 'postgres://a@b', '--postgres-locale', 'C'], '--postgres-locale applies to a temporary server'],
+  [['--postgres-map-names'], '--postgres-map-names applies to a temporary server'],
+  [['--postgres', 'local', '--postgres-locale', 'a/b'], 'Expected a locale name'],
+])('serve rejects %j', async (flags, message) => {
+  expect(await cli(['serve', ...flags])).toEqual({
+    code: 2,
+    signal: null,
+    out: '',
+    err: expect.stringContaining(message),
+  });
 });

@@ -1,0 +1,25 @@
+// Drops what an unfinished run left on the user's server. This code runs inside the process reaper.
+
+import { existsSync } from 'node:fs';
+import { type ReaperJob, secretVariable } from '../../common/processes/process-reaper.js';
+import { dropRun } from '../../verify/database/databases.js';
+import { awaitWithin } from '../verify/time-limit.js';
+
+export interface CleanupPlan {
+  readonly run: string;
+  /** The URL may name certificate files relative to this folder. */
+  readonly cwd: string;
+}
+
+const cleanupMilliseconds = 120_000;
+
+export function createJob({ run, cwd }: CleanupPlan): ReaperJob {
+  return {
+    start: async () => null,
+    async stop() {
+      if (existsSync(cwd)) process.chdir(cwd);
+      // If this fails too, the next run on that server drops the leftovers.
+      await awaitWithin(dropRun(process.env[secretVariable] ?? '', run), cleanupMilliseconds).catch(() => {});
+    },
+  };
+}

@@ -1,0 +1,103 @@
+import type { ServerAddress } from '../../servers/postgres/server/address.js';
+import { findCreatedRoles, type NameKind, resolveAliases } from '../../servers/wire/postgres-proxy/name-aliases.js';
+import type { Login, Route } from '../../servers/wire/postgres-proxy/routes.js';
+import { asRole, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
+import type { Database } from '../../verify/database/database.js';
+import type { Databases } from '../../verify/database/databases.js';
+
+/** PostgreSQL gives lower OIDs only to what `initdb` creates. */
+const catalogQuery = `SELECT 'database', datname, oid, datallowconn FROM pg_database WHERE oid >= 16384
+  UNION ALL SELECT 'role', rolname, oid, true FROM pg_roles WHERE oid >= 16384`;
+
+/** The names of databases, or those of roles. */
+class Names {
+  /** A dropped name stays here, so that a login fails instead of reaching the default. */
+  readonly created = new Set<string>();
+  /** The names that were mapped at a login, and whether statements may still use them. */
+  readonly aliases = new Map<string, boolean>();
+
+  constructor(readonly defaultName: string) {}
+
+  resolveLogin(name: string): string {
+    if (this.created.has(name)) return name;
+    if (!this.aliases.has(name)) this.aliases.set(name, true);
+    return this.defaultName;
+  }
+
+  lookUpAlias(name: string): string | null {
+    return this.aliases.get(name) && !this.created.has(name) ? this.defaultName : null;
+  }
+}
+
+/**
+ * Routes logins to the databases and roles that clients created, and any other name to the default database and user.
+ * The server must be temporary, and must accept every login without a password.
+ */
+export class RealNames {
+  readonly #names: Readonly<Record<NameKind, Names>>;
+  /** The databases that are ready for faults. The key includes the OID, because a name can be reused. */
+  readonly #upstreams = new Map<string, Promise<Upstream>>();
+
+  constructor(
+    private readonly databases: Databases,
+    defaultDatabase: string,
+  ) {
+    this.#names = { database: new Names(defaultDatabase), role: new Names('postgres') };
+    for (const template of ['template0', 'template1']) this.#names.database.aliases.set(template, false);
+  }
+
+  /** @throws ServerUnavailable */
+  async route(login: Login): Promise<Route> {
+    const catalog = await this.#readCatalog();
+    const name = this.#names.database.resolveLogin(login.database);
+    const role = this.#names.role.resolveLogin(login.user);
+    const [, , oid, allowsLogin] = catalog.find(([kind, listed]) => kind === 'database' && listed === name) ?? [];
+    // The server itself rejects a login to a dropped or closed database.
+    const upstream = allowsLogin === 't' ? await this.#prepareOnce(name, oid) : this.databases.attach(name).upstream;
+    const address: ServerAddress = { ...asRole(upstream.address, { name: role, password: '' }), secrets: [] };
+    return { upstream, address };
+  }
+
+  async #readCatalog() {
+    const read = () => this.databases.adminQuery(catalogQuery);
+    // A client may have just terminated our session.
+    const { rows } = await read().catch(read);
+    for (const [kind, name] of rows) this.#names[kind as NameKind].created.add(name ?? '');
+    return rows;
+  }
+
+  #prepareOnce(name: string, oid: unknown): Promise<Upstream> {
+    const key = `${oid} ${name}`;
+    const upstream = this.#upstreams.get(key) ?? this.#prepare(this.databases.attach(name));
+    this.#upstreams.set(key, upstream);
+    upstream.catch(() => this.#upstreams.delete(key));
+    return upstream;
+  }
+
+  async #prepare(database: Database): Promise<Upstream> {
+    try {
+      await database.separateSlots();
+      await database.watch();
+    } finally {
+      await database.disconnect();
+    }
+    const upstream = withoutIdleSession(database);
+    return {
+      ...upstream,
+      rewriteSql: (text) => this.#rewriteSql(text),
+      tablesChanged: async () => void (await Promise.all([upstream.tablesChanged(), this.#readCatalog()])),
+    };
+  }
+
+  #rewriteSql(text: string): string {
+    // The catalog shows a new role only after its transaction commits.
+    for (const role of findCreatedRoles(text)) this.#names.role.aliases.set(role, false);
+    return resolveAliases(text, (kind, name) => this.#names[kind].lookUpAlias(name));
+  }
+}
+
+/** An idle session of ours would show up in `pg_stat_activity`, and prevent dropping or cloning the database. */
+export function withoutIdleSession(database: Database): Upstream {
+  const { upstream } = database;
+  return { ...upstream, tablesChanged: () => upstream.tablesChanged().finally(() => database.disconnect()) };
+}

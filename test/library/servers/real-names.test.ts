@@ -1,0 +1,209 @@
+import pg from 'pg';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { type PostgresServer, startPostgres } from '../../../src/servers.js';
+import { startServer } from '../../support/embedded-server.js';
+
+/** `user@database`, where a missing part is that of the URL, and SQL. */
+type Step = readonly [login: string, sql: string];
+
+function createClient(url: string, login: string): pg.Client {
+  const [user, database] = login.split('@');
+  const { port, username, password, pathname } = new URL(url);
+  return new pg.Client({
+    host: '127.0.0.1',
+    port: Number(port),
+    user: user || username,
+    password: user ? 'x' : password,
+    database: database || pathname.slice(1),
+  }).on('error', () => {});
+}
+
+/** Runs each step in a new session. Returns the values of its last statement, or the error. */
+async function runSteps(url: string, steps: readonly Step[]): Promise<string[]> {
+  const results: string[] = [];
+  for (const [login, text] of steps) {
+    const client = createClient(url, login);
+    try {
+      await client.connect();
+      const last = [await client.query({ text, rowMode: 'array' })].flat().at(-1);
+      results.push(last?.rows.join(' ') || String(last?.command));
+    } catch (error) {
+      const { code, message } = error as pg.DatabaseError;
+      results.push(code ? `${code} ${message}` : 'lost');
+    } finally {
+      await client.end();
+    }
+  }
+  return results;
+}
+
+const oddName = 'Заказы a/b?c#%$&';
+const longName = 'n'.repeat(70);
+
+const databaseSteps: Step[] = [
+  ['', 'CREATE DATABASE w1'],
+  ['', 'CREATE DATABASE w1'],
+  ['', 'CREATE DATABASE w2'],
+  ['@w1', 'CREATE TABLE t (id int); INSERT INTO t VALUES (1); SELECT current_database()'],
+  ['@w2', 'SELECT * FROM t'],
+  ['', 'CREATE DATABASE copy TEMPLATE w1'],
+  ['@copy', 'INSERT INTO t VALUES (2); SELECT * FROM t'],
+  ['@w1', 'SELECT * FROM t'],
+  ['@w1', 'DROP DATABASE w1'],
+  ['', 'DROP DATABASE w1'],
+  ['@w1', 'SELECT 1'],
+  ['', 'CREATE DATABASE w1'],
+  ['@w1', 'SELECT * FROM t'],
+  ['', 'ALTER DATABASE copy RENAME TO renamed'],
+  ['@renamed', 'INSERT INTO t VALUES (3); SELECT * FROM t'],
+  ['', 'ALTER DATABASE w2 ALLOW_CONNECTIONS false'],
+  ['@w2', 'SELECT 1'],
+  ['', 'CREATE DATABASE unused'],
+  ['', 'DROP DATABASE unused'],
+  ['@unused', 'SELECT 1'],
+  ['', `CREATE DATABASE "${oddName}"`],
+  [`@${oddName}`, 'CREATE TABLE t (id int); SELECT current_database()'],
+  ['', `CREATE DATABASE ${longName}`],
+  [`@${longName}`, 'SELECT current_database()'],
+];
+
+const roleSteps: Step[] = [
+  ['', "CREATE ROLE tenant LOGIN PASSWORD 'x'; CREATE ROLE postgres_group PASSWORD 'x'"],
+  ['', "CREATE TABLE docs (owner text); INSERT INTO docs VALUES ('tenant'), ('other')"],
+  ['tenant', 'SELECT * FROM docs'],
+  ['', 'ALTER TABLE docs ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON docs USING (owner = current_user)'],
+  ['', 'GRANT SELECT, INSERT ON docs TO tenant'],
+  ['', 'GRANT SELECT ON docs TO typo'],
+  ['tenant', 'SELECT current_user, session_user, * FROM docs'],
+  ['tenant', 'DELETE FROM docs'],
+  ['tenant', "INSERT INTO docs VALUES ('other')"],
+  ['tenant', "INSERT INTO docs VALUES ('tenant')"],
+  ['tenant', 'SET ROLE postgres'],
+  ['tenant', 'CREATE DATABASE denied'],
+  ['postgres_group', 'SELECT 1'],
+  ['', 'ALTER ROLE tenant SET default_transaction_read_only = on'],
+  ['tenant', "INSERT INTO docs VALUES ('tenant')"],
+  ['', "INSERT INTO docs VALUES ('other'); SELECT * FROM docs"],
+  ['', 'REVOKE CONNECT ON DATABASE w1 FROM PUBLIC'],
+  ['tenant@w1', 'SELECT 1'],
+  ['', 'DROP ROLE tenant'],
+  ['', "ALTER ROLE tenant RENAME TO former; ALTER ROLE former PASSWORD 'x'"],
+  ['former', 'SELECT current_user'],
+];
+
+describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
+  let postgres: PostgresServer;
+  const run = (...steps: Step[]) => runSteps(postgres.url, steps);
+
+  beforeAll(async () => {
+    postgres = await startPostgres({ version: 18, waitTimeout: 60_000 });
+  });
+  afterAll(() => postgres.close());
+
+  test('databases and roles behave as on a direct connection', async () => {
+    const server = await startServer();
+    onTestFinished(server.stop);
+    const steps = [...databaseSteps, ...roleSteps];
+    const [proxied, direct] = await Promise.all([runSteps(postgres.url, steps), runSteps(server.url, steps)]);
+    expect(proxied).toEqual(direct);
+    expect(direct).toEqual(expect.arrayContaining(['1 2 3', 'tenant,tenant,tenant']));
+    expect(postgres.rewrites()).toEqual([]);
+  });
+
+  test('any other name reaches the default database and user, also in a statement', async () => {
+    expect(
+      await run(
+        ['', "CREATE TABLE marks (id int); INSERT INTO marks VALUES (7); CREATE ROLE reader LOGIN PASSWORD 'other'"],
+        ['anna@shop', 'SELECT current_user, * FROM marks'],
+        ['postgres@postgres', 'SELECT current_user, * FROM marks'],
+        ['', 'GRANT CONNECT ON DATABASE app TO reader; GRANT SELECT ON marks TO reader, app'],
+        ['', 'CREATE DATABASE clone TEMPLATE app OWNER app'],
+        ['reader@clone', 'SELECT current_user, current_database(), * FROM marks'],
+        ['', 'CREATE ROLE anna LOGIN; GRANT SELECT ON marks TO anna'],
+        ['anna@shop', 'SELECT current_user, * FROM marks'],
+        ['', 'DROP ROLE reader, anna'],
+        ['', 'CREATE ROLE dropped LOGIN'],
+        ['', 'DROP ROLE dropped'],
+        ['dropped', 'SELECT 1'],
+      ),
+    ).toEqual([
+      'CREATE',
+      'postgres,7',
+      'postgres,7',
+      'GRANT',
+      'CREATE',
+      'reader,clone,7',
+      'GRANT',
+      'anna,7',
+      '2BP01 role "reader" cannot be dropped because some objects depend on it',
+      'CREATE',
+      'DROP',
+      '28000 role "dropped" does not exist',
+    ]);
+  });
+
+  test('faults work in each database, for each role', async () => {
+    await run(
+      ['', 'CREATE ROLE writer LOGIN'],
+      ['', 'CREATE DATABASE first OWNER writer'],
+      ['writer@first', 'CREATE TABLE payments (id int)'],
+      ['', 'CREATE DATABASE second TEMPLATE first'],
+    );
+    for (const login of ['writer@first', 'writer@second']) {
+      postgres.inject('commit to payments: lost-request');
+      postgres.inject('commit to payments: lost-reply');
+      const inserts = [1, 2, 3].map((id): Step => [login, `INSERT INTO payments VALUES (${id})`]);
+      expect(await run(...inserts, [login, 'SELECT * FROM payments'])).toEqual(['lost', 'lost', 'INSERT', '2 3']);
+    }
+  });
+
+  test('a replication slot works in a new database', async () => {
+    const results = await run(
+      ['', 'CREATE DATABASE cdc'],
+      ['@cdc', "SELECT slot_name FROM pg_create_logical_replication_slot('relay', 'test_decoding')"],
+      ['@cdc', 'CREATE TABLE outbox (id int); INSERT INTO outbox VALUES (1)'],
+      ['@cdc', "SELECT data FROM pg_logical_slot_get_changes('relay', NULL, NULL) WHERE data ~ 'outbox'"],
+      ['', 'DROP DATABASE cdc'],
+    );
+    expect(results).toEqual(['CREATE', 'relay', 'INSERT', 'table public.outbox: INSERT: id[integer]:1', 'DROP']);
+  });
+
+  test('writes and faults work after a client terminates the other sessions', async () => {
+    await run(['', 'CREATE DATABASE quiet']);
+    const client = createClient(postgres.url, '@quiet');
+    await client.connect();
+    onTestFinished(() => client.end());
+    const terminate = `SELECT count(pg_terminate_backend(pid))::int FROM pg_stat_activity WHERE pid <> pg_backend_pid()`;
+    await client.query('CREATE TABLE notes (id int)');
+    expect((await client.query(`${terminate} AND datname = current_database()`)).rows).toEqual([{ count: 0 }]);
+    await client.query(`${terminate} AND datname IS NOT NULL; INSERT INTO notes VALUES (1)`);
+    await client.query(`${terminate} AND datname IS NOT NULL`);
+    postgres.inject('commit to notes: error 40001');
+    await expect(client.query('INSERT INTO notes VALUES (2)')).rejects.toMatchObject({ code: '40001' });
+    expect(await run(['@quiet', 'SELECT * FROM notes'])).toEqual(['1']);
+  });
+
+  test('the default collation is C', async () => {
+    expect(await run(['', "SELECT 'apple' < 'Banana'"])).toEqual(['false']);
+  });
+
+  test('mapNames maps every name, and a system locale applies', async () => {
+    await using mapped = await startPostgres({ mapNames: true, locale: 'C' });
+    const results = await runSteps(mapped.url, [
+      ['', 'CREATE DATABASE w1'],
+      ['@w1', 'CREATE ROLE tenant LOGIN; CREATE TABLE t AS SELECT 1'],
+      ['tenant', "SELECT current_user, upper('é'), * FROM t"],
+    ]);
+    expect([results, mapped.rewrites()]).toEqual([
+      ['DO', 'SELECT', 'postgres,é,1'],
+      [
+        { kind: 'server', statement: 'CREATE DATABASE w1' },
+        { kind: 'if-possible', statement: 'CREATE ROLE tenant LOGIN' },
+      ],
+    ]);
+  });
+
+  test('an unknown locale is an error', async () => {
+    await expect(startPostgres({ locale: 'no_SUCH.UTF-8' })).rejects.toThrow(/invalid locale name.*no_SUCH/);
+  });
+});
