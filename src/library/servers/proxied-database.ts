@@ -10,8 +10,9 @@ import type { SqlFile } from '../../verify/database/run-file.js';
 import { CannotVerify } from '../../verify/model/setup-error.js';
 import { localServer } from '../local-postgres/option.js';
 import { openServiceDatabases } from '../local-postgres/service-databases.js';
+import { IdleSessions } from './idle-sessions.js';
 import { explainListenError, type ListenOptions } from './listen.js';
-import { RealNames, withoutIdleSession } from './real-names.js';
+import { RealNames } from './real-names.js';
 
 export interface ProxiedDatabase {
   readonly url: string;
@@ -57,10 +58,17 @@ export async function openProxiedDatabase(options: DatabaseOptions): Promise<Pro
     await database.runFiles(files);
     await database.watch();
     await database.disconnect();
-    const upstream = withoutIdleSession(database);
+    const sessions = new IdleSessions();
+    const upstream = sessions.manage(database);
     const { place } = upstream.address;
-    const names = hasRealNames ? new RealNames(databases, database.name) : undefined;
-    const proxy = await openPostgresProxy({ port, upstream, route: names?.route.bind(names), onEvent });
+    const names = hasRealNames ? new RealNames(databases, sessions, database.name) : undefined;
+    const proxy = await openPostgresProxy({
+      port,
+      upstream,
+      route: names?.route.bind(names),
+      watcher: sessions.watcher,
+      onEvent,
+    });
     return {
       url: `postgres://app:app@${proxy.address.host}:${proxy.address.port}/app?sslmode=disable`,
       about: upstream.ownsServer ? words.postgres.local : words.postgres.onServer(place),
@@ -68,6 +76,7 @@ export async function openProxiedDatabase(options: DatabaseOptions): Promise<Pro
       rewrites: () => databases.rewrites.all,
       async close() {
         await proxy.close();
+        await sessions.closeAll();
         await databases.close().catch((cause: unknown) => {
           throw new Error(escapeControlChars(words.postgres.left(place)), { cause });
         });

@@ -1,9 +1,11 @@
 import type { ServerAddress } from '../../servers/postgres/server/address.js';
 import { findCreatedRoles, type NameKind, resolveAliases } from '../../servers/wire/postgres-proxy/name-aliases.js';
+import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Login, Route } from '../../servers/wire/postgres-proxy/routes.js';
 import { asRole, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import type { Database } from '../../verify/database/database.js';
 import type { Databases } from '../../verify/database/databases.js';
+import type { IdleSessions } from './idle-sessions.js';
 
 /** PostgreSQL gives lower OIDs only to what `initdb` creates. */
 const catalogQuery = `SELECT 'database', datname, oid, datallowconn FROM pg_database WHERE oid >= 16384
@@ -40,20 +42,22 @@ export class RealNames {
 
   constructor(
     private readonly databases: Databases,
+    private readonly sessions: IdleSessions,
     defaultDatabase: string,
   ) {
     this.#names = { database: new Names(defaultDatabase), role: new Names('postgres') };
     for (const template of ['template0', 'template1']) this.#names.database.aliases.set(template, false);
   }
 
-  /** @throws ServerUnavailable */
+  /** @throws ConnectionRejected or ServerUnavailable */
   async route(login: Login): Promise<Route> {
     const catalog = await this.#readCatalog();
     const name = this.#names.database.resolveLogin(login.database);
     const role = this.#names.role.resolveLogin(login.user);
     const [, , oid, allowsLogin] = catalog.find(([kind, listed]) => kind === 'database' && listed === name) ?? [];
-    // The server itself rejects a login to a dropped or closed database.
-    const upstream = allowsLogin === 't' ? await this.#prepareOnce(name, oid) : this.databases.attach(name).upstream;
+    if (!oid) throw rejectLogin('3D000', `database "${name}" does not exist`);
+    if (allowsLogin !== 't') throw rejectLogin('55000', `database "${name}" is not currently accepting connections`);
+    const upstream = await this.#prepareOnce(name, oid);
     const address: ServerAddress = { ...asRole(upstream.address, { name: role, password: '' }), secrets: [] };
     return { upstream, address };
   }
@@ -66,7 +70,7 @@ export class RealNames {
     return rows;
   }
 
-  #prepareOnce(name: string, oid: unknown): Promise<Upstream> {
+  #prepareOnce(name: string, oid: string): Promise<Upstream> {
     const key = `${oid} ${name}`;
     const upstream = this.#upstreams.get(key) ?? this.#prepare(this.databases.attach(name));
     this.#upstreams.set(key, upstream);
@@ -81,7 +85,7 @@ export class RealNames {
     } finally {
       await database.disconnect();
     }
-    const upstream = withoutIdleSession(database);
+    const upstream = this.sessions.manage(database);
     return {
       ...upstream,
       rewriteSql: (text) => this.#rewriteSql(text),
@@ -96,8 +100,6 @@ export class RealNames {
   }
 }
 
-/** An idle session of ours would show up in `pg_stat_activity`, and prevent dropping or cloning the database. */
-export function withoutIdleSession(database: Database): Upstream {
-  const { upstream } = database;
-  return { ...upstream, tablesChanged: () => upstream.tablesChanged().finally(() => database.disconnect()) };
+function rejectLogin(code: string, message: string): ConnectionRejected {
+  return new ConnectionRejected({ reason: 'server', detail: message }, code, message);
 }

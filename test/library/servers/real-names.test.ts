@@ -91,6 +91,16 @@ const roleSteps: Step[] = [
   ['former', 'SELECT current_user'],
 ];
 
+const defaultPrivilegeSteps: Step[] = [
+  ['', "CREATE ROLE maker LOGIN PASSWORD 'x'; CREATE ROLE guest"],
+  ['', 'CREATE DATABASE hardened OWNER maker'],
+  ['@hardened', 'ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC'],
+  ['@hardened', 'ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO guest'],
+  ['maker@hardened', 'CREATE TABLE parts (id int) PARTITION BY LIST (id)'],
+  ['maker@hardened', 'CREATE TABLE part PARTITION OF parts DEFAULT; INSERT INTO parts VALUES (1)'],
+  ['@hardened', 'ALTER DEFAULT PRIVILEGES REVOKE SELECT ON TABLES FROM guest; DROP ROLE guest'],
+];
+
 describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
   let postgres: PostgresServer;
   const run = (...steps: Step[]) => runSteps(postgres.url, steps);
@@ -103,7 +113,7 @@ describe('on a temporary server', { tags: ['slow', 'posix'] }, () => {
   test('databases and roles behave as on a direct connection', async () => {
     const server = await startServer();
     onTestFinished(server.stop);
-    const steps = [...databaseSteps, ...roleSteps];
+    const steps = [...databaseSteps, ...roleSteps, ...defaultPrivilegeSteps];
     const [proxied, direct] = await Promise.all([runSteps(postgres.url, steps), runSteps(server.url, steps)]);
     expect(proxied).toEqual(direct);
     expect(direct).toEqual(expect.arrayContaining(['1 2 3', 'tenant,tenant,tenant']));

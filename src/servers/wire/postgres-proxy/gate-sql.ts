@@ -127,6 +127,22 @@ BEGIN
 END $$`;
 
 /**
+ * Undoes the effect of ALTER DEFAULT PRIVILEGES on our objects. A grant would prevent dropping its role, and a table's
+ * owner needs EXECUTE to add a partition, which inherits our triggers.
+ */
+const resetPrivileges = (home: string) => `DO $$ DECLARE name text; BEGIN
+  FOR name IN SELECT DISTINCT grantee::regrole::text FROM pg_default_acl, aclexplode(defaclacl)
+    WHERE grantee NOT IN (0, defaclrole) AND pg_get_userbyid(defaclrole) = current_user
+  LOOP
+    EXECUTE format('REVOKE ALL ON SCHEMA inbox_sim FROM %1$s; REVOKE ALL ON ${gateTable(home)} FROM %1$s;
+      REVOKE ALL ON ALL FUNCTIONS IN SCHEMA inbox_sim FROM %1$s', name);
+  END LOOP;
+  IF NOT has_function_privilege('public', 'inbox_sim.report_row()', 'EXECUTE') THEN
+    GRANT EXECUTE ON FUNCTION inbox_sim.report_row() TO PUBLIC;
+  END IF;
+END $$`;
+
+/**
  * `home` is the schema of the gate's table. Nothing reads that table, so it causes no serialization failures. It is
  * unlogged, so no publication includes it.
  */
@@ -134,6 +150,7 @@ export const gateSql = (home: string): string => `CREATE SCHEMA inbox_sim;
   CREATE UNLOGGED TABLE ${gateTable(home)} (is_second boolean);
   ${reportRow(home)};
   ${awaitVerdict(home)};
+  ${resetPrivileges(home)};
   CREATE CONSTRAINT TRIGGER gate AFTER INSERT ON ${gateTable(home)} DEFERRABLE INITIALLY DEFERRED
     FOR EACH ROW EXECUTE FUNCTION inbox_sim.await_verdict();
   ALTER TABLE ${gateTable(home)} ENABLE ALWAYS TRIGGER gate`;
