@@ -1,6 +1,6 @@
 // Tests `inbox-sim/servers` and `serve --format json` in the example project, with the tarball installed.
 
-import { beforeAll, describe, expect, inject, test } from 'vitest';
+import { beforeAll, describe, expect, inject, test, vi } from 'vitest';
 import { hasListener } from '../../../src/verify/launch/ports.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { User } from './user.js';
@@ -25,7 +25,7 @@ async function expectServeToStop(author: User, command: string): Promise<void> {
   const { out } = await author.attempt(command);
   expect(out).toMatch(/broker 127\.0\.0\.1:\d+/);
   const port = Number(/broker 127\.0\.0\.1:(\d+)/.exec(out)?.[1]);
-  await expect.poll(() => hasListener(port), { timeout: 30_000 }).toBe(false);
+  await vi.waitFor(async () => expect(await hasListener(port)).toBe(false), { timeout: 30_000 });
 }
 
 test('the vitest test of the guide passes with an inbox, and finds the duplicate without one', async () => {
