@@ -64,7 +64,7 @@ test('only the given inputs are sent if their copies do no new work', () => {
 
 test('the faults that expose a found or known bug are left out', () => {
   const found = {
-    schedule: { faults: [{ kind: 'kill' }] },
+    schedule: { feed: { way: 'serial' }, faults: [{ kind: 'kill' }] },
     outcome: { kind: 'finding', finding: { diagnosis: { name: 'lost' } } },
   } as unknown as ScheduleResult;
   const known = [

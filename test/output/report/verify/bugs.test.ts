@@ -260,7 +260,16 @@ describe('a stress finding', () => {
   test('has the usual entry, which replays the shrunk run and says how often it failed', () => {
     const [bug] = groupIntoBugs([found], baselineSummary, ofFile);
     const { sentence, facts } = buildBugEntry(bug!, baselineSummary, new ReportView(ofFile, 'en'));
-    expect([sentence, ...facts.map(({ key, lines }) => `${key}: ${lines.join(' ')}`)]).toMatchInlineSnapshot();
+    expect([sentence, ...facts.map(({ key, lines }) => `${key}: ${lines.join(' ')}`)]).toMatchInlineSnapshot(`
+      [
+        "A side effect is duplicated: 2 inputs in a stress run on two instances; the service is killed right after COMMIT (UPDATE stock). These inputs and faults failed in 2 of 3 runs.",
+        "difference: table stock: product=tea: reserved is 4 instead of 2",
+        "story: input 1 → reads record 0 of orders partition 0 → COMMIT (UPDATE stock) → kill → restart → reads record 0 of orders partition 0 again → COMMIT (UPDATE stock) → commits offset 1",
+        "shownBy: stress-1",
+        "replay: inbox-sim verify service.yaml --replay stress-1_5k",
+        "accept: - { is: duplicated, in: stock, after: stress }",
+      ]
+    `);
   });
 
   test('is accepted by a known entry with its outcome and tables, whatever the trigger', () => {
