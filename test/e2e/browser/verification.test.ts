@@ -82,6 +82,7 @@ it('markup from the service stays text', async () => {
 
 it.each([
   ['en', 'light', laptop],
+  ['ru', 'light', laptop],
   ['ru', 'dark', phone],
 ] as const)('the report is accessible and fits (%s, %s)', async (lang, colorScheme, viewport) => {
   const page = await open(write(wholeRun, lang), { colorScheme, viewport });

@@ -72,7 +72,7 @@ test.concurrent(
         '--out=run.html',
       ];
       const { code, out, err } = await program(
-        [...args, '--shard', '1/100', '--postgres', (await sharedServer()).url, ...reporters],
+        [...args, '--shard', '1/100', '--stress', '0', '--postgres', (await sharedServer()).url, ...reporters],
         { cwd },
       );
       expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });

@@ -39,7 +39,7 @@ export const verifyPage = {
     change: 'Side effect',
     ofInput: 'Other faults at this input',
     allInputs: 'Several inputs',
-    ofFeed: 'Duplicates or a backlog, without a fault',
+    ofFeed: 'Duplicates, a backlog or random faults',
     legend: 'Legend',
     severities: {
       passed: 'Passed',

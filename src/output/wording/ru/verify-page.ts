@@ -39,7 +39,7 @@ export const verifyPage: VerifyPageWording = {
     change: 'Побочный эффект',
     ofInput: 'Другие сбои на этом входе',
     allInputs: 'Несколько входов',
-    ofFeed: 'Повтор или очередь без сбоя',
+    ofFeed: 'Повтор, очередь или случайные сбои',
     legend: 'Обозначения',
     severities: {
       passed: 'Пройдено',

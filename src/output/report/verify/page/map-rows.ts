@@ -7,7 +7,7 @@ import { byBaselineOrder } from '../fault-point-order.js';
 import { isSameSideEffect } from '../phrases.js';
 
 export interface MapRow {
-  /** The faulted input, or null for schedules without faults. */
+  /** The faulted input, or null for schedules with no faults or random ones. */
   readonly input: number | null;
   /** Null if the fault does not target a side effect. */
   readonly site: FaultPoint | null;
@@ -25,8 +25,7 @@ export function buildMapRows(
     site ? [{ input: site.input, site, number: at + 1, schedules: [] }] : [],
   );
   for (const schedule of schedules) {
-    const [fault] = schedule.faults;
-    const [input, site] = [fault ? faultedInput(fault) : null, firstFaultPoint(schedule)];
+    const { input, site } = findPlace(schedule);
     const row = rows.find((each) => each.input === input && isSameFaultPoint(each.site, site));
     if (row) row.schedules.push(schedule);
     else rows.push({ input, site, number: null, schedules: [schedule] });
@@ -35,6 +34,13 @@ export function buildMapRows(
   const compare = byBaselineOrder(baselineSummary);
   rows.sort((one, other) => sortKey(one) - sortKey(other) || compare(one.site, other.site));
   return groupBy(rows, ({ input }) => input);
+}
+
+/** A schedule belongs to its first fault, unless its faults are random. */
+function findPlace(schedule: Schedule): Pick<MapRow, 'input' | 'site'> {
+  const [fault] = schedule.faults;
+  if (!fault || schedule.feed.way === 'stress') return { input: null, site: null };
+  return { input: faultedInput(fault), site: firstFaultPoint(schedule) };
 }
 
 function isSameFaultPoint(one: FaultPoint | null, other: FaultPoint | null): boolean {
