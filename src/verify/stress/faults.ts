@@ -10,6 +10,11 @@ import { type SideEffectAction, SideEffectInjection } from '../run/faults/at-sid
 import type { Injection, InjectionContext } from '../run/faults/injection.js';
 import { addSecondInstance } from '../run/second-instance.js';
 
+/** Enough to open a circuit breaker or use up a few retries, and too few for a backoff to grow long. */
+const briefOutageAttempts = 4;
+/** Longer than the usual heartbeat interval, so that a consumer learns of the rebalance while its work is held. */
+const rebalanceHold = 3500;
+
 export class StressFaults {
   /** The faults that fired, in that order. */
   readonly fired: Fault[] = [];
@@ -63,7 +68,18 @@ export class StressFaults {
     if (kind === 'kill') return { wire: 'late-reply', afterHit: () => this.#restart('killed') };
     if (kind === 'sigterm')
       return { wire: 'delay', milliseconds: timing.signal, afterHit: () => this.#restart('terminated') };
+    if (kind === 'leave') return { wire: 'delay', milliseconds: rebalanceHold, afterHit: () => this.#replaceSecond() };
+    if (kind === 'outage') return { wire: 'error', isLasting: true };
     return { wire: kind === 'lost-reply' || kind === 'lost-request' ? kind : 'error' };
+  }
+
+  /** The group rebalances twice: when the second instance leaves, and when its successor joins. */
+  async #replaceSecond(): Promise<void> {
+    if (this.#isRestarting || !this.hasSecond) return;
+    this.#isRestarting = true;
+    await this.context.harness.instances.stopSecond();
+    await this.startSecond();
+    this.#isRestarting = false;
   }
 
   /** We cannot tell which instance caused the side effect, so both are restarted. */
@@ -81,6 +97,8 @@ export class StressFaults {
 
 /** Hits the next side effect that does the targeted work, alone or in a batch, unless the service is restarting. */
 class BurstInjection extends SideEffectInjection {
+  #hitCount = 0;
+
   constructor(
     fault: SideEffectFault,
     context: InjectionContext,
@@ -91,6 +109,11 @@ class BurstInjection extends SideEffectInjection {
   }
 
   protected override hits(change: SideEffect): boolean {
-    return !this.isPaused() && includesWork(change, this.fault.site.change);
+    return this.#hitCount < briefOutageAttempts && !this.isPaused() && includesWork(change, this.fault.site.change);
+  }
+
+  protected override onHit(change: SideEffect): void {
+    this.#hitCount++;
+    super.onHit(change);
   }
 }

@@ -51,7 +51,9 @@ type Card =
   | 'error'
   | 'statement'
   | 'sigterm'
-  | 'server';
+  | 'server'
+  | 'outage'
+  | 'leave';
 
 /** The faults are dealt from a deck, so that even one seed has most kinds. */
 const deck: readonly Card[] = [
@@ -69,18 +71,24 @@ const deck: readonly Card[] = [
   'server',
 ];
 
+/** These faults take several seconds, so the seed of a default run has none. */
+const slowCards: readonly Card[] = ['outage', 'outage', 'leave', 'leave'];
+
 export function planStress(seed: number, choices: StressChoices): StressPlan {
   const random = seededRandom(seed);
   const inputs = drawInputs(choices, random);
   // One kind of fault can hide the effect of another, as a restart does, so later seeds leave some kinds out.
-  const kinds = [...new Set(deck)].filter(() => seed === 1 || random(2) === 0);
+  const allCards = seed === 1 ? deck : [...deck, ...slowCards];
+  const kinds = [...new Set(allCards)].filter(() => seed === 1 || random(2) === 0);
   const cards = shuffle(
-    deck.filter((card) => kinds.includes(card)),
+    allCards.filter((card) => kinds.includes(card)),
     random,
   );
   const instances = (seed === 1 || random(3) > 0) && choices.canAddInstance ? 2 : 1;
   const maxFetchBytes = pick(fetchSizes, random);
   const maxBurst = choices.hasCopies ? planSize.burst : 2;
+  const readsRecords = inputs.some(({ content }) => content.kind === 'send');
+  const canRebalance = instances === 2 && readsRecords;
   const steps: StressStep[] = [];
   while (inputs.length > 0) {
     const card = cards[steps.length % cards.length];
@@ -90,13 +98,12 @@ export function planStress(seed: number, choices: StressChoices): StressPlan {
     const burst = inputs.splice(0, 1 + random(maxBurst));
     const hasRecords = burst.every(({ content }) => content.kind === 'send');
     steps.push({
-      fault,
+      fault: card === 'leave' && !canRebalance ? null : fault,
       inputs: burst,
       sending: sending === 'transaction' && !(hasRecords && choices.allowsTransactions) ? 'together' : sending,
       pause: random(4) / 2,
     });
   }
-  const readsRecords = steps.some((step) => step.inputs.some(({ content }) => content.kind === 'send'));
   return { instances, maxFetchBytes: readsRecords ? maxFetchBytes : null, steps };
 }
 

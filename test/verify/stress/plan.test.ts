@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import type { ScheduleResult, VerifyOptions } from '../../../src/verify/model/result.js';
 import { type FaultPoint, faultTrigger } from '../../../src/verify/model/schedule.js';
+import type { SendInput } from '../../../src/verify/service-file/service.js';
 import { findExposingTriggers } from '../../../src/verify/stress/choices.js';
 import { planStress, type StressChoices, type StressPlan, withoutTriggers } from '../../../src/verify/stress/plan.js';
 import { decodeParts, encodeParts, listInputs } from '../../../src/verify/stress/plan-parts.js';
 import { nextSeed, selectStressSchedules } from '../../../src/verify/stress/selection.js';
 import { shrinkPlan } from '../../../src/verify/stress/shrink.js';
-import { shop } from '../shop.js';
+import { record, shop } from '../shop.js';
 import { job, nameOf } from './fixtures.js';
 
 const site: FaultPoint = { change: { kind: 'produce', topic: 'out' }, input: 0, occurrence: 1, next: null };
@@ -48,6 +49,23 @@ test('a seed gives the same plan in every release, because stored ids replay it'
       "- b15 a17 b17",
     ]
   `);
+});
+
+test('only later seeds have outages, and a rebalance needs records and two instances', () => {
+  const listSlowFaults = (seeds: number[], changes: Partial<StressChoices>) => {
+    const kinds = seeds.flatMap((seed) =>
+      planStress(seed, { ...choices, ...changes }).steps.map(({ fault }) => fault?.kind),
+    );
+    return (['outage', 'leave'] as const).filter((kind) => kinds.includes(kind));
+  };
+  const inputs = { maxRounds: 36, round: (round: number) => [job(0, round, { content: record('a', 1) as SendInput })] };
+  const later = [2, 3, 4, 5, 6, 7, 8, 9];
+  expect({
+    first: listSlowFaults([1], { inputs }),
+    later: listSlowFaults(later, { inputs }),
+    oneInstance: listSlowFaults(later, { inputs, canAddInstance: false }),
+    requests: listSlowFaults(later, {}),
+  }).toEqual({ first: [], later: ['outage', 'leave'], oneInstance: ['outage'], requests: ['outage'] });
 });
 
 test('an input never precedes an earlier one with which it shares an id', () => {
