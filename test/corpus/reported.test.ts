@@ -26,7 +26,7 @@ const folders = globSync('[0-9]*', { cwd: root, onlyDirectories: true, expandDir
   .sort();
 
 /**
- * verify does not identify these bugs, or stops with a setup error. docs/reference/verify.md lists their categories.
+ * verify does not identify these bugs, or stops with a setup error. docs/reference/verify/README.md lists their categories.
  */
 const missed = ['02', '20', '45', '49', '50', '52', '54', '56', '57', '61', '63'];
 /** These are races inside a process, which a stress run hits only with some timing. */

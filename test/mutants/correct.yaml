@@ -1,4 +1,4 @@
-# The generated solutions that win because they are correct. The reasons are model-written. See docs/testing.md.
+# The generated solutions that win because they are correct. The reasons are model-written. See docs/development/testing.md.
 
 - reason: >-
     A duplicate skips the COMMIT, but has written nothing, and the transaction is rolled back at the end of the code.

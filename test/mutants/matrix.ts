@@ -1,4 +1,4 @@
-// Submits generated solutions to every bundled fix challenge. See docs/testing.md.
+// Submits generated solutions to every bundled fix challenge. See docs/development/testing.md.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

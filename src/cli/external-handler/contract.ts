@@ -1,4 +1,4 @@
-// The input and output protocol of an external handler. See docs/reference/external-handlers.md.
+// The input and output protocol of an external handler. See docs/reference/testing/external-handlers.md.
 
 import type { DeliveredRecord, ProgramAnswer } from '../../common/model/external-handler.js';
 

@@ -1,4 +1,4 @@
-// Runs PostgreSQL's isolation suite on the backend module. See docs/testing.md.
+// Runs PostgreSQL's isolation suite on the backend module. See docs/development/testing.md.
 import { execFile, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -16,7 +16,7 @@ const mixedReads = 'payments (0)(0)(1)(3) totals (1,0) runs (done)(done)';
 
 /**
  * What the explorer reports, and the states that it misses. An undecided search is a miss, whatever it reaches.
- * docs/postgresql.md describes these for users.
+ * docs/reference/simulation/postgresql.md describes these for users.
  */
 const misses: Readonly<Record<string, readonly string[]>> = {
   'try-lock in the statement, no key, autocommit': ['inner races', paidTwice],

@@ -1,4 +1,4 @@
-// Runs the examples of docs/library.md in each test runner, with the tarball installed.
+// Runs the examples of docs/reference/testing/library.md in each test runner, with the tarball installed.
 
 import { join } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
@@ -6,7 +6,7 @@ import { codeBlocks, readText, root } from '../../project/docs/pages.js';
 import { User } from './user.js';
 
 const user = new User(inject('exampleProject'));
-const examples = codeBlocks(readText('docs/library.md'), 'js');
+const examples = codeBlocks(readText('docs/reference/testing/library.md'), 'js');
 
 const imports = `
 import assert from 'node:assert';

@@ -6,7 +6,7 @@ import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { User } from './user.js';
 
 const user = new User(inject('exampleProject'));
-const guide = codeBlocks(readText('docs/servers.md'), 'ts');
+const guide = codeBlocks(readText('docs/reference/servers/javascript.md'), 'ts');
 
 beforeAll(() => {
   user.write('cases.cjs', readText('test/e2e/package/runner-cases.cjs'));
@@ -14,7 +14,10 @@ beforeAll(() => {
 
 /** Saves the page's examples in this language into a new folder. */
 function extractExamples(language: string, names: readonly string[]): User {
-  const [author, blocks] = [user.inFolder(language), codeBlocks(readText('docs/reference/serve-json.md'), language)];
+  const [author, blocks] = [
+    user.inFolder(language),
+    codeBlocks(readText('docs/reference/servers/pytest-and-go.md'), language),
+  ];
   expect(blocks).toHaveLength(names.length);
   for (const [index, name] of names.entries()) author.write(name, blocks[index]!);
   return author;

@@ -17,7 +17,7 @@ import { runTestVerification, verdictsOf } from '../../verify/shop.js';
 
 const services = fileURLToPath(new URL('../../support/services/with-helpers', import.meta.url));
 const node = (command: string) => `node ${services}/${command}`;
-const manual = readFileSync(new URL('../../../docs/reference/service-file.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../../docs/reference/verify/service-file.md', import.meta.url), 'utf8');
 const blockAfter = (heading: string, language: string) =>
   manual.split(`${heading}\n`)[1]!.split(`\`\`\`${language}\n`)[1]!.split('```')[0]!;
 

@@ -1,4 +1,4 @@
-// Follows docs/verify.md as a reader does. To save time, each command runs only its first schedule.
+// Follows docs/guide/05-verify.md as a reader does. To save time, each command runs only its first schedule.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -7,7 +7,7 @@ import { codeBlocks, proseOf, readText, root } from '../../project/docs/pages.js
 import { cli, inFolder, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 
-const pages = { en: readText('docs/verify.md'), ru: readText('docs/ru/verify.md') };
+const pages = { en: readText('docs/guide/05-verify.md'), ru: readText('docs/ru/guide/05-verify.md') };
 
 const schema = `CREATE TABLE stock (product text PRIMARY KEY, reserved int NOT NULL);
 CREATE TABLE payments (id text PRIMARY KEY, amount int NOT NULL);
@@ -53,9 +53,10 @@ test.each(Object.entries(pages))('the %s guide has only the two commands that ar
   expect(commandsIn(page)).toHaveLength(2);
 });
 
-const pagesWithFlags = ['docs', 'docs/reference', 'docs/ru', 'docs/ru/reference'].map(
-  (folder) => `${folder}/verify.md`,
-);
+const pagesWithFlags = ['docs', 'docs/ru'].flatMap((folder) => [
+  `${folder}/guide/05-verify.md`,
+  `${folder}/reference/verify/README.md`,
+]);
 
 test.each(pagesWithFlags)('every flag in %s is in the help', async (path) => {
   const known: readonly string[] = (await cli(['verify', '--help'])).out.match(/--[a-z-]+/g) ?? [];

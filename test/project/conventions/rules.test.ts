@@ -97,7 +97,7 @@ describe('the level rule', () => {
       `src/index.ts:1: index.ts (level 19) imports src/cli/a.ts; ${instead}`,
       `src/app/a.ts:1: app (level 17) imports src/cli/a.ts; ${instead}`,
       `src/simulator/engine/a.ts:1: simulator/engine (level 8) imports src/helpers/b.ts; ${instead}`,
-      'src/helpers/b.ts: its folder has no level; give it one in the table of docs/architecture.md and in test/project/conventions/rules.ts',
+      'src/helpers/b.ts: its folder has no level; give it one in the table of docs/development/architecture.md and in test/project/conventions/rules.ts',
     ]);
   });
 });

@@ -4,7 +4,7 @@ import { lineOf, type Source } from './source.js';
 /** A project convention check. Each finding gives the location and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
 
-/** The levels of docs/architecture.md, wing by wing. A file directly in `src` counts as a folder. */
+/** The levels of docs/development/architecture.md, wing by wing. A file directly in `src` counts as a folder. */
 export const levels: Readonly<Record<string, number>> = {
   'common/base': 0,
   'common/model': 1,
@@ -65,7 +65,7 @@ export const levelRule: Rule = (sources) =>
     const level = levels[own];
     if (level === undefined) {
       return [
-        `src/${source.path}: its folder has no level; give it one in the table of docs/architecture.md and in test/project/conventions/rules.ts`,
+        `src/${source.path}: its folder has no level; give it one in the table of docs/development/architecture.md and in test/project/conventions/rules.ts`,
       ];
     }
     return importsOf(source).flatMap(({ file, line }) => {

@@ -6,10 +6,10 @@ import { readText, root } from './pages.js';
 
 const contributorPages = [
   'CONTRIBUTING.md',
-  'docs/architecture.md',
-  'docs/extending.md',
-  'docs/internals.md',
-  'docs/testing.md',
+  'docs/development/architecture.md',
+  'docs/development/extending.md',
+  'docs/development/internals.md',
+  'docs/development/testing.md',
   'src/page/README.md',
 ];
 
@@ -19,6 +19,6 @@ test.each(contributorPages)('the paths in %s exist', (page) => {
 });
 
 test('the documented levels are the enforced ones', () => {
-  const rows = [...readText('docs/architecture.md').matchAll(/^\| (\d+) +\| `src\/(.+?)`/gm)];
+  const rows = [...readText('docs/development/architecture.md').matchAll(/^\| (\d+) +\| `src\/(.+?)`/gm)];
   expect(Object.fromEntries(rows.map(([, level, folder]) => [folder, Number(level)]))).toEqual(levels);
 });

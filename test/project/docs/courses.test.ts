@@ -7,7 +7,7 @@ import { codeBlocks, readText } from './pages.js';
 
 test('the guide works from an empty folder through to a site and a results table', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
-    const page = readText('docs/courses.md');
+    const page = readText('docs/guide/08-courses.md');
     const [lesson = '', course = ''] = codeBlocks(page, 'yaml');
     let cwd = folder;
     for (const line of codeBlocks(page, '').flatMap((code) => code.trimEnd().split('\n'))) {

@@ -46,7 +46,7 @@ withSlowRows(test, { except: ['README.md'] }).each(pagesWithCommands)(
 );
 
 test('the command in the GitHub workflow runs', async () => {
-  const [yaml = ''] = codeBlocks(readText('docs/ci.md'), 'yaml');
+  const [yaml = ''] = codeBlocks(readText('docs/guide/07-ci.md'), 'yaml');
   const workflow = parse(yaml) as { jobs: { scenarios: { steps: { run?: string }[] } } };
   const commands = workflow.jobs.scenarios.steps.flatMap(({ run }) => (run?.startsWith('npx inbox-sim ') ? [run] : []));
   expect(commands).toHaveLength(1);
@@ -80,8 +80,8 @@ test.each(excerpts)('$path shows the output of $command', async ({ command, outp
 });
 
 test.each([
-  ['docs', 'en'],
-  ['docs/ru', 'ru'],
+  ['docs/reference/courses', 'en'],
+  ['docs/ru/reference/courses', 'ru'],
 ])('the diagram in %s matches the lesson; `npm test -- -u` regenerates it', async (folder, lang) => {
   const { code, out } = await cli(['run', 'commit-lost-in-network', '--format', 'svg', '--lang', lang]);
   expect(code).toBe(0);
@@ -89,14 +89,14 @@ test.each([
 });
 
 test('the sandbox accepts the example lines', async () => {
-  const [input = ''] = codeBlocks(readText('docs/by-hand.md'), '');
+  const [input = ''] = codeBlocks(readText('docs/reference/courses/interactive.md'), '');
   const { code, out, err } = await cli(['play'], { input });
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out.match(/^\d+(?= )/gm)).toEqual(['1', '2', '3', '4', '5']);
 });
 
 test('the vitest example is the file that the package test runs', () => {
-  expect(codeBlocks(readText('docs/library.md'), 'ts')).toEqual([
+  expect(codeBlocks(readText('docs/reference/testing/library.md'), 'ts')).toEqual([
     readText('test/project/example/scenarios.test.ts'),
     readText('test/project/example/vitest.config.ts'),
   ]);

@@ -13,6 +13,6 @@ test('every key, option and Kafka setting is in a table', () => {
 });
 
 test('the table of faults is complete', () => {
-  const [table] = readText('docs/reference/faults.md').match(/^\| Fault .*?\n\n/ms) ?? [''];
+  const [table] = readText('docs/reference/scenarios/faults.md').match(/^\| Fault .*?\n\n/ms) ?? [''];
   expect(table.match(/(?<=^\| `\{?)[a-z-]+/gm)).toEqual([...FAULT_KINDS]);
 });

@@ -14,10 +14,15 @@ export function listPages(folder: string): string[] {
   return names.map((name) => posix.join(folder, name));
 }
 
-const russianPages = ['docs/ru', 'docs/ru/reference'].flatMap(listPages);
+function listPagesRecursively(folder: string): string[] {
+  const subfolders = readdirSync(join(root, folder), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  return [...listPages(folder), ...subfolders.flatMap(({ name }) => listPagesRecursively(posix.join(folder, name)))];
+}
 
 /** The pages of the manual, in both languages. */
-export const manual = ['docs', 'docs/kafka-rules', 'docs/reference'].flatMap(listPages).concat(russianPages);
+export const manual = listPagesRecursively('docs');
+
+export const russianPages = listPagesRecursively('docs/ru');
 
 /** The pages that exist in both languages. */
 export const translations = ['README.ru.md', ...russianPages].map((ru) => ({ en: englishPathOf(ru), ru }));

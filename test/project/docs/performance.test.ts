@@ -28,7 +28,7 @@ test.each(['Current figures', 'What is measured'])('"%s" includes every benchmar
 
 test('the timings in the manual match the benchmark results', () => {
   const measured = Object.fromEntries(rowsOf(bench, 'Current figures').map(([figure, , time]) => [figure, time]));
-  const stated = rowsOf('docs/performance.md', 'Run times').map(([, time, figure = '']) => [figure, time]);
+  const stated = rowsOf('docs/reference/performance.md', 'Run times').map(([, time, figure = '']) => [figure, time]);
   expect(stated).not.toEqual([]);
   expect(stated).toEqual(stated.map(([figure = '']) => [figure, measured[figure]]));
 });

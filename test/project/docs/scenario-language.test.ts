@@ -9,14 +9,15 @@ import { openServer } from '../../support/server.js';
 import { codeBlocks, listPages, readText } from './pages.js';
 
 const examplesIn = (page: string) => codeBlocks(readText(page), 'yaml');
-const index = 'docs/reference/README.md';
+const index = 'docs/reference/scenarios/README.md';
+const invariants = 'docs/reference/scenarios/invariants.md';
 const [setup = ''] = examplesIn(index);
-const [withActors = '', stepsOfTemplate = ''] = examplesIn('docs/scenario-language.md');
+const [withActors = '', stepsOfTemplate = ''] = examplesIn('docs/guide/02-scenarios.md');
 const examples = [
-  ...listPages('docs/reference')
-    .filter((page) => ![index, 'docs/reference/service-file.md', 'docs/reference/cdc.md'].includes(page))
+  ...listPages('docs/reference/scenarios')
+    .filter((page) => page !== index && page !== invariants)
     .flatMap((page) => examplesIn(page).map((part, at) => [`example ${at + 1} of ${page}`, part] as const)),
-  ['the custom invariant', examplesIn('docs/invariants.md').at(-1) ?? ''] as const,
+  ['the custom invariant', examplesIn(invariants).at(-1) ?? ''] as const,
 ];
 
 const server = openServer();

@@ -14,13 +14,30 @@ import {
   readRelativeLinks,
   readText,
   root,
+  russianPages,
   translations,
 } from './pages.js';
 
-test.each(['docs', 'docs/reference', 'docs/ru'])('the index of %s links to every page there', (folder) => {
-  const index = `${folder}/README.md`;
+/** The index links to the other pages directly. These folders have their own, so their pages are two clicks away. */
+const foldersWithIndex = ['docs/reference/scenarios', 'docs/reference/kafka-rules'];
+
+function findUnlisted(index: string, pages: readonly string[]): string[] {
   const linked = [index, ...readRelativeLinks(index).map(({ file }) => file)];
-  expect(listPages(folder).filter((page) => !linked.includes(page))).toEqual([]);
+  return pages.filter((page) => !linked.includes(page));
+}
+
+test.each(foldersWithIndex)('the index of %s links to every page there', (folder) => {
+  expect(findUnlisted(`${folder}/README.md`, listPages(folder))).toEqual([]);
+});
+
+test('the index of the manual links to every English page or to its folder index', () => {
+  const listedElsewhere = foldersWithIndex.flatMap(listPages).filter((page) => !page.endsWith('/README.md'));
+  const pages = manual.filter((page) => !russianPages.includes(page) && !listedElsewhere.includes(page));
+  expect(findUnlisted('docs/README.md', pages)).toEqual([]);
+});
+
+test('the Russian index links to every Russian page', () => {
+  expect(findUnlisted('docs/ru/README.md', russianPages)).toEqual([]);
 });
 
 test.each([...manual, ...['.', 'scenarios'].flatMap(listPages)])('the links in %s resolve', (path) => {
@@ -47,6 +64,6 @@ test.each(translations)('$ru has the same examples, option names and links as $e
 });
 
 test('the table of invariants is complete', () => {
-  const [table] = readText('docs/invariants.md').match(/^\| Invariant .*?\n\n/ms) ?? [''];
+  const [table] = readText('docs/reference/scenarios/invariants.md').match(/^\| Invariant .*?\n\n/ms) ?? [''];
   expect(table.match(/(?<=^\| `)[a-z-]+/gm)).toEqual([...INVARIANTS]);
 });

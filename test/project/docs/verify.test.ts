@@ -8,8 +8,11 @@ function stated(path: string, phrases: readonly string[]): number[] {
 }
 
 test.each([
-  ['docs/reference/verify.md', ['up to # attempts', '# s after the baseline', '# s after each', 'at most # ms']],
-  ['docs/ru/reference/verify.md', ['до # попыток', '# с после эталонного', '# с после каждого', 'не дольше # мс']],
+  ['docs/reference/verify/README.md', ['up to # attempts', '# s after the baseline', '# s after each', 'at most # ms']],
+  [
+    'docs/ru/reference/verify/README.md',
+    ['до # попыток', '# с после эталонного', '# с после каждого', 'не дольше # мс'],
+  ],
 ])('%s documents the timings in the code', (path, phrases) => {
   expect(stated(path, phrases)).toEqual([outageAttempts, timing.tail / 1000, timing.watch / 1000, timing.fetchWait]);
 });
@@ -17,7 +20,7 @@ test.each([
 test('the schedule reference documents the timings in the code', () => {
   const phrases = ['for up to # s', '# ms later', '# s to exit', 'released # s after', 'unavailable for # s'];
   const { hold, signal, grace, gate, serverDowntime } = timing;
-  expect(stated('docs/reference/schedules.md', phrases)).toEqual([
+  expect(stated('docs/reference/verify/schedules.md', phrases)).toEqual([
     hold / 1000,
     signal,
     grace / 1000,

@@ -7,9 +7,9 @@ import { rulesWithRows } from './rules-with-rows.js';
 const root = new URL('../../../', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, root), 'utf8');
 
-const index = read('docs/kafka-rules.md');
-const pages = readdirSync(new URL('docs/kafka-rules', root));
-const sections = pages.flatMap((name) => read(`docs/kafka-rules/${name}`).split(/^(?=#)/m));
+const index = read('docs/reference/kafka-rules/README.md');
+const pages = readdirSync(new URL('docs/reference/kafka-rules', root)).filter((name) => name !== 'README.md');
+const sections = pages.flatMap((name) => read(`docs/reference/kafka-rules/${name}`).split(/^(?=#)/m));
 const section = (title: string) => sections.find((text) => text.startsWith(`## ${title}\n`)) ?? '';
 
 const entries = sections
@@ -36,9 +36,9 @@ it('finds citations of rules in comments', () => {
   expect(findCitedCodes(source)).toEqual(['1.3', 'G5', 'L1', 'L3', 'R1', 'R5']);
 });
 
-describe('docs/kafka-rules', () => {
+describe('docs/reference/kafka-rules', () => {
   it('lists every page in its index', () => {
-    expect(pages.filter((name) => !index.includes(`](kafka-rules/${name})`))).toEqual([]);
+    expect(pages.filter((name) => !index.includes(`](${name})`))).toEqual([]);
   });
 
   it('has an entry for every rule that the sources cite', () => {

@@ -193,7 +193,7 @@ test.each([
 });
 
 const isValid = new Ajv({ strict: true }).compile(serviceSchema());
-const page = readText('docs/reference/service-file.md');
+const page = readText('docs/reference/verify/service-file.md');
 
 test('the JSON Schema accepts every key, and no other', () => {
   expect([isValid(parse(everyKey)), isValid.errors]).toEqual([true, null]);

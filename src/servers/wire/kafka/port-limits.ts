@@ -1,6 +1,6 @@
 const MiB = 1024 * 1024;
 
-/** The limits of the Kafka port, as documented in docs/reference/serve.md. */
+/** The limits of the Kafka port, as documented in docs/reference/servers/serve.md. */
 export const portLimits = {
   /** The total across all listeners. Additional connections are closed immediately. */
   connections: 500,

@@ -1,6 +1,6 @@
 const MiB = 1024 * 1024;
 
-/** The limits of the PostgreSQL proxy, as documented in docs/reference/serve.md. */
+/** The limits of the PostgreSQL proxy, as documented in docs/reference/servers/serve.md. */
 export const proxyLimits = {
   /** The server may allow fewer. */
   connections: 500,

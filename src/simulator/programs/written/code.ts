@@ -1,5 +1,5 @@
-// Parses the short scripts that a scenario or a student writes for a program. See docs/reference/challenges.md for the
-// language.
+// Parses the short scripts that a scenario or a student writes for a program. See
+// docs/reference/scenarios/challenges.md for the language.
 
 import type { LocalText } from '../../../common/model/text.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';

@@ -22,12 +22,12 @@ test.each(EXAMPLES)(
           readText(`examples/${name}/${file.replace('history/', '')}`),
         );
       }
-      expect(readText('docs/own-code.md')).toContain(`\`${/check '(.+)'/.exec(out)?.[1]}\``);
+      expect(readText('docs/guide/04-check.md')).toContain(`\`${/check '(.+)'/.exec(out)?.[1]}\``);
     });
   },
 );
 
-test.each(['docs/own-code.md', 'docs/ru/own-code.md'])('%s shows the tables of the lessons', (page) => {
+test.each(['docs/guide/04-check.md', 'docs/ru/guide/04-check.md'])('%s shows the tables of the lessons', (page) => {
   expect(codeBlocks(readText(page), 'sql')).toEqual([`${builtInSchemas.history!.sql}\n`]);
 });
 

@@ -7,7 +7,7 @@ import { plainSchema, schema } from '../../../conformance/differential/schema.js
 import { openServer } from '../../../support/server.js';
 import { definitionOf, failure, repliesIn, repliesTo } from './replies.js';
 
-/** The number of workloads and their seed. docs/testing.md shows how to draw more. */
+/** The number of workloads and their seed. docs/development/testing.md shows how to draw more. */
 const count = Number(process.env.INBOX_SIM_SCHEDULES ?? 6);
 const seed = Number(process.env.INBOX_SIM_SEED ?? 20261229);
 

@@ -1,4 +1,4 @@
-/** The limits for proxying a real cluster. docs/reference/serve.md documents those that a user can hit. */
+/** The limits for proxying a real cluster. docs/reference/servers/serve.md documents those that a user can hit. */
 export const forwardLimits = {
   /** The total across all of the run's existing topics. */
   partitions: 1000,
