@@ -19,6 +19,7 @@ import type { Settings } from '../../../src/servers/kafka/config/settings.js';
 import { formatOptionValue } from '../../../src/simulator/programs/option.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { serviceFileGrammar } from '../../../src/verify/service-file/grammar.js';
+import { code, markdownTable, type Row } from './markdown.js';
 import { anchorOf, headingsOf, manual, readText } from './pages.js';
 
 interface Table {
@@ -30,8 +31,6 @@ interface Table {
   /** Null for all keys. */
   readonly names: readonly string[] | null;
 }
-
-type Row = readonly string[];
 
 const commentAndTable = /^(<!-- (keys|knobs|settings) of (.+?)(?:: (.+))? -->)\n\n(?:\|.*\n)*/gm;
 const topLevel = 'the file';
@@ -66,7 +65,7 @@ export function withCurrentTables(page: string): string {
   const own = tables.filter((table) => table.page === page);
   return readText(page).replaceAll(
     commentAndTable,
-    (_, comment) => `${comment}\n\n${markdownOf(rowsOf(present(own.shift(), 'table')))}`,
+    (_, comment) => `${comment}\n\n${markdownTable(rowsOf(present(own.shift(), 'table')))}`,
   );
 }
 
@@ -204,10 +203,6 @@ function linkTo({ page, names, ...table }: Table, from: string): string {
   return `[${heading.replace(/^#+ /, '')}](${file}${heading.startsWith('# ') ? '' : `#${anchorOf(heading)}`})`;
 }
 
-function code(text: string): string {
-  return `\`${text}\``;
-}
-
 function sentence(text: string): string {
   return withCode(`${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`, []);
 }
@@ -229,13 +224,4 @@ function withCode(text: string, values: readonly string[]): string {
   const pattern = new RegExp([...codeInText, ...listed, ...hyphenatedValues].join('|'), 'gu');
   // A word loses its quotes; a number or "-" needs them in YAML.
   return text.replaceAll(pattern, (found) => code(found.replace(/^"([a-z][^"]*)"$/, '$1')));
-}
-
-/** Aligns the columns as the formatter does. */
-function markdownOf([head = [], ...body]: readonly Row[]): string {
-  const rows = [head, ...body];
-  const widths = head.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return [head, widths.map((width) => '-'.repeat(width)), ...body]
-    .map((row) => `| ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |\n`)
-    .join('');
 }

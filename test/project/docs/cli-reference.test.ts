@@ -1,0 +1,11 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { writeCliReference } from './cli-reference.js';
+import { root } from './pages.js';
+
+test.each([
+  ['docs/reference/cli.md', 'en'],
+  ['docs/ru/reference/cli.md', 'ru'],
+] as const)('%s matches the help; `npm test -- -u` regenerates it', async (page, language) => {
+  await expect(writeCliReference(language)).toMatchFileSnapshot(join(root, page));
+});
