@@ -1,4 +1,4 @@
-# The bundled course. docs/guide/08-courses.md describes the keys; to start your own from a copy, change its id.
+# The bundled course. docs/reference/courses/course-file.md describes the keys. If you start from a copy, change its id.
 id: inbox-sim
 title:
   en: How messaging fails

@@ -35,8 +35,8 @@ interface Table {
 const commentAndTable = /^(<!-- (keys|knobs|settings) of (.+?)(?:: (.+))? -->)\n\n(?:\|.*\n)*/gm;
 const topLevel = 'the file';
 const words = {
-  en: { head: ['Key', 'Meaning'], required: 'Required.', see: 'See' },
-  ru: { head: ['Ключ', 'Что задаёт'], required: 'Обязательный.', see: 'См.' },
+  en: { head: ['Key', 'Meaning'], required: 'Required.', see: 'See', asIn: 'As in' },
+  ru: { head: ['Ключ', 'Что задаёт'], required: 'Обязательный.', see: 'См.', asIn: 'Как в разделе' },
 };
 const serviceKeys = grammarKeys(serviceFileGrammar.schema).map(
   (key): GrammarKey => ({ ...key, parents: key.parents.map((path) => ['service', ...path]) }),
@@ -144,8 +144,11 @@ function rowsOf(table: Table): Row[] {
 
 function keyRows(table: Table): Row[] {
   const language = languageOf(table);
-  const { head, required, see } = words[language];
-  const rows = entriesOf(table).map(({ label, key, inner }) => {
+  const { head, required, see, asIn } = words[language];
+  const repeats = findRepeats(table);
+  const repeatedLabels = repeats.flatMap(({ labels }) => labels);
+  const newEntries = entriesOf(table).filter(({ label }) => !repeatedLabels.includes(label));
+  const rows = newEntries.map(({ label, key, inner }) => {
     const text = textOf(key, language);
     const sentences = [
       key.isRequired && !text.includes('required') && required,
@@ -154,7 +157,33 @@ function keyRows(table: Table): Row[] {
     ];
     return [code(label), sentences.filter(Boolean).join(' ')];
   });
-  return [head, ...rows];
+  const repeatedRows = repeats.map(({ labels, earlier }) => [
+    labels.map(code).join(', '),
+    `${asIn} ${linkTo({ ...earlier, names: null }, table.page)}.`,
+  ]);
+  return [head, ...rows, ...repeatedRows];
+}
+
+/** Groups the keys that an earlier section of the page describes. One or two keys keep their text instead of a link. */
+function findRepeats(table: Table): { earlier: Table; labels: string[] }[] {
+  const earlierTables = tables
+    .slice(0, tables.indexOf(table))
+    .filter(({ page, heading, kind }) => page === table.page && heading !== table.heading && kind === 'keys');
+  const findFirstTable = ({ key }: Entry) =>
+    earlierTables.find((earlier) => entriesOf(earlier).some((other) => isSameOptionalKey(key, other.key)));
+  return earlierTables
+    .map((earlier) => ({
+      earlier,
+      labels: entriesOf(table)
+        .filter((entry) => findFirstTable(entry) === earlier)
+        .map(({ label }) => label),
+    }))
+    .filter(({ labels }) => labels.length > 2);
+}
+
+function isSameOptionalKey(left: GrammarKey, right: GrammarKey): boolean {
+  if (left.isRequired || right.isRequired) return false;
+  return left.name === right.name && textOf(left, 'en') === textOf(right, 'en');
 }
 
 function knobsOf({ subject }: Table) {

@@ -60,8 +60,8 @@ test('the reference has examples', () => {
 
 test('the first example of the guide runs as written, without a warning', async () => {
   await inFolder(async (cwd) => {
-    writeFileSync(join(cwd, 'paid-twice.yaml'), withActors);
-    expect(await cli(['run', 'paid-twice.yaml'], { cwd })).toMatchObject({ code: 0, err: '' });
+    writeFileSync(join(cwd, 'redelivery.yaml'), withActors);
+    expect(await cli(['run', 'redelivery.yaml'], { cwd })).toMatchObject({ code: 0, err: '' });
   });
 });
 

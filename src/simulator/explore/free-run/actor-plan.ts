@@ -1,5 +1,5 @@
 // Reads an actor's steps as a program: its units of work, and which of them it can repeat.
-// See docs/guide/03-explore.md.
+// See docs/reference/testing/explore.md.
 
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 import { topicsOf } from '../../trace/world-event.js';
