@@ -42,7 +42,8 @@ export function toPlaygroundScenario(
   reports: readonly Report[],
   asWritten: boolean,
 ): PlaygroundScenario {
-  const [traces, [first]] = [reports.map(traceDocument), reports];
+  const traces = reports.map(traceDocument);
+  const [first] = reports;
   const challenge = asWritten && first && toPageChallenge(loaded, first, traces[0]?.picture);
   const variants = listVariantNames(loaded.scenario);
   return { traces, source: toPlaygroundSource(loaded), variants, asWritten, ...(challenge && { challenge }) };

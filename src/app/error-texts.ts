@@ -24,7 +24,7 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
   const wording = wordings[lang];
   if (error instanceof StepRefused) {
     const refusals = error instanceof BranchesRefused ? error.refusals : [error];
-    return new UsageError(refusals.map((each) => refusalText(each, file, wording)).join('\n'), { cause: error });
+    return new UsageError(refusals.map((refusal) => refusalText(refusal, file, wording)).join('\n'), { cause: error });
   }
   if (error instanceof ScenarioFailed)
     return new UsageError(scenarioFailedText(error, file, wording, included), { cause: error });

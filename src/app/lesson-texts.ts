@@ -22,6 +22,6 @@ export function courseLessonTexts(): SearchedLesson[] {
   return courseLessons(currentCourse()).flatMap(({ id }) =>
     customCourse()?.lessonPaths.has(id)
       ? { id, texts: collectLessonTexts(loadFile(readScenario(id), currentLanguage()).scenario) }
-      : bundled.filter((each) => each.id === id),
+      : bundled.filter((lesson) => lesson.id === id),
   );
 }

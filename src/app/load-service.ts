@@ -130,9 +130,10 @@ function loadFromCommand({ target, send = [], setup = [] }: ServiceArguments): S
     const isLesson = catalog().some(({ id }) => id === target);
     throw new UsageError(isLesson ? wording().isScenario(target) : wording().noInput);
   }
-  const pairs = send.map((each) => {
-    const [, topic, path] = /^([^=]+)=(.+)$/s.exec(each) ?? [];
-    if (topic === undefined || path === undefined) throw new UsageError(wording().wrongSend(escapeControlChars(each)));
+  const pairs = send.map((argument) => {
+    const [, topic, path] = /^([^=]+)=(.+)$/s.exec(argument) ?? [];
+    if (topic === undefined || path === undefined)
+      throw new UsageError(wording().wrongSend(escapeControlChars(argument)));
     return { topic, path };
   });
   const loaded = serviceFromCommand(target, { send: pairs, setup }, createLoaderHost('.'));

@@ -45,7 +45,8 @@ export function findVariantPair(
   }
   if (left === right) throw new UsageError(cliMessages().variantTwice(escapeControlChars(left)));
   for (const program of [own, ...used]) {
-    const [one, other] = [findVariant(program, left), findVariant(program, right)];
+    const one = findVariant(program, left);
+    const other = findVariant(program, right);
     if (one && other) return [one, other];
   }
   throw new UsageError(cliMessages().variantsOfDifferentPrograms(escapeControlChars(left), escapeControlChars(right)));

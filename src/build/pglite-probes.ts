@@ -41,7 +41,7 @@ const add = (id: number) => `UPDATE t SET n = n + 1 WHERE id = ${id} RETURNING n
 const [a, b] = await probe('a replay of the startup gives a new backend', () => {
   first.runInternal('CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)');
   const forked = [new Connection(cluster.fork()), new Connection(cluster.fork())] as const;
-  const replies = forked.map((each) => select(each, 'SELECT pg_backend_pid(), count(*) FROM t'));
+  const replies = forked.map((connection) => select(connection, 'SELECT pg_backend_pid(), count(*) FROM t'));
   deepStrictEqual(replies, ['42,2', '43,2']);
   return forked;
 });
@@ -59,7 +59,7 @@ await probe('the deadlock check runs on demand', () => {
   startWaiting(a, add(2));
   deepStrictEqual(b.script(add(1)).failure?.code, '40P01');
   deepStrictEqual(resume(a), '1');
-  for (const each of [a, b]) each.runInternal('ROLLBACK');
+  for (const connection of [a, b]) connection.runInternal('ROLLBACK');
 });
 
 await probe('a backend can be shown in pg_stat_activity, or hidden', () => {
@@ -89,7 +89,7 @@ await probe('locks, settings and the next transaction id can be read without a q
 });
 
 await probe('the conflicts of SERIALIZABLE transactions can be read', () => {
-  for (const each of [a, b]) each.runInternal('BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT sum(n) FROM t');
+  for (const connection of [a, b]) connection.runInternal('BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT sum(n) FROM t');
   const idsBefore = cluster.readSerializableState().transactions.map(({ id }) => id);
   b.runInternal(`${add(1)}; COMMIT; BEGIN ISOLATION LEVEL SERIALIZABLE; ${add(2)}`);
   const { transactions, description } = cluster.readSerializableState();
@@ -103,7 +103,7 @@ await probe('the conflicts of SERIALIZABLE transactions can be read', () => {
   );
   // The second transaction has read what the first and the third have written.
   deepStrictEqual(description, '[[null],[],[[0,0,[0,2],[],[]],[0,1,[],[1],[1]]]]');
-  for (const each of [a, b]) each.runInternal('ROLLBACK');
+  for (const connection of [a, b]) connection.runInternal('ROLLBACK');
 });
 
 await probe('a library can be loaded before a wait, and used by another backend', () => {

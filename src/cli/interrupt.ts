@@ -103,7 +103,7 @@ function handleSignal(signal: string, code: number): void {
 
 async function cleanUpAndExit(code: number): Promise<never> {
   const results = cleanUps.splice(0).map((cleanUp) => cleanUp());
-  if (results.some((each) => each instanceof Promise)) {
+  if (results.some((result) => result instanceof Promise)) {
     const timeout = new Promise((resolve) => setTimeout(resolve, cleanUpMilliseconds));
     await Promise.race([Promise.allSettled(results), timeout]);
   }

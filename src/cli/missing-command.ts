@@ -30,7 +30,8 @@ function commandForFile(path: string): string[] {
 function commandForLesson(target: string, options: readonly string[]): string[] | null {
   const ids = [...ownLessonIds(options), ...catalog().map(({ id }) => id)];
   // A single word is more likely a mistyped command than a mistyped id.
-  const [id] = ids.includes(target) ? [target] : findSimilarNames(target, target.includes('-') ? ids : []);
+  const candidates = target.includes('-') ? ids : [];
+  const [id] = ids.includes(target) ? [target] : findSimilarNames(target, candidates);
   return id === undefined ? null : ['run', id];
 }
 

@@ -85,7 +85,7 @@ function readProgress(path: string): Progress {
       ...toTerminalProgress(stored),
       ...(lang && LANGUAGES.includes(lang) ? { lang } : {}),
       ...(others.length > 0 && {
-        courses: Object.fromEntries(others.map(([id, each]) => [id, toTerminalProgress(each)])),
+        courses: Object.fromEntries(others.map(([id, otherProgress]) => [id, toTerminalProgress(otherProgress)])),
       }),
     };
   } catch {

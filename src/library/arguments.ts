@@ -95,7 +95,7 @@ export function shapeCheck(...shapes: readonly Readonly<Record<string, Check>>[]
   const keysOf = (object: object) => Object.keys(object).sort().join();
   const expected = shapes.map((shape) => `{ ${Object.keys(shape).join(', ')} }`).join(' or ');
   return (value, name) => {
-    const shape = isObject(value) && shapes.find((each) => keysOf(each) === keysOf(value));
+    const shape = isObject(value) && shapes.find((candidate) => keysOf(candidate) === keysOf(value));
     if (!shape) throw wrongType(name, expected, value);
     for (const [key, check] of Object.entries(shape)) check(value[key], `${name}.${key}`);
   };

@@ -51,11 +51,11 @@ export async function verify(
   const launcher = await openLauncher();
   const run: VerificationState = { baselineSummary: null, schedules: [], results: new Map(), copies: null };
   const refused = new Map<string, RejectedRequest>();
-  const onRejected = (each: RejectedRequest) => {
+  const onRejected = (request: RejectedRequest) => {
     // The details of a malformed request may vary between retries.
-    const key = 'detail' in each.refusal ? each.refusal.reason : JSON.stringify(each.refusal);
+    const key = 'detail' in request.refusal ? request.refusal.reason : JSON.stringify(request.refusal);
     // A server that is shutting down rejects everything.
-    if (refused.size < maxRejections && !signal.aborted) refused.set(`${each.server} ${key}`, each);
+    if (refused.size < maxRejections && !signal.aborted) refused.set(`${request.server} ${key}`, request);
   };
   let baseline: Baseline | null = null;
   try {
@@ -89,13 +89,13 @@ export async function verify(
     await launcher.close();
   }
   const reportOutOfTime = (schedule: Schedule): ScheduleResult => {
-    const each = outOfTimeResult(schedule);
-    options.onResult(each);
-    return each;
+    const result = outOfTimeResult(schedule);
+    options.onResult(result);
+    return result;
   };
   return {
     baselineSummary: run.baselineSummary,
-    results: run.schedules.map((each) => run.results.get(each.id) ?? reportOutOfTime(each)),
+    results: run.schedules.map((schedule) => run.results.get(schedule.id) ?? reportOutOfTime(schedule)),
   };
 }
 
@@ -112,8 +112,9 @@ async function runPlan(
   const stressSchedules = selectStressSchedules(options);
   const selection = { ...options, replay: options.replay?.filter((name) => !namesStress(name)) ?? null };
   const first = selectSchedules(plan.schedules, prioritized, selection);
-  const requested = [...first.filter((each) => isRequested(each, options)), ...stressSchedules];
-  [run.baselineSummary, run.schedules] = [plan.baselineSummary, options.onlyLists ? [] : requested];
+  const requested = [...first.filter((schedule) => isRequested(schedule, options)), ...stressSchedules];
+  run.baselineSummary = plan.baselineSummary;
+  run.schedules = options.onlyLists ? [] : requested;
   options.onBaseline(plan.baselineSummary, requested, plan.schedules);
   if (options.onlyLists) return;
   const reuses = mayReuse(baseline, options.reuse);
@@ -127,13 +128,13 @@ async function runPlan(
     .filter((name) => baseline.idleWrites.includes(name));
   const differed = new AbortController();
   const onResult = (result: ScheduleResult, isWanted = isRequested(result.schedule, options)) => {
-    const each = collapseBackgroundCommits(result, backgroundTables);
-    run.results.set(each.schedule.id, each);
-    if (isBug(each)) differed.abort();
-    if (isWanted) options.onResult(each);
+    const collapsed = collapseBackgroundCommits(result, backgroundTables);
+    run.results.set(collapsed.schedule.id, collapsed);
+    if (isBug(collapsed)) differed.abort();
+    if (isWanted) options.onResult(collapsed);
   };
-  const onSuspected = (each: ScheduleResult) =>
-    isRequested(each.schedule, options) && options.onSuspected(collapseBackgroundCommits(each, backgroundTables));
+  const onSuspected = (result: ScheduleResult) =>
+    isRequested(result.schedule, options) && options.onSuspected(collapseBackgroundCommits(result, backgroundTables));
   const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.copies), { onResult, onSuspected, fail: end });
   // Report immediately, because the caller may not wait for the cleanup to finish.
   signal.addEventListener('abort', () => {
@@ -156,7 +157,7 @@ async function runPlan(
     },
   };
   const finished = runner.run(
-    prioritized.filter((each) => first.includes(each)),
+    prioritized.filter((schedule) => first.includes(schedule)),
     recoveries,
   );
   const others = {

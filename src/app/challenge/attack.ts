@@ -195,7 +195,8 @@ class Attacker {
       signal,
       findsStall: true,
     });
-    [this.runCount, this.#schedules] = [this.runCount + search.played, this.#schedules + search.schedules];
+    this.runCount = this.runCount + search.played;
+    this.#schedules = this.#schedules + search.schedules;
     for (const kind of search.fired) this.#firedFaults.add(kind);
     this.skipsInnerRaces ||= search.skipsInnerRaces;
     const failure = search.counterexample ?? search.stall;

@@ -50,7 +50,8 @@ export function explainParameterError(statement: FailedStatement, fields: readon
   const name = parameterAt(written.match(placeholders)?.[index] ?? '', 0);
   if (token?.kind === 'string' || token?.kind === 'dollar-string' || token?.kind === 'identifier') {
     if (name && command === 'do') return messages.inDo(name);
-    const quoted = offset === token.start && token.text.match(placeholders)?.find((each) => known.includes(each));
+    const quoted =
+      offset === token.start && token.text.match(placeholders)?.find((placeholder) => known.includes(placeholder));
     return quoted ? messages.inQuotes(quoted) : null;
   }
   if (!name) return null;
@@ -71,6 +72,6 @@ function parameterAt(text: string, offset: number): string | undefined {
 
 function explainMissingValue(name: string, known: readonly string[]): LocalText {
   // Other records may have a field that this one lacks.
-  const others = known.filter((each) => each !== name).join(', ');
+  const others = known.filter((knownName) => knownName !== name).join(', ');
   return others ? challengeTexts.noValue(name.slice(1), others) : challengeTexts.noField(name.slice(1));
 }

@@ -62,9 +62,9 @@ function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): S
   const challenge = present(scenario.challenge, 'challenge');
   const invalid = (diagnostics: readonly Diagnostic[]) => ({
     source,
-    errors: sortAndDeduplicate(diagnostics).map((each) => ({
-      line: source.at(each.span.start).line,
-      message: diagnosticSentence(each, lang),
+    errors: sortAndDeduplicate(diagnostics).map((diagnostic) => ({
+      line: source.at(diagnostic.span.start).line,
+      message: diagnosticSentence(diagnostic, lang),
     })),
   });
   const opened = openDocument(source.text);
@@ -102,12 +102,18 @@ function locateSolution(solution: Solution, parsed: ParsedSolution, source: Line
       const id = `${kind}:${name.value}`;
       const written = source.text.slice(value.span.start, value.span.end);
       const isBlock = written.startsWith('|');
-      const lines = isBlock ? 'same' : written.includes('\\n') ? 'escaped' : written.includes('\n') ? 'joined' : 'same';
+      const lines = lineLayout(written, isBlock);
       locations.set(id, { name: name.value, keyLine: source.at(name.span.start).line, lines });
       if (lines === 'same') texts[id] = '\n'.repeat(source.at(value.span.start).line - (isBlock ? 0 : 1)) + texts[id];
     }
   const moveLines = (parsed.moves?.value ?? []).map(({ span }) => source.at(span.start).line);
   return { ...solution, texts, source, locations, moveLines };
+}
+
+function lineLayout(written: string, isBlock: boolean): 'same' | 'escaped' | 'joined' {
+  if (isBlock) return 'same';
+  if (written.includes('\\n')) return 'escaped';
+  return written.includes('\n') ? 'joined' : 'same';
 }
 
 export function locateCodeError(
@@ -118,7 +124,8 @@ export function locateCodeError(
   const location = locations.get(part ?? '');
   if (location?.lines === 'same') return [{ line: line ?? location.keyLine, message: why[lang] }];
   // The error may be in starter code, for example if the solution's schema dropped a table that the code uses.
-  const place = part === null ? '' : `${part.replace(':', '.')}${line === null ? '' : `:${line}`}: `;
+  const lineSuffix = line === null ? '' : `:${line}`;
+  const place = part === null ? '' : `${part.replace(':', '.')}${lineSuffix}: `;
   const error = { line: location?.keyLine ?? null, message: place + why[lang] };
   if (location?.lines !== 'joined') return [error];
   return [{ line: location.keyLine, message: solutionMessages.joinedLines(location.name)[lang] }, error];

@@ -21,7 +21,8 @@ export function solutionTexts({ parts }: Challenge): PartTexts {
 export async function validateChallenge(loaded: LoadedScenario, server: DatabaseServer): Promise<LocalText[]> {
   const challenge = present(loaded.scenario.challenge, 'challenge');
   if (challenge.kind === 'break') return validateBreakChallenge(loaded, challenge, server);
-  const [start, solved] = [await attack(loaded, {}, server), await attack(loaded, solutionTexts(challenge), server)];
+  const start = await attack(loaded, {}, server);
+  const solved = await attack(loaded, solutionTexts(challenge), server);
   const ofStart = start.kind === 'won' ? challengeTexts.startWins : challengeTexts.startCannotRun;
   return [
     ...(start.kind === 'lost' ? [] : [withReason(ofStart, start)]),
@@ -50,7 +51,8 @@ function withReason(text: LocalText, end: AttackResult | MovesResult): LocalText
   if (!('why' in end)) return text;
   if ('what' in end)
     return { en: `${text.en}\n${end.what.en} ${end.why.en}`, ru: `${text.ru}\n${end.what.ru} ${end.why.ru}` };
-  const place = 'part' in end && end.part ? `${end.part}${end.line === null ? '' : `:${end.line}`}: ` : '';
+  let place = '';
+  if ('part' in end && end.part) place = end.line === null ? `${end.part}: ` : `${end.part}:${end.line}: `;
   return { en: `${text.en}\n${place}${end.why.en}`, ru: `${text.ru}\n${place}${end.why.ru}` };
 }
 

@@ -55,7 +55,8 @@ export function listFaultableOperations(
     const { message } = present(picture.moments[moment - 1], 'moment');
     const unit = `${at.step} ${operation.actor} ${operation.unit}`;
     if (operation.name === 'fetch') records.set(unit, formatValues(message?.record?.value));
-    const [faults, fault] = [allowed.get(pointKey(at)) ?? [], operation.fault?.kind ?? null];
+    const faults = allowed.get(pointKey(at)) ?? [];
+    const fault = operation.fault?.kind ?? null;
     if (faults.length === 0 && !fault) return [];
     const sql = (message?.to.startsWith('db:') && message.request) || null;
     return { at: toOperationPosition(at), moment, unit, record: records.get(unit) ?? null, sql, fault, faults };
@@ -70,7 +71,7 @@ function formatValues(value: string | null | undefined): string | null {
   if (!value) return null;
   try {
     const values = value.startsWith('{') ? Object.values(JSON.parse(value)) : [value];
-    return values.map((each) => (typeof each === 'string' ? each : JSON.stringify(each))).join(', ');
+    return values.map((item) => (typeof item === 'string' ? item : JSON.stringify(item))).join(', ');
   } catch {
     return value;
   }

@@ -83,7 +83,10 @@ export async function attackCode(
 }
 
 async function runAndDraw(loaded: LoadedScenario, scenario: Scenario, name: string | null, { server }: PostgresEngine) {
-  const branch = present(scenario.branches.find((each) => each.name === name) ?? scenario.branches[0], 'branch');
+  const branch = present(
+    scenario.branches.find((candidate) => candidate.name === name) ?? scenario.branches[0],
+    'branch',
+  );
   // `violates` describes the starter code, so it does not apply here.
   const branchWithoutViolates = { ...branch, end: { ...branch.end, violates: null } };
   const run = await withExplainedErrors(

@@ -65,17 +65,17 @@ export function listEditChoices(executed: SpecResult, picture: Picture): Choices
     const name = `${operation.actor} · ${operationName(operation)}`;
     targets.push({ at, moment, name, fault: operation.fault?.kind ?? null, possible: possibleFaults(operation.name) });
   }
-  const changes = edited.edits.map((each, index) => {
+  const changes = edited.edits.map((applied, index) => {
     const step = edited.steps.findIndex(({ edit }) => edit === index);
-    const moment = step < 0 ? moments.ofOperation(changedOperation(edited, each)) : moments.ofStep(step);
+    const moment = step < 0 ? moments.ofOperation(changedOperation(edited, applied)) : moments.ofStep(step);
     return {
-      text: describeEdit(each),
+      text: describeEdit(applied),
       moment,
-      replaces: each.operation?.fault?.kind ?? null,
-      leftOut: explainSkippedEdit(each),
+      replaces: applied.operation?.fault?.kind ?? null,
+      leftOut: explainSkippedEdit(applied),
     };
   });
-  const violated = picture.end.invariants.filter((each) => each.verdict === 'violated');
+  const violated = picture.end.invariants.filter((invariant) => invariant.verdict === 'violated');
   const earlier = invariantNames(executed.original, 'violated');
   const violation = (violated.find(({ name }) => !earlier.includes(name)) ?? violated[0])?.text ?? null;
   const verdict = isChanged(edited) ? evaluateEdits(executed) : null;
@@ -103,7 +103,7 @@ function changedOperation(edited: EditedRun, { edit, fault, leftOut }: AppliedEd
     return edited.points.find(({ at, operation }) => pointKey(at) === pointKey(edit.at) && !operation?.fault)
       ?.operation;
   for (const [index, step] of edited.steps.entries()) {
-    const planned = 'faults' in step && step.faults?.find((each) => each.fault === fault);
+    const planned = 'faults' in step && step.faults?.find((candidate) => candidate.fault === fault);
     if (planned)
       return operationsIn(edited, index).filter(({ name }) => name === planned.operation)[planned.occurrence - 1];
   }

@@ -32,10 +32,10 @@ export async function complete(
   const column = from - text.slice(0, from).lastIndexOf('\n') - 1;
   const place = schemaNodeAt(pathOf(cursor.node));
   const suggestions = new Map<string, Suggestion>();
-  for (const each of listCandidates({ root, node: cursor.node, place }, { ...cursor, column })) {
-    if (suggestions.has(each.label)) continue;
-    const description = each.declaredIn ? '' : describeWord(each.label, place.keys, lang);
-    suggestions.set(each.label, { ...each, description });
+  for (const candidate of listCandidates({ root, node: cursor.node, place }, { ...cursor, column })) {
+    if (suggestions.has(candidate.label)) continue;
+    const description = candidate.declaredIn ? '' : describeWord(candidate.label, place.keys, lang);
+    suggestions.set(candidate.label, { ...candidate, description });
   }
   return { from, to: offset + cursor.after.length, suggestions: [...suggestions.values()] };
 }
@@ -70,8 +70,8 @@ function keyCandidate(word: Word, below: SchemaNode, style: Style): Candidate {
 function itemCandidates({ root, node: parent, place }: CompletionContext, style: Style): Candidate[] {
   const item = { root, node: { key: ITEM, parent, children: [], value: '' }, place: childSchema(place, ITEM) };
   return style.slot === 'value'
-    ? listCandidates(item, style).map((each) => wrap('[', each, ']'))
-    : listCandidates(item, { ...style, column: style.column + 2 }).map((each) => wrap('- ', each, ''));
+    ? listCandidates(item, style).map((candidate) => wrap('[', candidate, ']'))
+    : listCandidates(item, { ...style, column: style.column + 2 }).map((candidate) => wrap('- ', candidate, ''));
 }
 
 function wrap(opening: string, candidate: Candidate, closing: string): Candidate {

@@ -15,10 +15,14 @@ export function editText(write: (words: typeof editMessages.en, lang: Language) 
 
 export function describeEdit({ edit, operation }: AppliedEdit): LocalText {
   const { at } = edit;
-  const name = at === 'end' ? '' : `${at.actor} · ${operation ? operationName(operation) : at.operation}`;
+  let name = '';
+  if (at !== 'end') name = `${at.actor} · ${operation ? operationName(operation) : at.operation}`;
   return editText((words) => {
     if (edit.kind === 'fault') return edit.fault ? words.fault(edit.fault, name) : words.noFault(name);
-    const place = at === 'end' ? words.atEnd : at.operation ? words.before(name) : words.beforeStep(at.step);
+    let place: string;
+    if (at === 'end') place = words.atEnd;
+    else if (at.operation) place = words.before(name);
+    else place = words.beforeStep(at.step);
     return `${edit.kind === 'wait' ? words.wait : words.stepping.actions[edit.kind](edit.process)} ${place}`;
   });
 }
@@ -31,8 +35,8 @@ export function explainSkippedEdit({ leftOut }: AppliedEdit): LocalText | null {
 }
 
 export function skippedEditNotices({ edits }: EditedRun): LocalText[] {
-  return edits.flatMap((each) => {
-    const why = explainSkippedEdit(each);
-    return why ? editText(({ leftOut }, lang) => leftOut(describeEdit(each)[lang], why[lang])) : [];
+  return edits.flatMap((edit) => {
+    const why = explainSkippedEdit(edit);
+    return why ? editText(({ leftOut }, lang) => leftOut(describeEdit(edit)[lang], why[lang])) : [];
   });
 }

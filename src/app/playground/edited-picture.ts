@@ -32,11 +32,9 @@ export function toDisplayPicture(executed: SpecResult): Picture {
 }
 
 export function evaluateEdits({ original, edited: { run } }: SpecResult): EditVerdict {
-  const [before, violated, held] = [
-    invariantNames(original, 'violated'),
-    invariantNames(run, 'violated'),
-    invariantNames(run, 'holds'),
-  ];
+  const before = invariantNames(original, 'violated');
+  const violated = invariantNames(run, 'violated');
+  const held = invariantNames(run, 'holds');
   const known = violationKeys(original);
   if (violated.length > 0)
     return violationKeys(run).every((harm) => known.includes(harm)) ? 'still-violated' : 'violated';

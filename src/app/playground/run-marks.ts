@@ -38,7 +38,7 @@ export function runMarks({ file }: Pick<LoadedScenario, 'file'>, runs: readonly 
 function collectFindings(runs: readonly Run[]): Finding[] {
   const keyOf = ({ line, message }: Finding) => `${line} ${message.en}`;
   const byBranch = runs.map(
-    (run) => new Map([...sqlErrors(run), ...unexpectedResults(run)].map((each) => [keyOf(each), each])),
+    (run) => new Map([...sqlErrors(run), ...unexpectedResults(run)].map((finding) => [keyOf(finding), finding])),
   );
   return byBranch.flatMap((findings, index) =>
     [...findings].flatMap(([key, finding]) => {

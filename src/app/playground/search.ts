@@ -84,14 +84,12 @@ export async function search(
   const name = exploredName(base);
   const verdict = searchVerdict(exploration);
   const shown = 'lesson' in source ? withoutAuthorHints(exploration) : exploration;
+  let endedBy: 'stop' | 'budget' | null = null;
+  if (signal.aborted && (counterexample || verdict === 'breaks' || !complete)) endedBy = 'stop';
+  else if (!complete && latest.played >= budget) endedBy = 'budget';
   return {
     verdict,
-    endedBy:
-      signal.aborted && (counterexample || verdict === 'breaks' || !complete)
-        ? 'stop'
-        : !complete && latest.played >= budget
-          ? 'budget'
-          : null,
+    endedBy,
     report: { en: explorationView(name, shown, 'en'), ru: explorationView(name, shown, 'ru') },
     counterexample: counterexample?.text ?? null,
     wrongVariant: verdict === 'holds' ? findBuggyVariant(exploration) : null,

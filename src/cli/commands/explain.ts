@@ -37,9 +37,9 @@ function buildExplanation(name: string, lang: Language, columns: number): string
   const wording = explainWordings[lang];
   const terms = findMeanings(name, lang);
   // A report may suggest several terms in one command. Show the first meaning of each.
-  const each = terms.length > 0 ? [] : name.split(/\s+/).map((word) => findMeanings(word, lang)[0]);
-  if (each.length > 1 && each.every((term) => term !== undefined))
-    return withLauncher(renderTerms(each, lang, columns));
+  const termsByWord = terms.length > 0 ? [] : name.split(/\s+/).map((word) => findMeanings(word, lang)[0]);
+  if (termsByWord.length > 1 && termsByWord.every((term) => term !== undefined))
+    return withLauncher(renderTerms(termsByWord, lang, columns));
   const lessons = searchLessons(name, bundledLessonTexts())
     .filter((id) => !terms.some(({ shownBy }) => shownBy === id))
     .flatMap((id) => catalog().filter((entry) => entry.id === id));

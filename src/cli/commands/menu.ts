@@ -197,7 +197,7 @@ class Menu {
     const { wordToSearch, nothingFound } = cliMessages().menu;
     const texts = courseLessonTexts();
     const find = (query: string) =>
-      searchLessons(query, texts).flatMap((id) => this.#lessons.filter((each) => each.id === id));
+      searchLessons(query, texts).flatMap((id) => this.#lessons.filter((lesson) => lesson.id === id));
     const query = await this.prompter.input(wordToSearch, undefined, (text) =>
       find(text).length > 0 ? null : nothingFound,
     );

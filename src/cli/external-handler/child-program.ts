@@ -80,7 +80,9 @@ class RunningChild implements RunningProgram {
     await this.#launched;
     if (this.#failure) return this.#failure;
     this.#suspectLine = null;
-    [this.#waitedMilliseconds, this.#errors, this.#lastTick] = [0, 0, performance.now()];
+    this.#waitedMilliseconds = 0;
+    this.#errors = 0;
+    this.#lastTick = performance.now();
     const status = new StatusLine();
     const timer = setInterval(() => this.#tick(status), tickMilliseconds);
     const reply = await new Promise<Reply>((resolve) => {

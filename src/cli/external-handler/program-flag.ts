@@ -20,7 +20,7 @@ export function applyProgramFlags(loaded: LoadedScenario, flags: ProgramFlags): 
 /** @throws UsageError if `--variant` names a variant of a program that `--program` has replaced. */
 export function checkVariantNotReplaced({ processes }: Scenario, variant: string | undefined): void {
   const spec = processes.find(
-    (each) => each.externalHandler && programOf(each).variants.some(({ name }) => name === variant),
+    (process) => process.externalHandler && programOf(process).variants.some(({ name }) => name === variant),
   );
   if (spec) throw new UsageError(cliMessages().programFlag.variantReplaced(spec.name));
 }
@@ -59,7 +59,7 @@ export function programReplacer(
  */
 function splitValue(text: string, processes: readonly ProcessSpec[]): { name: string | null; command: string } {
   const [, name, command = ''] = /^([\p{L}\d_.-]+)=(.*)$/su.exec(text) ?? [];
-  const named = processes.filter((each) => each.name === name);
+  const named = processes.filter((process) => process.name === name);
   if (name === undefined || (named.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name)))
     return { name: null, command: text };
   if (named.some(isConsumer)) return { name, command };

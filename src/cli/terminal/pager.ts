@@ -109,11 +109,12 @@ export class Pager {
 
   /** A block that is taller than the screen takes several moves. */
   #move(move: PagerAction): void {
-    const [shown, height] = [this.#shown, this.#height];
+    const shown = this.#shown;
+    const height = this.#height;
     if (move === 'all') this.#showUpTo(this.#lines.length);
     if (move === 'next') this.#showUpTo(Math.min(this.#blockEnds.find((end) => end > shown) ?? shown, shown + height));
     if (move !== 'back' || shown <= height) return;
-    const end = Math.max(this.#blockEnds.findLast((each) => each < shown) ?? 0, shown - height);
+    const end = Math.max(this.#blockEnds.findLast((candidate) => candidate < shown) ?? 0, shown - height);
     this.write(clearScreen);
     this.#shown = Math.max(0, end - height);
     this.#showUpTo(end);

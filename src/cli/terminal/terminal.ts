@@ -34,11 +34,14 @@ function colorLevel(stream: NodeJS.WriteStream, environment: Environment): Color
   const forced = environment.FORCE_COLOR;
   if (forced !== undefined) {
     if (forced === '0' || forced === 'false') return 0;
-    return forced === '2' ? 2 : forced === '3' ? 3 : 1;
+    if (forced === '2') return 2;
+    return forced === '3' ? 3 : 1;
   }
   if (environment.NO_COLOR || !stream.isTTY || environment.TERM === 'dumb') return 0;
   const depth = stream.getColorDepth(environment as NodeJS.ProcessEnv);
-  return depth >= 24 ? 3 : depth >= 8 ? 2 : depth >= 4 ? 1 : 0;
+  if (depth >= 24) return 3;
+  if (depth >= 8) return 2;
+  return depth >= 4 ? 1 : 0;
 }
 
 export function isInCi({ CI = '' }: Environment): boolean {
@@ -56,7 +59,7 @@ export function resolveLanguage(
   if (chosen) return chosen;
   const { LC_ALL, LC_MESSAGES, LANG } = environment;
   // Container images set LC_ALL=C.UTF-8 for its encoding; it names no language.
-  const locale = [LC_ALL, LC_MESSAGES, LANG].find((each) => each && !/^C\.utf-?8$/i.test(each));
+  const locale = [LC_ALL, LC_MESSAGES, LANG].find((locale) => locale && !/^C\.utf-?8$/i.test(locale));
   return stream.isTTY && locale?.startsWith('ru') ? 'ru' : 'en';
 }
 

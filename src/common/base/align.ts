@@ -25,7 +25,8 @@ export function align<T>(
     for (let j = right.length - 1; j >= 0; j--)
       totals[i * width + j] = Math.max(best(i + 1, j), best(i, j + 1), best(i + 1, j + 1) + scoreAt(i, j));
   const pairs: Pair<T>[] = [];
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   while (i < left.length && j < right.length) {
     if (isSearched ? best(i, j) === best(i + 1, j + 1) + scoreAt(i, j) : scoreAt(i, j) >= 0)
       pairs.push({ left: left[i++] as T, right: right[j++] as T });
@@ -46,7 +47,8 @@ export function commonAffixLengths<T>(
   isSame: (one: T, other: T) => boolean,
 ): [number, number] {
   const shorter = Math.min(left.length, right.length);
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < shorter && isSame(left[start] as T, right[start] as T)) start++;
   while (end < shorter - start && isSame(left.at(-1 - end) as T, right.at(-1 - end) as T)) end++;
   return [start, end];

@@ -8,8 +8,8 @@ export function canonicalJson(
 ): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
   if (Array.isArray(value))
-    return `[${value.map((each, index) => canonicalJson(replace(String(index), each), replace))}]`;
-  const entries = Object.entries(value).filter(([, each]) => each !== undefined);
+    return `[${value.map((item, index) => canonicalJson(replace(String(index), item), replace))}]`;
+  const entries = Object.entries(value).filter(([, member]) => member !== undefined);
   entries.sort(([first], [second]) => (first < second ? -1 : 1));
-  return `{${entries.map(([key, each]) => `${JSON.stringify(key)}:${canonicalJson(replace(key, each), replace)}`)}}`;
+  return `{${entries.map(([key, member]) => `${JSON.stringify(key)}:${canonicalJson(replace(key, member), replace)}`)}}`;
 }

@@ -5,7 +5,7 @@ import type { NewRecord } from './record.js';
 export function numberedRecord(record: NewRecord, number: number, count: number, places?: EventIdPaths): NewRecord {
   if (count === 1) return record;
   const id = extractEventId(record, places);
-  const place = places?.find((each) => extractEventId(record, [each]) !== null) ?? defaultEventIdPath;
+  const place = places?.find((candidate) => extractEventId(record, [candidate]) !== null) ?? defaultEventIdPath;
   const numbered = id === null ? record : withEventId(record, [place], `${id}-${number}`);
   return { ...numbered, key: record.key === null ? null : `${record.key}-${number}` };
 }

@@ -119,7 +119,8 @@ export class OffsetLog<Entry> {
 
   /** Counts the entries whose `measure` is below `limit`. The measure must be nondecreasing along the log. */
   countBelow(limit: number, measure: (entry: Entry) => number): number {
-    let [low, high] = [0, this.#entries.length];
+    let low = 0;
+    let high = this.#entries.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (measure(this.#entries[middle] as Entry) < limit) low = middle + 1;

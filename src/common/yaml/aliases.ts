@@ -50,7 +50,7 @@ export function oneOfWithAliases<T extends string>(
     read: (node, reader) => {
       const read = text.read(node, reader);
       if (!read) return undefined;
-      const word = words.find((each) => each === read.value || aliases.get(each) === read.value);
+      const word = words.find((candidate) => candidate === read.value || aliases.get(candidate) === read.value);
       return word === undefined ? reader.unknownName(what, read, preferred) : { value: word, span: read.span };
     },
   };

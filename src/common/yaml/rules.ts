@@ -40,7 +40,8 @@ export function textMatching(pattern: RegExp, expects: Expected): Rule<Located<s
     schema: pattern.unicode ? text.schema : { type: scalarTypes, pattern: pattern.source },
     read: (node, reader) => {
       if (!isScalar(node) || sourceOf(node) === '') return reader.wrongType(node, expects);
-      const [value, span] = [sourceOf(node), spanOf(node)];
+      const value = sourceOf(node);
+      const span = spanOf(node);
       return pattern.test(value) ? { value, span } : reader.wrongValue(span, expects, value);
     },
   };

@@ -32,7 +32,7 @@ function withRefs(value: unknown, definitions: Definitions): unknown {
   if (Array.isArray(value)) return value.map((item) => withRefs(item, definitions));
   if (typeof value !== 'object' || value === null) return value;
   const schema = value as JsonSchema;
-  const name = Object.keys(definitions).findLast((each) => definitions[each] === schema);
+  const name = Object.keys(definitions).findLast((key) => definitions[key] === schema);
   if (name !== undefined) return { $ref: `#/definitions/${name}` };
   const { description, ...rest } = schema;
   const described = typeof description === 'string' ? findDefinition(rest, definitions) : undefined;

@@ -126,7 +126,7 @@ function* serverFolders(machine: Machine): Generator<string> {
 function* candidateFolders({ env, root }: Machine): Generator<string> {
   const path = (env.PATH ?? '').split(delimiter).filter(isAbsolute);
   yield* path;
-  for (const folder of path.filter((each) => existsSync(executable(each, 'pg_config')))) {
+  for (const folder of path.filter((directory) => existsSync(executable(directory, 'pg_config')))) {
     const options = { env, encoding: 'utf8', timeout: probeMilliseconds, killSignal: 'SIGKILL' } as const;
     const { status, stdout } = spawnSync(executable(folder, 'pg_config'), ['--bindir'], options);
     if (status === 0 && isAbsolute(stdout)) yield stdout.trim();

@@ -104,7 +104,8 @@ function createFolder(password: string, user: ServerUser | null): Pick<ServerPla
     // Root may have a private temporary folder.
     if (user && !canEnter(user, parent)) parent = '/tmp';
     folder = mkdtempSync(join(parent, 'inbox-sim-postgres-'));
-    const [data, passwordFile] = [join(folder, 'data'), join(folder, 'password')];
+    const data = join(folder, 'data');
+    const passwordFile = join(folder, 'password');
     mkdirSync(data, { mode: 0o700 });
     writeFileSync(passwordFile, `${password}\n`, { mode: 0o600 });
     if (user) {

@@ -116,7 +116,7 @@ class ServerJob implements ReaperJob {
   /** Uses the first error in the log, because the later ones are its consequences. */
   #errorFromLog(name: string): Error {
     const lines = this.#logText().trim().split('\n');
-    const line = lines.find((each) => /FATAL|PANIC|error:|could not/.test(each)) ?? lines.at(-1);
+    const line = lines.find((candidate) => /FATAL|PANIC|error:|could not/.test(candidate)) ?? lines.at(-1);
     return new Error(line?.replace(/^.*(?=FATAL|PANIC)/, '') || `${name} failed`);
   }
 }

@@ -45,7 +45,9 @@ export function unprivilegedUserIn(passwd: string): ServerUser | null {
 export function canEnter(user: ServerUser, folder: string): boolean {
   for (let path = realpathSync(folder); ; path = dirname(path)) {
     const { mode, uid, gid } = statSync(path);
-    const bit = uid === user.uid ? 0o100 : gid === user.gid ? 0o010 : 0o001;
+    let bit = 0o001;
+    if (uid === user.uid) bit = 0o100;
+    else if (gid === user.gid) bit = 0o010;
     if ((mode & bit) === 0) return false;
     if (dirname(path) === path) return true;
   }

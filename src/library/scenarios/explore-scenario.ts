@@ -75,8 +75,11 @@ function toResult(result: ExplorationWithToken, warnings: string): ExplorationRe
   const violated = violatedInvariants(result.exploration);
   const { invariants, customInvariants } = result.exploration.branch;
   const isTested = complete && ends.length > 0 && invariants.length + customInvariants.length > 0;
+  let verdict: 'violated' | 'held' | 'inconclusive' = 'inconclusive';
+  if (violated.length > 0) verdict = 'violated';
+  else if (isTested) verdict = 'held';
   return {
-    verdict: violated.length > 0 ? 'violated' : isTested ? 'held' : 'inconclusive',
+    verdict,
     violated,
     scenario,
     variant,

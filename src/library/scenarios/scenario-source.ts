@@ -37,7 +37,8 @@ function readPath(target: string): ScenarioFile {
 }
 
 function readInline(text: string): ScenarioFile {
-  const [size, max] = [Buffer.byteLength(text) / 2 ** 20, limits.scenarioBytes / 2 ** 20];
+  const size = Buffer.byteLength(text) / 2 ** 20;
+  const max = limits.scenarioBytes / 2 ** 20;
   if (size > max) throw new UsageError(cliMessages().tooLarge(inlineName, size.toFixed(1), max));
   return { target: inlineName, path: inlineName, name: inlineName, text };
 }

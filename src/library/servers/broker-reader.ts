@@ -86,7 +86,7 @@ export class BrokerReader {
 
   /** Describes the members and the lag of a group. By default, covers all groups and their assigned topics. */
   describeGroups(group?: string, topic?: string): string[] {
-    const names = this.broker.groups().map((each) => each.group);
+    const names = this.broker.groups().map((view) => view.group);
     if (group === undefined)
       return names.length === 0
         ? ['No consumer has joined a group.']

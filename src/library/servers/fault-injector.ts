@@ -79,7 +79,8 @@ export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> 
 
   async #waitUntilFired(rule: Rule, state: FaultState, options: unknown): Promise<void> {
     const { times: given = 1, timeout } = checkFields('options', options, ['times', 'timeout']);
-    const [times, max] = [checkInteger('times', given, 1), rule.times ?? 1];
+    const times = checkInteger('times', given, 1);
+    const max = rule.times ?? 1;
     if (times > max)
       throw new RangeError(
         `times must be at most ${max}, but it is ${times}; to affect more requests, inject the rule with "${times} times"`,

@@ -39,7 +39,8 @@ function groupIntoBatches(records: readonly LogRecord[]): { topic: string; parti
   const batches: { first: LogRecord; all: LogRecord[]; characters: number }[] = [];
   const open = new Map<string, (typeof batches)[number]>();
   for (const record of records) {
-    const [log, characters] = [`${record.topic} ${record.partition}`, JSON.stringify(record).length];
+    const log = `${record.topic} ${record.partition}`;
+    const characters = JSON.stringify(record).length;
     let batch = open.get(log);
     if (!batch || batch.characters + characters > batchCharacters) {
       batch = { first: record, all: [], characters: 0 };
@@ -51,7 +52,7 @@ function groupIntoBatches(records: readonly LogRecord[]): { topic: string; parti
   }
   return batches.map(({ first, all }) => {
     const numbered = all.flatMap((record, offsetDelta) =>
-      createBatch(record, record.timestamp).records.map((each) => ({ ...each, offsetDelta })),
+      createBatch(record, record.timestamp).records.map((batchRecord) => ({ ...batchRecord, offsetDelta })),
     );
     const batch = { ...createBatch(first, first.timestamp), lastOffsetDelta: all.length - 1, records: numbered };
     return { topic: first.topic, partition: first.partition, batch };

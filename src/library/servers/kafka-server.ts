@@ -66,7 +66,8 @@ export async function createKafkaServer(options: KafkaOptions): Promise<KafkaSer
       const { clientId } = checkFields('options', filter, ['clientId']);
       const members = cluster.members().filter((member) => member.group === group);
       if (members.length === 0) throw new RangeError(reader.describeGroups(group).join('\n'));
-      if (clientId !== undefined) checkChoice('clientId', clientId, [...new Set(members.map((each) => each.clientId))]);
+      if (clientId !== undefined)
+        checkChoice('clientId', clientId, [...new Set(members.map((member) => member.clientId))]);
       for (const member of members)
         if (clientId === undefined || member.clientId === clientId) await cluster.expire(member);
     },

@@ -24,7 +24,8 @@ export async function realBackend(
     throw new UsageError(words.clusterUnavailable(error.address, words.unavailable[error.reason], error.detail));
   });
   const { applicable, skipped } = dropUnsupportedSettings(contents);
-  const [topics, groups] = [new Set<string>(), new Set<string>()];
+  const topics = new Set<string>();
+  const groups = new Set<string>();
   let conflict: string | null = null;
   return {
     cluster,

@@ -34,7 +34,7 @@ const produceFaults = [...LINK_FAULTS, 'partition-error'] as const;
 const faultsByOption = { code: ['error', 'partition-error'], duration: ['delay', 'late-reply'] };
 
 export function readKafkaRule(given: unknown): FaultRule {
-  const operations = OPERATIONS.filter((each) => each !== 'commit');
+  const operations = OPERATIONS.filter((operation) => operation !== 'commit');
   return readRule(given, operations) as FaultRule;
 }
 

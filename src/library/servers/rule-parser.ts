@@ -77,7 +77,7 @@ export function unquote(word: string): string {
 /** @throws UsageError that explains the problem and shows the correct syntax. The caller must escape the message. */
 export function parseRule(text: string, words: RuleMessages): ServeRule {
   const [first = '', ...rest] = tokenize(text);
-  const operation = OPERATIONS.find((each) => each === first);
+  const operation = OPERATIONS.find((operation) => operation === first);
   if (!operation) throw new UsageError(words.operation(OPERATIONS.join(', ')));
   const colon = rest.indexOf(':');
   if (colon < 0) throw new UsageError(words.colon(ruleSyntax(operation)));
@@ -85,7 +85,8 @@ export function parseRule(text: string, words: RuleMessages): ServeRule {
   const isRepeated = ['times', 'time'].includes(faultWords.at(-1) ?? '');
   const times = isRepeated ? parseWholeNumber(faultWords.at(-2)) : 1;
   if (!times) throw new UsageError(words.times);
-  const [given, fault] = [rest.slice(0, colon), isRepeated ? faultWords.slice(0, -2) : faultWords];
+  const given = rest.slice(0, colon);
+  const fault = isRepeated ? faultWords.slice(0, -2) : faultWords;
   const repeats = times > 1 && { times };
   if (operation === 'commit') {
     const table = parseTable(given, words);
@@ -148,7 +149,7 @@ function parseSqlState(code: string | undefined, words: RuleMessages): string {
 }
 
 function parseKafkaError(operation: PortOperation, name: string | undefined, words: RuleMessages) {
-  const code = ruleErrors[operation].find((each) => each === name);
+  const code = ruleErrors[operation].find((error) => error === name);
   if (code) return code;
   throw new UsageError(words.error(operation, ruleErrors[operation].join(', ')));
 }
@@ -159,7 +160,7 @@ function parseFault<Code>(
   words: RuleMessages,
 ): WireFault<Code> {
   if (name === 'partition-error') throw new UsageError(words.partitionError);
-  const kind = LINK_FAULTS.find((each) => each === name);
+  const kind = LINK_FAULTS.find((fault) => fault === name);
   if (!kind || extra.length > 0) throw new UsageError(words.fault);
   if (kind === 'error') return { kind, code: codeOf(value) };
   if (kind === 'lost-request' || kind === 'lost-reply') {

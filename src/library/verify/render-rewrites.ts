@@ -12,11 +12,11 @@ export function renderRewrites(rewrites: readonly Rewrite[], view: ReportView): 
   const words = safetyWordings[view.lang].rewrites;
   const shown = secretMask(view.service)(rewrites);
   const lines = [...new Set(shown.map(({ kind }) => kind))].flatMap((kind) => {
-    const statements = shown.filter((each) => each.kind === kind).map(({ statement }) => statement);
+    const statements = shown.filter((rewrite) => rewrite.kind === kind).map(({ statement }) => statement);
     const max = kind === 'server' || kind === 'denied' ? maxShownPerKind.skipped : maxShownPerKind.usual;
     return [
       ...view.prose(`${words.kinds[kind]}:`),
-      ...view.truncateList(statements, max).flatMap((each) => view.data(each)),
+      ...view.truncateList(statements, max).flatMap((statement) => view.data(statement)),
     ];
   });
   return `\n${[...view.prose(words.heading, 0), ...lines].join('\n')}\n`;

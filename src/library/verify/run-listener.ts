@@ -38,13 +38,15 @@ export class RunListener {
   ) {}
 
   readonly callbacks: Pick<VerifyOptions, keyof VerifyOptions & `on${Capitalize<string>}`> = {
-    onProgress: (each) => {
+    onProgress: (progress) => {
       if (this.isOver) return;
       if (this.interrupt.aborted) this.observer.onCleanup?.();
-      else this.observer.onProgress?.(each);
+      else this.observer.onProgress?.(progress);
     },
     onBaseline: (baselineSummary, schedules, plan) => {
-      [this.#baselineSummary, this.#schedules, this.plan] = [baselineSummary, schedules, plan];
+      this.#baselineSummary = baselineSummary;
+      this.#schedules = schedules;
+      this.plan = plan;
       this.#report((report) =>
         this.onlyLists ? report.list(baselineSummary, schedules) : report.baseline(baselineSummary, schedules),
       );
@@ -53,19 +55,20 @@ export class RunListener {
       this.#schedules = [...this.#schedules, ...schedules];
       this.#report((report) => report.followUps(schedules));
     },
-    onCompared: (each) => {
-      this.#compared = each;
+    onCompared: (summary) => {
+      this.#compared = summary;
     },
-    onSuspected: (each) => this.#report((report) => report.suspected(each, present(this.#baselineSummary, 'baseline'))),
-    onResult: (each) => {
-      if (!this.isOver) this.#results.set(each.schedule.id, each);
-      this.#report((report) => report.result(each, present(this.#baselineSummary, 'baseline')));
+    onSuspected: (result) =>
+      this.#report((report) => report.suspected(result, present(this.#baselineSummary, 'baseline'))),
+    onResult: (result) => {
+      if (!this.isOver) this.#results.set(result.schedule.id, result);
+      this.#report((report) => report.result(result, present(this.#baselineSummary, 'baseline')));
     },
   };
 
   partialResult(stoppedBy: VerificationResult['stoppedBy']): VerificationResult {
     const rest = (schedule: Schedule) => (stoppedBy === null ? outOfTimeResult(schedule) : []);
-    const results = this.#schedules.flatMap((each) => this.#results.get(each.id) ?? rest(each));
+    const results = this.#schedules.flatMap((schedule) => this.#results.get(schedule.id) ?? rest(schedule));
     return {
       baselineSummary: this.#baselineSummary,
       schedules: this.#schedules,

@@ -64,11 +64,17 @@ export async function runVerification(
     // Closing interrupts every wait for the server, and saves each schedule from dropping its own database.
     limit.signal.addEventListener('abort', close);
     const verifying = verify(service, databases, {
-      ...{ replay, shard, isQuick: part === 'quick', onlyLists: settings.list === true },
+      replay,
+      shard,
+      isQuick: part === 'quick',
+      onlyLists: settings.list === true,
       stress: settings.stress,
       ...(picks && { picks }),
       ...(settings.fresh && { reuse: false }),
-      ...{ budget: limit.remaining, signal, workers: settings.workers ?? null, kafka: settings.kafka ?? null },
+      budget: limit.remaining,
+      signal,
+      workers: settings.workers ?? null,
+      kafka: settings.kafka ?? null,
       ...listener.callbacks,
     });
     const verification = await limit.awaitWork(verifying, exitsAfterwards ? shutdownMilliseconds : cleanupMilliseconds);

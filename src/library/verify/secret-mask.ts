@@ -55,11 +55,8 @@ export function secretMask(service: Service, user = process.env): SecretMask {
       const items = [...data];
       const after = items.map((item) => mask(item));
       if (after.every((item, at) => item === items[at])) return data;
-      return Array.isArray(data)
-        ? after
-        : data instanceof Set
-          ? new Set(after)
-          : new Map(after as [unknown, unknown][]);
+      if (Array.isArray(data)) return after;
+      return data instanceof Set ? new Set(after) : new Map(after as [unknown, unknown][]);
     }
     const entries = Object.entries(data);
     const after = entries.map(([key, value]) => [key, mask(value, key)] as const);
@@ -98,7 +95,10 @@ function secretVariants(value: string): string[] {
   return [value.trim(), password, ...lines.filter((line) => line.length >= distinctChars)]
     .filter((part) => part.length >= minSecretLength && !/^(?:true|false)$/i.test(part))
     .flatMap((part) => [
-      ...[part, inJson(part), inJson(inJson(part)), encodeURIComponent(part)],
+      part,
+      inJson(part),
+      inJson(inJson(part)),
+      encodeURIComponent(part),
       ...(['base64', 'base64url', 'hex'] as const).map((code) => Buffer.from(part).toString(code).replace(/=+$/, '')),
     ]);
 }
@@ -116,7 +116,7 @@ function textMask(labels: ReadonlyMap<string, string>): (text: string) => string
     const whole = [...long, ...short.filter(isWord)].find((form) => text.startsWith(form, at));
     if (whole) return { form: whole, length: whole.length };
     // A log line or response may already have been truncated in the middle of a secret.
-    const rest = text.slice(at, text.endsWith('…') ? -1 : text.endsWith('...') ? -3 : undefined);
+    const rest = text.slice(at, ellipsisStart(text));
     const truncated = long.find((form) => form.startsWith(rest));
     return truncated ? { form: truncated, length: rest.length } : null;
   };
@@ -131,4 +131,9 @@ function textMask(labels: ReadonlyMap<string, string>): (text: string) => string
     }
     return result + text.slice(copiedUpTo);
   };
+}
+
+function ellipsisStart(text: string): number | undefined {
+  if (text.endsWith('…')) return -1;
+  return text.endsWith('...') ? -3 : undefined;
 }

@@ -17,7 +17,7 @@ export function verifyCommand({ target, send, setup }: Invocation, settings: Ver
     'verify',
     pathArgument(target),
     ...setup.flatMap((path) => flagArguments({ setup: path })),
-    ...send.flatMap((each) => flagArguments({ send: each })),
+    ...send.flatMap((input) => flagArguments({ send: input })),
     ...(settings.isolate ? ['--isolate'] : []),
     ...flagArguments({
       kafka: settings.kafka && addressText(settings.kafka),
@@ -29,11 +29,14 @@ export function verifyCommand({ target, send, setup }: Invocation, settings: Ver
 }
 
 export function createReportSubject(service: Service, invocation: Invocation, settings: VerifySettings): ReportSubject {
+  let part: 'quick' | 'failed' | null = null;
+  if (settings.quick) part = 'quick';
+  else if (settings.failed) part = 'failed';
   return {
     service,
     invocation,
     replay: settings.replay ?? null,
-    part: settings.quick ? 'quick' : settings.failed ? 'failed' : null,
+    part,
     isVerbose: settings.verbose ?? false,
     shard: settings.shard ?? null,
     budget: settings.budget,

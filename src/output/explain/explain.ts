@@ -27,13 +27,14 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
     // Only YAML examples have a `right` version. The example for a rejected statement is plain SQL.
     const isYaml = right !== null;
+    const omissionNote = term.isOfService ? wording.service.restLeftOut : wording.restLeftOut;
     return [
       `${title} · ${wording.kinds[kind].one}`,
       ...paragraphs.flatMap((text) => ['', ...wrapParagraph(text, 0, columns)]),
       ...keyPathLines(term, language, columns),
       ...example(wording.wrong, wrong),
       ...example(wrong === null ? wording.example : wording.right, right),
-      ...(isYaml ? ['', term.isOfService ? wording.service.restLeftOut : wording.restLeftOut] : []),
+      ...(isYaml ? ['', omissionNote] : []),
       ...(shownBy === null ? [] : ['', wording.shownBy(shownBy)]),
     ].join('\n');
   });

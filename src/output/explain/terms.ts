@@ -75,7 +75,8 @@ function createTerms(language: Language): readonly Term[] {
     ...DIAGNOSTIC_CODES.map((name): Term => {
       const { means, why } = wording.diagnostics[name];
       const isOfService = SERVICE_CODES.includes(name);
-      const kind = isWarning(name) ? 'warning' : isOfService ? 'service-diagnostic' : 'diagnostic';
+      const errorKind = isOfService ? 'service-diagnostic' : 'diagnostic';
+      const kind = isWarning(name) ? 'warning' : errorKind;
       return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name], isOfService };
     }),
     ...Object.entries(wording.retiredWarnings).map(([name, text]) => basicTerm('warning', name, text)),
@@ -90,8 +91,8 @@ function createTerms(language: Language): readonly Term[] {
 export function findTerms(input: string, language: Language): readonly Term[] {
   const wanted = normalizeName(input);
   const names = new Set(
-    LANGUAGES.flatMap((each) =>
-      termsIn(each).flatMap((term) => (searchNames(term).includes(wanted) ? [term.name] : [])),
+    LANGUAGES.flatMap((language) =>
+      termsIn(language).flatMap((term) => (searchNames(term).includes(wanted) ? [term.name] : [])),
     ),
   );
   if (names.size === 0) names.add(resolveWordForm(wanted));

@@ -10,9 +10,10 @@ export function revealDeferredViolations(picture: Picture): Picture {
   );
   if (!breaches.some(({ breach }) => breach.earlier)) return picture;
   const moments = picture.moments.map(({ breaches: _, ...moment }, at) => {
-    const caused = breaches.flatMap(({ index, breach: { earlier, ...breach } }) =>
-      (earlier ? earlier.at - 1 : index) === at ? { ...breach, evidence: (earlier ?? breach).evidence } : [],
-    );
+    const caused = breaches.flatMap(({ index, breach: { earlier, ...breach } }) => {
+      const firstSeenAt = earlier ? earlier.at - 1 : index;
+      return firstSeenAt === at ? { ...breach, evidence: (earlier ?? breach).evidence } : [];
+    });
     return caused.length > 0 ? { ...moment, breaches: caused } : moment;
   });
   return { ...picture, moments };

@@ -29,7 +29,7 @@ function isNeeded(picture: Picture, moment: Moment, member: PictureNode): boolea
   const { actor, message, changes, text, notes = [], say, question } = moment;
   const involved = [actor, message?.to, findReplication(picture, moment)?.from, ...changes.flatMap(changedServerIds)];
   if (involved.includes(member.id)) return true;
-  return [text, ...notes, say, question?.text].some((each) => each && mentions(each, mentionNames(member)));
+  return [text, ...notes, say, question?.text].some((sentence) => sentence && mentions(sentence, mentionNames(member)));
 }
 
 /**

@@ -192,7 +192,7 @@ function applyChange(scene: Scene, change: PictureChange): void {
     case 'participant':
       scene.states.set(change.name, change.state);
       if (change.state === 'running' || change.state === 'frozen') break;
-      for (const each of [scene.memory, scene.paused, scene.fenced]) each.delete(change.name);
+      for (const byProcess of [scene.memory, scene.paused, scene.fenced]) byProcess.delete(change.name);
       for (const [id, { actor }] of scene.waits) if (actor === change.name) scene.waits.delete(id);
       break;
     case 'broker':

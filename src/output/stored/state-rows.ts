@@ -76,7 +76,9 @@ export function groupRows(
   return subscriptions.flatMap(({ name, topic }) =>
     (world.partitions.get(topic) ?? []).flatMap(({ partition, end, highWatermark }): StoreRow[] => {
       const committed = world.committed(name, topic, partition);
-      const member = world.memberships.get(name)?.members.find((each) => partitionsOf(each, topic).includes(partition));
+      const member = world.memberships
+        .get(name)
+        ?.members.find((candidate) => partitionsOf(candidate, topic).includes(partition));
       if (committed === null && end === 0 && !member) return [];
       const lag = committed === null ? '-' : highWatermark - committed;
       const values = [name, topic, partition, committed ?? '-', highWatermark, lag, member?.memberId ?? '-'];

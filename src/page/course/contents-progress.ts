@@ -28,7 +28,8 @@ const ru: typeof en = {
 const course = document.querySelector('main')?.dataset.course ?? '';
 const store = new StoredProgress(course);
 const find = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
-const [form, nameField] = [find<HTMLFormElement>('.results form'), find<HTMLInputElement>('.results input')];
+const form = find<HTMLFormElement>('.results form');
+const nameField = find<HTMLInputElement>('.results input');
 const status = find('.results [role=status]');
 const start = find<HTMLAnchorElement>('.start');
 const firstStart = { href: start.getAttribute('href') ?? '', label: [...start.childNodes] };
@@ -61,7 +62,7 @@ export function showProgress(): void {
   const path = showPath(progress);
   const hasBegun = lessons.some(isRead) || answers !== '' || path?.hasBegun === true;
   const totals = [words().lessons(lessons.filter(isRead).length, counted.length), answers].filter(Boolean).join(' · ');
-  for (const each of document.querySelectorAll('.totals')) each.textContent = hasBegun ? totals : '';
+  for (const element of document.querySelectorAll('.totals')) element.textContent = hasBegun ? totals : '';
   if (path && hasBegun) find('.intro .totals').textContent = path.summary;
   const canStore = store.canStore();
   for (const note of document.querySelectorAll<HTMLElement>('.no-storage')) note.hidden = canStore;

@@ -30,7 +30,8 @@ export function markSolutionSeen(
 export function challengeStatus(course: PageCourse | undefined, store = course && new StoredProgress(course.id)) {
   if (!course || !store || !isChallengePage(course)) return { isWon: false, hasSeenSolution: false, isAtStake: false };
   const { wins = [], solutions = [] } = store.read();
-  const [isWon, hasSeenSolution] = [wins.includes(course.lesson), solutions.includes(course.lesson)];
+  const isWon = wins.includes(course.lesson);
+  const hasSeenSolution = solutions.includes(course.lesson);
   return { isWon, hasSeenSolution, isAtStake: !isWon && !hasSeenSolution };
 }
 
@@ -46,7 +47,7 @@ export function saveAnswer(
   store = new StoredProgress(course.id),
 ): void {
   const signature = quiz && questionSignature({ ...quiz, text, right: quiz.right + 1 });
-  const key = course.questions.find((each) => each.signature === signature)?.key;
+  const key = course.questions.find((question) => question.signature === signature)?.key;
   if (key === undefined) return;
   store.change((progress) => {
     const answered = withAnswer(progress, key, choice + 1);

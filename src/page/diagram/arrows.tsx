@@ -93,7 +93,8 @@ interface ArrowProps {
 }
 
 function Arrow({ kind, leg, was, route, isHeld }: ArrowProps) {
-  const travelled = leg === 'arrived' ? route : firstHalf(route, isHeld ? 8 : Infinity);
+  const maxLength = isHeld ? 8 : Infinity;
+  const travelled = leg === 'arrived' ? route : firstHalf(route, maxLength);
   const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = travelled.slice(-2);
   const angle = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
   return (

@@ -78,7 +78,9 @@ function Memory({ view, member: { id, group } }: { view: View; member: PictureNo
   const source = moment?.actor === id && moment.message ? moment : scene.memory.get(id);
   const lost: SlotStatus = { tone: 'lost', text: words.memoryLost };
   const fact = clientStatus(view, source) ?? (scene.states.get(id) === 'crashed' ? lost : undefined);
-  const facts = picture.moments.filter(({ actor }) => actor === id).map((each) => clientStatus(view, each));
+  const facts = picture.moments
+    .filter(({ actor }) => actor === id)
+    .map((actorMoment) => clientStatus(view, actorMoment));
   if (room.last.states.has(id)) facts.push(lost);
   const sharesGroup = view.cast.some(
     (other) => other.kind === 'participant' && other.id !== id && other.group === group,
@@ -115,10 +117,11 @@ function Note({ text, isOpen }: { text: string; isOpen?: boolean }) {
 function Result({ view, member: { id } }: CardProps) {
   const { picture, scene, moment, words } = view;
   const isHere = ({ message }: Moment) => message?.to === id;
-  const facts = picture.moments.filter(isHere).map((each) => serverStatus(view, each));
+  const facts = picture.moments.filter(isHere).map((serverMoment) => serverStatus(view, serverMoment));
   if (facts.length === 0) return null;
   // A request that the client never sent must not hide the server's last result.
-  const isShown = (each: Moment) => isHere(each) && (each === moment || each.message?.client !== 'not-sent');
+  const isShown = (candidate: Moment) =>
+    isHere(candidate) && (candidate === moment || candidate.message?.client !== 'not-sent');
   const source = picture.moments.slice(0, scene.at).findLast(isShown);
   const serverLabel = source && source !== moment ? words.earlier : words.has;
   const label = id === clientId ? words.knows : serverLabel;

@@ -30,11 +30,11 @@ export function violationsIn(
 ): PictureViolation[] {
   return breaches.filter(({ subjects }) =>
     subjects.some(
-      (each) =>
-        each.kind === 'record' &&
-        each.topic === log.topic &&
-        each.partition === log.partition &&
-        each.offset === (offset ?? each.offset),
+      (subject) =>
+        subject.kind === 'record' &&
+        subject.topic === log.topic &&
+        subject.partition === log.partition &&
+        subject.offset === (offset ?? subject.offset),
     ),
   );
 }
@@ -52,11 +52,13 @@ const nameOf = ({ event, key }: SceneRecord) => shortenIds(event ?? key ?? '');
 export function Cell({ view, log, offset, last, order, brief }: CellProps) {
   const { scene, words } = view;
   const openPopup = useOpenPopup();
-  const [record, marker, compacted] = [log.at(offset), log.markers.get(offset), log.compacted.get(offset)];
+  const record = log.at(offset);
+  const marker = log.markers.get(offset);
+  const compacted = log.compacted.get(offset);
   const status = record && statusOf(log, record);
   // After an election, another record may have the offset of a lost one.
   const breach = violationsIn(scene, log, offset).find(
-    (each) => !record || record.at <= (scene.brokenAt.get(each) ?? 0),
+    (violation) => !record || record.at <= (scene.brokenAt.get(violation) ?? 0),
   );
   const head = (
     <div class="place-offset">
@@ -70,7 +72,11 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
     </div>
   );
   const open = (anchor: Element, shown: SceneRecord) =>
-    openPopup({ anchor, title: words.recordAt(offset), content: () => <Details {...{ view, log }} record={shown} /> });
+    openPopup({
+      anchor,
+      title: words.recordAt(offset),
+      content: () => <Details view={view} log={log} record={shown} />,
+    });
   return (
     <li
       style={{ '--order': String(order) }}
@@ -101,15 +107,19 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
 }
 
 function withoutRecord({ view: { words }, log }: LogProps, offset: number): ComponentChildren {
-  const [marker, compacted, lost] = [log.markers.get(offset), log.compacted.get(offset), log.lost.get(offset)];
+  const marker = log.markers.get(offset);
+  const compacted = log.compacted.get(offset);
+  const lost = log.lost.get(offset);
   if (marker)
     return (
       <span>
         <Term term="transaction marker">{words.markers[marker.outcome]}</Term>
       </span>
     );
-  if (!compacted && !lost)
-    return <span>{offset < log.start ? words.deletedRecord : offset < log.end ? words.gap : words.endOfLog}</span>;
+  if (!compacted && !lost) {
+    if (offset < log.start) return <span>{words.deletedRecord}</span>;
+    return <span>{offset < log.end ? words.gap : words.endOfLog}</span>;
+  }
   const record = lost ?? compacted?.record;
   return (
     <>

@@ -19,7 +19,9 @@ function measureCard(member: PictureNode, room: ReservedSpace): Widths {
     return [192, widths.length > 1 ? 404 : 192, clamp(460, 1.9 * all, widths.length > 1 ? 1000 : 540)];
   }
   const tables = member.tables.map(({ name, columns }) => {
-    const index = room.last.tables.findIndex((each) => each.database === member.name && each.name === name);
+    const index = room.last.tables.findIndex(
+      (candidate) => candidate.database === member.name && candidate.name === name,
+    );
     const table = room.tables[index] ?? emptyTableSpace();
     return { first: firstColumnWidth(table), columns: describeColumns(columns, [...table.rows], table.updated) };
   });

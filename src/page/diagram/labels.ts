@@ -24,8 +24,10 @@ const en = {
   waits: '… waiting',
   earlier: 'earlier on the server',
   group: (name: string) => `group ${name}`,
-  assigned: (list: string) =>
-    list ? `${list.includes(',') ? 'partitions' : 'partition'} ${list}` : 'has no partition',
+  assigned: (list: string) => {
+    if (list) return `${list.includes(',') ? 'partitions' : 'partition'} ${list}`;
+    return 'has no partition';
+  },
   broker: 'broker',
   database: 'database',
   databaseOf: (name: string) => `${name} DB`,
@@ -111,7 +113,10 @@ const ru: Labels = {
   waits: '… ждёт',
   earlier: 'прошлый запрос',
   group: (name) => `группа ${name}`,
-  assigned: (list) => (list ? `${list.includes(',') ? 'партиции' : 'партиция'} ${list}` : 'без партиций'),
+  assigned: (list) => {
+    if (list) return `${list.includes(',') ? 'партиции' : 'партиция'} ${list}`;
+    return 'без партиций';
+  },
   broker: 'брокер',
   database: 'база данных',
   databaseOf: (name) => `БД ${name}`,

@@ -20,7 +20,8 @@ function parseFields(value: string | null): Fields | null {
  */
 export function createValueSummarizer(values: Iterable<string | null>): (record: PictureRecord) => string {
   const all = [...values].map(parseFields).filter((fields) => fields !== null);
-  const differs = (name: string) => all.some((each) => JSON.stringify(each[name]) !== JSON.stringify(all[0]?.[name]));
+  const differs = (name: string) =>
+    all.some((properties) => JSON.stringify(properties[name]) !== JSON.stringify(all[0]?.[name]));
   return ({ value, event, key }) => {
     if (value === null) return 'tombstone';
     const fields = parseFields(value ?? '');

@@ -42,7 +42,8 @@ export function computeLoop(from: Box, to: Box, gap: number): Point[] {
 export function parallelRoute(route: readonly Point[], distance: number): Point[] {
   const shift = distance * Math.sign((route[1]?.[0] ?? 0) - (route[0]?.[0] ?? 0));
   return route.map((point, index) => {
-    const [before, after] = [route[index - 1] ?? point, route[index + 1] ?? point];
+    const before = route[index - 1] ?? point;
+    const after = route[index + 1] ?? point;
     return [point[0] - shift * Math.sign(after[1] - before[1]), point[1] + shift * Math.sign(after[0] - before[0])];
   });
 }

@@ -69,7 +69,9 @@ export function Slot({ label, fact, facts, volume }: SlotProps) {
       <div class="place-note">{fact ? label : '\u00a0'}</div>
       <StableHeight
         class="place-fact"
-        texts={facts.flatMap((each) => (each ? `${signs[each.tone]} ${splitAtBreaks(each.text).join('\u200b')}` : []))}
+        texts={facts.flatMap((status) =>
+          status ? `${signs[status.tone]} ${splitAtBreaks(status.text).join('\u200b')}` : [],
+        )}
       >
         <span aria-hidden="true">{fact && signs[fact.tone]}</span>{' '}
         {splitAtBreaks(fact?.text ?? '').flatMap((part) => [part, <wbr />])}

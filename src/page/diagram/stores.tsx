@@ -73,7 +73,8 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
 
 export function Ledger({ view }: { view: View }) {
   const { scene, room, words } = view;
-  const [all, lines] = [externalCallLines(room.last), externalCallLines(scene)];
+  const all = externalCallLines(room.last);
+  const lines = externalCallLines(scene);
   const notesOn = (calls: readonly Line[]) =>
     [...new Set(calls.flatMap(({ breach }) => breach ?? []))].map((breach) => ({ kind: 'breach', breach }) as const);
   const reserved = {
@@ -101,7 +102,7 @@ function externalCallLines(scene: Scene): Line[] {
     session: null,
     at,
     breach: scene.breaches.find(({ subjects }) =>
-      subjects.some((each) => each.kind === 'call' && each.index === index),
+      subjects.some((subject) => subject.kind === 'call' && subject.index === index),
     ),
   }));
 }

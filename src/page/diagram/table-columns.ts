@@ -29,8 +29,10 @@ export function describeColumns(names: readonly string[], rows: readonly Row[], 
     const values = [...new Set(rows.map((row) => row[index] ?? null))];
     const days = new Set(values.flatMap((value) => timestamp.exec(value ?? '')?.[1] ?? []));
     const isFolded = (value: SqlValue) => value !== null && value.length > maxCharacters && value.startsWith('{');
-    const shorten = (value: SqlValue) =>
-      isFolded(value) ? '{…}' : shortenIds(value ?? 'NULL').replace(timestamp, days.size > 1 ? '$1 $2' : '$2');
+    const shorten = (value: SqlValue) => {
+      if (isFolded(value)) return '{…}';
+      return shortenIds(value ?? 'NULL').replace(timestamp, days.size > 1 ? '$1 $2' : '$2');
+    };
     const longest = values.reduce((max, value) => Math.max(max, shorten(value).length), 0);
     const text = Math.max(Math.min(longest, maxCharacters) * pixels.value, name.length * pixels.heading);
     const reasons = [

@@ -33,7 +33,8 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
   const lines = [...table.rows, ...deleted]
     .sort((one, other) => one.id - other.id)
     .map((row): Line => {
-      const sign = deleted.has(row) ? '-' : row.before ? '~' : '+';
+      const writeSign = row.before ? '~' : '+';
+      const sign = deleted.has(row) ? '-' : writeSign;
       return {
         values: row.values,
         before: row.before,
@@ -42,9 +43,9 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
         at: row.at,
         holder:
           locks
-            .filter(({ rows }) => rows.some((each) => isSameRow(each, row.values)))
+            .filter(({ rows }) => rows.some((shownRow) => isSameRow(shownRow, row.values)))
             .map(({ session }) => session)
-            .filter((each, index, all) => all.indexOf(each) === index)
+            .filter((session, index, all) => all.indexOf(session) === index)
             .join(', ') || undefined,
         breach: table.breaches.get(row.id),
       };
@@ -58,7 +59,8 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
       const [earlier] = index < 0 ? [] : lines.splice(index, 1);
       const original = earlier ? earlier.before : before;
       if (earlier && !original && !after) continue;
-      const sign = after ? (original ? '~' : '+') : '-';
+      const writeSign = original ? '~' : '+';
+      const sign = after ? writeSign : '-';
       lines.push({ values: after ?? original ?? ['TRUNCATE'], before: original, sign, session, at: scene.at });
     }
   }

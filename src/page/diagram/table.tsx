@@ -62,7 +62,7 @@ export function Table({ name, database, columns, lines, room, notes, view }: Tab
       </div>
       <div class="place-rows" style={{ '--lines': String(room.height + 1) }} {...(isOpen && scrollableProps(name))}>
         <table aria-label={name}>
-          <Head {...{ kept, total, firstWidth, isOpen, words }} />
+          <Head kept={kept} total={total} firstWidth={firstWidth} isOpen={isOpen} words={words} />
           {[...new Set(shown.map(({ session }) => session))].map((session) => (
             <tbody key={session} data-session={session} data-new={isWritten(session)}>
               {session !== null && (
@@ -75,7 +75,7 @@ export function Table({ name, database, columns, lines, room, notes, view }: Tab
               {shown
                 .filter((line) => line.session === session)
                 .map((line, index) => (
-                  <TableRow key={index} {...{ line, columns: kept, isOpen, isLedger, words }} />
+                  <TableRow key={index} line={line} columns={kept} isOpen={isOpen} isLedger={isLedger} words={words} />
                 ))}
             </tbody>
           ))}
@@ -145,7 +145,8 @@ function TableRow(props: { line: Line; columns: Column[]; isOpen: boolean; isLed
         )}
       </td>
       {columns.map(({ index, shorten }) => {
-        const [value = '', old = null] = [values[index], before?.[index]];
+        const value = values[index] === undefined ? '' : values[index];
+        const old = before?.[index] ?? null;
         const text = isOpen ? (value ?? 'NULL') : shorten(value);
         return (
           <td key={index} title={value ?? undefined} class={value === null ? 'place-null' : undefined}>

@@ -20,11 +20,11 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const { scene, room, words } = view;
   const [ref, width] = useWidth();
   const [isOpen, setOpen] = useState(false);
-  const logs = room.logs.flatMap((each, index) =>
-    each.topic === name ? [{ room: each, log: scene.partitions[index] }] : [],
+  const logs = room.logs.flatMap((log, index) =>
+    log.topic === name ? [{ room: log, log: scene.partitions[index] }] : [],
   );
-  const shown = logs.filter((each) => isOpen || each.room.cells.at(-1) !== 0 || logs.length === 1);
-  const empty = logs.filter((each) => !shown.includes(each));
+  const shown = logs.filter((log) => isOpen || log.room.cells.at(-1) !== 0 || logs.length === 1);
+  const empty = logs.filter((log) => !shown.includes(log));
   const emptyNow = empty.flatMap(({ log }) => log?.partition ?? []).join(', ');
   // The consumers and groups of other branches appear only on request.
   const cast = view.picture.cast.filter((member) => member.kind === 'participant');
@@ -32,9 +32,9 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const activeGroups = cast.flatMap(({ group }) => group ?? []);
   const isActive = (group: string) => activeGroups.length === 0 || activeGroups.includes(group);
   const hasMore =
-    empty.length > 0 || !groups.every(isActive) || logs.some((each) => ![...each.room.consumers].every(isCast));
-  const needed = Math.max(2, ...shown.map((each) => each.room.cells.length));
-  const isList = logs.some((each) => logWidth(each.room) > width);
+    empty.length > 0 || !groups.every(isActive) || logs.some((log) => ![...log.room.consumers].every(isCast));
+  const needed = Math.max(2, ...shown.map((log) => log.room.cells.length));
+  const isList = logs.some((log) => logWidth(log.room) > width);
   const [only] = logs.length === 1 ? logs : [];
   const limit = isList && !isOpen ? maxListed : needed;
   return (
@@ -152,7 +152,10 @@ function Log({
         {offsets.map((offset, index) => (
           <Cell
             key={offset}
-            {...{ view, log, offset, brief }}
+            view={view}
+            log={log}
+            offset={offset}
+            brief={brief}
             last={Math.min(room.cells[from + index + 1] ?? log.end, log.end) - 1}
             order={2 * index + 1}
           />
@@ -229,7 +232,7 @@ function PinMark({ view, room, from, size, kind, owner, pin, text, isPaused }: P
       data-owner={owner}
       data-offset={pin.offset}
       data-paused={isPaused}
-      data-outside={share < 0 ? 'before' : share > 1 ? 'after' : undefined}
+      data-outside={outsideSide(share)}
       data-new={pin.at > 0 && pin.at === view.scene.at}
     >
       <div title={text}>
@@ -237,4 +240,9 @@ function PinMark({ view, room, from, size, kind, owner, pin, text, isPaused }: P
       </div>
     </div>
   );
+}
+
+function outsideSide(share: number): 'before' | 'after' | undefined {
+  if (share < 0) return 'before';
+  return share > 1 ? 'after' : undefined;
 }

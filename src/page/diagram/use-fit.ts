@@ -26,7 +26,8 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
       const top = Math.round(side.getBoundingClientRect().top + scrollY);
       const now = [top, side.clientWidth, innerHeight].join();
       if (now !== conditions) {
-        [conditions, zoom] = [now, 1];
+        conditions = now;
+        zoom = 1;
         side.style.setProperty('--top', `${top}px`);
         place.style.zoom = '';
       }

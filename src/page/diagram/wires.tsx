@@ -24,7 +24,8 @@ export function Wires({ view, later }: { view: View; later: readonly string[] })
   const [first, second] = columns.map(([member]) => boxes.get(member?.id ?? null));
   const gap = (second?.left ?? 0) - (first?.right ?? 0);
   const wireOf = ({ actor, message }: Moment) => {
-    const [client, server] = [boxes.get(actor), boxes.get(message?.to ?? null)];
+    const client = boxes.get(actor);
+    const server = boxes.get(message?.to ?? null);
     if (!message || !client || !server) return [];
     return [
       {
@@ -37,7 +38,8 @@ export function Wires({ view, later }: { view: View; later: readonly string[] })
   const gapsOf = ({ route }: { route: Point[] }) =>
     route.length > 4 ? route.slice(2, 4).map(([x]) => x) : [((route[0]?.[0] ?? 0) + (route.at(-1)?.[0] ?? 0)) / 2];
   const replication = findReplication(picture, moment);
-  const [primary, replica] = [replication?.from, replication?.to].map((id) => boxes.get(id ?? null));
+  const primary = boxes.get(replication?.from ?? null);
+  const replica = boxes.get(replication?.to ?? null);
   const copy =
     primary &&
     replica &&

@@ -16,11 +16,16 @@ export function sharedLength(one: readonly Moment[], other: readonly Moment[]): 
  */
 export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs: [number, number][] = [];
-  for (let [a, b] = [0, 0]; ; pairs.push([a, b])) {
-    if (one[a] && momentKey(one[a]) === momentKey(other[b])) [a, b] = [a + 1, b + 1];
-    else if (isExtraComment(one, a, other[b])) a++;
+  let a = 0;
+  let b = 0;
+  for (;;) {
+    if (one[a] && momentKey(one[a]) === momentKey(other[b])) {
+      a++;
+      b++;
+    } else if (isExtraComment(one, a, other[b])) a++;
     else if (isExtraComment(other, b, one[a])) b++;
     else return pairs;
+    pairs.push([a, b]);
   }
 }
 

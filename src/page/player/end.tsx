@@ -57,7 +57,7 @@ function Invariants({ playback, run }: { playback: Playback; run: Run }) {
   );
   const counted = holding.length > MAX_LISTED ? holding : [];
   const listed = invariants
-    .filter((each) => !unchecked.includes(each) && !counted.includes(each))
+    .filter((invariant) => !unchecked.includes(invariant) && !counted.includes(invariant))
     .sort((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
   return (
     <>
@@ -119,8 +119,8 @@ function Suggestions({ playback }: { playback: Playback }) {
   const { lang, words, runs, run, other, course, offers, show, go } = playback;
   const branches = siblingBranches(runs, run);
   const branch = branches
-    .slice(branches.findIndex((each) => each.branch === run.branch) + 1)
-    .find((each) => each !== other);
+    .slice(branches.findIndex((candidate) => candidate.branch === run.branch) + 1)
+    .find((candidate) => candidate !== other);
   const branchOffer = branch && (
     <li>
       <button type="button" class="link" onClick={() => show(branch)}>

@@ -19,9 +19,15 @@ export function Header({ playback, home }: { playback: Playback; home: Component
       </div>
       <GlossaryButton label={words.glossary} />
       <fieldset class="header-languages" aria-label={words.language}>
-        {LANGUAGES.map((each) => (
-          <button key={each} type="button" lang={each} aria-pressed={each === lang} onClick={() => setLanguage(each)}>
-            {languageNames[each]}
+        {LANGUAGES.map((language) => (
+          <button
+            key={language}
+            type="button"
+            lang={language}
+            aria-pressed={language === lang}
+            onClick={() => setLanguage(language)}
+          >
+            {languageNames[language]}
           </button>
         ))}
       </fieldset>
@@ -51,6 +57,9 @@ function Controls({ playback }: { playback: Playback }) {
   const afterCourse = isFinished && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
   const address = afterCourse?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
   const onward = lesson ? 'lesson' : index === last && !isFinished && 'branch';
+  let nextLabel: string = words.next[screen.kind];
+  if (afterCourse) nextLabel = afterCourse.label;
+  else if (onward) nextLabel = words.onward[onward];
   return (
     <nav class="controls" aria-label={words.controls}>
       <button type="button" data-action="back" aria-disabled={index === 0} onClick={() => go(index - 1)}>
@@ -72,8 +81,7 @@ function Controls({ playback }: { playback: Playback }) {
         aria-disabled={index === last && !onward && !address}
         onClick={address ? () => location.assign(address) : playback.next}
       >
-        {afterCourse ? afterCourse.label : onward ? words.onward[onward] : words.next[screen.kind]}{' '}
-        <span aria-hidden="true">→</span>
+        {nextLabel} <span aria-hidden="true">→</span>
       </button>
     </nav>
   );

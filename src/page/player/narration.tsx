@@ -31,15 +31,15 @@ function Content({ playback, run, side, moment, children }: Props) {
   const { lang, words, screen, question } = playback;
   const { moments, steps } = run.picture;
   const at = screen.at[side] ?? 0;
-  if (screen.kind === 'start') return <Start {...{ playback, run, side }} />;
-  if (screen.kind === 'end') return <End {...{ playback, run, side }} />;
-  if (screen.routine) return <Routine {...{ playback, run, side }} routine={screen.routine} />;
+  if (screen.kind === 'start') return <Start playback={playback} run={run} side={side} />;
+  if (screen.kind === 'end') return <End playback={playback} run={run} side={side} />;
+  if (screen.routine) return <Routine playback={playback} run={run} side={side} routine={screen.routine} />;
   if (question?.side === side) return <Question playback={playback} question={question} />;
   if (question) return <p class="narration-note">{screen.acts[side] ? words.asksBoth : words.asksOther}</p>;
   if (!moment || !screen.acts[side])
     return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
   // The heading summarizes the whole step, so it could give away the answer to a later question.
-  const asksLater = moments.slice(at).some((each) => each.step === moment.step && each.question);
+  const asksLater = moments.slice(at).some((later) => later.step === moment.step && later.question);
   const heading = !asksLater && steps.find(({ index }) => index === moment.step)?.heading[lang];
   const ofStep = moments.filter(({ step }) => step === moment.step);
   const addsToText = heading && !moment.text[lang].toLowerCase().includes(heading.toLowerCase());

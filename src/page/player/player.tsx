@@ -69,8 +69,8 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
             )}
             {children}
             <div class="sides">
-              {sides.map((each, side) => (
-                <Side playback={playback} run={each} side={side} />
+              {sides.map((sideRun, side) => (
+                <Side playback={playback} run={sideRun} side={side} />
               ))}
             </div>
           </main>
@@ -81,12 +81,13 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
 }
 
 function collectTerms(sides: readonly Run[]) {
-  return [...new Map(sides.flatMap(({ picture }) => picture.terms ?? []).map((each) => [each.term, each])).values()];
+  return [...new Map(sides.flatMap(({ picture }) => picture.terms ?? []).map((term) => [term.term, term])).values()];
 }
 
 function Side({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
   const { lang, words, runs, other, screen, screens, reached, jump, expand } = playback;
-  const [at, seen] = [screen.at[side] ?? 0, reached[side] ?? 0];
+  const at = screen.at[side] ?? 0;
+  const seen = reached[side] ?? 0;
   const hindsight = useMemo(() => revealDeferredViolations(run.picture), [run]);
   const told = lastDeferredViolation(run.picture);
   // Once the user is past the question, the loss can be shown at the moment that caused it.
@@ -96,15 +97,15 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
   const later = [...entrances].flatMap(([id, from]) => (from > seen && !run.original ? id : []));
   const name = words.side('AB'.charAt(side));
   const onSelect = (target: number) => {
-    const index = screens.findIndex((each) => each.at[side] === target);
+    const index = screens.findIndex((candidate) => candidate.at[side] === target);
     if (index < 0 || screens[index]?.routine) expand(target);
     else jump(index);
   };
   return (
     <section class="side" aria-label={other && name}>
       <div class="side-text">
-        {other && <SideChoice {...{ playback, side, name }} />}
-        <Narration {...{ playback, run, side }} moment={view.moment}>
+        {other && <SideChoice playback={playback} side={side} name={name} />}
+        <Narration playback={playback} run={run} side={side} moment={view.moment}>
           <Request view={view} />
         </Narration>
       </div>
@@ -113,7 +114,7 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
         <Diagram key={run.id} view={view} later={later} />
       </div>
       <div class="side-time">
-        <Timeline key={run.id} {...{ at, lang, later }} picture={known} reached={seen} onSelect={onSelect} />
+        <Timeline key={run.id} at={at} lang={lang} later={later} picture={known} reached={seen} onSelect={onSelect} />
       </div>
     </section>
   );

@@ -36,7 +36,8 @@ export function Answer({ playback: { lang, words, answers }, question, at }: Pro
   const { quiz } = question;
   if (!quiz) return <p class="quiz-answer">{question.text[lang]}</p>;
   const { choice: chosen, isLate } = answers[questionKey(question, at)] ?? {};
-  const result = chosen === undefined ? 'skipped' : chosen === quiz.right ? 'right' : 'wrong';
+  const answerResult = chosen === quiz.right ? 'right' : 'wrong';
+  const result = chosen === undefined ? 'skipped' : answerResult;
   return (
     <div class="quiz-answer" data-result={result}>
       {result === 'skipped' && <p>{question.text[lang]}</p>}

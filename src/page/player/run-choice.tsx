@@ -16,17 +16,17 @@ interface Choice {
 export function RunChoice({ playback }: { playback: Playback }) {
   const { lang, words, runs, run, other, variants, show } = playback;
   const partner = [...runs.filter(({ id }) => id === run.original?.id), ...siblingVariants(runs, run), ...runs].find(
-    (each) => each !== run,
+    (candidate) => candidate !== run,
   );
   const unplayed = variantChoices(playback).find((choice) => !choice.run);
   const compare = async () => {
     const second = partner ?? (unplayed && (await variants?.load(unplayed.value)));
     if (second) show(run, second);
   };
-  const branches = siblingBranches(runs, run).map((each) => ({
-    value: each.branch,
-    label: branchName(each, lang),
-    run: each,
+  const branches = siblingBranches(runs, run).map((sibling) => ({
+    value: sibling.branch,
+    label: branchName(sibling, lang),
+    run: sibling,
   }));
   return (
     <>
@@ -69,11 +69,11 @@ function Choices({ playback, kind, choices }: { playback: Playback; kind: 'branc
   // Branches are read in order; variants are not.
   const position = choices.findIndex(({ value }) => value === run[kind]) + 1;
   const label = kind === 'branch' ? `${words.branch} ${position}/${choices.length}` : words.variant;
-  return <RunList {...{ playback, label, choices }} name={kind} value={run[kind]} onChoose={show} />;
+  return <RunList playback={playback} label={label} choices={choices} name={kind} value={run[kind]} onChoose={show} />;
 }
 
 function DivergenceLink({ playback: { words, index, parting, jump } }: { playback: Playback }) {
-  const state = parting < 0 ? 'identical' : index < parting ? 'same' : index === parting ? 'parting' : 'parted';
+  const state = divergenceState(index, parting);
   return (
     <>
       <p class="runs-parting" role="status" data-parting={state}>
@@ -88,18 +88,36 @@ function DivergenceLink({ playback: { words, index, parting, jump } }: { playbac
   );
 }
 
+function divergenceState(index: number, parting: number): 'identical' | 'same' | 'parting' | 'parted' {
+  if (parting < 0) return 'identical';
+  if (index < parting) return 'same';
+  return index === parting ? 'parting' : 'parted';
+}
+
 /** The run selector for one side of a comparison. Choosing the other side's run swaps the sides. */
 export function SideChoice({ playback, side, name }: { playback: Playback; side: number; name: string }) {
   const { lang, runs, sides, show } = playback;
   const onChoose = (chosen: Run) => {
-    const [first, second] = sides.map((each, at) => (at === side ? chosen : each === chosen ? sides[side] : each));
+    const [first, second] = sides.map((sideRun, at) => {
+      if (at === side) return chosen;
+      return sideRun === chosen ? sides[side] : sideRun;
+    });
     if (first) show(first, second);
   };
   const choices = [
     ...runs.map((run) => ({ value: run.id, label: runName(runs, run, lang), variant: run.variant, run })),
     ...variantChoices(playback).filter(({ run }) => !run),
   ];
-  return <RunList {...{ playback, choices, onChoose }} name="side" label={name} value={sides[side]?.id ?? ''} />;
+  return (
+    <RunList
+      playback={playback}
+      choices={choices}
+      onChoose={onChoose}
+      name="side"
+      label={name}
+      value={sides[side]?.id ?? ''}
+    />
+  );
 }
 
 interface ListProps {
@@ -133,7 +151,7 @@ function RunList({
     <ul class="runs-list">
       {choices.map((choice, index) => {
         const isRepeated = choices.findIndex(({ variant }) => variant === choice.variant) < index;
-        const about = !isRepeated && shown.picture.variants?.find((each) => each.name === choice.variant);
+        const about = !isRepeated && shown.picture.variants?.find((variant) => variant.name === choice.variant);
         const onClick = () => {
           close();
           if (choice.value !== value) void choose(choice);

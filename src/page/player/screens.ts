@@ -40,7 +40,7 @@ export function buildScreens(sides: readonly (readonly Moment[])[]): Screen[] {
         id: `${index + 1}${'ab'[side]}`,
         kind: 'question',
         at: before,
-        acts: keys.map((each) => each === key),
+        acts: keys.map((otherKey) => otherKey === key),
       });
     }
     screens.push({ id: String(index + 1), kind: 'moment', at, acts: moves });

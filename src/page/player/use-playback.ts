@@ -47,7 +47,7 @@ export interface GivenAnswer {
 }
 
 export function resolveLanguage(address: UrlState, page: PageData): Language {
-  return LANGUAGES.find((each) => each === address.lang) ?? page.lang;
+  return LANGUAGES.find((language) => language === address.lang) ?? page.lang;
 }
 
 /** The player's state and the actions that change it. */
@@ -70,9 +70,8 @@ export function usePlayback(page: PageData, source: RunSource) {
     const at = Math.min(screen.at[0] ?? 0, sharedMoments(run, first), sharedMoments(first, second));
     update({ run: first.id, vs: second?.id ?? '', at: String(at) });
   };
-  const [previousBranch, nextBranch] = [-1, 1].map((distance) =>
-    other ? undefined : branchAfter(runs, run, distance),
-  );
+  const previousBranch = other ? undefined : branchAfter(runs, run, -1);
+  const nextBranch = other ? undefined : branchAfter(runs, run, 1);
   const continuation = !page.course || nextBranch?.picture.alwaysShown ? nextBranch : undefined;
   const fork = useMemo(() => previousBranch && String(sharedMoments(previousBranch, run)), [previousBranch, run]);
   const shownAnswers = useShownAnswers(sides, screen);
@@ -82,8 +81,25 @@ export function usePlayback(page: PageData, source: RunSource) {
     go(index + 1);
   };
   return {
-    ...{ lang, words: labels[lang], course: page.course, wonCourse, runs, variants, offers, run, other, sides },
-    ...{ screens, screen, index, reached, answers, question, go, show, nextBranch },
+    lang,
+    words: labels[lang],
+    course: page.course,
+    wonCourse,
+    runs,
+    variants,
+    offers,
+    run,
+    other,
+    sides,
+    screens,
+    screen,
+    index,
+    reached,
+    answers,
+    question,
+    go,
+    show,
+    nextBranch,
     /** Whether this is the last screen that the branch shares with the one before it. */
     isAtFork: screen.id === fork,
     /** The branch that Next leads into from the end of this one. A course skips the optional branches. */

@@ -27,7 +27,9 @@ export function usePlayground(data: PlaygroundData) {
       text: `${words.purposes[name]}.`,
       open: () => openPanel(name),
     })),
-    ...{ address, runs: set.runs, update: (change) => store.update(change) },
+    address,
+    runs: set.runs,
+    update: (change) => store.update(change),
     variants: {
       names: set.variants,
       load: (name) => store.loadVariant(name),
@@ -45,7 +47,17 @@ export function usePlayground(data: PlaygroundData) {
     if (!isEmbedded) client.start();
   }, []);
   return {
-    ...{ client, store, playback, panel, origin, isPlaying, isEmbedded, words, openPanel, isPanelLarge, setPanelLarge },
+    client,
+    store,
+    playback,
+    panel,
+    origin,
+    isPlaying,
+    isEmbedded,
+    words,
+    openPanel,
+    isPanelLarge,
+    setPanelLarge,
     lang: playback.lang,
     /** The scenario embedded in the page. */
     lesson: data.lab.source,

@@ -61,7 +61,8 @@ export function PopupHost({ closeLabel, children }: { closeLabel: string; childr
 function placeNear({ style, offsetWidth, offsetHeight }: HTMLElement, anchor: Element): void {
   const { left, top, bottom } = anchor.getBoundingClientRect();
   const { clientWidth, clientHeight } = document.documentElement;
-  const [above, below] = [top - 2 * MARGIN, clientHeight - bottom - 2 * MARGIN];
+  const above = top - 2 * MARGIN;
+  const below = clientHeight - bottom - 2 * MARGIN;
   const isBelow = offsetHeight <= below || below >= above;
   style.left = `${Math.max(MARGIN, Math.min(left, clientWidth - offsetWidth - MARGIN))}px`;
   style.top = isBelow ? `${bottom + MARGIN / 2}px` : 'auto';

@@ -29,7 +29,9 @@ export function TermsProvider({ terms, lang, children }: TermsProps & { readonly
 export function Prose({ text }: { text: LocalText | string }) {
   const { lang, find } = useContext(Terms);
   const sentence = typeof text === 'string' ? text : text[lang];
-  const mentions = find(sentence).filter((each, _, all) => each === all.find(({ term }) => term === each.term));
+  const mentions = find(sentence).filter(
+    (mention, _, all) => mention === all.find(({ term }) => term === mention.term),
+  );
   return (
     <>
       {mentions.flatMap(({ term, start, end }, index) => [
@@ -45,7 +47,7 @@ export function Prose({ text }: { text: LocalText | string }) {
 export function Term({ term, children }: { term: string; children: ComponentChildren }) {
   const { terms, lang } = useContext(Terms);
   const openPopup = useOpenPopup();
-  const entry = terms.find((each) => each.term === term);
+  const entry = terms.find((candidate) => candidate.term === term);
   if (!entry) return <>{children}</>;
   const open = (event: Event) => {
     event.preventDefault();

@@ -55,7 +55,8 @@ async function startPlayer(reason: keyof typeof withoutPlayground): Promise<void
 
 async function storeForOffline(): Promise<void> {
   const workers = navigator.serviceWorker;
-  const newestOf = (each?: ServiceWorkerRegistration) => each?.installing ?? each?.waiting ?? each?.active;
+  const newestOf = (registration?: ServiceWorkerRegistration) =>
+    registration?.installing ?? registration?.waiting ?? registration?.active;
   const existing = newestOf(await workers.getRegistration());
   // Registering would take over this scope from the host website's service worker.
   if (existing && !existing.scriptURL.endsWith(`/${serviceWorkerAddress}`)) return;

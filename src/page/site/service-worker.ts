@@ -48,7 +48,7 @@ self.onfetch = (event) => {
     event.waitUntil(
       store(
         address,
-        response.then((each) => each.clone()),
+        response.then((fetched) => fetched.clone()),
       ),
     );
     return response;
@@ -67,7 +67,7 @@ self.onfetch = (event) => {
 /** Resolves a URL to a known page. Some hosts drop `index.html` or `.html` from URLs. */
 function pageAt(address: string): string | undefined {
   const path = address.replace(/[?#].*/, '');
-  return [path, `${path}index.html`, `${path}.html`].find((each) => pages.includes(each));
+  return [path, `${path}index.html`, `${path}.html`].find((candidate) => pages.includes(candidate));
 }
 
 function readCache(address: string): Promise<Response | undefined> {

@@ -77,7 +77,9 @@ export function Timeline({ picture, at: wanted, reached, later, lang, onSelect }
         aria-valuemax={picture.moments.length}
         aria-valuenow={at}
         aria-valuetext={describe(at)}
-        {...{ onScroll, onKeyDown, onClick }}
+        onScroll={onScroll}
+        onKeyDown={onKeyDown}
+        onClick={onClick}
       >
         <svg width={width} height={height} aria-hidden="true">
           {columns

@@ -19,7 +19,7 @@ export class Report {
 
   show(lang: Language): void {
     const { root } = this;
-    const version = this.#versions.find((each) => each.lang === lang);
+    const version = this.#versions.find((candidate) => candidate.lang === lang);
     const hadFocus = root.contains(document.activeElement);
     if (version && !root.contains(version)) {
       root.replaceChildren(version);

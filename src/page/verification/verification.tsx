@@ -18,7 +18,7 @@ export function Verification({ data, report }: { data: VerificationData; report:
   chosen.current = lang;
   const story = data.timelines.find(({ id }) => id === address.run);
   useLayoutEffect(() => (story ? report.hide() : report.show(lang)), [story, lang]);
-  return story ? <TimelinePlayer key={story.id} {...story} {...{ lang, address, update }} /> : null;
+  return story ? <TimelinePlayer key={story.id} {...story} lang={lang} address={address} update={update} /> : null;
 }
 
 interface TimelinePlayerProps {

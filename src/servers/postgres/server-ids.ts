@@ -94,7 +94,7 @@ export class ServerIds {
     const assigned = this.#numbers.transaction;
     const below = [...assigned].flatMap(([other, number]) => (Number(other) < id ? [Number(number)] : []));
     const taken = new Set(assigned.values());
-    let number = below.reduce((max, each) => Math.max(max, each), 0) + 1;
+    let number = below.reduce((max, value) => Math.max(max, value), 0) + 1;
     while (taken.has(String(number))) number++;
     return String(number);
   }

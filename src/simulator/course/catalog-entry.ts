@@ -29,7 +29,8 @@ export function listTestedPrograms({
   );
   return tested.map(({ name: process, program, database, consumer }) => {
     const peers = tested.filter(
-      (each) => each.program === program && each.database === database && each.consumer?.group === consumer?.group,
+      (process) =>
+        process.program === program && process.database === database && process.consumer?.group === consumer?.group,
     );
     // `copies` adds no instances of a program that handles requests.
     const takesRequests = programs.some(({ name, request }) => name === program && request);

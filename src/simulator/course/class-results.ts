@@ -173,7 +173,8 @@ function scoreStudent(
   challenges: readonly string[],
   counted: readonly CatalogEntry[],
 ): StudentResult {
-  const [answers, check] = [mergeAnswers(files), bestCheck(files)];
+  const answers = mergeAnswers(files);
+  const check = bestCheck(files);
   const progress = {
     done: files.flatMap(({ results }) => results.done),
     answers: Object.fromEntries(answers),

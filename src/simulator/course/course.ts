@@ -118,13 +118,13 @@ export function isChallenge(entry: CatalogEntry): entry is ChallengeEntry {
 export function findConcurrencyLesson({ path = [] }: Pick<Course, 'path'>, challengeId: string): number | null {
   const tested = path.flatMap(({ challenges }, at) =>
     challenges.flatMap(({ id, testedPrograms = [] }) =>
-      testedPrograms.map((each) => ({ ...each, id, lesson: at + 1 })),
+      testedPrograms.map((program) => ({ ...program, id, lesson: at + 1 })),
     ),
   );
   const own = tested.filter(({ id }) => id === challengeId);
   const later = tested.find(
     ({ program, instances, lesson }) =>
-      instances > 1 && own.some((each) => each.program === program && each.lesson < lesson),
+      instances > 1 && own.some((process) => process.program === program && process.lesson < lesson),
   );
   return later?.lesson ?? null;
 }

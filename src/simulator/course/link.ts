@@ -137,7 +137,7 @@ export class CourseLinker {
       id: name,
       title: toLocalText(title),
       ...(audience && { audience: toLocalText(audience) }),
-      lessons: lessons.value.flatMap((each) => this.#linkLesson(each, true) ?? []),
+      lessons: lessons.value.flatMap((lesson) => this.#linkLesson(lesson, true) ?? []),
     };
   }
 
@@ -178,7 +178,9 @@ export class CourseLinker {
     const entry = bundled.find(({ id }) => id === name.value);
     if (entry) return entry;
     if (this.#suggestPath(name, kind)) return undefined;
-    const ids = bundled.filter((each) => isChallenge(each) === (kind === 'challenge')).map(({ id }) => id);
+    const ids = bundled
+      .filter((bundledEntry) => isChallenge(bundledEntry) === (kind === 'challenge'))
+      .map(({ id }) => id);
     const known = kind === 'challenge' ? expected.knownChallenge : expected.knownLesson;
     return this.reader.wrongValue(name.span, known(findSimilarNames(name.value, ids)[0]), name.value);
   }
@@ -197,7 +199,9 @@ export class CourseLinker {
 
   /** Suggests the full path if the course refers to a custom file by its id or without its extension. */
   #suggestPath({ value, span }: Located<string>, kind: EntryKind): boolean {
-    const path = [`${value}.yaml`, `${value}.yml`, `${kind}s/${value}.yaml`].find((each) => this.sources.exists(each));
+    const path = [`${value}.yaml`, `${value}.yml`, `${kind}s/${value}.yaml`].find((candidate) =>
+      this.sources.exists(candidate),
+    );
     if (path !== undefined) this.reader.wrongValue(span, expected.pathOfFile(path), value);
     return path !== undefined;
   }

@@ -45,7 +45,8 @@ function toIds(stored: unknown): string[] {
 
 function isCheckScore(stored: unknown): stored is CheckScore {
   if (!isObject(stored) || !Number.isSafeInteger(stored.passed) || !Number.isSafeInteger(stored.total)) return false;
-  const [passed, total] = [Number(stored.passed), Number(stored.total)];
+  const passed = Number(stored.passed);
+  const total = Number(stored.total);
   return total > 0 && passed >= 0 && passed <= total;
 }
 

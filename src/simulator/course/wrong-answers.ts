@@ -25,7 +25,7 @@ export function commonWrongAnswers(
     const missed = questions.filter(({ key, right }) => students.some((own) => (own.get(key) ?? right) !== right));
     const written = missed.length > 0 ? questionsOf(id) : [];
     const wrong = missed.flatMap(({ key, signature, right }) => {
-      const question = written.find((each) => questionSignature(each) === signature);
+      const question = written.find((candidate) => questionSignature(candidate) === signature);
       if (!question) return [];
       return question.answers.flatMap((answer, index) => {
         const chosenBy = students.filter((own) => own.get(key) === index + 1).length;

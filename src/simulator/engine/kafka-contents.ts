@@ -57,7 +57,7 @@ export async function buildInitialContents(
   }
   servers.recordKafkaEvents();
   const offsets = groups.flatMap(({ name, topic, committed }) =>
-    committed.map((each) => ({ group: name, topic, ...each })),
+    committed.map((offset) => ({ group: name, topic, ...offset })),
   );
   return { contents: { settings: broker, topics, records, offsets }, executedSteps };
 }

@@ -136,7 +136,7 @@ export async function runBranch(
   for (const verdict of complete ? await checkExternalHandlers(world) : [])
     invariants.push({ ...verdict, needed: false, announced: false });
   const broken = branch.customInvariants.filter(({ name }) =>
-    invariants.some((each) => each.name === name && each.verdict === 'violated'),
+    invariants.some((invariant) => invariant.name === name && invariant.verdict === 'violated'),
   );
   const runsAgain =
     withViolationSteps && broken.length > 0 && !scenario.processes.some(({ externalHandler }) => externalHandler);

@@ -25,8 +25,8 @@ export async function queryAfterEachStep(
   const query = async (step: number) => {
     if (!hasChanged || world.unfinishedParticipants().length > 0) return;
     hasChanged = false;
-    for (const each of invariants)
-      answers.push({ ...(await queryInvariant(each, world.database(each.database))), step });
+    for (const invariant of invariants)
+      answers.push({ ...(await queryInvariant(invariant, world.database(invariant.database))), step });
   };
   const player = new StepRunner(world, new ExpectationChecker(recorder, undefined, undefined, null, false));
   try {

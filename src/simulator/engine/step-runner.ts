@@ -117,7 +117,8 @@ export class StepRunner {
     const isLimit = error instanceof LimitExceeded;
     const isProgram = error instanceof ProgramStopped;
     if (isProgram) recorder.emit(error.event);
-    const why = isLimit ? error.limit : error instanceof ServerUnavailable ? 'server-gone' : 'broken';
+    const failure = error instanceof ServerUnavailable ? 'server-gone' : 'broken';
+    const why = isLimit ? error.limit : failure;
     recorder.emit({
       kind: 'run-stopped',
       step: this.#step,

@@ -187,6 +187,8 @@ export function summarizeGraph(
     states,
     actorCallSites(setup),
   );
+  const timeUse = setup.time.matters ? 'explored' : 'unread';
+  const expectedVerdict = runsBuggyVariant(setup) ? 'breaks' : 'holds';
   return {
     base,
     branch: selectedBranch(base),
@@ -200,9 +202,9 @@ export function summarizeGraph(
     fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
     actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,
-    time: setup.script.advances.length === 0 ? null : setup.time.matters ? 'explored' : 'unread',
+    time: setup.script.advances.length === 0 ? null : timeUse,
     unavoidable: collectUnavoidable(root, states),
-    expected: setup.scenario.processes.length === 0 ? null : runsBuggyVariant(setup) ? 'breaks' : 'holds',
+    expected: setup.scenario.processes.length === 0 ? null : expectedVerdict,
     notGuaranteed: notGuaranteedBy(setup),
   };
 }

@@ -54,10 +54,12 @@ export function findBugPatterns({ trace, invariants = [] }: CheckedRun): BugPatt
 }
 
 function bugsFromInvariants(invariants: readonly CheckedInvariant[], deliveries: readonly Delivery[]): BugPattern[] {
-  const evidence = invariants.flatMap((each) => (each.verdict === 'violated' && !each.announced ? each.evidence : []));
+  const evidence = invariants.flatMap((invariant) =>
+    invariant.verdict === 'violated' && !invariant.announced ? invariant.evidence : [],
+  );
   const named = Object.entries(bugsByEvidence).flatMap(([code, kind]) => {
-    const { step, args } = evidence.find((each) => each.code === code) ?? {};
-    const process = args?.process ?? deliveries.findLast((each) => each.step <= (step ?? 0))?.process;
+    const { step, args } = evidence.find((candidate) => candidate.code === code) ?? {};
+    const process = args?.process ?? deliveries.findLast((delivery) => delivery.step <= (step ?? 0))?.process;
     return step === undefined || process === undefined ? [] : { kind, process, step };
   });
   const stuck = deliveries.findLast(({ outcome, isInvalid }) => outcome === 'unknown' && !isInvalid);

@@ -75,7 +75,7 @@ type IgnoredKind =
 export function extractDeliveries(trace: readonly TraceEvent[]): Delivery[] {
   const world = trace.find((event) => event.kind === 'world-began');
   const consumers = new Map(
-    world?.processes.filter((each) => each.program === 'history').map((each) => [each.name, each]),
+    world?.processes.filter((process) => process.program === 'history').map((process) => [process.name, process]),
   );
   const deliveries: Delivery[] = [];
   const current = new Map<string, Delivery>();
@@ -168,7 +168,9 @@ function changedRows({ database, changes }: RowsCommitted, databases: readonly D
     if (!info?.binding || JSON.stringify(before) === JSON.stringify(after)) return [];
     const { role, eventColumn } = info.binding;
     const eventOf = (row: typeof before) => row?.[info.columns.indexOf(eventColumn)] ?? null;
-    const change = !after ? 'delete' : before && eventOf(before) === eventOf(after) ? 'update' : 'insert';
+    let change: 'delete' | 'update' | 'insert' = 'insert';
+    if (!after) change = 'delete';
+    else if (before && eventOf(before) === eventOf(after)) change = 'update';
     return [{ database, role, event: eventOf(after ?? before), eventType: columnType(info, eventColumn), change }];
   });
 }

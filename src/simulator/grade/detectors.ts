@@ -57,7 +57,7 @@ const detectors = [
 export function detectBug(delivery: Delivery, previous: Delivery | undefined): Detection {
   if (delivery.isInvalid) return detectMishandledInvalid(delivery) ?? detectOpenTransaction(delivery);
   if (delivery.record.event === null) return null;
-  return detectors.map((detect) => detect(delivery, previous)).find((each) => each !== null) ?? null;
+  return detectors.map((detect) => detect(delivery, previous)).find((bug) => bug !== null) ?? null;
 }
 
 function detectMishandledInvalid({ statements, commits, outcome, hasExited }: Delivery): Detection {
@@ -75,7 +75,7 @@ function breaksOtherConstraint({ error }: OperationDone): boolean {
 function detectWrongKey({ record, key, statements, commits }: Delivery): Detection {
   const markers = commits.flat().filter(({ role }) => role === 'marker');
   const stored = markers.map(({ event }) => event ?? '');
-  const sent = statements.flatMap((each) => (each.name === 'tryInbox' ? statementValues(each) : []));
+  const sent = statements.flatMap((statement) => (statement.name === 'tryInbox' ? statementValues(statement) : []));
   const event = record.event ?? '';
   // A statement may extract the id from a longer value, such as the whole JSON.
   const isRight =
@@ -102,10 +102,13 @@ function statementValues({ sql }: OperationDone): string[] {
 function detectWrongConnection({ statements }: Delivery): Detection {
   const sessionsOf = (...names: string[]) =>
     new Set(statements.flatMap(({ name, ofProgram }) => (ofProgram && names.includes(name) ? ofProgram.session : [])));
-  const [writers, started] = [sessionsOf('tryInbox', 'saveHistory'), sessionsOf('begin')];
+  const writers = sessionsOf('tryInbox', 'saveHistory');
+  const started = sessionsOf('begin');
   // A single statement needs no transaction.
   const needsBoth = sessionsOf('saveHistory').size > 0 && started.size > 0;
-  return writers.size > 1 || (needsBoth && [...writers].some((each) => !started.has(each))) ? 'other-connection' : null;
+  return writers.size > 1 || (needsBoth && [...writers].some((writer) => !started.has(writer)))
+    ? 'other-connection'
+    : null;
 }
 
 function detectTransactionBug({ statements, commits, outcome, wasStored }: Delivery): Detection {
@@ -125,7 +128,7 @@ function detectTransactionBug({ statements, commits, outcome, wasStored }: Deliv
 function detectMishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Detection {
   const marker = statements.findLast(({ name }) => name === 'tryInbox');
   if (!marker) return null;
-  const failure = statements.findLast((each) => hasFailed(each) && each.name !== 'rollback');
+  const failure = statements.findLast((statement) => hasFailed(statement) && statement.name !== 'rollback');
   const hitsKey = outcome === 'unknown' && failure?.error?.code === uniqueViolation && failure.fault === null;
   const addsSecondRow = storedRows > 1 && commits.length > 0;
   const text = marker.sql?.text ?? '';
@@ -140,7 +143,7 @@ function detectMishandledDuplicate({ statements, commits, outcome, storedRows }:
 
 function detectIgnoredFailure({ statements, outcome, storedRows }: Delivery): Detection {
   if (outcome === null || !isApplied(outcome)) return null;
-  const failures = statements.filter((each) => hasFailed(each) && each.name !== 'rollback');
+  const failures = statements.filter((statement) => hasFailed(statement) && statement.name !== 'rollback');
   const last = statements.findLast(({ name }) => name !== 'rollback');
   if (outcome === 'applied' && failures.length > 0 && failures.every(({ name }) => name === 'commit')) {
     if (storedRows === 0 || last === failures.at(-1)) return 'applied-after-failed-commit';
@@ -169,7 +172,7 @@ function detectRepeatedWork({
 }
 
 function detectOpenTransaction({ statements, afterAnswer, outcome }: Delivery): Detection {
-  const begin = statements.findLastIndex((each) => each.name === 'begin' && !hasFailed(each));
+  const begin = statements.findLastIndex((statement) => statement.name === 'begin' && !hasFailed(statement));
   const ends = ({ name, client, error }: OperationDone) =>
     name === 'commit' || name === 'rollback' || client === 'no-reply' || closesSession(error?.code ?? '');
   const commitsLater = afterAnswer.some(({ name, ofProgram }) => name === 'commit' && !ofProgram?.isPassive);

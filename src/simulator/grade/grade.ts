@@ -74,11 +74,11 @@ export async function gradeLesson(
   options: GradeOptions = {},
 ): Promise<LessonGrade> {
   const { kind = 'lesson', hasStarted, onSchedule } = options;
-  const replaced = lesson.processes.filter((each) => each.program === replacedProgram(lesson.processes));
+  const replaced = lesson.processes.filter((process) => process.program === replacedProgram(lesson.processes));
   const own = withExternalHandlers(lesson, new Map(replaced.map(({ name }) => [name, program])));
   const written = lesson.branches.map((_, branch): Variation => ({ branch }));
   const keyless = written.filter(({ branch }) => kind === 'lesson' && usesKeylessTables(lesson, branch));
-  const queue = written.filter((each) => !keyless.includes(each));
+  const queue = written.filter((variation) => !keyless.includes(variation));
   const seen = new Map<BugPatternKind, Variation>();
   const executed: Pick<Failure, 'variation' | 'run'>[] = [];
   const summary = () => ({ schedules, ...notComparedIn(executed) });
@@ -89,7 +89,7 @@ export async function gradeLesson(
     schedules++;
     const failure = await findFailure(own, variation, run, server);
     const mistakes = findBugPatterns({ trace: run.trace, invariants: failure?.violated ?? [] }).map(
-      (each) => each.kind,
+      (pattern) => pattern.kind,
     );
     if (isAsWritten(variation)) executed.push({ variation, run });
     if (failure?.kind === 'stopped') return { failure, mistakes, ...summary() };
@@ -100,7 +100,7 @@ export async function gradeLesson(
       const parting = summarizeResult(again) === summarizeResult(run) ? null : findRunDivergence(run, again);
       return { failure: { ...failure, parting }, mistakes, ...summary() };
     }
-    for (const each of mistakes) if (!seen.has(each)) seen.set(each, variation);
+    for (const bug of mistakes) if (!seen.has(bug)) seen.set(bug, variation);
     if (kind === 'trial') queue.push(...retryVariations(variation, run));
     if (!isAsWritten(variation)) continue;
     // A correct program relies on the unique key, so only one that relies on a SELECT is tested without that key.

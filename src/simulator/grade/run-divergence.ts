@@ -21,7 +21,7 @@ export function findRunDivergence(first: Run, second: Run): RunDivergence | null
     );
     for (const [index, actions] of one.entries()) {
       const others = other[index] ?? [];
-      const at = [...actions, undefined].findIndex((action, each) => action !== others[each]);
+      const at = [...actions, undefined].findIndex((action, index) => action !== others[index]);
       if (at >= 0) return { step: index + 1, first: actions[at] ?? null, second: others[at] ?? null };
     }
   }

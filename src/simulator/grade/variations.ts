@@ -57,9 +57,11 @@ export function applyVariation(branch: BranchSpec, { added, earlier, pausedWrite
       return { ...step, until: { operation: IMPLICIT_COMMIT, occurrence: pausedWrite.occurrence } };
     if (added?.step !== index + 1) return step;
     const { operation, occurrence, fault } = added;
-    const others = step.faults.filter((each) => each.operation !== operation || each.occurrence !== occurrence);
+    const others = step.faults.filter(
+      (planned) => planned.operation !== operation || planned.occurrence !== occurrence,
+    );
     const faults = [...(earlier ? [earlier] : []), { operation, occurrence, fault }];
-    return { ...step, faults: [...others, ...faults.map((each) => ({ line: step.line, ...each }))] };
+    return { ...step, faults: [...others, ...faults.map((scheduled) => ({ line: step.line, ...scheduled }))] };
   });
   return { ...branch, steps, invariants: withDrain ? [...branch.invariants, 'drained'] : branch.invariants };
 }
@@ -94,7 +96,7 @@ export function extraVariations(branch: number, run: Run): Variation[] {
     .map((site) => ({ ...site, fault: serverError }));
   // Only `drained` catches a program that keeps reporting `unknown`.
   const without = [...run.world.processes.keys()].filter((name) => !runsProcess(run.branch, name));
-  const outcomes = new Map(eventsOf(run.trace, 'concluded').map((each) => [recordName(each.record), each.outcome]));
+  const outcomes = new Map(eventsOf(run.trace, 'concluded').map((event) => [recordName(event.record), event.outcome]));
   // Without the built-in variant, a record that stays unknown may be one that no program can handle.
   const needsDrain =
     !run.branch.invariants.includes('drained') &&

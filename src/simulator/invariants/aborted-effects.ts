@@ -33,7 +33,7 @@ export function mayReadDirty({ hasTransactions }: DirtyReads, event: CheckedEven
 }
 
 export function trackDirtyReads(state: DirtyReads, event: CheckedEvent, world: WorldState): void {
-  if (event.kind === 'world-began') state.hasTransactions = event.processes.some((each) => each.transactionalId);
+  if (event.kind === 'world-began') state.hasTransactions = event.processes.some((process) => process.transactionalId);
   if (event.kind !== 'operation' || !mayReadDirty(state, event)) return;
   const group = world.groupOf(event.actor);
   if (!group) return;
@@ -55,7 +55,7 @@ export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): G
     const topics = topicsOf(world.groups.get(group) ?? read).filter((topic) => !sentTo.includes(topic));
     if (
       !isAbortedOrAbandoned(world, read) ||
-      records.some((each) => topics.includes(each.topic) && !isAbortedOrAbandoned(world, each))
+      records.some((record) => topics.includes(record.topic) && !isAbortedOrAbandoned(world, record))
     )
       continue;
     const args = { event, record: recordName(read), group };
@@ -64,9 +64,9 @@ export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): G
       if (row)
         yield { code: 'row-of-aborted', step: row.step, args: { ...args, table: `${database}.${table.info.name}` } };
     }
-    const call = world.ledger.find((each) => each.event === event && world.groupOf(each.actor)?.name === group);
+    const call = world.ledger.find((call) => call.event === event && world.groupOf(call.actor)?.name === group);
     if (call) yield { code: 'call-of-aborted', step: call.step, args: { ...args, effect: call.effect } };
-    const copy = records.find((each) => sentTo.includes(each.topic) && isSettled(world, each));
+    const copy = records.find((record) => sentTo.includes(record.topic) && isSettled(world, record));
     if (copy)
       yield { code: 'record-of-aborted', step: world.stored(copy)?.step ?? 0, args: { ...args, topic: copy.topic } };
   }

@@ -99,7 +99,8 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         state.findings.exercised = true;
         const prefix = getProgress(state, event.process, topic, partition);
         const resolved = resolvedOffsets(state, event.group, topic, partition);
-        const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
+        const group = world.groups.get(event.group);
+        const log = world.partition(topic, partition);
         // A consume-transform-produce processor commits its output together with its offset, so it cannot report an
         // outcome earlier.
         const copied = event.transactionalId

@@ -58,5 +58,5 @@ export function findDeadLettered(
   const isStoredBy = (reader: GroupInfo) =>
     topicsOf(reader).includes(copy.topic) &&
     world.effectTablesOf(reader.name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
-  return { copy, isSafe: copies.some((each) => world.holds(each)) || [...world.groups.values()].some(isStoredBy) };
+  return { copy, isSafe: copies.some((record) => world.holds(record)) || [...world.groups.values()].some(isStoredBy) };
 }

@@ -97,7 +97,8 @@ export const drained: BuiltInInvariant<State, Code> = {
         if (event.error) trackError(state, event, event.error.code);
         break;
       case 'log-truncated':
-        for (const each of [state.resolved, state.unknown, state.recordErrors.codes]) forgetTruncated(each, event);
+        for (const byOffset of [state.resolved, state.unknown, state.recordErrors.codes])
+          forgetTruncated(byOffset, event);
         break;
       case 'concluded':
         trackOutcome(state, event, world);

@@ -38,7 +38,7 @@ export function mayAcknowledge({ topics }: Elections, event: CheckedEvent): bool
 
 export function trackElections(state: Elections, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'world-began')
-    state.topics.push(...event.topics.flatMap((each) => (each.replicas ? each.name : [])));
+    state.topics.push(...event.topics.flatMap((topic) => (topic.replicas ? topic.name : [])));
   if (state.topics.length === 0) return;
   if (event.kind === 'record-appended' && event.initial) acknowledge(state, [{ ...event.record, event: event.event }]);
   if (event.kind === 'record-appended') trackRecord(state, event, world);
@@ -95,7 +95,7 @@ export function checkElections<Code extends string>(
     findings.exercised = true;
     if (
       pending.has(event) ||
-      world.recordsOf(event).some((each) => each.topic === topic && !isAbortedOrAbandoned(world, each))
+      world.recordsOf(event).some((record) => record.topic === topic && !isAbortedOrAbandoned(world, record))
     )
       continue;
     const readers = [...world.groups.values()].filter((group) => topicsOf(group).includes(topic));

@@ -69,5 +69,5 @@ export function isSentToRetry(world: WorldState, group: GroupInfo, { record, eve
   if (event === null || topics.length === 1) return false;
   const records = world.recordsOf(event).filter(({ topic }) => topics.includes(topic));
   const later = records.slice(records.indexOf(record) + 1);
-  return later.some((each) => each.topic !== records[0]?.topic && isSettled(world, each));
+  return later.some((laterRecord) => laterRecord.topic !== records[0]?.topic && isSettled(world, laterRecord));
 }

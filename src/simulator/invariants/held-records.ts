@@ -18,9 +18,9 @@ export function releaseRecords(held: HeldRecords, event: CheckedEvent): RecordAp
   else if (event.kind === 'log-truncated')
     queue = queue.filter(({ appended }) => appended.record.offset < event.offset);
   else {
-    queue = queue.flatMap((each) => {
-      if (each.open !== event.transactionalId) return each;
-      return event.outcome === 'committed' ? { ...each, open: undefined } : [];
+    queue = queue.flatMap((entry) => {
+      if (entry.open !== event.transactionalId) return entry;
+      return event.outcome === 'committed' ? { ...entry, open: undefined } : [];
     });
   }
   const firstOpen = queue.findIndex(({ open }) => open !== undefined);

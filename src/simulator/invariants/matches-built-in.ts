@@ -123,8 +123,10 @@ class Comparison {
 
   observe(event: TraceEvent): void {
     const { processes, database } = this.reference;
-    if (event.kind === 'step-began') [this.#step, this.#committed] = [event.step, []];
-    else if (event.kind === 'record-appended') this.#records.set(recordName(event.record), event.record);
+    if (event.kind === 'step-began') {
+      this.#step = event.step;
+      this.#committed = [];
+    } else if (event.kind === 'record-appended') this.#records.set(recordName(event.record), event.record);
     else if (event.kind === 'rows-committed' && event.database === database) this.#committed = event.changes;
     else if (event.kind === 'concluded' && processes.includes(event.process)) this.#checkOutcome(event);
     else if (event.kind === 'operation') {
@@ -157,7 +159,8 @@ class Comparison {
 
   #checkOutcome({ process, outcome, reason, record: place }: RecordConcluded): void {
     const { kind } = this.#handling.get(process) ?? {};
-    const [record, step] = [recordName(place), this.#step];
+    const record = recordName(place);
+    const step = this.#step;
     this.findings.exercised ||= kind === 'invalid';
     if (kind === 'valid' && outcome === 'rejected')
       addEvidence(this.findings, { code: 'valid-rejected', step, args: { process, record, reason: reason ?? '' } });
@@ -168,7 +171,7 @@ class Comparison {
 
   checkRows(): void {
     const { handlings, database } = this.reference;
-    const rows = [...handlings.values()].flatMap((each) => (each.kind === 'valid' ? each.rows : []));
+    const rows = [...handlings.values()].flatMap((handling) => (handling.kind === 'valid' ? handling.rows : []));
     for (const name of new Set(rows.map(({ table }) => table))) {
       const table = this.world.table(database, name);
       const { columns, binding } = table.info;

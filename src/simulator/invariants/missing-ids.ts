@@ -48,7 +48,7 @@ export function findMissingIds(
   const hasAnyIds = topics.some(({ hasIds }) => hasIds);
   return topics.flatMap(({ name, eventId, hasIds, records }) => {
     const counter = dataInvariants.find((spec) => spec.kind === 'counter-matches-events' && spec.topic === name);
-    const invariant = invariants.find((each) => idBasedInvariants.includes(each)) ?? counter?.name;
+    const invariant = invariants.find((candidate) => idBasedInvariants.includes(candidate)) ?? counter?.name;
     const sample = records.find(({ value }) => value !== null);
     if (hasIds || invariant === undefined || !sample) return [];
     // A dead-letter topic and the topic of its group may hold only unreadable records. Other topics may be side channels.

@@ -131,7 +131,7 @@ function checkSources(findings: Findings<Code>, state: State, world: WorldState)
     }
     const spellings = spellingsOf(event, eventType);
     const records = spellings.flatMap((id) => world.recordsOf(id));
-    if (part !== undefined || records.some((each) => !isAbortedOrAbandoned(world, each))) continue;
+    if (part !== undefined || records.some((record) => !isAbortedOrAbandoned(world, record))) continue;
     const aborted = records.at(-1);
     if (aborted) {
       addEvidence(findings, { code: 'lost-in-transaction', step, args: { event, table, record: recordName(aborted) } });
@@ -171,14 +171,16 @@ function checkGroup(
   const wasRead = (record: PartitionOffset) => wasReadBeforeRun(state.readOffsets, group, record);
   for (const event of world.eventsInLog()) {
     const allRecords = world.recordsOf(event);
-    const records = allRecords.filter((each) => topics.includes(each.topic) && !isAbortedOrAbandoned(world, each));
+    const records = allRecords.filter(
+      (stored) => topics.includes(stored.topic) && !isAbortedOrAbandoned(world, stored),
+    );
     const record =
-      allRecords.length > 0 ? records.findLast((each) => isSettled(world, each)) : state.lastRecords[event];
+      allRecords.length > 0 ? records.findLast((candidate) => isSettled(world, candidate)) : state.lastRecords[event];
     if (!record || !topics.includes(record.topic)) continue;
     if (allRecords.length === 0 && state.elections.topics.includes(record.topic)) continue;
     findings.exercised = true;
     if (effects.some(({ table }) => table.ofEvent(event).length > 0) || pending.has(event)) continue;
-    if (records.some((each) => isReachable(world, group, each))) continue;
+    if (records.some((stored) => isReachable(world, group, stored))) continue;
     if ([...records, record].some(wasRead)) continue;
     const parked = findDeadLettered(world, group, event, records);
     if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, event, record, parked?.copy));
@@ -227,9 +229,11 @@ function explainLoss(
     return { code: isCompacted ? 'lost-by-compaction' : 'lost-with-record', step: removedAt, args };
   }
   const position = restartPosition(world, group, partition, topic);
+  let code: 'lost-without-position' | 'lost-behind-offset' | 'lost-behind-reset' = 'lost-behind-reset';
+  if (position === null) code = 'lost-without-position';
+  else if (position === committed) code = 'lost-behind-offset';
   return {
-    code:
-      position === null ? 'lost-without-position' : position === committed ? 'lost-behind-offset' : 'lost-behind-reset',
+    code,
     // If the consumer never restarted, the group never moved past the record: use the step at which it stopped.
     step: passedAt ?? readOffsets.consumerStoppedAt[partitionKey(group.name, topic, partition)] ?? world.step,
     args,

@@ -45,7 +45,8 @@ export function trackRowRecords({ versions, logs }: RowRecords, event: CheckedEv
   if (event.kind !== 'rows-committed') return;
   for (const [id, parts] of requiredRecordsByRow(event, world)) {
     const known = versions[id] ?? [];
-    if (known.every((each) => JSON.stringify(each) !== JSON.stringify(parts))) versions[id] = [...known, parts];
+    if (known.every((knownParts) => JSON.stringify(knownParts) !== JSON.stringify(parts)))
+      versions[id] = [...known, parts];
   }
 }
 
@@ -122,7 +123,10 @@ function findMissing(
   let previous = -1;
   for (const [index, part] of parts.entries()) {
     const positions = positionsOf(part);
-    const at = part.value === null ? positions.findIndex((each) => each > previous) : (used.get(contentKey(part)) ?? 0);
+    const at =
+      part.value === null
+        ? positions.findIndex((candidate) => candidate > previous)
+        : (used.get(contentKey(part)) ?? 0);
     const position = positions[at];
     if (position === undefined) return { ...part, number: index + 1, count: parts.length };
     if (part.value === null) positions.splice(at, 1);

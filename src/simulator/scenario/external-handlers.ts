@@ -40,7 +40,8 @@ export function withBuiltInHandlers(scenario: Scenario): Scenario {
 /** The built-in program that a command replaces if it names no process: `history`, or else the only consumer program. */
 export function replacedProgram(processes: readonly ProcessSpec[]): string | null {
   const programs = [...new Set(processes.flatMap(({ consumer, program }) => (consumer ? program : [])))];
-  return programs.includes(history.name) ? history.name : programs.length === 1 ? (programs[0] ?? null) : null;
+  if (programs.includes(history.name)) return history.name;
+  return programs.length === 1 ? (programs[0] ?? null) : null;
 }
 
 /** The external handlers of a scenario, by process name. */
@@ -75,7 +76,7 @@ function replaceHandler(spec: ProcessSpec, externalHandler: ExternalHandler | un
 }
 
 function adaptBranch(branch: BranchSpec, programs: ExternalHandlers): BranchSpec {
-  const variants = [...(branch.byVariant ?? [])].map(([name, each]) => [name, adaptBranch(each, programs)] as const);
+  const variants = [...(branch.byVariant ?? [])].map(([name, spec]) => [name, adaptBranch(spec, programs)] as const);
   return {
     ...branch,
     steps: branch.steps.map((step) => adaptStep(step, programs)),

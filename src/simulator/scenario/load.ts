@@ -34,9 +34,9 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
   const scenario = expanded && new Linker(expanded, reader, readFile).link(hashOf);
   const isValid = scenario && reader.diagnostics.every(({ code }) => isWarning(code));
   if (isValid) addWarnings(scenario, expanded, reader);
-  for (const each of lost) if (!isAlreadyReported(each, reader)) reader.diagnostics.push(each);
+  for (const diagnostic of lost) if (!isAlreadyReported(diagnostic, reader)) reader.diagnostics.push(diagnostic);
   if (!isValid) reportOddCharacters(text, reader);
-  const sorted = sortAndDeduplicate(reader.diagnostics).map((each) => locateInFile(each, reader));
+  const sorted = sortAndDeduplicate(reader.diagnostics).map((diagnostic) => locateInFile(diagnostic, reader));
   const includes = reader.files.length > 0 ? { includes: reader.files.map(({ name }) => name.value) } : {};
   return isValid
     ? {
@@ -49,5 +49,7 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
 
 /** A `#` that cuts a quoted SQL string already has an error and needs no warning. */
 function isAlreadyReported({ span }: Diagnostic, { diagnostics }: Reader): boolean {
-  return diagnostics.some((each) => each.code === 'comment-cuts-text' && each.span.start === span.start);
+  return diagnostics.some(
+    (diagnostic) => diagnostic.code === 'comment-cuts-text' && diagnostic.span.start === span.start,
+  );
 }

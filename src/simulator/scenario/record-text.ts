@@ -7,7 +7,7 @@ import type { EventSpec, InitialRecord } from './setup.js';
 /** Prints a record as the name of its event plus the fields that differ. Without an event, prints its fields. */
 export function recordText(record: RecordTemplate, events: readonly EventSpec[]): string {
   const { event: name, topic, partition, key, value, headers, timestamp } = record;
-  const event = events.find((each) => each.name === name);
+  const event = events.find((candidate) => candidate.name === name);
   const written = {
     topic,
     partition: templateOrNull(partition),

@@ -53,7 +53,7 @@ export function renameInEdit(edit: Edit, rename: (name: string) => string): Edit
 /** Copies the known fields of untrusted data. Returns null unless it is a list of at most `maxEdits` edits. */
 export function readEdits(value: unknown): Edit[] | null {
   if (!Array.isArray(value) || value.length > maxEdits) return null;
-  const edits = value.flatMap((each) => readEdit(each) ?? []);
+  const edits = value.flatMap((item) => readEdit(item) ?? []);
   return edits.length === value.length ? edits : null;
 }
 
@@ -63,7 +63,7 @@ function readEdit(value: unknown): Edit | null {
   if (!at) return null;
   if (kind === 'wait') return { kind, at };
   if (kind === 'run' || kind === 'crash' || kind === 'restart') return isName(process) ? { kind, at, process } : null;
-  const fault = [...FAULT_KINDS, null].find((each) => each === name);
+  const fault = [...FAULT_KINDS, null].find((kind) => kind === name);
   return kind === 'fault' && fault !== undefined && at !== 'end' && at.actor && at.operation
     ? { kind, at, fault }
     : null;

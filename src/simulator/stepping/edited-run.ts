@@ -127,7 +127,9 @@ function reportsUnknown({ run }: EditedRun, step: number): boolean {
 function insertStep(edited: EditedRun, point: RunPoint, edit: StepEdit): EditedStep[] | null {
   const { base, steps, run, scenario } = edited;
   const process = 'process' in edit ? edit.process : '';
-  if (!point.actions.some((each) => each.kind === edit.kind && (each.kind === 'wait' || each.process === process)))
+  if (
+    !point.actions.some((action) => action.kind === edit.kind && (action.kind === 'wait' || action.process === process))
+  )
     return null;
   const moved =
     edit.kind === 'run' && scenario.actors.some(({ name }) => name === process)
@@ -153,7 +155,7 @@ function splitAround(edited: EditedRun, index: number, next: OperationDone, inse
   const step = toEditable(present(edited.steps[index], 'step'), branch) as Extract<EditedStep, { run: string }>;
   const sent = operationsIn(edited, index);
   const namesIn = (unit: number) =>
-    sent.filter((each) => each.unit === unit && each.id < next.id).map(({ name }) => name);
+    sent.filter((operation) => operation.unit === unit && operation.id < next.id).map(({ name }) => name);
   const { until, ...oneUnit } = step;
   const parts: EditedStep[] = [];
   let current = until === 'idle' ? oneUnit : step;

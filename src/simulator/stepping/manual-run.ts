@@ -65,7 +65,7 @@ export function withFault(
   const step = present(steps[index], 'step');
   if (!('run' in step || 'step' in step)) return [...steps];
   const writtenFaults = 'step' in step ? (written[step.step]?.faults ?? []).map(withoutLine) : [];
-  const others = (step.faults ?? writtenFaults).filter((each) => !isAt(each, target));
+  const others = (step.faults ?? writtenFaults).filter((scheduled) => !isAt(scheduled, target));
   return steps.toSpliced(index, 1, { ...step, faults: fault ? [...others, { ...target, fault }] : others });
 }
 
@@ -159,7 +159,7 @@ export async function scenarioToSave(
     if ('problems' in executed) return null;
     // A skipped step may set a variable for a later one, which is skipped too and must go first.
     const cleaned = withoutOneUnexecuted(steps, executed.run).find(
-      (each) => !('problems' in loadManualRun(base, each)),
+      (remaining) => !('problems' in loadManualRun(base, remaining)),
     );
     if (!cleaned || canonicalJson(cleaned) === canonicalJson(steps))
       return toScenario({ ...base, asWritten: true }, { steps, without: {} }, server);
@@ -174,7 +174,8 @@ function withoutOneUnexecuted(steps: readonly ScheduledStep[], { branch, trace }
     if (event.kind === 'step-began') number = event.step;
     if (event.kind !== 'step-skipped' && event.kind !== 'fault-unfired') return [];
     const index = (event.kind === 'fault-unfired' ? event.step : (event.of?.step ?? number)) - 1;
-    const [step, executed] = [steps[index], branch.steps[index]];
+    const step = steps[index];
+    const executed = branch.steps[index];
     if (!step || !executed) return [];
     if (event.kind === 'fault-unfired') {
       const faults = executed.faults.filter((fault) => !isAt(fault, event)).map(withoutLine);

@@ -74,7 +74,7 @@ export async function queryAt(
   }
   const { events, serverMessages } = world.recorder;
   const operation = present(
-    eventsOf(events, 'operation').findLast((each) => each.actor === readerName),
+    eventsOf(events, 'operation').findLast((operation) => operation.actor === readerName),
     'query',
   );
   return { operation, message: serverMessages.get(operation.id) ?? null };

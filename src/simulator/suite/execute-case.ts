@@ -67,8 +67,8 @@ export async function executeCase(
 /** All trace events and verdicts, including details that the snapshot omits. A log may hold timestamps. */
 function serializeRuns(runs: readonly Run[]): string[] {
   return runs.flatMap(({ trace, invariants }) =>
-    [...trace.filter(({ kind }) => kind !== 'program-log' && kind !== 'program-failed'), ...invariants].map((each) =>
-      JSON.stringify(each),
+    [...trace.filter(({ kind }) => kind !== 'program-log' && kind !== 'program-failed'), ...invariants].map(
+      (invariant) => JSON.stringify(invariant),
     ),
   );
 }
@@ -78,6 +78,6 @@ function firstDifference(
   other: readonly string[],
 ): Pick<RepeatMismatch, 'line' | 'first' | 'other'> | null {
   const longer = first.length > other.length ? first : other;
-  const index = longer.findIndex((_, each) => first[each] !== other[each]);
+  const index = longer.findIndex((_, index) => first[index] !== other[index]);
   return index < 0 ? null : { line: index + 1, first: first[index] ?? '', other: other[index] ?? '' };
 }

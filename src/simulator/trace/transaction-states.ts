@@ -11,14 +11,14 @@ export class TransactionStates {
 
   apply(event: TransactionChanged | OffsetPending): void {
     if (event.kind === 'offset-pending') {
-      this.pendingOffsets = [...this.pendingOffsets.filter((each) => !replaces(event, each)), event];
+      this.pendingOffsets = [...this.pendingOffsets.filter((offset) => !replaces(event, offset)), event];
       return;
     }
     const { transactionalId, state } = event;
     this.latest.set(transactionalId, event);
     if (state === 'ready') this.#orphaned.delete(transactionalId);
     if (state !== 'open')
-      this.pendingOffsets = this.pendingOffsets.filter((each) => each.transactionalId !== transactionalId);
+      this.pendingOffsets = this.pendingOffsets.filter((offset) => offset.transactionalId !== transactionalId);
   }
 
   /** Records that the participant crashed or stopped. */

@@ -147,7 +147,7 @@ export class WorldState {
       this.databases.set(name, new Map(tables.map((info) => [info.name, new TableRows(info)])));
       if (!replica) continue;
       this.replicas.set(name, replica);
-      for (const each of [name, replica.of]) this.commitCounts.set(each, 1);
+      for (const database of [name, replica.of]) this.commitCounts.set(database, 1);
     }
     for (const { name, partitions, eventId } of event.topics) {
       if (eventId) this.eventIdPlaces.set(name, eventId);
@@ -232,7 +232,9 @@ export class WorldState {
     for (const member of members) {
       const name = member.process ?? member.memberId;
       const alive = this.processes.get(name)?.alive === true;
-      const owned = state === 'Stable' ? memberPartitions(member, topic) : alive ? this.partitionsOf(name, topic) : [];
+      let owned: readonly number[] = [];
+      if (state === 'Stable') owned = memberPartitions(member, topic);
+      else if (alive) owned = this.partitionsOf(name, topic);
       // A restarted participant can have two members, because the crashed one stays until its session expires.
       assignment.set(name, [...new Set([...(assignment.get(name) ?? []), ...owned])]);
     }

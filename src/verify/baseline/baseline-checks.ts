@@ -25,7 +25,9 @@ function isRepeat({ input }: Service, index: number): boolean {
  * because a consumer may skip a duplicate without committing.
  */
 function laggingInputs(lag: Lag, checkpoints: readonly Checkpoint[], service: Service): number[] {
-  const lags = checkpoints.map(({ lagging }) => lagging.find((each) => isSamePartition(each, lag))?.records ?? 0);
+  const lags = checkpoints.map(
+    ({ lagging }) => lagging.find((candidate) => isSamePartition(candidate, lag))?.records ?? 0,
+  );
   const caughtUp = lags.lastIndexOf(0);
   return lags.flatMap((records, at) =>
     at > Math.max(0, caughtUp) && records > (lags[at - 1] ?? 0) && !isRepeat(service, at - 1) ? at - 1 : [],
@@ -58,7 +60,7 @@ export function requireExpectations(
   { roles }: StateChecker,
 ): void {
   if (unmet.length === 0) return;
-  const effects = findInputChanges(checkpoints, roles).map((each) => countEffects(each, roles));
+  const effects = findInputChanges(checkpoints, roles).map((changes) => countEffects(changes, roles));
   throw new CannotVerify({ kind: 'unmet-expectations', unmet, effects }, log);
 }
 
@@ -92,7 +94,7 @@ function findRepublishedEvents({ input, ignore }: Service, start: State, end: St
   const isIgnored = (topic: string) =>
     ignore.includes(topic) ||
     ignore.includes(duplicatesEntry(topic)) ||
-    start.records.some((each) => each.topic === topic);
+    start.records.some((record) => record.topic === topic);
   return [...groupBy(end.records, ({ topic }) => topic)].flatMap(([topic, records]) => {
     const same = groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
     const copies = [...same.values()].reduce((max, { length }) => Math.max(max, length), 0);
@@ -126,7 +128,7 @@ export function baselineMismatchError(
   log: readonly string[] = [],
 ): CannotVerify {
   const differences = checker.compare(expected, found);
-  const has = (kind: string) => differences.some((each) => each.kind === kind);
+  const has = (kind: string) => differences.some((difference) => difference.kind === kind);
   const { name } =
     before && differences.length > 0 ? checker.diagnose({ before, expected, found }) : { name: 'different' };
   const lacksWork = name !== 'different' && !(has('missing') && has('extra'));

@@ -63,7 +63,7 @@ async function topicGuesses(harness: Harness, [first]: readonly Checkpoint[]): P
   if (!harness.journal.kafka.listsTopics) return [];
   const { input } = harness.service;
   const guesses = guessTopics(harness.service, first ? [first.state, await harness.state()] : [], harness.log());
-  return guesses.filter((name) => !input.some((each) => each.kind === 'send' && each.topic === name));
+  return guesses.filter((name) => !input.some((item) => item.kind === 'send' && item.topic === name));
 }
 
 async function runInputs(
@@ -78,7 +78,8 @@ async function runInputs(
   journal.markActive();
   const quietTime = await watchIdle(harness, options, checkpoints);
   const shift = options.shifts ? await applyShift(harness) : null;
-  const [early, exitsAtStart] = [currentSubscriptions(harness), journal.exits.length];
+  const early = currentSubscriptions(harness);
+  const exitsAtStart = journal.exits.length;
   // A topic that is read only at startup, such as a snapshot topic, does not indicate whether the service is ready.
   journal.kafka.recentlyFetched.clear();
   for (const index of resources.service.input.keys()) {
@@ -100,9 +101,17 @@ async function runInputs(
   if (resources.service.processes.length > 1 && tail > 0 && mayLackRelay(journal.kafka)) await awaitRelay(harness);
   const exit = journal.exits[exitsAtStart];
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
-  const [late, end, idle] = [currentSubscriptions(harness), await harness.state(), journal.takeChanges()];
+  const late = currentSubscriptions(harness);
+  const end = await harness.state();
+  const idle = journal.takeChanges();
   const baselineRun = {
-    ...{ checkpoints, end, shift, startMilliseconds, quietTime, longestPause, readsSnapshots },
+    checkpoints,
+    end,
+    shift,
+    startMilliseconds,
+    quietTime,
+    longestPause,
+    readsSnapshots,
     lags: journal.lags(),
     subscriptions: late,
     hasLateReader:
@@ -207,9 +216,10 @@ async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoi
   const { lag, input } = unhandled;
   // A group that stores its offsets outside Kafka may have handled the record and found nothing to do.
   if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < retryLoopErrors) return 0;
-  const [since, fingerprint] = [journal.activeAt, harness.checker.fingerprint(await harness.state())];
+  const since = journal.activeAt;
+  const fingerprint = harness.checker.fingerprint(await harness.state());
   const hasChanged = async () => harness.checker.fingerprint(await harness.state()) !== fingerprint;
-  const isBehind = () => journal.kafka.lags().some((each) => isSameSubscription(each, lag));
+  const isBehind = () => journal.kafka.lags().some((otherLag) => isSameSubscription(otherLag, lag));
   await harness.waitWhile(async () => isBehind() && !(await hasChanged()), service.recoveryTimeout);
   if (await hasChanged()) return harness.now - since;
   if (!isBehind()) return 0;

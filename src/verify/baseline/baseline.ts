@@ -91,7 +91,9 @@ class BaselineRecorder {
 
   /** Performs both runs. Returns null if the attempt must be repeated with adjusted settings. */
   async run(): Promise<[BaselineRun, BaselineRun] | null> {
-    const [[quietTime = 0, slower = 0], [tail, secondTail], shifts] = [this.#quietTimes, this.#tails, this.#shifts];
+    const [quietTime = 0, slower = 0] = this.#quietTimes;
+    const [tail, secondTail] = this.#tails;
+    const shifts = this.#shifts;
     const coldQuietTime = Math.max(slower, Math.min(timing.coldQuietTime, this.#fullTail / 2));
     const watch = Math.min(timing.idleWatch, tail / 2);
     const inputs = this.resources.service.input.length;
@@ -144,7 +146,9 @@ class BaselineRecorder {
    */
   evaluate(runs: readonly [BaselineRun, BaselineRun], isLast: boolean): Baseline | null {
     const [first, second] = runs;
-    const [{ quietTime }, fullTail, { recoveryTimeout }] = [first, this.#fullTail, this.resources.service];
+    const { quietTime } = first;
+    const fullTail = this.#fullTail;
+    const { recoveryTimeout } = this.resources.service;
     this.#quietTimes = [quietTime, second.quietTime];
     this.#recordObservations(runs);
     const checker = this.#createChecker(runs);
@@ -168,7 +172,8 @@ class BaselineRecorder {
       return this.#buildBaseline(runs, checker, unstableEntries);
     }
     if (differing && !isExplained && this.#shifts && !isLast) {
-      [this.#shifts, this.#tails] = [false, [0, 0]];
+      this.#shifts = false;
+      this.#tails = [0, 0];
       return null;
     }
     const atEnd =
@@ -206,7 +211,8 @@ class BaselineRecorder {
       polled: union(seen.polled, first.polled),
       shifted: second.shift ? { run, shift: second.shift } : seen.shifted,
     };
-    const [one, other] = [first.subscriptions, second.subscriptions];
+    const one = first.subscriptions;
+    const other = second.subscriptions;
     const { slots } = other.slots.length > one.slots.length ? other : one;
     this.#subscriptions = { ...(other.topics.length > one.topics.length ? other : one), slots };
     this.#idleWrites = union(this.#idleWrites, second.startWrites, first.idleWrites);
@@ -220,18 +226,16 @@ class BaselineRecorder {
 
   #createChecker(runs: readonly BaselineRun[], background = this.#observations.background): StateChecker {
     const { input, stubs, ignore, compare } = this.resources.service;
-    const changes = runs[0]?.checkpoints.slice(1).flatMap((each) => each.changes) ?? [];
+    const changes = runs[0]?.checkpoints.slice(1).flatMap((checkpoint) => checkpoint.changes) ?? [];
     const fetchedBefore = changes.flatMap(({ rows, fetched }) => (rows.length > 0 ? fetched : []));
     return new StateChecker({
       ...this.#observations,
       background,
-      ...{
-        input,
-        ignore,
-        compare,
-        answers: stubs.flatMap(({ routes }) => routes.map(({ body }) => body)),
-        readTopics: this.#subscriptions.topics,
-      },
+      input,
+      ignore,
+      compare,
+      answers: stubs.flatMap(({ routes }) => routes.map(({ body }) => body)),
+      readTopics: this.#subscriptions.topics,
       runs: runs.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
       commits: extractCommits(changes),
       producedBefore: countProducesBeforeCommits(changes),
@@ -263,7 +267,8 @@ class BaselineRecorder {
   #addTopics(names: readonly string[]): void {
     const { service } = this.resources;
     const topics = [...service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
-    [this.resources, this.#tails] = [{ ...this.resources, service: { ...service, topics } }, [this.#fullTail, 0]];
+    this.resources = { ...this.resources, service: { ...service, topics } };
+    this.#tails = [this.#fullTail, 0];
   }
 
   #buildBaseline(

@@ -12,12 +12,16 @@ export async function checkExpectations(
   databases: DatabaseGroup | null,
 ): Promise<UnmetExpectation[]> {
   const unmet: UnmetExpectation[] = [];
-  for (const [index, each] of expect.entries()) {
-    if (each.kind === 'events') {
-      const count = records.filter(({ topic }) => topic === each.topic).length;
-      if (count !== each.count) unmet.push({ index, kind: 'events', count });
+  for (const [index, expectation] of expect.entries()) {
+    if (expectation.kind === 'events') {
+      const count = records.filter(({ topic }) => topic === expectation.topic).length;
+      if (count !== expectation.count) unmet.push({ index, kind: 'events', count });
     } else {
-      const problem = compareResult(index, each, await present(databases, 'database').query(each.database, each.sql));
+      const problem = compareResult(
+        index,
+        expectation,
+        await present(databases, 'database').query(expectation.database, expectation.sql),
+      );
       if (problem) unmet.push(problem);
     }
   }

@@ -54,7 +54,10 @@ function diffRows(table: Table, oldRows: readonly Row[]): NetRowChange[] {
 /** Lists business tables before inboxes and outboxes. */
 export function countEffects({ rows, records, calls }: InputChanges, roles: Roles): InputEffects {
   const rank = ({ table: { name } }: NetRowChange) => Number(roles.holdsOnlyMessages({ kind: 'table', name }));
-  const changeOf = ({ before, after }: NetRowChange) => (before ? (after ? 'update' : 'delete') : 'insert');
+  const changeOf = ({ before, after }: NetRowChange) => {
+    if (before) return after ? 'update' : 'delete';
+    return 'insert';
+  };
   const byTable = groupBy(
     rows.toSorted((one, other) => rank(one) - rank(other)),
     ({ table }) => table.name,

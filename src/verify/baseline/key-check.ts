@@ -82,7 +82,7 @@ function findPublishedChanges(
     .flatMap((change) => {
       const row = rowEntry(change.table, change.after ?? change.before ?? []);
       const ids = candidates.map(({ entry }) => findRowReference(entry, row));
-      const id = ids.find((each) => each !== null);
+      const id = ids.find((candidate) => candidate !== null);
       return id ? { input, change, id, events: candidates.filter((_, at) => ids[at] !== null) } : [];
     });
 }
@@ -94,7 +94,8 @@ function findPublishedChanges(
 function dependsOnOrder(earlier: PublishedChange, later: PublishedChange, roles: Roles): boolean {
   const { table, before, after } = later.change;
   if (!before || !after) return true;
-  const [oldRow, newRow] = [rowEntry(table, before), rowEntry(table, after)];
+  const oldRow = rowEntry(table, before);
+  const newRow = rowEntry(table, after);
   const fieldsWith = ({ events }: PublishedChange, cell: Leaf | undefined) =>
     events.flatMap(({ entry }) => entry.leaves.flatMap(({ field, text }) => (text === cell?.text ? field : [])));
   return newRow.leaves.some((cell) => {

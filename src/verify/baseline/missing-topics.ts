@@ -32,9 +32,9 @@ export function guessTopics(
   [start, end]: readonly State[],
   log: readonly string[],
 ): string[] {
-  const settings = [env, ...processes.map((each) => each.env)].flatMap((each) => Object.values(each));
+  const settings = [env, ...processes.map((process) => process.env)].flatMap((env) => Object.values(env));
   const newRows = (end?.tables ?? []).flatMap(({ name, rows }) =>
-    rows.length > (start?.tables.find((each) => each.name === name)?.rows.length ?? 0) ? rows.slice(-5) : [],
+    rows.length > (start?.tables.find((table) => table.name === name)?.rows.length ?? 0) ? rows.slice(-5) : [],
   );
   const values = newRows.flat().filter((value) => value !== null && !/[\s{]/.test(value));
   const lines = [...log, ...files.flatMap(({ text }) => text.split('\n'))].filter((line) => /topic/i.test(line));

@@ -33,7 +33,8 @@ export async function waitForCheckpoint(
   const startedAt = harness.now;
   const limit = 3 * quietTime + (input < 0 ? timing.tail : timing.tail + service.recoveryTimeout);
   let previous = await harness.state();
-  let [silence, longestPause] = [0, 0];
+  let silence = 0;
+  let longestPause = 0;
   for (let state = previous; ; state = await harness.state()) {
     const lags = journal.lags();
     const awaitsCommit = journal.kafka.hasOpenTransaction || lags.some((lag) => !isBaselineLag(lag, lagging));
@@ -70,14 +71,17 @@ export async function waitForCheckpoint(
 export async function watchTail(harness: Harness, tail: number, inputTables: readonly string[]): Promise<number> {
   const { journal } = harness;
   const end = harness.now + tail;
-  let [longest, activeAt, state] = [0, journal.activeAt, await harness.state()];
+  let longest = 0;
+  let activeAt = journal.activeAt;
+  let state = await harness.state();
   const earlier = new Map(journal.statements);
   journal.statements.clear();
   while (harness.now < end) {
     await harness.pause();
     const next = await harness.state();
     if (next !== state && harness.checker.fingerprint(next) !== harness.checker.fingerprint(state)) {
-      [longest, activeAt] = [Math.max(longest, harness.now - activeAt), harness.now];
+      longest = Math.max(longest, harness.now - activeAt);
+      activeAt = harness.now;
       // This change is delayed work for the input. Only later writes count as background writes.
       journal.takeChanges();
     }

@@ -18,7 +18,11 @@ export interface BatchingContext {
  */
 export function batchingQuestions(differences: readonly Difference[], batching: BatchingContext): Question[] | null {
   const places = [...groupBy(differences, ({ place }) => placeKey(place)).values()];
-  if (!places.every((group) => isMerged(group, batching) || group.every((each) => countsBatches(each, batching))))
+  if (
+    !places.every(
+      (group) => isMerged(group, batching) || group.every((difference) => countsBatches(difference, batching)),
+    )
+  )
     return null;
   return places.flatMap((group) => {
     const entries = isMerged(group, batching) ? group.map(({ place }) => place.name) : group.flatMap(ignoreEntriesFor);
@@ -41,18 +45,16 @@ function isMerged(group: readonly Difference[], { values, inputs }: BatchingCont
   // only in an id or in binary data.
   if (group.every(({ kind, place }) => kind === 'missing' && place.kind !== 'table')) return false;
   const fieldsOnSide = (side: 'expected' | 'found', kind: Difference['kind']): Item =>
-    group.flatMap((each) =>
-      each.kind === 'changed'
-        ? each.fields.map((field) => [field.field, field[side]] as const)
-        : each.kind === kind
-          ? each.item
-          : [],
-    );
-  const [removed, added] = [fieldsOnSide('expected', 'missing'), fieldsOnSide('found', 'extra')];
+    group.flatMap((difference) => {
+      if (difference.kind === 'changed') return difference.fields.map((field) => [field.field, field[side]] as const);
+      return difference.kind === kind ? difference.item : [];
+    });
+  const removed = fieldsOnSide('expected', 'missing');
+  const added = fieldsOnSide('found', 'extra');
   const kept = new Set(
     splitWords([
       ...itemValues(added),
-      ...group.flatMap((each) => (each.kind === 'changed' ? itemValues(each.item) : [])),
+      ...group.flatMap((difference) => (difference.kind === 'changed' ? itemValues(difference.item) : [])),
     ]),
   );
   // A number no larger than the backlog size may be an id or a batch size.

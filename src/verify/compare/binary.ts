@@ -136,9 +136,10 @@ function mayBeMap(items: readonly ProtobufField[]): boolean {
  * with an id and an amount has the same structure.
  */
 function decodeTimestamp([seconds, nanos, ...more]: readonly ProtobufField[]): string | null {
-  const [whole = 0, part = 0] = [seconds, nanos].map((each) =>
-    each === undefined ? 0 : typeof each.value === 'string' ? Number(each.value) : Number.NaN,
-  );
+  const [whole = 0, part = 0] = [seconds, nanos].map((field) => {
+    if (field === undefined) return 0;
+    return typeof field.value === 'string' ? Number(field.value) : Number.NaN;
+  });
   const hasShape = seconds?.number === 1 && (nanos?.number ?? 2) === 2 && more.length === 0;
   const isTime = hasShape && Math.abs(whole * 1000 - Date.now()) < RECENT_WINDOW_MS && part >= 0 && part < 1e9;
   return isTime ? new Date(whole * 1000 + part / 1e6).toISOString() : null;

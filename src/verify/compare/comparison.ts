@@ -41,7 +41,7 @@ export class StateComparator {
   compare(expectedState: State, foundState: State): Comparison {
     const states = [expectedState, foundState].map((state) => this.withCleanedRows(state));
     const entries = states.map((state) => this.seed.entries(state, states, this.isCompared));
-    const sides = entries.map((each) => this.toFacts(each));
+    const sides = entries.map((entry) => this.toFacts(entry));
     const matched = matchTimes(
       sides.flatMap((facts, side) =>
         facts.flatMap(({ entry, cells }) =>
@@ -57,7 +57,8 @@ export class StateComparator {
     const [mergedExpected, mergedFound] = sides.map((facts) =>
       this.merge(facts.map((fact) => ({ ...fact, cells: fact.cells.map(timed) }))),
     );
-    const [expected = [], found = []] = [mergedExpected?.facts, mergedFound?.facts];
+    const expected = mergedExpected?.facts ?? [];
+    const found = mergedFound?.facts ?? [];
     const matching = matchFacts(expected, found);
     // An inbox may record a duplicate by updating the row of the first delivery.
     const isNote = (entry: Entry) =>

@@ -38,7 +38,7 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   const deviations = mismatches
     .filter(({ kind }) => kind === 'changed')
     .slice(0, MAX_CHANGED_ROWS)
-    .flatMap((each) => findDeviations(each, evidence));
+    .flatMap((mismatch) => findDeviations(mismatch, evidence));
   const has = (direction: ValueDeviation['direction'], isCertain: boolean) =>
     deviations.some((deviation) => deviation.direction === direction && deviation.isCertain === isCertain);
   const missing = mismatches.filter(({ kind }) => kind === 'missing');
@@ -47,11 +47,12 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   );
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(phantomEventFilter(evidence)));
-  const [lacking, surplus] = [groupBy(missing, placeOf), groupBy(extra, placeOf)];
-  const isSurplus = (each: Mismatch) =>
-    (surplus.get(placeOf(each))?.length ?? 0) > (lacking.get(placeOf(each))?.length ?? 0);
+  const lacking = groupBy(missing, placeOf);
+  const surplus = groupBy(extra, placeOf);
+  const isSurplus = (mismatch: Mismatch) =>
+    (surplus.get(placeOf(mismatch))?.length ?? 0) > (lacking.get(placeOf(mismatch))?.length ?? 0);
   const duplicates = extra.filter(
-    (each) => each.kind === 'extra' && each.isCopy && !phantoms.has(each) && isSurplus(each),
+    (mismatch) => mismatch.kind === 'extra' && mismatch.isCopy && !phantoms.has(mismatch) && isSurplus(mismatch),
   );
   if (has('further', true) || duplicates.length > 0) return { name: 'doubled' };
 
@@ -63,7 +64,7 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
     missing.length > 0 || deviations.some(({ direction }) => direction === 'short'),
   );
   if (parking !== undefined) return { name: 'parked', place: parking };
-  if (mismatches.some((each) => isRejectedStatus(each, evidence))) return { name: 'different' };
+  if (mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence))) return { name: 'different' };
   const diagnosis = diagnoseByCounts(evidence, { missing, extra, has, isSurplus });
   if (!isPublishedWithoutWrites(evidence)) return diagnosis;
   // Earlier releases offered `known` entries with the less specific name.
@@ -82,10 +83,10 @@ function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, has, isSur
   const { mismatches, touched } = evidence;
   const lacking = new Set(missing.map(placeOf));
   const touchedKeys = new Set(touched.map(placeKey));
-  const isTouched = (each: Mismatch) => touchedKeys.has(placeOf(each));
+  const isTouched = (mismatch: Mismatch) => touchedKeys.has(placeOf(mismatch));
   const lacksWork =
-    missing.some((each) => isRow(each) && !isOutbox(each.fact.entry.place, evidence)) || has('short', true);
-  if (missing.some((each) => !isRow(each))) {
+    missing.some((mismatch) => isRow(mismatch) && !isOutbox(mismatch.fact.entry.place, evidence)) || has('short', true);
+  if (missing.some((mismatch) => !isRow(mismatch))) {
     const outboxes = touched.filter((place) => isOutbox(place, evidence));
     const isInOutbox = outboxes.some(({ name }) => !lacking.has(`table ${name}`));
     const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !has('short', false);
@@ -94,13 +95,13 @@ function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, has, isSur
   if (lacksWork || missing.length > 0 || (has('short', false) && extra.length === 0)) {
     const hasEvent =
       touched.some(({ kind }) => kind === 'topic') &&
-      mismatches.every((each) => isRow(each) || each.kind === 'changed');
+      mismatches.every((mismatch) => isRow(mismatch) || mismatch.kind === 'changed');
     const lacksNewRow = missing.some(isTouched) || has('short', true);
     return hasEvent && lacksNewRow && !touched.some((place) => isOutbox(place, evidence))
       ? { name: 'half-done', event: 'phantom' }
       : { name: 'lost' };
   }
-  if (extra.some((each) => isTouched(each) && isSurplus(each))) return { name: 'doubled' };
+  if (extra.some((mismatch) => isTouched(mismatch) && isSurplus(mismatch))) return { name: 'doubled' };
   if (
     extra.length > 0 &&
     !mismatches.some(isRow) &&
@@ -147,7 +148,8 @@ function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => b
         entry.table === null || evidence.roles.holdsOnlyMessages(entry.place) ? [] : cells.flatMap(cellIds),
       ),
     );
-  const [ours, theirs] = [stored(expected), stored(found)];
+  const ours = stored(expected);
+  const theirs = stored(found);
   const pointers = new Set(
     expected.flatMap(({ entry, cells }) =>
       cells
@@ -217,7 +219,8 @@ function findDeviations(mismatch: Mismatch, evidence: DiagnosisInput): ValueDevi
   const { before, after, roles } = evidence;
   if (mismatch.kind !== 'changed' || mismatch.fact.entry.table === null) return [];
   if (isOutbox(mismatch.fact.entry.place, evidence)) return [];
-  const [old, next] = [findRow(before, mismatch.expected.entry), findRow(after, mismatch.expected.entry)];
+  const old = findRow(before, mismatch.expected.entry);
+  const next = findRow(after, mismatch.expected.entry);
   return mismatch.changes.flatMap((change) => {
     const textIn = (entry: Entry | undefined) => entry?.leaves.find(({ path }) => path === change.path)?.text;
     const { found } = change;
@@ -233,7 +236,8 @@ function deviationDirection(
   next: string | null | undefined,
 ): ValueDeviation['direction'] | null {
   if (expected === undefined) return path.includes('[') ? 'further' : null;
-  const [ours, theirs] = [expected.leaf.text, found?.leaf.text ?? null];
+  const ours = expected.leaf.text;
+  const theirs = found?.leaf.text ?? null;
   if (theirs === null || theirs === old) return 'short';
   if (ours === null || cellIds(expected).length > 0 || expected.leaf.column?.references) return null;
   const start = old === undefined || old === null ? 0 : numericValue(old);
@@ -242,9 +246,11 @@ function deviationDirection(
   const error = (numericValue(theirs) - numericValue(ours)) * step;
   if (error > 0 || error < 0) return error > 0 ? 'further' : 'short';
   // Handle strings and arrays that grow by appending.
-  const [grown, full] = [theirs.replace(/\}$/, ''), ours.replace(/\}$/, '')];
+  const grown = theirs.replace(/\}$/, '');
+  const full = ours.replace(/\}$/, '');
   if (typeof old !== 'string' || grown === full) return null;
-  return grown.startsWith(full) ? 'further' : full.startsWith(grown) ? 'short' : null;
+  if (grown.startsWith(full)) return 'further';
+  return full.startsWith(grown) ? 'short' : null;
 }
 
 /** Parses a number or a timestamp. Returns NaN for anything else. */

@@ -71,9 +71,10 @@ function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
     return contentKey(fact, !hasId && fact.entry.call === null);
   });
   // Two equal events without a message id may be distinct events, so keep their count.
-  return [...groups.values()].flatMap(([first, ...copies]) =>
-    first === undefined ? [] : [{ ...first, copies: hasRole(first, 'message-id') ? 1 : copies.length + 1 }],
-  );
+  return [...groups.values()].flatMap(([first, ...copies]) => {
+    if (first === undefined) return [];
+    return [{ ...first, copies: hasRole(first, 'message-id') ? 1 : copies.length + 1 }];
+  });
 }
 
 function mergeOverwritingCalls(calls: readonly Fact[], roles: Roles): Fact[] {

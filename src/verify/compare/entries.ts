@@ -199,7 +199,8 @@ function parseJson(text: string): unknown {
   if (!/^\s*[[{"]/.test(json)) return undefined;
   try {
     JSON.parse(json);
-    let [depth, deepest] = [0, 0];
+    let depth = 0;
+    let deepest = 0;
     const marked = json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*|[[\]{}]/g, (token) => {
       if (token === '[' || token === '{') deepest = Math.max(deepest, ++depth);
       else if (token === ']' || token === '}') depth--;

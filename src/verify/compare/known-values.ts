@@ -32,9 +32,9 @@ function extractTexts(input: Input): [content: string | null, envelope: (readonl
 }
 
 function parseInputs(input: readonly Input[]): InputMessage[] {
-  const texts = input.map((each) => JSON.stringify({ ...each, repeat: undefined }));
-  return input.map((each, index) => {
-    const [content, envelope] = extractTexts(each);
+  const texts = input.map((item) => JSON.stringify({ ...item, repeat: undefined }));
+  return input.map((item, index) => {
+    const [content, envelope] = extractTexts(item);
     return {
       content: flattenValue('', content),
       envelope: envelope.flatMap(([name, text]) => flattenValue(name, text)),
@@ -60,7 +60,10 @@ export class KnownValues {
   constructor(input: readonly Input[], answers: readonly string[], seed: Seed, now: number) {
     this.messages = parseInputs(input);
     this.routes = new Set(
-      input.flatMap((each) => (each.kind === 'run' ? [] : each.kind === 'send' ? each.topic : each.path)),
+      input.flatMap((item) => {
+        if (item.kind === 'run') return [];
+        return item.kind === 'send' ? item.topic : item.path;
+      }),
     );
     const leaves = this.messages.flatMap(({ content, envelope }) => [...content, ...envelope]);
     const answered = answers.flatMap((answer) => flattenText('', answer));
@@ -72,7 +75,9 @@ export class KnownValues {
       for (const word of text.split(/[\s/?&=]+/)) this.input.add(word);
       for (const token of scanTokens(text)) {
         if (token.kind === 'id') this.input.add(token.id);
-        const instant = token.kind === 'time' ? token.instant : token.kind === 'digits' ? parseEpoch(token.text) : null;
+        let instant: number | null = null;
+        if (token.kind === 'time') instant = token.instant;
+        else if (token.kind === 'digits') instant = parseEpoch(token.text);
         if (instant !== null && !Number.isNaN(instant)) this.instants.add(instant);
       }
     }

@@ -96,7 +96,7 @@ function refineColors(graphs: readonly Graph[]): number {
       const uses = new Map<string, string[]>();
       for (const { ids, colors } of nodes)
         for (const [index, id] of ids.entries()) addTo(uses, id, `${colors.at(-1)}.${index}`);
-      const ofId = new Map([...uses].map(([id, each]) => [id, colorFor(`id ${each.sort()}`)]));
+      const ofId = new Map([...uses].map(([id, idUses]) => [id, colorFor(`id ${idUses.sort()}`)]));
       return ({ ids, colors }) => `${colors.at(-1)} ${ids.map((id) => ofId.get(id))}`;
     });
   }
@@ -142,7 +142,7 @@ class Matcher {
         const left = this.graphs[0].byId.get(id) ?? [];
         const right = this.graphs[1].byId.get(this.forward.get(id) ?? '') ?? [];
         // If many similar facts share this id, they are distinguished later by their other ids.
-        for (let each = this.depth; each >= 0; each--) this.pairAmong(left, right, each, null);
+        for (let pendingId = this.depth; pendingId >= 0; pendingId--) this.pairAmong(left, right, pendingId, null);
       }
     });
   }
@@ -177,7 +177,7 @@ class Matcher {
         while (candidates[first]?.partner) first++;
         const other =
           this.findByMappedId(node, level) ??
-          candidates.slice(first, first + MAX_TRIES).find((each) => this.canPair(node, each));
+          candidates.slice(first, first + MAX_TRIES).find((candidate) => this.canPair(node, candidate));
         if (other === undefined) continue;
         this.pair(node, other);
         follow?.();
@@ -208,7 +208,9 @@ class Matcher {
     for (const id of node.ids) {
       const others = this.graphs[1].byId.get(this.forward.get(id) ?? '') ?? [];
       if (others.length > MAX_TRIES) continue;
-      const other = others.find((each) => each.colors[level] === node.colors[level] && this.canPair(node, each));
+      const other = others.find(
+        (candidate) => candidate.colors[level] === node.colors[level] && this.canPair(node, candidate),
+      );
       if (other !== undefined) return other;
     }
     return undefined;
@@ -216,7 +218,8 @@ class Matcher {
 
   private canPair(node: Node, other: Node): boolean {
     if (other.partner !== null) return false;
-    const [there, back] = [new Map<string, string>(), new Map<string, string>()];
+    const there = new Map<string, string>();
+    const back = new Map<string, string>();
     return node.ids.every((id, index) => {
       const theirs = other.ids[index] ?? '';
       const isFree =

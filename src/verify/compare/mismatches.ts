@@ -87,7 +87,7 @@ export function asChangedDuplicate(
     .map((expected) => ({ expected, changes: findChangedFields(expected, fact, isSame) }))
     .sort((one, other) => one.changes.length - other.changes.length);
   const changes = closest?.changes.filter(({ expected, found: cell }) =>
-    [expected, cell].some((each) => each && isField(each)),
+    [expected, cell].some((side) => side && isField(side)),
   );
   return closest && changes?.length ? { kind: 'changed', fact, expected: closest.expected, changes } : mismatch;
 }
@@ -110,9 +110,11 @@ function primaryKey({ entry, cells }: Fact, rename: (id: string) => string | und
 }
 
 function findChangedFields(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) => boolean): ChangedField[] {
-  const [left, right] = [groupBy(ours.cells, ({ leaf }) => leaf.path), groupBy(theirs.cells, ({ leaf }) => leaf.path)];
+  const left = groupBy(ours.cells, ({ leaf }) => leaf.path);
+  const right = groupBy(theirs.cells, ({ leaf }) => leaf.path);
   return [...new Set([...left.keys(), ...right.keys()])].flatMap((path) => {
-    const [expectedCells, foundCells] = [left.get(path) ?? [], right.get(path) ?? []];
+    const expectedCells = left.get(path) ?? [];
+    const foundCells = right.get(path) ?? [];
     return Array.from({ length: Math.max(expectedCells.length, foundCells.length) }, (_, index) => ({
       path,
       expected: expectedCells[index],

@@ -36,7 +36,8 @@ export function protobufFields(bytes: Buffer): ProtobufField[] | null {
   try {
     while (at < bytes.length) {
       const tag = Number(varint());
-      const [number, read] = [Math.floor(tag / 8), readers[tag % 8]];
+      const number = Math.floor(tag / 8);
+      const read = readers[tag % 8];
       if (!read || number < 1 || number > MAX_FIELD) return null;
       // Encoders write the items of a repeated field with the same wire type.
       if ((tags.get(number) ?? tag) !== tag) return null;

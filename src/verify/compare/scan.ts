@@ -78,7 +78,8 @@ function parseTimeOfDay(text: string): { time: number; offset: number } | null {
   const match = /(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?:\s([AP])M)?(?: ?([+-])(\d\d):?(\d\d)?)?/.exec(text);
   if (match === null) return null;
   const [, hour, minute, second = 0, fraction = '', half, sign, zoneHour = 0, zoneMinute = 0] = match;
-  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half === 'P' ? 12 : 0);
+  const afternoonHours = half === 'P' ? 12 : 0;
+  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + afternoonHours;
   return {
     time: ((hours * 60 + Number(minute)) * 60 + Number(second)) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3)),
     offset: (sign === '-' ? -1 : 1) * (Number(zoneHour) * 60 + Number(zoneMinute)) * 60_000,
@@ -91,6 +92,6 @@ function parseTimeOfDay(text: string): { time: number; offset: number } | null {
  */
 export function parseEpoch(digits: string): number | null {
   const number = Number(digits);
-  const unit = [1e-3, 1, 1e3, 1e6].find((each) => number / each >= 1e12 && number / each < 4e12);
+  const unit = [1e-3, 1, 1e3, 1e6].find((unit) => number / unit >= 1e12 && number / unit < 4e12);
   return unit === undefined ? null : Math.floor(number / unit);
 }

@@ -80,8 +80,12 @@ export class StateChecker {
     if (comparison.mismatches.length === 0) return [];
     const questions = [...heuristicRoles.values()].map(({ entry, source }) => {
       const rest = this.comparator((role) => !isHeuristic(role) || role.entry !== entry).compare(expected, found);
-      const mismatches = rest.mismatches.map((each) =>
-        asChangedDuplicate(each, rest.found, ({ leaf }) => `${each.fact.entry.place.name}.${leaf.field}` === entry),
+      const mismatches = rest.mismatches.map((mismatch) =>
+        asChangedDuplicate(
+          mismatch,
+          rest.found,
+          ({ leaf }) => `${mismatch.fact.entry.place.name}.${leaf.field}` === entry,
+        ),
       );
       return { entry, isByName: source === 'name', differences: toDifferences({ ...rest, mismatches }, expected) };
     });
@@ -145,7 +149,7 @@ export class StateChecker {
     { before, expected, found }: { before: State; expected: State; found: State },
     { hasExtraInput = false } = {},
   ): Diagnosis {
-    const run = this.runs.find((each) => each.includes(before));
+    const run = this.runs.find((candidate) => candidate.includes(before));
     const next = run?.[run.indexOf(before) + 1];
     const changesUpTo = (after: State) =>
       this.compareLeniently(before, after).mismatches.map(({ fact }) => fact.entry.place);
@@ -171,7 +175,8 @@ export class StateChecker {
 
   /** Whether the input changes this table, topic or stub in the baseline. */
   isTouched(place: Place): boolean {
-    const [first, last] = [this.runs[0]?.[0], this.runs[0]?.at(-1)];
+    const first = this.runs[0]?.[0];
+    const last = this.runs[0]?.at(-1);
     const changes = first && last ? this.compareLeniently(first, last).mismatches : [];
     return changes.some(({ fact }) => placeKey(fact.entry.place) === placeKey(place));
   }
@@ -183,10 +188,10 @@ export class StateChecker {
   suggestIgnoreEntries(expected: State, found: State): string[] {
     const comparison = this.compareLeniently(expected, found);
     const isUnset = comparison.mismatches.every(
-      (each) =>
-        each.kind === 'changed' &&
-        each.changes.every(
-          ({ found: cell }) => cell && this.roles.fieldRole(each.fact.entry, cell.leaf).kind === 'unset',
+      (mismatch) =>
+        mismatch.kind === 'changed' &&
+        mismatch.changes.every(
+          ({ found: cell }) => cell && this.roles.fieldRole(mismatch.fact.entry, cell.leaf).kind === 'unset',
         ),
     );
     return isUnset ? [...new Set(toDifferences(comparison, expected).flatMap(ignoreEntriesFor))] : [];
@@ -219,8 +224,8 @@ export class StateChecker {
   }
 
   private comparator(trusts: RoleFilter): StateComparator {
-    return new StateComparator(this.roles, this.seed, trusts, (each) => {
-      this.ignoredByKey.set(`${placeKey(each.place)} ${each.field} ${each.why}`, each);
+    return new StateComparator(this.roles, this.seed, trusts, (item) => {
+      this.ignoredByKey.set(`${placeKey(item.place)} ${item.field} ${item.why}`, item);
     });
   }
 }

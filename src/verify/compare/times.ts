@@ -25,7 +25,7 @@ const UNITS = [86_400_000, 3_600_000, 60_000];
 
 function toRelativeTime(part: ValuePart, instant: number, { from, to }: Period): RelativeTime {
   // A round time may be the start of the minute, hour or day in which the run began.
-  const unit = UNITS.find((each) => instant % each === 0);
+  const unit = UNITS.find((unit) => instant % unit === 0);
   const earliest = unit === undefined ? from - TOLERANCE : from - (from % unit);
   return { part, instant, min: instant - to - (unit === undefined ? TOLERANCE : 0), max: instant - earliest };
 }

@@ -106,8 +106,8 @@ export class DatabaseGroup {
     const all: Shift['sequences'][number][] = [];
     for (const { name, database } of this.members) {
       const highest = Math.max(0, ...all.map(({ steps: [step = 0] }) => step));
-      for (const each of await shiftSequences(database.upstream.address, highest))
-        all.push({ ...each, name: qualifyTable(name, each.name) });
+      for (const sequence of await shiftSequences(database.upstream.address, highest))
+        all.push({ ...sequence, name: qualifyTable(name, sequence.name) });
     }
     return all;
   }
@@ -126,7 +126,7 @@ export class DatabaseGroup {
   }
 
   #findByName(name: string | null | undefined): Database | undefined {
-    return this.members.find((each) => each.name === null || each.name === name)?.database;
+    return this.members.find((member) => member.name === null || member.name === name)?.database;
   }
 
   /** Runs the job on all databases in parallel. Waits for every job to settle, even if one fails. */

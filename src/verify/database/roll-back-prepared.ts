@@ -17,7 +17,8 @@ export async function rollBackPrepared(
   const session = new InternalSession(inDatabase(server, database), 'inbox_sim');
   try {
     // A failure is ignored, because the transaction may have ended meanwhile.
-    for (const [name] of rows) await session.use((each) => each.script(`ROLLBACK PREPARED ${literal(name ?? '')}`));
+    for (const [name] of rows)
+      await session.use((connection) => connection.script(`ROLLBACK PREPARED ${literal(name ?? '')}`));
   } finally {
     await session.close();
   }

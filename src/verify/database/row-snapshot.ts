@@ -19,7 +19,8 @@ export async function snapshotRows(connection: ServerConnection): Promise<RowSna
   );
   if (failure) return connection.runInternal('ROLLBACK').then(() => null);
   return tables.map(([table, columns], at) => ({
-    ...{ table: table ?? '', columns: columns ?? '' },
+    table: table ?? '',
+    columns: columns ?? '',
     rows: results[at + 1]?.rows[0]?.[0] ?? '{}',
   }));
 }
@@ -33,7 +34,7 @@ export async function restoreRows(connection: ServerConnection, snapshot: RowSna
   const schemaKey = (some: RowSnapshot) => JSON.stringify(some.map(({ table, columns }) => [table, columns]));
   if (!current || schemaKey(current) !== schemaKey(snapshot)) return false;
   let { failure } = await connection.script('BEGIN; SET LOCAL session_replication_role = replica');
-  for (const { table, columns, rows } of snapshot.filter((each, at) => each.rows !== current[at]?.rows)) {
+  for (const { table, columns, rows } of snapshot.filter((table, at) => table.rows !== current[at]?.rows)) {
     const insert = `INSERT INTO ${table} (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM unnest($1::${table}[])`;
     failure ??= (await connection.script(`DELETE FROM ONLY ${table}`)).failure;
     failure ??= (await connection.statement(insert, [rows])).failure;

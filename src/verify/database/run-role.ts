@@ -13,7 +13,9 @@ const namePattern = '^(inbox_sim_[0-9a-f]{24})_(?:service|superuser)$';
 export async function createRunRole(admin: ServerConnection, run: string): Promise<RunRole | null> {
   const { rows } = await admin.runInternal('SELECT rolsuper FROM pg_roles WHERE rolname = current_user');
   if (rows[0]?.[0] !== 't') return null;
-  const [name, superuser, password] = [`${run}_service`, `${run}_superuser`, randomBytes(24).toString('hex')];
+  const name = `${run}_service`;
+  const superuser = `${run}_superuser`;
+  const password = randomBytes(24).toString('hex');
   // A member does not inherit SUPERUSER, but does own what the other role creates, such as an extension.
   await admin.runInternal(`DO $$ BEGIN
     CREATE ROLE ${superuser} SUPERUSER NOLOGIN;

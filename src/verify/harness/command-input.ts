@@ -28,6 +28,8 @@ export async function runCommand(
   // A failing command usually prints the reason last.
   const outputTail =
     readOutput(output, 'end', maxExcerptChars).trim() || readOutput(`${output}.out`, 'end', maxExcerptChars);
-  const body = status === null ? end : status === 0 ? text.slice(0, maxExcerptChars) : outputTail;
+  let body: string = outputTail;
+  if (status === null) body = end;
+  else if (status === 0) body = text.slice(0, maxExcerptChars);
   return { reply: { status, body, isCommand: true }, text, headers: {} };
 }

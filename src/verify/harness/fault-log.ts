@@ -16,7 +16,8 @@ export class FaultLog {
 
   /** Starts collecting the instance's output. */
   begin(instance: ServiceInstance): void {
-    [this.#since, this.#hasRestarted] = [instance.followLog(), false];
+    this.#since = instance.followLog();
+    this.#hasRestarted = false;
   }
 
   /** A restart logs different lines than the first startup, so from now on only error lines are reported. */

@@ -182,7 +182,7 @@ export class Harness {
 
   /** Returns the first unmet readiness condition, or null if the service can accept input. */
   async readinessProblem(): Promise<ReadinessProblem | null> {
-    const isRunning = this.instances.all.every((each) => each.isRunning);
+    const isRunning = this.instances.all.every((supervisor) => supervisor.isRunning);
     return isRunning ? findMissingConnection(this) : { what: 'process', name: '' };
   }
 

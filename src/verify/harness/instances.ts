@@ -36,7 +36,7 @@ export class Instances {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.all(this.all.map((each) => each.close()));
+    await Promise.all(this.all.map((supervisor) => supervisor.close()));
   }
 
   /** Whether the process accepts connections. */
@@ -48,7 +48,9 @@ export class Instances {
 
   /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
   async restart(how: 'killed' | 'stopped' | 'terminated', whileDown?: () => Promise<void>): Promise<void> {
-    const ended = Promise.all(this.all.map((each) => (how === 'killed' ? each.kill() : this.#stop(each))));
+    const ended = Promise.all(
+      this.all.map((supervisor) => (how === 'killed' ? supervisor.kill() : this.#stop(supervisor))),
+    );
     this.host.journal.add({ kind: 'service', what: how });
     await ended;
     this.host.servers.endHolds('drop');
@@ -99,10 +101,11 @@ export class Instances {
   }
 
   async stopSecond(): Promise<void> {
-    const [second, members] = [this.second, this.host.servers.members];
+    const second = this.second;
+    const members = this.host.servers.members;
     this.host.journal.add({ kind: 'service', what: 'second-leaves' });
     if (second) await this.#stop(second);
-    for (const each of this.all.splice(1)) await each.close();
+    for (const supervisor of this.all.splice(1)) await supervisor.close();
     await this.host.pause();
     if (this.host.servers.members >= members) await this.host.servers.expireMembers();
   }

@@ -150,7 +150,9 @@ export class Journal {
     const shape = normalizeStatement(statement);
     if (this.#executed.has(shape) || this.#executed.size >= journalLimits.statements) return;
     // Copy each parameter, because it is a view that would keep the whole network buffer alive.
-    const parameters = statement.parameters.map((each) => Buffer.from(each.subarray(0, journalLimits.parameterBytes)));
+    const parameters = statement.parameters.map((parameter) =>
+      Buffer.from(parameter.subarray(0, journalLimits.parameterBytes)),
+    );
     this.#executed.set(shape, { ...statement, parameters, shape, changesBefore: this.#changes.length });
   }
 
@@ -176,7 +178,8 @@ export class Journal {
 
   markActive(): void {
     this.recordPoll(timing.tick);
-    [this.activeAt, this.#observedTimeAtLastActivity] = [this.clock.now(), this.observedTime];
+    this.activeAt = this.clock.now();
+    this.#observedTimeAtLastActivity = this.observedTime;
   }
 
   /** The observed time since the last activity. */
@@ -186,7 +189,8 @@ export class Journal {
 
   recordStatementTime(text: string, database?: string): void {
     const shape = normalizeStatement({ text, database });
-    const [now, known] = [this.clock.now(), this.statements.get(shape)];
+    const now = this.clock.now();
+    const known = this.statements.get(shape);
     if (!known) this.newStatementAt = now;
     if (known || this.statements.size < journalLimits.statements)
       this.statements.set(shape, {
@@ -225,7 +229,9 @@ export class Journal {
     this.observations = {};
     this.takeStatements();
     this.statements.clear();
-    [this.#firstInputAt, this.#hasFetched, this.sqlErrors] = [null, false, 0];
+    this.#firstInputAt = null;
+    this.#hasFetched = false;
+    this.sqlErrors = 0;
     this.version++;
     this.markActive();
   }

@@ -85,10 +85,10 @@ export class KafkaView {
           ]);
         break;
       case 'transaction-ended':
-        for (const each of this.#openTransactions.get(event.transaction) ?? []) {
-          const log = this.#log(each.topic, each.partition);
-          if (event.outcome === 'commit') this.#store(each);
-          else log.firstAborted = Math.min(log.firstAborted, each.batch.baseOffset);
+        for (const partition of this.#openTransactions.get(event.transaction) ?? []) {
+          const log = this.#log(partition.topic, partition.partition);
+          if (event.outcome === 'commit') this.#store(partition);
+          else log.firstAborted = Math.min(log.firstAborted, partition.batch.baseOffset);
         }
         this.#openTransactions.delete(event.transaction);
         break;
@@ -170,7 +170,8 @@ export class KafkaView {
         log.asked &&= { lowest: log.end, highest: log.asked.highest };
         // A consumer that keeps running across the reset has not skipped any records.
         log.resumed = new Set(this.readers().map(({ group }) => group));
-        [log.lastDirtyRead, log.firstAborted] = [-1, Number.POSITIVE_INFINITY];
+        log.lastDirtyRead = -1;
+        log.firstAborted = Number.POSITIVE_INFINITY;
       }
   }
 

@@ -184,7 +184,7 @@ export class Servers {
       this.cluster
         .transactions()
         .filter(isFromService)
-        .map((each) => this.cluster.timeOut(each)),
+        .map((transaction) => this.cluster.timeOut(transaction)),
     );
   }
 

@@ -42,7 +42,7 @@ export class SlotView {
    */
   findUnread(sources: readonly string[]): string | undefined {
     const read = this.sources();
-    const count = (list: readonly string[], source: string) => list.filter((each) => each === source).length;
+    const count = (list: readonly string[], source: string) => list.filter((item) => item === source).length;
     return sources.find((source) => count(read, source) < count(sources, source));
   }
 

@@ -83,12 +83,10 @@ async function isBusy(
 
 async function waitForProcessActivity(harness: Harness, process: string): Promise<void> {
   const { journal } = harness;
-  const [startedAt, logins, exits, topics] = [
-    harness.now,
-    journal.logins,
-    journal.exits.length,
-    journal.kafka.fetchedTopics(),
-  ];
+  const startedAt = harness.now;
+  const logins = journal.logins;
+  const exits = journal.exits.length;
+  const topics = journal.kafka.fetchedTopics();
   let loggedInAt: number | null = null;
   while (journal.exits.length === exits && journal.kafka.fetchedTopics().length === topics.length) {
     const now = harness.now;

@@ -20,7 +20,7 @@ export function missingSubscription(
   journal: Journal,
 ): { what: 'topic' | 'group' | 'slot'; name: string } | null {
   const fetched = journal.kafka.fetchedTopics();
-  const topic = [...sent, ...topics].find((each) => !fetched.includes(each));
+  const topic = [...sent, ...topics].find((candidate) => !fetched.includes(candidate));
   if (topic !== undefined) return { what: 'topic', name: topic };
   const reader = readers.find(({ group }) => !journal.kafka.isStable(group));
   if (reader) return { what: 'group', name: reader.group };

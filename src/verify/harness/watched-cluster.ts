@@ -36,7 +36,7 @@ export function requestSideEffects(
   if (operation === 'produce') return topicsOf(partitions).map((topic) => ({ kind: 'produce', topic }));
   if (operation === 'send-offsets' || operation === 'commit-transaction') return [{ kind: operation }];
   if (operation !== 'commit-offset' || group === null) return [];
-  return topicsOf(partitions.filter((each) => view.advancesOffset(group, each))).map((topic) => ({
+  return topicsOf(partitions.filter((partition) => view.advancesOffset(group, partition))).map((topic) => ({
     kind: 'offset-commit',
     group,
     topic,
@@ -60,7 +60,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     const meaning = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
     if (meaning) watcher.onFetched(meaning.partitions);
     if (request.body.isolationLevel === readUncommitted)
-      for (const each of meaning?.partitions ?? []) watcher.view.recordDirtyRead(each);
+      for (const partition of meaning?.partitions ?? []) watcher.view.recordDirtyRead(partition);
     return reply;
   }
 

@@ -17,7 +17,8 @@ export const fetchKind: KindDefinition<FetchFault> = {
   createDriver: (harness, schedule, context) => new ConsumerFaultDriver(harness, schedule, context),
   checkEvidence(run) {
     const { timeline, observations } = run;
-    const stop = observations.consumerStop ?? eventsAfterConsumerFault(timeline).find((each) => each.kind === 'exited');
+    const stop =
+      observations.consumerStop ?? eventsAfterConsumerFault(timeline).find((event) => event.kind === 'exited');
     if (stop) return { kind: 'tested', warning: { name: 'stops-on-fetch-error', process: stop.process } };
     const failedAt = timeline.findIndex(({ kind }) => kind === 'fetch-fault');
     return requireFaults(run) ?? requireDelivery(run, failedAt) ?? tested;
@@ -51,7 +52,7 @@ class FetchInjection extends Injection {
       picks({ partitions }) {
         // The journal already has the records of this reply, which the service will not receive.
         for (const lost of partitions) {
-          const at = journal.timeline.findLastIndex((each) => each.kind === 'fetched' && each.topic === lost.topic);
+          const at = journal.timeline.findLastIndex((event) => event.kind === 'fetched' && event.topic === lost.topic);
           if (at >= 0) journal.timeline.splice(at, 1);
         }
         return true;

@@ -103,11 +103,12 @@ async function awaitAcknowledgement(
 ): Promise<void> {
   const { harness, limits, feed } = context;
   const { journal, service } = harness;
-  const [startedAt, since] = [harness.now, journal.timeline.length];
+  const startedAt = harness.now;
+  const since = journal.timeline.length;
   const sideEffects = followSideEffects(context);
   const markTimeout = Math.max(limits.stall, watchTimes(service).schedule);
   const listWritten = () =>
-    journal.timeline.slice(since).flatMap((each) => (each.kind === 'commit' ? rowTexts(each.rows) : []));
+    journal.timeline.slice(since).flatMap((event) => (event.kind === 'commit' ? rowTexts(event.rows) : []));
   const isMarked = () =>
     isOverlapFeed(feed)
       ? carriesInput(listWritten(), service, site.input)

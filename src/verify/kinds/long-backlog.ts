@@ -25,6 +25,6 @@ export const longBacklogKind: KindDefinition = {
   },
   isPromising: () => false,
   estimateWait: (_, { resources }) =>
-    resources.service.input.reduce((sum, each) => sum + repeatCount(each), 0) * usualCopyTime,
+    resources.service.input.reduce((sum, input) => sum + repeatCount(input), 0) * usualCopyTime,
   hasOwnControl: true,
 };

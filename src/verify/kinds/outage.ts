@@ -50,9 +50,9 @@ export const outageKind: KindDefinition<SideEffectFault> = {
 /** Whether the service repeated the rejected side effect by itself, before we sent an input, aged a row or restarted it. */
 function retriesAfter({ schedule, timeline }: RunRecord, eventCount: number): boolean {
   const target = firstFaultPoint(schedule)?.change;
-  for (const each of timeline.slice(eventCount)) {
-    if (['input', 'aged', 'service'].includes(each.kind)) break;
-    const change = toSideEffect(each);
+  for (const event of timeline.slice(eventCount)) {
+    if (['input', 'aged', 'service'].includes(event.kind)) break;
+    const change = toSideEffect(event);
     if (change && target && sideEffectKey(change) === sideEffectKey(target)) return true;
   }
   return false;
@@ -146,7 +146,7 @@ class OutageInjection extends SideEffectInjection {
     };
     this.#hasEnded = true;
     // The outage may have stretched an exponential backoff past the recovery timeout, so that timeout starts later.
-    const isBackingOff = () => !sideEffects().some((each) => this.isTarget(each));
+    const isBackingOff = () => !sideEffects().some((effect) => this.isTarget(effect));
     await harness.waitWhile(isBackingOff, estimateNextBackoff(this.#attemptTimes) - this.#sinceLastAttempt);
   }
 }

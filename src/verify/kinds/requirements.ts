@@ -13,17 +13,18 @@ export function requireFaults({ schedule, firedFaults, timeline }: RunRecord): U
   const missed = schedule.faults[firedFaults];
   if (!missed) return null;
   if (!('site' in missed)) return notTested({ name: 'not-fired' });
-  const sentAt = timeline.findIndex((each) => each.kind === 'input' && each.index === missed.site.input);
-  const sideEffects = sentAt < 0 ? [] : timeline.slice(sentAt).flatMap((each) => toSideEffect(each) ?? []);
-  const isBatched = sideEffects.some((each) => includesWork(each, missed.site.change));
+  const sentAt = timeline.findIndex((event) => event.kind === 'input' && event.index === missed.site.input);
+  const sideEffects = sentAt < 0 ? [] : timeline.slice(sentAt).flatMap((event) => toSideEffect(event) ?? []);
+  const isBatched = sideEffects.some((sideEffect) => includesWork(sideEffect, missed.site.change));
   return isBatched ? cannotApply('batched') : notTested({ name: 'not-fired' });
 }
 
 /** In a batch, an upsert may insert the row that it updates in the baseline, so one matching kind of write is enough. */
 export function includesWork(found: SideEffect, target: SideEffect): boolean {
   if (found.kind !== 'commit' || target.kind !== 'commit') return sideEffectKey(found) === sideEffectKey(target);
-  const hasTable = ({ table }: Write) => found.writes.some((each) => each.table === table);
-  const hasWrite = ({ table, kind }: Write) => found.writes.some((each) => each.table === table && each.kind === kind);
+  const hasTable = ({ table }: Write) => found.writes.some((write) => write.table === table);
+  const hasWrite = ({ table, kind }: Write) =>
+    found.writes.some((write) => write.table === table && write.kind === kind);
   return target.writes.every(hasTable) && target.writes.some(hasWrite);
 }
 

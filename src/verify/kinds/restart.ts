@@ -43,12 +43,12 @@ function planServerRestarts({ service, baseline, faultPoints }: PlanningContext)
 
 /** The restart closed every connection, so any later work on that server took a new one. */
 function hasReconnected({ timeline }: RunRecord): boolean {
-  const restart = timeline.findLast((each) => each.kind === 'server');
+  const restart = timeline.findLast((event) => event.kind === 'server');
   if (!restart) return false;
-  const usesServer = (each: TimelineEvent) =>
+  const usesServer = (event: TimelineEvent) =>
     restart.server === 'postgres'
-      ? each.kind === 'commit'
-      : each.kind === 'fetched' || toSideEffect(each)?.kind === 'produce';
+      ? event.kind === 'commit'
+      : event.kind === 'fetched' || toSideEffect(event)?.kind === 'produce';
   return timeline.slice(timeline.indexOf(restart)).some(usesServer);
 }
 
@@ -111,7 +111,8 @@ class RestartInjection extends Injection {
     const { harness, limits } = this.context;
     const { journal } = harness;
     const since = journal.timeline.length;
-    const hasEvent = (kind: TimelineEvent['kind']) => journal.timeline.slice(since).some((each) => each.kind === kind);
+    const hasEvent = (kind: TimelineEvent['kind']) =>
+      journal.timeline.slice(since).some((event) => event.kind === kind);
     const hasTried = () => this.#rejectedLogins > 0 || journal.lags().length === 0;
     const hasReacted = () => hasEvent('exited') || (hasEvent('fetched') && hasTried());
     const end = await harness.waitWhile(() => !hasReacted(), limits.evidence);

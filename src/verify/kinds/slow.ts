@@ -45,7 +45,7 @@ async function stall(held: SideEffect, context: InjectionContext, release: () =>
   // A sequential worker waits for no lock. One that retries a stalled commit waits for its own, so only sends count.
   const mayBlockOthers =
     isSend(held) &&
-    sideEffects().every((each) => sideEffectKey(each) !== sideEffectKey(held)) &&
+    sideEffects().every((effect) => sideEffectKey(effect) !== sideEffectKey(held)) &&
     hasUnrelatedInput(held, context) &&
     (await hasLockWait());
   const milliseconds = harness.now - startedAt;
@@ -64,7 +64,7 @@ function hasUnrelatedInput(held: SideEffect, { baseline, feed }: InjectionContex
       ({ change }) => sideEffectKey(change) === sideEffectKey(held),
     );
   return later.some(
-    (input) => hasSideEffect(input) && !listEntities(baseline, input).some((each) => stalled.includes(each)),
+    (input) => hasSideEffect(input) && !listEntities(baseline, input).some((entity) => stalled.includes(entity)),
   );
 }
 

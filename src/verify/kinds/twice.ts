@@ -9,7 +9,7 @@ export const twiceKind: KindDefinition<never> = {
     service.input.some(mayRepeat) ? [{ id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] }] : [],
   inject: (fault) => fault,
   checkEvidence(run) {
-    const repeatedAt = run.timeline.findLastIndex((each) => each.kind === 'input' && each.isRepeat);
+    const repeatedAt = run.timeline.findLastIndex((event) => event.kind === 'input' && event.isRepeat);
     return requireDelivery(run, repeatedAt) ?? tested;
   },
   isPromising: () => false,

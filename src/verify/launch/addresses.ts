@@ -31,7 +31,9 @@ function hostAndPort({ host, port }: Address): string {
 }
 
 function postgresParts(server: Address, database = login): Parts<typeof POSTGRES_PARTS> {
-  const [address, host, port] = [hostAndPort(server), server.host, String(server.port)];
+  const address = hostAndPort(server);
+  const host = server.host;
+  const port = String(server.port);
   return {
     // SQLAlchemy rejects the scheme `postgres` and, with asyncpg, the parameter `sslmode`. lib/pq reads PGSSLMODE.
     url: `postgresql://${login}:${login}@${address}/${database}`,
@@ -74,7 +76,7 @@ export function addressValues(
 
 /** Resolves a template name for a command. `${postgres.url}` and similar names refer to the command's `database`. */
 export function valueFor(name: string, database: string | null | undefined, values: ReadonlyMap<string, string>) {
-  const part = DATABASE_PARTS.find((each) => name === `postgres.${each}`);
+  const part = DATABASE_PARTS.find((part) => name === `postgres.${part}`);
   if (part === undefined || database === undefined) return values.get(name);
   return database === null ? undefined : values.get(`databases.${database}.${part}`);
 }

@@ -21,7 +21,8 @@ export function findCommandPaths(service: Service): { folders: string[]; files: 
     if (name === 'folder') return folder;
     return name.startsWith('env.') ? (process.env[name.slice('env.'.length)] ?? '') : unknownValue;
   };
-  const [folders, files] = [new Set([folder]), new Set<string>()];
+  const folders = new Set([folder]);
+  const files = new Set<string>();
   for (const { run, cwd, env } of [...steps, ...processes, ...helpers]) {
     const start = resolve(folder, fillTemplate(cwd, lookup));
     const bases = new Set([pathKind(start) === 'folder' ? start : folder]);

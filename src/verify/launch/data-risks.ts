@@ -44,7 +44,8 @@ export async function findDataRisks(
 
 /** Lists folders breadth-first. A symbolic link is listed, but the search does not descend into it. */
 function foldersBelow(root: string, limit: number): { found: string[]; isComplete: boolean } {
-  const [queue, found] = [[root], [] as string[]];
+  const queue = [root];
+  const found: string[] = [];
   for (const folder of queue) {
     if (found.length >= limit) return { found, isComplete: false };
     const entries = entriesIn(folder);
@@ -68,10 +69,10 @@ const projectFiles =
 function upToProjectRoot(folder: string): string[] {
   const chain = [folder];
   for (let at = folder; dirname(at) !== at; at = dirname(at)) chain.push(dirname(at));
-  const repository = chain.findIndex((each) => existsSync(join(each, '.git')));
+  const repository = chain.findIndex((directory) => existsSync(join(directory, '.git')));
   if (repository >= 0) return chain.slice(0, repository + 1);
   const belowHome = chain.slice(0, chain.indexOf(homedir()));
-  const project = belowHome.findLastIndex((each) => namesIn(each).some((name) => projectFiles.test(name)));
+  const project = belowHome.findLastIndex((directory) => namesIn(directory).some((name) => projectFiles.test(name)));
   return chain.slice(0, Math.max(0, project) + 1);
 }
 

@@ -123,7 +123,7 @@ export class ServiceInstance {
   /** Starts a process. Does nothing after {@link close}, because a restart may race with it. */
   start(name: string): void {
     const process = present(
-      this.#service.processes.find((each) => each.name === name),
+      this.#service.processes.find((candidate) => candidate.name === name),
       `process ${name}`,
     );
     void this.#run(name, process, this.portOf(name))?.ended.then((status) => {
@@ -212,7 +212,7 @@ export class ServiceInstance {
   close(): Promise<void> {
     this.#closed ??= Promise.all([
       this.kill(),
-      ...[...this.#auxiliary].map((each) => each.kill()),
+      ...[...this.#auxiliary].map((command) => command.kill()),
       this.#prepared,
     ]).then(async () => {
       await this.#namespace?.close();
@@ -280,7 +280,7 @@ export class ServiceInstance {
   #pipePath(name: string): string {
     return join(
       this.#resources.folder,
-      `output-${this.#service.processes.findIndex((each) => each.name === name) + 1}`,
+      `output-${this.#service.processes.findIndex((process) => process.name === name) + 1}`,
     );
   }
 }

@@ -12,12 +12,12 @@ export interface InputStep {
 
 /** Returns the steps since the input was first sent, and whether other inputs were sent since then. */
 export function stepsSince(timeline: readonly TimelineEvent[], index: number) {
-  const since = timeline.slice(timeline.findIndex((each) => each.kind === 'input' && each.index === index));
+  const since = timeline.slice(timeline.findIndex((event) => event.kind === 'input' && event.index === index));
   const fetchedAt = since.findIndex(({ kind }) => kind === 'fetched');
-  const steps = since.flatMap((each, at): InputStep[] => {
-    const change = toSideEffect(each);
-    const isRecord = each.kind === 'broker' && each.event.kind === 'batch-appended' && isInput(each.event);
+  const steps = since.flatMap((event, at): InputStep[] => {
+    const change = toSideEffect(event);
+    const isRecord = event.kind === 'broker' && event.event.kind === 'batch-appended' && isInput(event.event);
     return change || isRecord ? [{ change, followsFetch: fetchedAt >= 0 && fetchedAt < at }] : [];
   });
-  return { steps, hasOtherInputs: since.some((each) => each.kind === 'input' && each.index !== index) };
+  return { steps, hasOtherInputs: since.some((event) => event.kind === 'input' && event.index !== index) };
 }

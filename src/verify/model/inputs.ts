@@ -27,7 +27,7 @@ export function isRequest(input: Input | undefined): input is HttpInput | RunInp
 
 /** Returns the processes that must be listening before the input can be sent. */
 export function requestTargets({ input }: Service): string[] {
-  return [...new Set(input.flatMap((each) => (isRequest(each) ? each.to : [])))];
+  return [...new Set(input.flatMap((item) => (isRequest(item) ? item.to : [])))];
 }
 
 /**
@@ -40,7 +40,8 @@ export function choosePartition({ partition, key, binary }: SendInput, partition
 
 /** Whether both inputs are records in the same partition, so that Kafka preserves their order. */
 export function sharePartition({ input, topics }: Service, one: number, other: number): boolean {
-  const [first, second] = [input[one], input[other]];
+  const first = input[one];
+  const second = input[other];
   if (first?.kind !== 'send' || second?.kind !== 'send' || first.topic !== second.topic) return false;
   const partitions = topics.find(({ name }) => name === first.topic)?.partitions ?? 1;
   return choosePartition(first, partitions) === choosePartition(second, partitions);
@@ -48,7 +49,8 @@ export function sharePartition({ input, topics }: Service, one: number, other: n
 
 /** Whether two inputs cannot be reordered: they share a partition, or the later one uses the earlier one's reply. */
 export function mustKeepOrder(service: Service, one: number, other: number): boolean {
-  const [earlier, later] = [service.input[Math.min(one, other)], service.input[Math.max(one, other)]];
+  const earlier = service.input[Math.min(one, other)];
+  const later = service.input[Math.max(one, other)];
   const usesReply = isRequest(earlier) && earlier.saves?.some(({ name }) => later?.uses?.includes(name));
   return usesReply === true || sharePartition(service, one, other);
 }
@@ -64,8 +66,13 @@ export function validOrders(service: Service, inputs: readonly number[]): number
 }
 
 export function inputValues(input: Input | undefined): string[] {
-  const content = input?.kind === 'http' ? input.body : input?.kind === 'send' ? input.value : null;
+  const content = inputContent(input);
   return flattenValue('', content).flatMap(({ text }) => (text === null || isTrivialValue(text) ? [] : text));
+}
+
+function inputContent(input: Input | undefined) {
+  if (input?.kind === 'http') return input.body;
+  return input?.kind === 'send' ? input.value : null;
 }
 
 /** Returns the values that occur only in this input's body. */
@@ -79,5 +86,7 @@ export function carriesInput(texts: readonly (string | null)[], service: Service
   const unique = uniqueInputValues(service, index);
   const words = unique.filter((value) => Number.isNaN(Number(value)));
   const values = words.length > 0 ? words : unique;
-  return texts.some((each) => flattenValue('', each).some(({ text }) => text !== null && values.includes(text)));
+  return texts.some((candidate) =>
+    flattenValue('', candidate).some(({ text }) => text !== null && values.includes(text)),
+  );
 }

@@ -8,5 +8,5 @@ export function eventsAfterConsumerFault(timeline: readonly TimelineEvent[]): re
 
 /** Whether the service received records of the topic after the consumer fault. */
 export function hasResumed(timeline: readonly TimelineEvent[], topic: string): boolean {
-  return eventsAfterConsumerFault(timeline).some((each) => each.kind === 'fetched' && each.topic === topic);
+  return eventsAfterConsumerFault(timeline).some((event) => event.kind === 'fetched' && event.topic === topic);
 }

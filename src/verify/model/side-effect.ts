@@ -52,3 +52,9 @@ export const isSend = ({ kind }: SideEffect): boolean => kind === 'produce' || k
 
 export const rowTexts = (rows: readonly RowChange[]): (string | null)[] =>
   rows.flatMap(({ before, after }) => after ?? before ?? []);
+
+/** The stub that a call goes to, or the topic that a record is produced to. */
+export function externalTarget(sideEffect: SideEffect): string | null {
+  if (sideEffect.kind === 'call') return sideEffect.stub;
+  return sideEffect.kind === 'produce' ? sideEffect.topic : null;
+}

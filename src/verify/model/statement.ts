@@ -44,7 +44,9 @@ export function containsValue({ text, parameters }: Pick<Statement, 'text' | 'pa
   const binary = binaryEncodings(value);
   return (
     wholeValue.test(text) ||
-    parameters.some((each) => wholeValue.test(each.toString()) || binary.some((form) => form.equals(each)))
+    parameters.some(
+      (parameter) => wholeValue.test(parameter.toString()) || binary.some((form) => form.equals(parameter)),
+    )
   );
 }
 

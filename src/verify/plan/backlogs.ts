@@ -50,7 +50,8 @@ export function planBacklogs(planning: PlanningContext): BacklogPlans {
       feed: isKnown ? feed : { ...feed, expectsOrder: true },
       faults: [],
     };
-    const [head = 0, middle = 0] = [inputs[0], inputs[Math.floor(inputs.length / 2)]];
+    const head = inputs[0] ?? 0;
+    const middle = inputs[Math.floor(inputs.length / 2)] ?? 0;
     const at = (
       kind: SideEffectFault['kind'],
       site: FaultPoint,
@@ -59,7 +60,8 @@ export function planBacklogs(planning: PlanningContext): BacklogPlans {
       feed: { ...feed, copies },
       faults: [{ kind, site, earlier: countEarlier(planning, inputs, site) }],
     });
-    const [first, later] = [queuedFaultPoints(planning, head), queuedFaultPoints(planning, middle)];
+    const first = queuedFaultPoints(planning, head);
+    const later = queuedFaultPoints(planning, middle);
     plans.backlog.push(
       withoutFault,
       ...first.flatMap((site) => [at('error', site), at('kill', site)]),
@@ -97,6 +99,6 @@ function countEarlier(
   inputs: readonly number[],
   { input, change }: FaultPoint,
 ): number {
-  const earlier = inputs.flatMap((each) => (each < input ? (faultPoints.byInput[each] ?? []) : []));
+  const earlier = inputs.flatMap((otherInput) => (otherInput < input ? (faultPoints.byInput[otherInput] ?? []) : []));
   return earlier.filter(({ site }) => sideEffectKey(site.change) === sideEffectKey(change)).length;
 }

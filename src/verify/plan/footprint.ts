@@ -52,7 +52,7 @@ export function transactionFootprints(
       writes: written.map(({ table }) => table),
       rows: written.flatMap((row) => identifyRow(row, tables.get(row.table)) ?? []),
       reads: findReads(executed),
-      ownReads: findReads(executed.filter((each) => at > 0 || !isIdlePoll(each))),
+      ownReads: findReads(executed.filter((statement) => at > 0 || !isIdlePoll(statement))),
     });
     previous = at;
   }
@@ -86,7 +86,7 @@ export function interleaves(baseline: Baseline, inputs: readonly number[], queue
   const all = inputs.map((input) => transactionFootprints(baseline, input, queues));
   const readsBeforeWrite = (reader: readonly TransactionFootprint[], writer: readonly TransactionFootprint[]) =>
     reader.some(({ ownReads }, at) =>
-      writer.slice(at + 1).some(({ writes }) => writes.some((each) => ownReads.includes(each))),
+      writer.slice(at + 1).some(({ writes }) => writes.some((write) => ownReads.includes(write))),
     );
   return all.some((reader, one) => all.some((writer, other) => one !== other && readsBeforeWrite(reader, writer)));
 }

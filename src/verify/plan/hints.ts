@@ -48,7 +48,8 @@ export function inputHints(
     );
   const topics = [...recordCounts].flatMap(([topic, counts]): Hint[] => {
     const maxCount = Math.max(0, ...counts);
-    return maxCount > 1 ? [] : [{ kind: maxCount === 0 ? 'topic-without-input' : 'no-second-record', topic }];
+    if (maxCount > 1) return [];
+    return [{ kind: maxCount === 0 ? 'topic-without-input' : 'no-second-record', topic }];
   });
   // An input such as a login changes nothing, and exists only for the values saved from its reply.
   const saves = (hint: Hint) => 'input' in hint && 'saves' in (input[hint.input] ?? {});

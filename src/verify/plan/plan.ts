@@ -24,7 +24,8 @@ export function planSchedules(
   baseline: Baseline,
 ): { baselineSummary: BaselineSummary; schedules: Schedule[]; planning: PlanningContext } {
   const planning = createPlanningContext(service, baseline);
-  const [baselineSummary, schedules] = [summarizeBaseline(planning), planAllKinds(planning)];
+  const baselineSummary = summarizeBaseline(planning);
+  const schedules = planAllKinds(planning);
   if (baseline.heartbeats.length === 0) return { baselineSummary, schedules, planning };
   const reserved = createPlanningContext(service, withHeartbeatsAsWork(baseline));
   const numbered = applyReservedNumbers(selectedSites(planning), selectedSites(reserved));
@@ -71,12 +72,14 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     ({ name }) => !service.topics.some((own) => own.name === name),
   );
   return {
-    ...{ sites, groups, numbered: selectedSites(planning) },
+    sites,
+    groups,
+    numbered: selectedSites(planning),
     inputs: baseline.runs[0].checkpoints.slice(1).map(({ status, statements }) => ({
       status,
       writes: statements.flatMap(({ kind, shape }) => (kind === 'write' ? shape : [])),
     })),
-    effects: changes.map((each) => countEffects(each, roles)),
+    effects: changes.map((inputChanges) => countEffects(inputChanges, roles)),
     inboxes: roles.tablesWithRole('inbox'),
     outboxes: roles.tablesWithRole('outbox', 'unsent-outbox'),
     directTargets: roles.evidence.messageTables.findDirectTargets(),

@@ -85,7 +85,8 @@ function findRacePairs(planning: PlanningContext): RacePair[] {
     (one < other || inputKindKey(service.input[one]) !== inputKindKey(service.input[other])) &&
     // Inputs between the two are sent before the race, so they must not depend on either.
     [one, other].every(
-      (each) => !inputs.slice(each + 1, Math.max(one, other)).some((later) => mustKeepOrder(service, each, later)),
+      (position) =>
+        !inputs.slice(position + 1, Math.max(one, other)).some((later) => mustKeepOrder(service, position, later)),
     );
   const all = inputs.flatMap((one) =>
     inputs.flatMap((other) => (isPair(one, other) ? findConflicts(planning, one, other, steps) : [])),
@@ -108,9 +109,10 @@ function findConflicts(
   other: number,
   steps: readonly (readonly TransactionFootprint[])[],
 ): RacePair[] {
-  const [ours = [], theirs = []] = [steps[one], steps[other]];
+  const ours = steps[one] ?? [];
+  const theirs = steps[other] ?? [];
   const findOverlap = (mine: 'rows' | 'writes' | 'reads', yours: typeof mine) =>
-    ours.find((step) => theirs.some((each) => step[mine].some((name) => each[yours].includes(name))));
+    ours.find((step) => theirs.some((transaction) => step[mine].some((name) => transaction[yours].includes(name))));
   const outboxes = planning.baseline.checker.roles.tablesWithRole('outbox');
   const addsRow = ({ change }: FaultPoint) =>
     change.kind === 'commit' && change.writes.some(({ table, kind }) => kind === 'insert' && outboxes.includes(table));
@@ -124,6 +126,8 @@ function findConflicts(
   };
   return conflicts.flatMap((conflict) => {
     const held = found[conflict];
-    return held && conflicts.find((each) => found[each] === held) === conflict ? { held, other, conflict } : [];
+    return held && conflicts.find((candidate) => found[candidate] === held) === conflict
+      ? { held, other, conflict }
+      : [];
   });
 }

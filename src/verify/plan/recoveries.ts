@@ -26,16 +26,18 @@ export function planRecoveries(
   inEverySchedule: boolean,
 ): Schedule[] {
   const taken = new Set<string>();
-  return results.flatMap((each) => {
-    const { id, feed, faults } = each.schedule;
-    const changes = recoverySideEffects(each, baselineSummary).filter((change) => !isBackground(change, baseline));
+  return results.flatMap((result) => {
+    const { id, feed, faults } = result.schedule;
+    const changes = recoverySideEffects(result, baselineSummary).filter((change) => !isBackground(change, baseline));
     return changes.slice(0, maxSideEffects).flatMap((change, at): Schedule[] => {
       const [first] = faults;
       if (!first || (taken.has(sideEffectKey(change)) && !inEverySchedule)) return [];
       taken.add(sideEffectKey(change));
       const site = { change, input: faultedInput(first), occurrence: 1, next: null };
       return Object.entries(secondFaults).map(([letter, kind]) => ({
-        ...{ id: `${id}+${at + 1}${letter}`, kind: 'recovery', feed },
+        id: `${id}+${at + 1}${letter}`,
+        kind: 'recovery',
+        feed,
         faults: [first, { kind, site }],
       }));
     });
@@ -53,7 +55,7 @@ function recoverySideEffects(
   const isParked = outcome.kind === 'finding' && outcome.finding.diagnosis.name === 'parked';
   if (!mayRecover(schedule) || !(isParked || outcome.kind === 'same' || outcome.kind === 'poison')) return [];
   const first = timeline.findIndex(({ kind }) => kind === 'fault' || kind === 'statement-fault' || kind === 'garbage');
-  const changes = timeline.slice(first + 1).flatMap((each) => toSideEffect(each) ?? []);
+  const changes = timeline.slice(first + 1).flatMap((event) => toSideEffect(event) ?? []);
   const keys = changes.map(sideEffectKey);
   const baselineKeys = new Set(sites.map(({ change }) => sideEffectKey(change)));
   const failed = firstFaultPoint(schedule)?.change;

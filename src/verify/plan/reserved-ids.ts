@@ -21,7 +21,7 @@ export function withHeartbeatsAsWork(baseline: Baseline): Baseline {
   const endWithRenewals = (checkpoint: Checkpoint): Checkpoint => {
     const work = checkpoint.changes.filter(({ change }) => !keys.includes(sideEffectKey(change)));
     const last = work.at(-1) ?? { followsFetch: false, fetched: new Map() };
-    return { ...checkpoint, changes: [...work, ...renewals.map((each) => ({ ...last, ...each }))] };
+    return { ...checkpoint, changes: [...work, ...renewals.map((renewal) => ({ ...last, ...renewal }))] };
   };
   const extend = (run: BaselineRun) => ({ ...run, checkpoints: run.checkpoints.map(endWithRenewals) });
   return {
@@ -42,7 +42,7 @@ export function applyReservedNumbers(
 
 /** Gives each schedule the id of its equal in `reserved`, or else the next free number of its kind. */
 export function applyReservedIds(schedules: readonly Schedule[], reserved: readonly Schedule[]): Schedule[] {
-  const unclaimed = new Map(reserved.map((each) => [each.id, contentKey(each)]));
+  const unclaimed = new Map(reserved.map((schedule) => [schedule.id, contentKey(schedule)]));
   const taken = new Set(unclaimed.keys());
   const findFreeId = ({ id, kind }: Schedule) => {
     let free = id;

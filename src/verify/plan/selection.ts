@@ -20,14 +20,17 @@ export function prioritizeSchedules(
   { sites }: BaselineSummary,
   { input }: Service,
 ): Schedule[] {
-  const [rest, ordered, counts] = [new Set(schedules), [] as Schedule[], new Map<string, number>()];
-  const keysOf = (each: Schedule) => {
-    const site = firstFaultPoint(each);
-    return [each.kind, site ? sideEffectKey(site.change) : each.id] as const;
+  const rest = new Set(schedules);
+  const ordered: Schedule[] = [];
+  const counts = new Map<string, number>();
+  const keysOf = (schedule: Schedule) => {
+    const site = firstFaultPoint(schedule);
+    return [schedule.kind, site ? sideEffectKey(site.change) : schedule.id] as const;
   };
-  const computeCosts = (each: Schedule) => {
-    const [site, [kind, change]] = [firstFaultPoint(each), keysOf(each)];
-    const isPreferred = site && kindDefinitions[kind].isPromising(site, isRequest(input[site.input]), each);
+  const computeCosts = (schedule: Schedule) => {
+    const site = firstFaultPoint(schedule);
+    const [kind, change] = keysOf(schedule);
+    const isPreferred = site && kindDefinitions[kind].isPromising(site, isRequest(input[site.input]), schedule);
     const isFirst = !counts.has(kind);
     return [
       counts.get(kind) ?? 0,
@@ -39,9 +42,9 @@ export function prioritizeSchedules(
   };
   while (rest.size > 0) {
     const costs = [...rest].map((schedule) => ({ schedule, costs: computeCosts(schedule) }));
-    const { schedule } = costs.reduce((best, each) => {
-      const at = each.costs.findIndex((cost, index) => cost !== best.costs[index]);
-      return (each.costs[at] ?? 0) < (best.costs[at] ?? 0) ? each : best;
+    const { schedule } = costs.reduce((best, candidate) => {
+      const at = candidate.costs.findIndex((cost, index) => cost !== best.costs[index]);
+      return (candidate.costs[at] ?? 0) < (best.costs[at] ?? 0) ? candidate : best;
     });
     rest.delete(schedule);
     ordered.push(schedule);
@@ -68,14 +71,14 @@ export function selectSchedules(
 ): Schedule[] {
   const { replay, shard, isQuick, picks } = selection;
   if (replay === null) {
-    const isFirst = (each: Schedule) => prioritized.find(({ kind }) => kind === each.kind) === each;
-    const selected = plan.filter((each) => (!isQuick || isFirst(each)) && (picks?.(each) ?? true));
+    const isFirst = (schedule: Schedule) => prioritized.find(({ kind }) => kind === schedule.kind) === schedule;
+    const selected = plan.filter((schedule) => (!isQuick || isFirst(schedule)) && (picks?.(schedule) ?? true));
     return selected.filter((_, at) => !shard || at % shard.count === shard.index - 1);
   }
-  const names = (each: Schedule) => [each.id, each.kind, ...(mayRecover(each) ? ['recovery'] : [])];
-  const unknown = replay.find((name) => !plan.some((each) => names(each).includes(parentScheduleId(name))));
+  const names = (schedule: Schedule) => [schedule.id, schedule.kind, ...(mayRecover(schedule) ? ['recovery'] : [])];
+  const unknown = replay.find((name) => !plan.some((schedule) => names(schedule).includes(parentScheduleId(name))));
   if (unknown !== undefined) throw new UnknownSchedule(unknown, [...plan, createStressSchedule(1)]);
-  return plan.filter((each) => replay.some((name) => names(each).includes(parentScheduleId(name))));
+  return plan.filter((schedule) => replay.some((name) => names(schedule).includes(parentScheduleId(name))));
 }
 
 /**
@@ -90,5 +93,7 @@ export function selectRecoveries(
   const { replay, isQuick, picks } = selection;
   const unknown = replay?.find((name) => parentScheduleId(name) !== name && !found.some(({ id }) => id === name));
   if (unknown !== undefined) throw new UnknownSchedule(unknown, [...plan, ...found]);
-  return found.filter((each, at) => isRequested(each, selection) && (!isQuick || at === 0) && (picks?.(each) ?? true));
+  return found.filter(
+    (schedule, at) => isRequested(schedule, selection) && (!isQuick || at === 0) && (picks?.(schedule) ?? true),
+  );
 }

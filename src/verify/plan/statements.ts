@@ -26,12 +26,14 @@ export function planStatementFaults({
       if (!list.has(key)) list.set(key, { kind: 'statement', input, shape, trouble });
     };
     const statements = (one?.statements ?? [])
-      .filter(({ shape }) => other?.statements.some((each) => each.shape === shape))
-      .filter((each) => each.kind === 'begin' || referencedTables(qualifiedText(each), tables).length > 0)
+      .filter(({ shape }) => other?.statements.some((statement) => statement.shape === shape))
+      .filter(
+        (statement) => statement.kind === 'begin' || referencedTables(qualifiedText(statement), tables).length > 0,
+      )
       .sort((first, second) => compareStrings(first.shape, second.shape));
     const writes = statements.filter(({ kind }) => kind === 'write');
     const maxWritesBefore = ({ database }: JournalStatement) =>
-      Math.max(1, ...writes.map((each) => (each.database === database ? (each.writesBefore ?? 0) : 0)));
+      Math.max(1, ...writes.map((write) => (write.database === database ? (write.writesBefore ?? 0) : 0)));
     for (const statement of statements)
       for (const trouble of applicableErrors(statement, maxWritesBefore(statement))) add(statement.shape, trouble);
     for (const { kind, shape, writesBefore } of statements) {

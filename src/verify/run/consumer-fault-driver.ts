@@ -20,7 +20,8 @@ export class ConsumerFaultDriver extends ScheduleDriver {
 
   async run(): Promise<'same' | UnconfirmedFinding> {
     const { harness, context } = this;
-    const [fault, goal] = [this.#fault, this.#goal];
+    const fault = this.#fault;
+    const goal = this.#goal;
     await feedInOrder(harness, context.baseline, [...Array(fault.input).keys()]);
     // The service may still be busy with work that the state does not show.
     await new Goal(harness, context.baseline, fault.input - 1).reach(context.baseline.quietTime);
@@ -83,7 +84,8 @@ export class ConsumerFaultDriver extends ScheduleDriver {
 
   async #classify(): Promise<ConsumerReaction> {
     const { journal, service } = this.harness;
-    const [fault, goal] = [this.#fault, this.#goal];
+    const fault = this.#fault;
+    const goal = this.#goal;
     const { timeline } = journal;
     // A service that fails to restart before it contacts Kafka knows nothing of the deleted records.
     const mayHaveNoticed =

@@ -29,7 +29,7 @@ export function classifyReaction({ fault, timeline, isAtEnd, hasLag, news }: Sta
   const isDelivered = hasResumed(timeline, fault.topic);
   if (isDelivered && !hasLag) return { name: 'continues' };
   if (!isDelivered && isAtEnd) return { name: 'skips' };
-  const exit = events.findLast((each) => each.kind === 'exited');
+  const exit = events.findLast((event) => event.kind === 'exited');
   // A fetch fails only once, so it is no reason to exit again and again.
   if (fault.kind === 'fetch') return { name: exit ? 'continues' : 'hangs' };
   if (exit) return { name: 'stops', process: exit.process };

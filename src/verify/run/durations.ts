@@ -30,9 +30,11 @@ export function estimateDuration(schedule: Schedule, baseline: Baseline): number
 export function orderByWait(schedules: readonly Schedule[], baseline: Baseline, concurrency: number): Schedule[] {
   const mayBlock = ({ kind }: Schedule) => kindDefinitions[kind].mayBlock === true;
   if (concurrency <= lowConcurrencyLimit)
-    return [...schedules.filter((each) => !mayBlock(each)), ...schedules.filter(mayBlock)];
-  const longestWait = (each: Schedule) =>
-    mayBlock(each) ? Math.max(timing.hold, baseline.resources.service.recoveryTimeout) : estimateWait(each, baseline);
+    return [...schedules.filter((schedule) => !mayBlock(schedule)), ...schedules.filter(mayBlock)];
+  const longestWait = (schedule: Schedule) =>
+    mayBlock(schedule)
+      ? Math.max(timing.hold, baseline.resources.service.recoveryTimeout)
+      : estimateWait(schedule, baseline);
   const rest = schedules.slice(leadingSchedules).sort((one, other) => longestWait(other) - longestWait(one));
   return [...schedules.slice(0, leadingSchedules), ...rest];
 }

@@ -55,14 +55,17 @@ export class Goal {
   }
 
   alsoAccept(isCorrect: (state: State) => boolean): void {
-    [this.#accepts, this.#lastComparison] = [isCorrect, null];
+    this.#accepts = isCorrect;
+    this.#lastComparison = null;
   }
 
   /** Returns the closest correct state, and the differences from it. */
   compare(found: State): { expected: State; differences: Difference[] } {
     return [this.after.state, ...this.alternativeStates]
       .map((expected) => ({ expected, differences: this.baseline.checker.compare(expected, found) }))
-      .reduce((closest, each) => (each.differences.length < closest.differences.length ? each : closest));
+      .reduce((closest, candidate) =>
+        candidate.differences.length < closest.differences.length ? candidate : closest,
+      );
   }
 
   /** Compares only the state. Unlike {@link reach}, it checks neither offsets nor readiness. */
@@ -73,7 +76,10 @@ export class Goal {
         expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
         this.baseline.checker.compare(expected, state).length === 0;
       const isCorrect = [this.after.state, ...this.alternativeStates].some(equals) || this.#accepts(state);
-      this.#lastComparison = { state, match: isCorrect ? 'handled' : equals(this.before.state) ? 'undone' : 'stalled' };
+      let match: 'handled' | 'undone' | 'stalled' = 'stalled';
+      if (isCorrect) match = 'handled';
+      else if (equals(this.before.state)) match = 'undone';
+      this.#lastComparison = { state, match };
     }
     return this.#lastComparison.match === 'undone' && !this.mayBeUndone ? 'stalled' : this.#lastComparison.match;
   }
@@ -92,9 +98,12 @@ export class Goal {
   async reach(quiet: number, isBusy: () => boolean = () => false): Promise<GoalResult> {
     const { harness } = this;
     const { journal, service } = harness;
-    let [startedAt, upSince] = [journal.observedTime, journal.observedTime];
+    let startedAt = journal.observedTime;
+    let upSince = journal.observedTime;
     for (; ; await harness.pause()) {
-      const [match, notReady, now] = [await this.match(), await harness.readinessProblem(), journal.observedTime];
+      const match = await this.match();
+      const notReady = await harness.readinessProblem();
+      const now = journal.observedTime;
       if (isBusy()) startedAt = now;
       if (notReady || isBusy()) upSince = now;
       const idle = Math.min(journal.idleFor, now - upSince);

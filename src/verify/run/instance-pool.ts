@@ -166,6 +166,6 @@ async function captureStartState(harness: Harness): Promise<PooledInstance | nul
   const rows = harness.servers.database ? await harness.servers.database.snapshotRows() : [];
   const committed = kafka.readers().filter(({ group, topic }) => kafka.hasCommitted(group, topic));
   const hadCommitted = (group: string, topic: string) =>
-    committed.some((each) => each.group === group && each.topic === topic);
+    committed.some((subscription) => subscription.group === group && subscription.topic === topic);
   return rows && { harness, rows, hadCommitted };
 }

@@ -98,7 +98,9 @@ export class OverlapDriver extends ScheduleDriver {
 
   async #checkFinalState(): Promise<'same' | UnconfirmedFinding> {
     const { harness, feed, context } = this;
-    const [goal, before, orders] = [this.#goal, this.#before, this.#otherOrders()];
+    const goal = this.#goal;
+    const before = this.#before;
+    const orders = this.#otherOrders();
     goal.alternativeStates = orders.flatMap((order) => context.finalStateFor(order) ?? []);
     let goalResult = await this.reach(goal, true);
     // Unfinished work may look like a batch, so accept batching only after the service has become idle.
@@ -204,7 +206,8 @@ export class OverlapDriver extends ScheduleDriver {
    */
   #otherOrders(): InputOrder[] {
     const { feed, harness } = this;
-    const [earlier, inputs] = [precedingInputs(feed), [...new Set(feed.inputs)].sort((one, other) => one - other)];
+    const earlier = precedingInputs(feed);
+    const inputs = [...new Set(feed.inputs)].sort((one, other) => one - other);
     const subsets = [...this.#failed].reduce(
       (sets, failed) => sets.flatMap((set) => [set, set.filter((input) => input !== failed)]),
       [inputs],
@@ -238,7 +241,7 @@ export class OverlapDriver extends ScheduleDriver {
     const [first = 0] = feed.inputs;
     const isQueue =
       isRequest(harness.service.input[first]) ||
-      feed.inputs.every((each) => sharePartition(harness.service, first, each));
+      feed.inputs.every((input) => sharePartition(harness.service, first, input));
     return isQueue && !hasEventStages(this.context.baseline, feed.inputs);
   }
 
@@ -254,7 +257,7 @@ export class OverlapDriver extends ScheduleDriver {
     const baselineCommits = extractCommits(
       runs[0].checkpoints.slice(1, this.#goal.input + 2).flatMap(({ changes }) => changes),
     );
-    const found = harness.journal.timeline.flatMap((each) => (each.kind === 'commit' ? [each.rows] : []));
+    const found = harness.journal.timeline.flatMap((event) => (event.kind === 'commit' ? [event.rows] : []));
     const countIn = (commits: typeof baselineCommits, table: string) =>
       commits.filter((rows) => rows.some((row) => row.table === table)).length;
     const tables = differences.map(({ place }) => place.name);

@@ -125,7 +125,7 @@ class ParkedWork {
     const { journal, service } = this.harness;
     const written = journal.timeline
       .slice(journal.timeline.findLastIndex(({ kind }) => kind === 'input'))
-      .flatMap((each) => (each.kind === 'commit' ? each.rows : []))
+      .flatMap((event) => (event.kind === 'commit' ? event.rows : []))
       .filter(({ table }) => this.#workPlaces.has(placeKey({ kind: 'table', name: table })));
     const positions = this.#parkedInputs
       .map((input) => written.findLastIndex(({ after }) => carriesInput(after ?? [], service, input)))

@@ -11,7 +11,7 @@ import { isBackground } from '../plan/fault-points.js';
 
 const stepKey = ({ change }: InputStep): string => (change ? sideEffectKey(change) : 'record');
 const countMatching = (steps: readonly InputStep[], step: InputStep): number =>
-  steps.filter((each) => stepKey(each) === stepKey(step)).length;
+  steps.filter((otherStep) => stepKey(otherStep) === stepKey(step)).length;
 
 /**
  * If a partially completed command among the `failed` inputs could explain the finding, returns the questions to ask

@@ -88,13 +88,16 @@ function classifyHandling(
   const isInInbox = ({ place }: Difference) => place.kind === 'table' && inboxes.includes(place.name);
   // The rejected record may have written other tables first, so only the table of the rejected write shows what
   // happened to the other records.
-  const affectsOtherRecords = (each: Difference) =>
-    !isInInbox(each) && (poison.kind === 'garbage' || referencedTables(poison.shape, [each.place.name]).length > 0);
-  const changed = differences.filter((each) => each.kind === 'changed' && affectsOtherRecords(each));
+  const affectsOtherRecords = (difference: Difference) =>
+    !isInInbox(difference) &&
+    (poison.kind === 'garbage' || referencedTables(poison.shape, [difference.place.name]).length > 0);
+  const changed = differences.filter((difference) => difference.kind === 'changed' && affectsOtherRecords(difference));
   const states = { before, expected, found: withoutDeadLetters(checker, state, expected) };
   const diagnosisName = changed.length > 0 ? checker.diagnose(states, { hasExtraInput: true }).name : null;
   const missing = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
-  const duplicates = differences.filter((each) => each.kind === 'extra' && each.isCopy && affectsOtherRecords(each));
+  const duplicates = differences.filter(
+    (difference) => difference.kind === 'extra' && difference.isCopy && affectsOtherRecords(difference),
+  );
   const candidate = (diagnosis: Diagnosis, shown: readonly Difference[]): UnconfirmedFinding => {
     const finding = { ...buildFinding(goal, before, state, false), diagnosis, differences: shown, mayIgnore: [] };
     return { finding, state, hasWaited: true, mayBeUndone: false };
@@ -107,11 +110,13 @@ function classifyHandling(
   const isWaiting =
     lastHitAt() > harness.journal.activeAt + goal.stallTimeout || harness.journal.kafka.lags().length > 0;
   if (harness.detectCrashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
-  const kept = differences.filter((each) => each.kind === 'extra' || (each.kind === 'changed' && isInInbox(each)));
+  const kept = differences.filter(
+    (difference) => difference.kind === 'extra' || (difference.kind === 'changed' && isInInbox(difference)),
+  );
   if (!lacksWork) {
     const containsGarbage = ({ item }: Difference) => item.some(([, text]) => text?.includes(malformedRecord.value));
     const place = (
-      kept.find((each) => !checker.isTouched(each.place)) ??
+      kept.find((difference) => !checker.isTouched(difference.place)) ??
       kept.find(isInInbox) ??
       kept.find(containsGarbage)
     )?.place;
@@ -120,9 +125,10 @@ function classifyHandling(
   const others = feed.inputs.filter((input) => poison.kind === 'garbage' || input !== poison.input);
   const values = others
     .flatMap((input) => uniqueInputValues(harness.service, input))
-    .filter((each) => Number.isNaN(Number(each)));
+    .filter((value) => Number.isNaN(Number(value)));
   const forms = values.flatMap((value) => [value, Buffer.from(value).toString('hex')]);
   const holder = kept.find(({ item }) => item.some(([, text]) => forms.some((value) => text?.includes(value))));
-  if (kept.some((each) => each.kind === 'changed') || (holder && isInInbox(holder))) return { name: 'blocks' };
+  if (kept.some((difference) => difference.kind === 'changed') || (holder && isInInbox(holder)))
+    return { name: 'blocks' };
   return candidate(holder ? { name: 'parked', place: holder.place } : { name: 'lost' }, [...missing, ...changed]);
 }

@@ -43,7 +43,7 @@ export function reportProgress(
       exclusive: [...runs].flatMap((run) => (run.isAlone && run.startedAt === null ? predict(run.schedule) : [])),
       running,
     };
-    const waits = running.map(({ waitLeft }) => waitLeft).filter((each) => each > 0);
+    const waits = running.map(({ waitLeft }) => waitLeft).filter((wait) => wait > 0);
     onProgress({
       phase: 'schedules',
       done: state.schedules.length - unfinished.length,

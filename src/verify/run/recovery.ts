@@ -40,8 +40,12 @@ export const recoveryPoll = 250;
 
 /** Returns a key that is equal for findings with the same diagnosis, places and fields. */
 export function findingSignature({ diagnosis, differences }: Finding): string {
-  const differenceKey = (each: Difference) =>
-    JSON.stringify([each.place, each.kind, each.kind === 'changed' && each.fields.map(({ field }) => field)]);
+  const differenceKey = (difference: Difference) =>
+    JSON.stringify([
+      difference.place,
+      difference.kind,
+      difference.kind === 'changed' && difference.fields.map(({ field }) => field),
+    ]);
   const name = diagnosis.name === 'stuck' ? diagnosis.how : diagnosis;
   return JSON.stringify([name, [...new Set(differences.map(differenceKey))].sort()]);
 }
@@ -172,7 +176,8 @@ export function buildFinding(goal: Goal, before: State, found: State, isDown: bo
   const { harness, baseline, input } = goal;
   const { expected, differences } = goal.compare(found);
   const stateDiagnosis = differences.length > 0 ? baseline.checker.diagnose({ before, expected, found }) : null;
-  const [exit, [lag]] = [harness.detectCrashLoop(), goal.lags()];
+  const exit = harness.detectCrashLoop();
+  const [lag] = goal.lags();
   let stuck: StuckDiagnosis | null = null;
   if (exit) stuck = { name: 'stuck', how: 'crash-loop', process: exit.process };
   else if (isDown) stuck = { name: 'stuck', how: 'no-start' };

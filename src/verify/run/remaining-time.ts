@@ -12,7 +12,7 @@ export interface Workload {
 /** The period over which concurrency is averaged. */
 const averagingMilliseconds = 5000;
 
-const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0);
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /**
  * Estimates the remaining time as the longer of the slowest run and the remaining work at the recent concurrency.

@@ -160,6 +160,8 @@ export class RunExecutor {
       this.controls.idleStatesAfter(input, hasWaited),
       ...(mayBeUndone ? [this.controls.idleStatesAfter(input - 1, false)] : []),
     ];
-    return (await Promise.all(controls)).flat().some((each) => this.baseline.checker.compare(each, state).length === 0);
+    return (await Promise.all(controls))
+      .flat()
+      .some((controlState) => this.baseline.checker.compare(controlState, state).length === 0);
   }
 }

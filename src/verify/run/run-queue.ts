@@ -71,7 +71,7 @@ export class RunQueue {
     await this.#wait(priority, options);
     const held = new Set(['live', 'working', 'starting'] as const);
     const release = (...names: (keyof ConcurrencyLimits)[]) => {
-      for (const name of names.filter((each) => held.delete(each))) {
+      for (const name of names.filter((counter) => held.delete(counter))) {
         this.#counts[name]--;
         if (name === 'working' && priority === 'alone') this.#isAlone = false;
       }
@@ -106,12 +106,13 @@ export class RunQueue {
   #next(): QueuedRun | undefined {
     const queue = this.#queue;
     return (
-      queue.find(({ priority }) => priority !== 'usual') ?? queue.find((each) => !each.canBeDeferred?.()) ?? queue[0]
+      queue.find(({ priority }) => priority !== 'usual') ?? queue.find((run) => !run.canBeDeferred?.()) ?? queue[0]
     );
   }
 
   #admit(): void {
-    const [counts, names] = [this.#counts, ['live', 'working', 'starting'] as const];
+    const counts = this.#counts;
+    const names = ['live', 'working', 'starting'] as const;
     const limits = { ...this.limits, working: this.limits.working + this.#extraSlots };
     for (let next = this.#next(); next && !this.#isAlone; next = this.#next()) {
       if (names.some((name) => counts[name] >= limits[name])) return;

@@ -133,7 +133,7 @@ export abstract class ScheduleDriver {
   protected async attemptRecovery(goal: Goal, before: State, failed: readonly number[]): Promise<RecoveryResult> {
     const questionsOn = ({ finding }: UnconfirmedFinding) =>
       this.hasFired ? partialCommandQuestions(this.harness, goal.baseline, failed, finding) : null;
-    const end = await this.#restartAndWait(goal, before, (each) => questionsOn(each) !== null);
+    const end = await this.#restartAndWait(goal, before, (finding) => questionsOn(finding) !== null);
     const questions = typeof end === 'object' ? questionsOn(end) : null;
     this.addQuestions(questions ?? []);
     return questions ? 'undone' : end;
@@ -142,7 +142,7 @@ export abstract class ScheduleDriver {
   async #restartAndWait(
     goal: Goal,
     before: State,
-    isExcused: (each: UnconfirmedFinding) => boolean,
+    isExcused: (finding: UnconfirmedFinding) => boolean,
   ): Promise<RecoveryResult> {
     const { harness, context } = this;
     const end = await runRecoveryStages(goal, before, {
@@ -150,7 +150,8 @@ export abstract class ScheduleDriver {
       waitsBeforeRestart: this.waitsBeforeRestart,
       hasFired: () => this.hasFired,
       lastFaultAt: () => this.faults?.lastHitAt ?? 0,
-      onRecoveryWait: (each) => this.hasFired && !isExcused(each) && this.onUnconfirmed(this.refineDiagnosis(each)),
+      onRecoveryWait: (finding) =>
+        this.hasFired && !isExcused(finding) && this.onUnconfirmed(this.refineDiagnosis(finding)),
       onFixedByRestart: (finding) => {
         this.fixedByRestart ??= finding;
       },

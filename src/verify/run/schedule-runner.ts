@@ -98,26 +98,28 @@ export class ScheduleRunner {
     const { baseline, queue } = this.executor;
     // An open transaction holds back `pg_snapshot_xmin` in every database on the server, which would stall the relays
     // of all other schedules.
-    const needsSerialRun = (each: Schedule) => baseline.runs[0].readsSnapshots && mayKeepTransactionOpen(each);
+    const needsSerialRun = (schedule: Schedule) => baseline.runs[0].readsSnapshots && mayKeepTransactionOpen(schedule);
     const parallelSchedules = orderByWait(
-      schedules.filter((each) => !needsSerialRun(each)),
+      schedules.filter((schedule) => !needsSerialRun(schedule)),
       baseline,
       queue.limits.live,
     );
     const completions = new Map(parallelSchedules.map((schedule) => [schedule, this.#runToOutcome(schedule)]));
     const serialSchedules = schedules.filter(needsSerialRun);
-    const before = parallelSchedules.filter((each) => serialSchedules.length > 0 || mayRecover(each));
+    const before = parallelSchedules.filter((schedule) => serialSchedules.length > 0 || mayRecover(schedule));
     const startLikelyRecoveries = () => {
       if (queue.hasRoom && !baseline.runs[0].readsSnapshots)
-        for (const each of recoveryPlan?.predict() ?? []) this.#startFirstRun(each).catch(() => {});
+        for (const schedule of recoveryPlan?.predict() ?? []) this.#startFirstRun(schedule).catch(() => {});
     };
-    for (const each of completions.values()) each.then(startLikelyRecoveries).catch(this.listener.fail);
-    const recoveries = Promise.all(before.map((each) => completions.get(each)))
+    for (const completion of completions.values()) completion.then(startLikelyRecoveries).catch(this.listener.fail);
+    const recoveries = Promise.all(before.map((schedule) => completions.get(schedule)))
       .then(async () => {
-        for (const each of serialSchedules) await this.#runToOutcome(each);
+        for (const schedule of serialSchedules) await this.#runToOutcome(schedule);
         const found = recoveryPlan?.finalize() ?? [];
-        await Promise.all(found.filter((each) => !needsSerialRun(each)).map((each) => this.#runToOutcome(each)));
-        for (const each of found.filter(needsSerialRun)) await this.#runToOutcome(each);
+        await Promise.all(
+          found.filter((schedule) => !needsSerialRun(schedule)).map((schedule) => this.#runToOutcome(schedule)),
+        );
+        for (const schedule of found.filter(needsSerialRun)) await this.#runToOutcome(schedule);
       })
       .catch(this.listener.fail);
     await Promise.all([...completions.values(), recoveries]);
@@ -164,7 +166,7 @@ export class ScheduleRunner {
       return null;
     }
     const options = {
-      onUnconfirmed: (each: TimedRun) => this.#reportSuspected(schedule, each),
+      onUnconfirmed: (timedRun: TimedRun) => this.#reportSuspected(schedule, timedRun),
       canBeDeferred: () => this.#confirmedTargets.has(faultTargetKey(schedule)),
     };
     // If the service fails while other schedules run, perhaps because of an undeclared port, retry it alone.

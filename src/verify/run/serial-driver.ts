@@ -20,8 +20,10 @@ export class SerialDriver extends ScheduleDriver {
         if (!succeeded(await harness.feed(index), goal)) throw new FedTooEarly();
         goalResult = await this.reach(goal, true);
       }
-      const recover = (result: GoalResult) =>
-        result === 'stalled' ? this.attemptRecovery(goal, before, goal.mayBeUndone ? [index] : []) : result;
+      const recover = (result: GoalResult) => {
+        if (result === 'stalled') return this.attemptRecovery(goal, before, goal.mayBeUndone ? [index] : []);
+        return result;
+      };
       let end = await recover(goalResult);
       if (typeof end === 'object') return this.#continueIfParked(end);
       if (this.faults && !this.hasFired) break;

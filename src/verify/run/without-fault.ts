@@ -51,7 +51,7 @@ export async function reachWithRecoveryTimeout(
 export async function feedInOrder(harness: Harness, baseline: Baseline, inputs: readonly number[]): Promise<boolean> {
   for (const [at, input] of inputs.entries()) {
     await harness.feed(input);
-    const isBaselineOrder = inputs.slice(0, at + 1).every((each, index) => each === index);
+    const isBaselineOrder = inputs.slice(0, at + 1).every((item, index) => item === index);
     if (isBaselineOrder) await reachWithoutFault(new Goal(harness, baseline, input));
     else await waitUntilIdle(harness, baseline, input, 'for-now');
   }

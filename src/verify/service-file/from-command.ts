@@ -27,7 +27,8 @@ export function serviceFromCommand(
   const run = write('', command);
   const steps = setup.map((path) => write(' --setup ', path));
   const input = send.map(({ topic: name, path }) => {
-    const [topic, file] = [write(' --send ', name), write('=', path)];
+    const topic = write(' --send ', name);
+    const file = write('=', path);
     if (!topicNamePattern.test(name)) reader.wrongValue(topic.span, 'topic-name', name);
     return { span: file.span, send: { span: file.span, topic, file } } as ParsedInput;
   });

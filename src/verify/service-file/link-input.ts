@@ -37,7 +37,7 @@ export function linkInput(items: Located<readonly ParsedInput[]>, inputScope: In
     if (item.http) all.push(...linkHttp(item.http, scope));
     if (item.run) all.push(linkRun({ ...item, run: item.run }, scope));
     const repeat = (item.send ?? item.http)?.repeat;
-    const copies = all.reduce((sum, each) => sum + repeatCount(each), 0);
+    const copies = all.reduce((sum, input) => sum + repeatCount(input), 0);
     if (repeat && copies > serviceLimits.copies && !reader.hasReportedIn(repeat.span))
       reader.wrongValue(repeat.span, expected.fewerCopies, String(copies));
     if (all.length <= serviceLimits.inputs) continue;
@@ -106,8 +106,11 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
     reader.report('bytes-as-json', send.value.span, {});
   if (send.file && send.repeat) reader.wrongValue(send.repeat.span, expected.atMostOneOf(['file', 'repeat']));
   const topic = send.topic.value;
-  const [key, value] = [textOrBytes(send.key, scope), textOrBytes(send.bytes ?? send.value, scope)];
-  const headers = (send.headers ?? []).flat().map((each) => [each.name.value, textOrBytes(each.value, scope)] as const);
+  const key = textOrBytes(send.key, scope);
+  const value = textOrBytes(send.bytes ?? send.value, scope);
+  const headers = (send.headers ?? [])
+    .flat()
+    .map((entry) => [entry.name.value, textOrBytes(entry.value, scope)] as const);
   const shared = {
     kind: 'send',
     topic,
@@ -145,23 +148,23 @@ function readRecordFile(path: Located<string>, files: ServiceFiles, reader: Read
   const lines = text === undefined ? [] : parseRecordLines(text, serviceLimits.inputs);
   if (!Array.isArray(lines)) return files.reject(path, lines) ?? [];
   if (text !== undefined && isJsonArray(text)) reader.report('array-as-record', path.span, { file: path.value });
-  const escaped = (each: string | null) => each && escapeTemplate(each);
+  const escaped = (text: string | null) => text && escapeTemplate(text);
   return lines.map(({ key, value, headers, ...rest }) => ({
     ...rest,
     value: escaped(value),
     ...(key !== undefined && { key: escaped(key) }),
-    ...(headers && { headers: headers.map(([name, each]) => [escapeTemplate(name), escaped(each)] as const) }),
+    ...(headers && { headers: headers.map(([name, header]) => [escapeTemplate(name), escaped(header)] as const) }),
   }));
 }
 
 function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
   const { reader } = scope;
-  const method = hasOneOf(http, METHODS, reader) ? METHODS.find((each) => http[each]) : undefined;
+  const method = hasOneOf(http, METHODS, reader) ? METHODS.find((method) => http[method]) : undefined;
   const path = method && http[method];
   if (path && !/^(?:\/|\$\{saved\.)/.test(path.value)) reader.wrongValue(path.span, expected.requestPath, path.value);
   const to = resolveTarget(http, scope);
   const kinds = ['json', 'form', 'body', 'bytes'] as const;
-  const [kind, second] = kinds.filter((each) => http[each]);
+  const [kind, second] = kinds.filter((candidate) => http[candidate]);
   if (second) reader.wrongValue((http[second] ?? http).span, expected.atMostOneOf(kinds));
   const headers = (http.headers ?? []).map(({ name, value }) => {
     if (/[^\t -~]/.test(value.value)) reader.wrongValue(value.span, expected.headerValue, value.value);
@@ -178,7 +181,12 @@ function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
   const saves = linkSaves(http.save, scope);
   if (!path) return [];
   const request: HttpInput = {
-    ...{ kind: 'http', to, method: method.toUpperCase(), path: path.value, headers: Object.fromEntries(headers), body },
+    kind: 'http',
+    to,
+    method: method.toUpperCase(),
+    path: path.value,
+    headers: Object.fromEntries(headers),
+    body,
     idempotent: http.idempotent?.value ?? false,
     ...(content?.isBinary && { binary: ['content'] }),
     ...saves,
@@ -204,14 +212,18 @@ function linkRun(parsed: ParsedInput & ParsedCommand, scope: Scope): RunInput {
   const { processes } = scope;
   const command = scope.command(parsed);
   const texts = [command.run, command.cwd, ...Object.values(command.env)];
-  const [own, shared] = [texts.flatMap(templateNames), Object.values(scope.env).flatMap(templateNames)];
+  const own = texts.flatMap(templateNames);
+  const shared = Object.values(scope.env).flatMap(templateNames);
   const isNamedIn = (names: readonly string[]) => (process: { readonly name: string }) =>
     names.some((name) => name.startsWith(`processes.${process.name}.`) || (name === 'port' && processes.length === 1));
   const named = processes.filter(isNamedIn(own));
-  const to = named.length > 0 ? named : processes.filter((each) => each.port !== null || isNamedIn(shared)(each));
+  const to =
+    named.length > 0 ? named : processes.filter((process) => process.port !== null || isNamedIn(shared)(process));
   const uses = findSavedReferences(texts, parsed, scope);
   return {
-    ...{ kind: 'run', ...command, to: to.map(({ name }) => name) },
+    kind: 'run',
+    ...command,
+    to: to.map(({ name }) => name),
     idempotent: parsed.idempotent?.value ?? false,
     atomic: parsed.atomic?.value ?? null,
     ...(uses.length > 0 && { uses }),

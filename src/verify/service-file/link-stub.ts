@@ -40,9 +40,12 @@ function linkResponse(
   const bytes = parsed?.file && files.bytes(parsed.file);
   const { text, isBinary } = bytes ? bytesToContent(bytes) : { text: written?.value ?? '{}', isBinary: false };
   const isJson = parsed?.file ? /\.json$/i.test(parsed.file.value) : !parsed?.body;
+  let format: 'json' | 'bytes' | 'body' = 'body';
+  if (isJson) format = 'json';
+  else if (isBinary) format = 'bytes';
   return {
     status: parsed?.status?.value ?? 200,
-    contentType: parsed?.['content-type']?.value ?? contentTypes[isJson ? 'json' : isBinary ? 'bytes' : 'body'],
+    contentType: parsed?.['content-type']?.value ?? contentTypes[format],
     body: text,
     isBinary,
   };

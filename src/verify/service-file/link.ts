@@ -54,7 +54,8 @@ export class ServiceLinker {
   }
 
   link(file: string | null): Service | undefined {
-    const [parsed, reader] = [this.#parsed, this.#reader];
+    const parsed = this.#parsed;
+    const reader = this.#reader;
     const { processes, stubs, hasPostgres } = this.#scope;
     if (processes.length > serviceLimits.processes) return reader.wrongValue(parsed.processes.span, expected.processes);
     if (parsed.stubs && stubs.length > serviceLimits.stubs) return reader.wrongValue(parsed.stubs.span, expected.stubs);
@@ -76,7 +77,7 @@ export class ServiceLinker {
       value.ordered?.value === false ? name.value : [],
     );
     const expect = parsed.expect?.flatMap(
-      (each) => linkExpectation(each, { reader, databases: this.#databases, hasPostgres }) ?? [],
+      (expectation) => linkExpectation(expectation, { reader, databases: this.#databases, hasPostgres }) ?? [],
     );
     return {
       file,
@@ -116,8 +117,11 @@ export class ServiceLinker {
 
   /** Links the sections that can refer to each other's addresses. */
   #linkSections(topics: Service['topics']) {
-    const [parsed, scope] = [this.#parsed, { files: this.#files, reader: this.#reader }];
-    const [setup, env, files] = [this.#linkSetup(), this.#linkEnv(parsed.env), this.#configFiles()];
+    const parsed = this.#parsed;
+    const scope = { files: this.#files, reader: this.#reader };
+    const setup = this.#linkSetup();
+    const env = this.#linkEnv(parsed.env);
+    const files = this.#configFiles();
     const all = parsed.processes.value.map(
       ({ name, value }): ServiceProcess => ({
         name: name.value,
@@ -136,16 +140,18 @@ export class ServiceLinker {
       routes: linkRoutes(value, { ...scope, templates: this.#scope }),
     }));
     const processes = all.filter(({ name }) => !this.#scope.helpers.includes(name));
-    const others = all.filter((each) => !processes.includes(each)).map((each) => ({ ...each, listens: false }));
-    const command = (each: ParsedCommand) =>
-      this.#linkCommand(each, this.#databases.resolveForCommand(each.database), 'input');
+    const others = all
+      .filter((process) => !processes.includes(process))
+      .map((process) => ({ ...process, listens: false }));
+    const command = (command: ParsedCommand) =>
+      this.#linkCommand(command, this.#databases.resolveForCommand(command.database), 'input');
     const input = linkInput(parsed.input, { ...scope, topics, processes, helpers: others, env, command });
     const listens = ({ name, port, run, env: own }: ServiceProcess) =>
       port !== null ||
       [run, ...Object.values(own)].flatMap(templateNames).includes('port') ||
-      [...this.#templateNames].some((each) => each.startsWith(`processes.${name}.`)) ||
-      input.some((each) => each.kind === 'http' && each.to === name);
-    const helpers = others.map((each) => ({ ...each, listens: listens(each) }));
+      [...this.#templateNames].some((otherName) => otherName.startsWith(`processes.${name}.`)) ||
+      input.some((item) => item.kind === 'http' && item.to === name);
+    const helpers = others.map((process) => ({ ...process, listens: listens(process) }));
     return { setup, env, files, processes, helpers, stubs, input };
   }
 

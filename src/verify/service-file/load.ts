@@ -20,7 +20,7 @@ export function loadService(file: string, source: string, host: LoaderHost): Loa
   const text = normalizeSource(source);
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics')
-    return { ...opened, diagnostics: opened.diagnostics.map((each) => improveDiagnostic(each, text)) };
+    return { ...opened, diagnostics: opened.diagnostics.map((diagnostic) => improveDiagnostic(diagnostic, text)) };
   const { root, reader, lost } = opened;
   const parsed = serviceFileGrammar.read(root, reader);
   const service = parsed && new ServiceLinker(parsed, reader, host).link(file);
@@ -30,7 +30,7 @@ export function loadService(file: string, source: string, host: LoaderHost): Loa
 }
 
 export function toLoadResult(service: Service | undefined, reader: Reader): LoadedService {
-  const diagnostics = sortAndDeduplicate(reader.diagnostics.map((each) => locateInFile(each, reader)));
+  const diagnostics = sortAndDeduplicate(reader.diagnostics.map((diagnostic) => locateInFile(diagnostic, reader)));
   return service && diagnostics.every(({ code }) => isWarning(code))
     ? { kind: 'service', service, warnings: diagnostics }
     : { kind: 'diagnostics', diagnostics };

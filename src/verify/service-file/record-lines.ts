@@ -53,7 +53,7 @@ function fromEnvelope(line: string): RecordLine | null {
     value: jsonToText(value),
     ...(key !== undefined && { key: jsonToText(key) }),
     ...(headers !== undefined && {
-      headers: splitJsonMembers(headers).map(([name, each]) => [name, jsonToText(each)] as const),
+      headers: splitJsonMembers(headers).map(([name, value]) => [name, jsonToText(value)] as const),
     }),
     ...(partition !== undefined && { partition: Number(partition) }),
   };
@@ -67,7 +67,8 @@ function jsonToText(json: string): string | null {
 /** Returns the members of a valid JSON object, with each value as source text. */
 function splitJsonMembers(object: string): [name: string, json: string][] {
   const members: [string, string][] = [];
-  let [depth, start] = [0, 0];
+  let depth = 0;
+  let start = 0;
   let name: string | null = null;
   for (const { 0: token, index } of object.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]/gs)) {
     if (depth === 1 && name === null && token.startsWith('"')) name = JSON.parse(token);

@@ -18,7 +18,9 @@ export function listSavedTokens(inputs: readonly Input[]): { readonly name: stri
   const parts = inputs.flatMap((input) => (input.kind === 'send' ? [] : (input.saves ?? [])));
   return parts.flatMap((part) => {
     const { name, from } = part;
-    const isCredential = [name, from, ...findHeadersUsing(name, inputs)].some((each) => credentialName.test(each));
+    const isCredential = [name, from, ...findHeadersUsing(name, inputs)].some((candidate) =>
+      credentialName.test(candidate),
+    );
     return [...(receivedValues.get(part) ?? [])]
       .filter((text) => isCredential || (longToken.test(text) && !uuid.test(text)))
       .flatMap((text) => [text, unwrapToken(text)])

@@ -72,7 +72,8 @@ function fill(template: Template, values: SavedValues, syntax: 'text' | 'json' |
   for (const [at, part] of parts.entries()) {
     if (typeof part === 'string') continue;
     const { text, isString } = present(values.get(part.path.join('.')), 'saved value');
-    const [before = '', after = ''] = [texts[at - 1], texts[at + 1]];
+    const before = texts[at - 1] ?? '';
+    const after = texts[at + 1] ?? '';
     if (syntax === 'text') texts[at] = text;
     // At the start of a path, the value is a whole path or URL, such as a Location header.
     else if (syntax === 'path' && at === 0) texts[at] = text.replace(/^(?:https?:\/\/[^/]*)?\/?/, '/');

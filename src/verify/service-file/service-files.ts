@@ -68,7 +68,7 @@ export class ServiceFiles {
     const plan = filesAt(value, this.#host.readFile);
     if ('problem' in plan) return this.reject({ value: plan.file, span }, plan.problem);
     for (const { file, why } of plan.skipped) {
-      const isListed = listed.some((each) => plainPath(each) === plainPath(file));
+      const isListed = listed.some((listedFile) => plainPath(listedFile) === plainPath(file));
       if (!isListed) this.#reader.report('skipped-migration', span, { file, why, advice: skipAdvice[why] });
     }
     if (plan.applied.length === 0) return this.reject(path, 'no-migrations');

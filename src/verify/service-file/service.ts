@@ -82,9 +82,16 @@ export type PolicyName = keyof typeof policies;
 
 /** The outcomes allowed in a `known` entry. */
 export const knownOutcomes = [
-  ...(['lost', 'doubled', 'half-done', 'stuck', 'different'] as const),
-  ...(['reordered', 'parked', 'interleaved', 'needs-restart'] as const),
-];
+  'lost',
+  'doubled',
+  'half-done',
+  'stuck',
+  'different',
+  'reordered',
+  'parked',
+  'interleaved',
+  'needs-restart',
+] as const;
 
 /** The categories of events that can trigger a bug. */
 export const triggers = ['kill', 'error', 'repeat', 'overlap', 'poison', 'stress'] as const;

@@ -71,7 +71,7 @@ function checkTemplateName(
   place: TemplateContext,
 ): LocalText | null {
   const [root = '', second = '', ...rest] = name.split('.');
-  const [first = '', ...others] = scope.processes.filter((each) => !scope.helpers.includes(each));
+  const [first = '', ...others] = scope.processes.filter((process) => !scope.helpers.includes(process));
   if (root === 'saved') return place === 'input' ? null : templateProblems.savedElsewhere;
   if (root === 'env' && second !== '' && rest.length === 0)
     return scope.hasVariable(second) ? null : templateProblems.unset(second);
@@ -85,11 +85,13 @@ function checkTemplateName(
   if (root === 'stubs' && scope.stubs.length === 0) return templateProblems.noStubs;
   if (root === 'databases' && scope.databases.length === 0)
     return databaseTemplateProblems.noDatabases(POSTGRES_PARTS.find((part) => part === rest[0]) ?? 'url');
-  const listed = (names: readonly string[]) => names.map((each) => `\${${each}}`).join(', ');
-  const siblings = known.filter((each) => each.startsWith(`${root}.`));
+  const listed = (names: readonly string[]) => names.map((variable) => `\${${variable}}`).join(', ');
+  const siblings = known.filter((variable) => variable.startsWith(`${root}.`));
   // Ignore the shared prefix when suggesting a name, because it would make all candidates look similar.
-  const prefix = siblings.some((each) => each.startsWith(`${root}.${second}.`)) ? `${root}.${second}.` : `${root}.`;
-  const parts = siblings.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length));
+  const prefix = siblings.some((sibling) => sibling.startsWith(`${root}.${second}.`))
+    ? `${root}.${second}.`
+    : `${root}.`;
+  const parts = siblings.filter((sibling) => sibling.startsWith(prefix)).map((sibling) => sibling.slice(prefix.length));
   const [similar] =
     parts.length > 0
       ? findSimilarNames(name.slice(prefix.length), parts).map((part) => prefix + part)

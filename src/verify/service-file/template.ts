@@ -90,7 +90,8 @@ function quotingAtEnd(command: string): { readonly quote: '' | '"' | "'"; readon
   const open: string[] = [];
   let at = 0;
   for (; at < command.length; at++) {
-    const [character, last] = [command.charAt(at), open.at(-1)];
+    const character = command.charAt(at);
+    const last = open.at(-1);
     if (character === (last === '(' ? ')' : last)) open.pop();
     else if (last === "'" || last === '\n') continue;
     else if (character === '\\') at++;

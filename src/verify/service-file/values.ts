@@ -37,7 +37,8 @@ export function dataRules(root: 'saved' | 'stubs') {
       const read = anyText.read(node, reader);
       if (!read) return undefined;
       const parsed = parseTemplate(read.value);
-      const others = parsed.kind === 'wrong' ? [] : referencesOf(parsed.template).filter((each) => !isAllowed(each));
+      const others =
+        parsed.kind === 'wrong' ? [] : referencesOf(parsed.template).filter((reference) => !isAllowed(reference));
       const found = parsed.kind === 'wrong' ? parsed.text : others.map(referenceText)[0];
       if (found === undefined) return read;
       return reader.report('wrong-template', read.span, { found, why: templateProblems.inData[root] });

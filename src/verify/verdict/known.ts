@@ -38,12 +38,12 @@ const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | 
 
 /** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */
 export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null {
-  const is = knownOutcomes.filter((name) => results.some((each) => knownNameByOutcome[impactName(each)] === name));
+  const is = knownOutcomes.filter((name) => results.some((result) => knownNameByOutcome[impactName(result)] === name));
   const after = triggers.filter((name) => results.some(({ schedule }) => scheduleTrigger(schedule) === name));
   if (is.length === 0) return null;
   const places = [...new Set(results.flatMap(differingPlaces))].sort();
   // `in` also accepts a subset of its places. So an entry for work that is stuck in a queue would accept its loss too.
-  const pending = places.filter((table) => results.every((each) => findingIn(each)?.pending?.includes(table)));
+  const pending = places.filter((table) => results.every((result) => findingIn(result)?.pending?.includes(table)));
   return { is, in: places, ...(pending.length > 0 && { pending }), after };
 }
 

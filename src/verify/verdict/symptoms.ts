@@ -5,7 +5,8 @@ import { type OutcomeName, outcomeName } from './severity.js';
 
 /** The finding of the schedule, confirmed or not. */
 export function findingIn({ outcome }: ScheduleResult): Finding | null {
-  return 'finding' in outcome ? outcome.finding : outcome.kind === 'out-of-time' ? (outcome.unconfirmed ?? null) : null;
+  if ('finding' in outcome) return outcome.finding;
+  return outcome.kind === 'out-of-time' ? (outcome.unconfirmed ?? null) : null;
 }
 
 /** Returns the outcome name. For a suspected finding, returns the name that it would have if confirmed. */

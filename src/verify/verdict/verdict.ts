@@ -21,7 +21,7 @@ export function decideVerdict(input: VerdictInput): Verdict {
   const { results, accepted, hasBaseline, stoppedBy, generalWarnings, isStrict } = input;
   if (stoppedBy !== null && stoppedBy !== 'interrupt')
     return isServiceFailure(stoppedBy.setupError) ? 'failed' : 'invalid';
-  const severities = new Set(results.map((each) => reportedSeverity(each, accepted.includes(each))));
+  const severities = new Set(results.map((result) => reportedSeverity(result, accepted.includes(result))));
   if (severities.has('failed')) return 'failed';
   if (isStrict && (severities.has('warning') || generalWarnings > 0)) return 'failed';
   if (!hasBaseline || stoppedBy !== null || severities.has('inconclusive')) return 'inconclusive';

@@ -73,7 +73,8 @@ function listSends(narrator: Narrator) {
 function explainValues(narrator: Narrator, tables: readonly string[]): string[] {
   const writes = listWrites(narrator.passes).filter((write) => write.change.after && narrator.isAffected(write));
   const own = writes.filter(({ change }) => tables.includes(change.table));
-  const [first, last] = [own[0], own.at(-1)];
+  const first = own[0];
+  const last = own.at(-1);
   if (first && last) {
     const isRedelivery =
       first.pass !== last.pass && first.pass.record?.event && first.pass.record.event === last.pass.record?.event;
@@ -117,7 +118,8 @@ export function describeFaults(narrator: Narrator): string[] {
 
 /** Explains how a process got to the attempt that it now repeats forever, and marks the line that fails. */
 export function explainWayToStuck(narrator: Narrator): string[] {
-  const [first, last] = [narrator.attempts[0], narrator.attempts.at(-1)];
+  const first = narrator.attempts[0];
+  const last = narrator.attempts.at(-1);
   if (!first || !last) return [];
   // The consumer is stuck on what the student's producer sent.
   if (narrator.process.role !== 'handler' && !findFailure(last)) return explainValues(narrator, []);

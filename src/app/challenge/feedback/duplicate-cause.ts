@@ -24,7 +24,7 @@ function findCheck({ pass, line }: Write): ExecutedLine | undefined {
     result?.kind === 'sql' &&
     result.columns.some((column) => line.instruction.kind === 'sql' && line.instruction.text.includes(`:${column}`));
   return [findGuard(pass, line.instruction), pass.lines.findLast(usesResult), line].find(
-    (each) => each && readsRows(each),
+    (candidate) => candidate && readsRows(candidate),
   );
 }
 
@@ -116,7 +116,10 @@ function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, chan
     return secondWrite.noConflict(narrator.mention(guard), number, table);
   if (guard) return secondWrite.afterCheck(describeResult(narrator, guard), number, table);
   const ignored = pass.lines.find(
-    (each) => each.sentAt < line.sentAt && rowCount(each) === 0 && sqlWords(each.instruction).includes('conflict'),
+    (candidate) =>
+      candidate.sentAt < line.sentAt &&
+      rowCount(candidate) === 0 &&
+      sqlWords(candidate.instruction).includes('conflict'),
   );
   if (ignored) return secondWrite.despiteCheck(narrator.mention(ignored), number, table);
   return secondWrite.unchecked(number, table);
@@ -126,6 +129,7 @@ function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, chan
 export function describeResult(narrator: Narrator, line: ExecutedLine): string {
   const words = sqlWords(line.instruction);
   const isInsert = words[0] === 'insert' && !words.includes('update');
-  const results = narrator.texts.result[isQuery(line) ? 'query' : isInsert ? 'insert' : 'change'];
+  const writeKind = isInsert ? 'insert' : 'change';
+  const results = narrator.texts.result[isQuery(line) ? 'query' : writeKind];
   return (rowCount(line) ? results.some : results.none)(narrator.mention(line));
 }

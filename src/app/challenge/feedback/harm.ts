@@ -47,9 +47,10 @@ export function findHarm(run: Run, losses: readonly LossMessage[]): Harm {
   );
   const rank = ({ invariant, kind, evidence }: Harm) => {
     if (invariant === 'drained') return losses.length + 3;
-    const authored = losses.findIndex((each) => each.invariant === invariant && each.kind === kind);
+    const authored = losses.findIndex((loss) => loss.invariant === invariant && loss.kind === kind);
     if (authored >= 0) return authored;
-    return losses.length + (evidence?.code === 'query-found-rows' ? 0 : kind ? 1 : 2);
+    const kindRank = kind ? 1 : 2;
+    return losses.length + (evidence?.code === 'query-found-rows' ? 0 : kindRank);
   };
   const [worst] = harms.sort((one, other) => rank(one) - rank(other));
   if (worst) return worst;

@@ -123,7 +123,9 @@ function findResponsible(candidates: readonly CodeProcess[], harm: Harm, run: Ru
     !harm.evidence && eventsOf(run.trace, 'expectation').find(({ met }) => !met)?.subject === 'response';
   const ownsTable = ({ database }: CodeProcess) => table === '' || table.startsWith(`${database}.`);
   return (
-    candidates.find((each) => each.role === 'handler' && !isResponse && ownsTable(each) && isConsumed(each)) ??
+    candidates.find(
+      (candidate) => candidate.role === 'handler' && !isResponse && ownsTable(candidate) && isConsumed(candidate),
+    ) ??
     candidates.find(({ role }) => role === 'poller' && isInOutbox && harm.kind !== 'unexpected') ??
     (harm.kind === 'missing' && table === '' ? idlePoller : undefined) ??
     candidates.find(({ role }) => role === 'endpoint') ??
@@ -139,7 +141,7 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   const { code, args, shownArgs } = evidence;
   if (code === 'query-found-rows') return toOneLine(args[language] ?? '');
   const count = Number(args.count ?? affectedRows(harm, run).length);
-  const template = losses.find((each) => each.invariant === invariant && each.kind === kind)?.text[language];
+  const template = losses.find((loss) => loss.invariant === invariant && loss.kind === kind)?.text[language];
   // An author may write one sentence for both languages.
   const { times, value } = feedbackWordings[/\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en'].what;
   const lookUp = (name: string) => {

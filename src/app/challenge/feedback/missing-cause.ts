@@ -24,12 +24,8 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
   const failure = failed && findFailure(failed);
   if (!failed || !failure) {
     if (process.role === 'poller') return explainUnsent(narrator, work);
-    const [first] =
-      attempts.length > 0
-        ? attempts
-        : process.role === 'endpoint' && narrator.passes.length === 1
-          ? narrator.passes
-          : [];
+    const onlyRequest = process.role === 'endpoint' && narrator.passes.length === 1 ? narrator.passes : [];
+    const [first] = attempts.length > 0 ? attempts : onlyRequest;
     if (first) return explainSkippedWork(narrator, first, work);
     return process.role === 'endpoint' ? [texts.noWork(event, work.tables, work.maySend)] : [];
   }
@@ -101,8 +97,8 @@ function addConsequence(
   );
   if (undone) return texts.soRolledBack(clause, narrator.mention(undone));
   const sections = [process.code.main, ...process.code.catches.map(({ body }) => body)].map(flatten);
-  const section = sections.find((each) => each.includes(failure.instruction)) ?? [];
-  const instruction = section.slice(section.indexOf(failure.instruction)).find((each) => isWork(each, work));
+  const section = sections.find((section) => section.includes(failure.instruction)) ?? [];
+  const instruction = section.slice(section.indexOf(failure.instruction)).find((candidate) => isWork(candidate, work));
   // The code continues after a failed offset commit.
   const hasStopped = failure.instruction.kind !== 'commit-offset' || failure.operation.client === 'crashed';
   return instruction && hasStopped ? texts.soNeverRan(clause, narrator.mention({ instruction })) : clause;
@@ -224,7 +220,7 @@ export function explainPending(narrator: Narrator, table: string): string[] {
     (line) => line.instruction.kind === 'send' && isApplied(line) && narrator.carriesEvent(line),
   );
   if (!pass || !send) return explainMissing(narrator, { tables: [], maySend: true });
-  const hasMark = flatten(pass.process.code.main).some((each) => writesTo(each, table));
+  const hasMark = flatten(pass.process.code.main).some((instruction) => writesTo(instruction, table));
   return [
     narrator.texts.sentUnmarked(narrator.mention(send), narrator.event),
     ...(hasMark ? explainSkippedWork(narrator, pass, { tables: [table], maySend: false }) : []),

@@ -24,7 +24,7 @@ export interface Coverage {
 export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalText {
   const { runs, faults, maxFaults, skipsInnerRaces, concurrencyLesson } = coverage;
   const programs = listTestedPrograms(scenario);
-  const instances = Math.max(1, ...programs.map((each) => each.instances));
+  const instances = Math.max(1, ...programs.map((program) => program.instances));
   const pairs = runs
     .map(listInputs)
     .flatMap((inputs) => inputs.flatMap((later, at) => inputs.slice(0, at).map((earlier) => ({ earlier, later }))));
@@ -51,14 +51,15 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
       instances === 1 && texts.secondInstance(concurrencyLesson),
     ];
     return texts.sentence(
-      tried.filter((each) => each !== false),
-      untried.filter((each) => each !== false),
+      tried.filter((outcome) => outcome !== false),
+      untried.filter((outcome) => outcome !== false),
     );
   });
 }
 
 function nameFaults(kinds: readonly FaultKind[], { faultNames }: FeedbackWording['win']): string[] {
-  const [crashes, losses] = [kinds.filter(isCrash), kinds.filter(isLoss)];
+  const crashes = kinds.filter(isCrash);
+  const losses = kinds.filter(isLoss);
   return [
     ...(crashes.length > 1 ? [faultNames.crash] : crashes.map((kind) => faultNames[kind])),
     ...(losses.length > 1 ? [faultNames.loss] : losses.map((kind) => faultNames[kind])),
@@ -76,7 +77,7 @@ function listInputs({ trace, branch: { steps } }: Run) {
     const id = requests.some(Boolean)
       ? event.kind === 'step-began' && requests[event.step - 1]?.event_id
       : event.kind === 'record-appended' && event.event;
-    if (id) inputs.push({ id, clock, isNew: inputs.every((each) => each.id !== id) });
+    if (id) inputs.push({ id, clock, isNew: inputs.every((input) => input.id !== id) });
   }
   return inputs;
 }

@@ -14,10 +14,12 @@ export interface Write {
 
 /** Lists the instructions together with those nested in them. */
 export function flatten(instructions: readonly Instruction[]): Instruction[] {
-  return instructions.flatMap((each) => [
-    each,
-    ...flatten(each.kind === 'if' ? [...each.withRow, ...each.without] : each.kind === 'each' ? each.body : []),
-  ]);
+  return instructions.flatMap((instruction) => [instruction, ...flatten(nestedInstructions(instruction))]);
+}
+
+function nestedInstructions(instruction: Instruction): readonly Instruction[] {
+  if (instruction.kind === 'if') return [...instruction.withRow, ...instruction.without];
+  return instruction.kind === 'each' ? instruction.body : [];
 }
 
 export function sqlWords(instruction: Instruction): string[] {
@@ -56,7 +58,7 @@ function findWriter(change: RowChange, commit: ExecutedLine, statements: readonl
   const { table, kind } = change;
   const effective = statements.filter((line) => line.instruction.kind === 'sql' && rowCount(line) !== 0);
   const direct = effective.filter(({ instruction }) => writesTo(instruction, table, kind));
-  const similar = commit.changes.filter((each) => each.table === table && each.kind === kind);
+  const similar = commit.changes.filter((rowChange) => rowChange.table === table && rowChange.kind === kind);
   if (direct.length === similar.length) return direct[similar.indexOf(change)] ?? commit;
   // A function or a trigger writes a table that the statement does not name.
   const [only, another] = direct.length > 0 ? direct : effective;

@@ -92,7 +92,8 @@ export class Outline {
     let waiting: OutlineNode | null = this.#current;
     for (const [index, token] of tokens.entries()) {
       if (token === ':') continue;
-      const [inner, owner]: [(typeof open)[number] | undefined, OutlineNode | null] = [open.at(-1), waiting];
+      const inner: (typeof open)[number] | undefined = open.at(-1);
+      const owner: OutlineNode | null = waiting;
       waiting = null;
       if (token === '}' || token === ']') open.pop();
       if (/^[\]},]/.test(token)) continue;
@@ -132,7 +133,7 @@ function unquote(text: string): string {
 
 export function pathOf(node: OutlineNode): string[] {
   const path: string[] = [];
-  for (let each = node; each.parent; each = each.parent) path.push(each.key);
+  for (let ancestor = node; ancestor.parent; ancestor = ancestor.parent) path.push(ancestor.key);
   return path.reverse();
 }
 

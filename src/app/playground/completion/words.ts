@@ -94,8 +94,8 @@ const tables: FindWords = ({ root }) =>
 /** The program of the process that is declared or run around the cursor. Undefined if there is none. */
 function enclosingProgram({ root, node, place }: CompletionContext) {
   let process = place.keys[0] === 'processes' ? place.keys[1] : undefined;
-  for (let each: OutlineNode | null = node; each && !process; each = each.parent)
-    process = [...nodesAt(each, 'run', 'process'), ...nodesAt(each, 'run')][0]?.value;
+  for (let ancestor: OutlineNode | null = node; ancestor && !process; ancestor = ancestor.parent)
+    process = [...nodesAt(ancestor, 'run', 'process'), ...nodesAt(ancestor, 'run')][0]?.value;
   return nodesAt(root, 'processes', process ?? '').map(programOf)[0];
 }
 
@@ -108,7 +108,7 @@ const variants: FindWords = (at) => {
   const program = enclosingProgram(at);
   const used = nodesAt(at.root, 'processes', '*', 'program').map(({ value }) => value);
   const fitting = program ? [program] : programs.filter(({ name }) => used.includes(name));
-  return fitting.flatMap((each) => each.variants.map(({ name }) => name));
+  return fitting.flatMap((candidate) => candidate.variants.map(({ name }) => name));
 };
 
 function operations(at: CompletionContext): readonly string[] {
@@ -175,7 +175,7 @@ const valueRules: readonly WordRule[] = [
   [/\/before$/, () => ['end']],
   [/\/run\/until$/, () => ['idle'], operations],
   [/\/operation$/, operations],
-  ...settings.map(([shape, each]): WordRule => [new RegExp(`${shape}/\\*$`), settingValues(each)]),
+  ...settings.map(([shape, settingTable]): WordRule => [new RegExp(`${shape}/\\*$`), settingValues(settingTable)]),
 ];
 
 export function keysAt(at: CompletionContext): Word[] {

@@ -43,7 +43,9 @@ export class LineEditor {
     // A plain menu numbers its entries itself.
     const nameOf = (line: string, at: number) => {
       const isMarked = this.marked.includes(at + 1);
-      return (screen.isPlain ? (isMarked ? '▶ ' : '') : lineMargin(at + 1, isMarked)) + line;
+      const plainMargin = isMarked ? '▶ ' : '';
+      const margin = screen.isPlain ? plainMargin : lineMargin(at + 1, isMarked);
+      return margin + line;
     };
     return screen.choose<LineChoice>(
       whichLine,

@@ -99,7 +99,8 @@ export async function checkLessons(
     status.clear();
     const notRun = loaded.slice(results.length).map(({ scenario, file }) => ({ name: scenario.id, file: file.name }));
     const cause = obstacle() ?? 'bail';
-    const endedBy = signal.aborted ? 'interrupted' : notRun.length > 0 ? cause : null;
+    const earlyEnd = notRun.length > 0 ? cause : null;
+    const endedBy = signal.aborted ? 'interrupted' : earlyEnd;
     outputs.end({ results, notRun, endedBy, obsolete: [], pruned: false });
     await outputs.finish();
     if (request.isWhole && endedBy === null) recordCheck(results, flags);
@@ -132,7 +133,7 @@ async function checkLesson(
   const lesson = { name: scenario.id, file: file.name, title: scenario.title[lang] };
   try {
     const grade = await gradeLesson(scenario, childProgram(command, flags), server, {
-      kind: gradedLessons.includes(file.target) ? 'lesson' : trials.includes(file.target) ? 'trial' : 'file',
+      kind: targetKind(file.target),
       everyFault: flags.everyFault,
       faultsOf: applicableFaults,
       hasStarted: file.target !== lessons[0],
@@ -146,6 +147,11 @@ async function checkLesson(
     const finding = { code, text, line: null, frame: [], causeKey: refusal?.reason ?? text };
     return { ...lesson, status, snapshot: null, findings: [finding], cannotStart: refusal instanceof StartupRefusal };
   }
+}
+
+function targetKind(target: string): 'lesson' | 'trial' | 'file' {
+  if (gradedLessons.includes(target)) return 'lesson';
+  return trials.includes(target) ? 'trial' : 'file';
 }
 
 function applicableFaults(operation: Operation): Fault[] {

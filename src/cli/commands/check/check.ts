@@ -52,7 +52,9 @@ function resolveTargets(word: string, command: string, named: readonly string[],
   // hyphenated words.
   const near = findSimilarNames(word, word.includes('-') ? bundledIds : gradedLessons);
   if (near.length > 0) throw new UsageError(misspelt(escapeControlChars(word), near.join(', ')));
-  const whole = quoteHandlerCommand([command, ...named.filter((each) => !isLesson(each)).map(quoteArgument)].join(' '));
+  const whole = quoteHandlerCommand(
+    [command, ...named.filter((target) => !isLesson(target)).map(quoteArgument)].join(' '),
+  );
   throw new UsageError(
     unquoted(escapeControlChars(word), suggestCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags)),
   );

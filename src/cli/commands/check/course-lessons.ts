@@ -24,7 +24,7 @@ export function lessonsToCheck({ course, lessonPaths }: CustomCourse): string[] 
   });
   const program = candidates[0]?.program;
   if (program === undefined) throw new UsageError(courseMessages().nothingToCheck);
-  const targets = candidates.filter((each) => each.program === program).map(({ target }) => target);
+  const targets = candidates.filter((candidate) => candidate.program === program).map(({ target }) => target);
   if (targets.length < all.length) writeStderr(`${courseMessages().checked(targets.length, all.length, program)}\n`);
   return targets;
 }

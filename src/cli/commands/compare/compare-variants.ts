@@ -57,7 +57,8 @@ export async function compareVariants(
   return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
     const play = (side: Side) => runSupportedBranches(side.loaded, engine.server, { variant: side.variant });
-    const [one, other] = [await play(left), await play(right)];
+    const one = await play(left);
+    const other = await play(right);
     const runs = { left: one.runs, right: other.runs };
     const refusal = one.refusal ?? other.refusal;
     const hasPair = one.runs.some((run) => other.runs.some(({ branch }) => branch.name === run.branch.name));

@@ -4,7 +4,7 @@ import { isInCi } from '../../terminal/terminal.js';
 
 /** Saves `--lang` for later commands in interactive use, just like a language chosen in the menu. */
 export function rememberLanguage(flags: { readonly lang?: string | undefined; readonly progress?: boolean }): void {
-  const lang = LANGUAGES.find((each) => each === flags.lang);
+  const lang = LANGUAGES.find((language) => language === flags.lang);
   const { env, stdout } = process;
   // The menu passes --lang to every command, even if the language only came from the locale.
   if (!lang || flags.progress === false || !stdout.isTTY || isInCi(env) || env.INBOX_SIM_MENU) return;

@@ -60,7 +60,8 @@ async function warnAboutUnusedCourse(command: Command): Promise<void> {
 
 /** Defines the `list` command. The caller attaches its action. */
 export function defineList(program: Command): Command {
-  const [{ help }, own] = [cliMessages(), courseMessages().help];
+  const { help } = cliMessages();
+  const own = courseMessages().help;
   return program
     .command('list')
     .description(help.list.about)

@@ -29,7 +29,7 @@ export function openLessonProgress(target: string, flags: RunFlags): LessonProgr
     markRead: () => changeProgress(store, course.id, (progress) => withDone(progress, lesson.id)),
     addAnswer: (written, given) => {
       const signature = questionSignature(written);
-      const question = lesson.questions.find((each) => each.signature === signature);
+      const question = lesson.questions.find((candidate) => candidate.signature === signature);
       if (question) changeProgress(store, course.id, (progress) => withAnswer(progress, question.key, given));
     },
   };

@@ -78,7 +78,7 @@ function findSection({ path, recap, chapters, homework }: Course, name: string):
     ...(homework.length > 0 ? ['homework' as const] : []),
   ];
   const part =
-    parts.find((each) => each === name) ??
+    parts.find((candidate) => candidate === name) ??
     chapters.find((_, index) => String(index + 1) === name) ??
     chapters.find(({ id }) => id === name);
   if (part) return part;

@@ -20,7 +20,9 @@ export interface ResultsFolder {
 /** Reads the results for `course`. An invalid file is skipped, so that the teacher still gets the table. */
 export function readResultsFolder(paths: readonly string[], course: string): ResultsFolder {
   const texts = courseMessages().results;
-  const [handedIn, inputs, warnings]: [Submission[], string[], string[]] = [[], [], []];
+  const handedIn: Submission[] = [];
+  const inputs: string[] = [];
+  const warnings: string[] = [];
   for (const file of listSubmittedFiles(paths.flatMap(expandWindowsWildcards))) {
     const results = readResults(file);
     if (results === null) continue;

@@ -37,7 +37,8 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   if (flags.save !== undefined) throw new UsageError(texts.saveWithFolder);
   const { out } = flags;
   const format = resolveTableFormat(flags);
-  const [course, lang] = [currentCourse(), currentLanguage()];
+  const course = currentCourse();
+  const lang = currentLanguage();
   const { handedIn, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
   const students = scoreClass(
     course,

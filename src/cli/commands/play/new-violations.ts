@@ -9,7 +9,7 @@ export function newViolations(run: Run, before: Run | undefined, number: number)
     (before ? buildLookahead(before).breaches : []).filter(({ step }) => step < number).map(violationKey),
   );
   return {
-    breaches: buildLookahead(run).breaches.filter((each) => !reported.has(violationKey(each))),
+    breaches: buildLookahead(run).breaches.filter((violation) => !reported.has(violationKey(violation))),
     questions: [],
     from: number,
   };

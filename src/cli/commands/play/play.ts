@@ -77,7 +77,7 @@ function openInput(vocabulary: readonly string[], plain: boolean): { next(): Pro
   if (!stdin.isTTY || !stdout.isTTY || plain) return new LineInput(stdin);
   const completer = (line: string): [string[], string] => {
     const word = /[\w.-]*$/.exec(line)?.[0] ?? '';
-    return [vocabulary.filter((each) => each.startsWith(word)), word];
+    return [vocabulary.filter((completion) => completion.startsWith(word)), word];
   };
   const readline = createInterface({ input: stdin, output: stdout, completer, historySize: 500, prompt: '> ' });
   // Several lines may be pasted at once.

@@ -160,7 +160,8 @@ export class Sandbox {
     const guestLines = lines.filter((line) => line.includes(guestName));
     const consumes = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek|pause|resume)\b/.test(line));
     const { guest, guestGroup, ...base } = this.base;
-    return guestLines.length === 0 ? base : { ...base, guest, guestGroup: consumes ? guestGroup : undefined };
+    if (guestLines.length === 0) return base;
+    return { ...base, guest, guestGroup: consumes ? guestGroup : undefined };
   }
 
   #run(lines: readonly string[]) {

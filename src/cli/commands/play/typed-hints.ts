@@ -15,15 +15,17 @@ type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };
 export function buildExamples(scenario: Scenario, line = ''): Examples {
   const { processes, actors, events, topics, branches, databases } = scenario;
   const producer = transactionalActors(scenario)[0]?.name;
-  const consumer = [...processes, ...actors].find((each) => each.consumer)?.name;
+  const consumer = [...processes, ...actors].find((actor) => actor.consumer)?.name;
   // A group with several topics needs the topic too.
   const place = `partition 0${branches[0]?.groups[0]?.topics ? ` topic ${branches[0].groups[0].topic}` : ''}`;
   const running = processes.find(({ name }) => line.split(/[\s,:]/).includes(name)) ?? processes[0];
   const name = (running ?? actors[0])?.name;
-  const [event, topic, group] = [events[0]?.name, topics[0]?.name, branches[0]?.groups[0]?.name];
+  const event = events[0]?.name;
+  const topic = topics[0]?.name;
+  const group = branches[0]?.groups[0]?.name;
   const operation =
-    running && (['produce', 'commit', 'fetch'] as const).find((each) => maxSendsInUnit(running, each) !== 0);
-  const replica = databases.find((each) => each.replica !== null)?.name;
+    running && (['produce', 'commit', 'fetch'] as const).find((operation) => maxSendsInUnit(running, operation) !== 0);
+  const replica = databases.find((database) => database.replica !== null)?.name;
   return {
     ...Object.fromEntries(processVerbs.map((verb) => [verb, name && `${verb} ${name}`])),
     ...Object.fromEntries(transactionVerbs.map((verb) => [verb, producer && `${producer}: ${verb}`])),
@@ -70,7 +72,11 @@ export function explainRejectedLine(
   const kind = new RegExp(`\\b(?:${FAULT_KINDS.filter(takesValue).join('|')})\\b`).exec(line)?.[0];
   const code = examples.fault?.includes('commit lost') ? '40001' : 'TOPIC_AUTHORIZATION_FAILED';
   if (kind) examples.fault = examples.fault?.replace('lost-reply', `${kind} ${kind === 'error' ? code : '5s'}`);
-  const example = examples[mentionsFault ? 'fault' : /\buntil\b/.test(line) ? 'until' : (verb ?? 'run')];
+  let topic: keyof typeof examples;
+  if (mentionsFault) topic = 'fault';
+  else if (/\buntil\b/.test(line)) topic = 'until';
+  else topic = verb ?? 'run';
+  const example = examples[topic];
   return [...reasons, ...(example ? [forExample(example)] : []), ...(example && !isUnknown ? [] : [seeHelp])];
 }
 
@@ -82,7 +88,7 @@ function correctVerb(line: string, { processes, events }: Scenario): string | nu
   // Any two short words are close to each other; a typo rarely hits the first letter.
   const [suggestion] = findSimilarNames(
     word,
-    known.filter((each) => each[0] === word[0]?.toLowerCase()),
+    known.filter((knownWord) => knownWord[0] === word[0]?.toLowerCase()),
   );
   return suggestion ? suggestion + line.slice(word.length) : null;
 }

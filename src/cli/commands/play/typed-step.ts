@@ -40,9 +40,38 @@ export const verbs: ReadonlyMap<string, Verb> = new Map([
 ]);
 
 export const sqlKeywords = [
-  ...['select', 'insert', 'update', 'delete', 'with', 'values', 'table', 'merge', 'truncate', 'begin', 'commit'],
-  ...['rollback', 'savepoint', 'release', 'lock', 'show', 'set', 'explain', 'create', 'alter', 'drop', 'end', 'abort'],
-  ...['do', 'call', 'declare', 'reset', 'analyze', 'vacuum', 'copy', 'grant', 'start transaction'],
+  'select',
+  'insert',
+  'update',
+  'delete',
+  'with',
+  'values',
+  'table',
+  'merge',
+  'truncate',
+  'begin',
+  'commit',
+  'rollback',
+  'savepoint',
+  'release',
+  'lock',
+  'show',
+  'set',
+  'explain',
+  'create',
+  'alter',
+  'drop',
+  'end',
+  'abort',
+  'do',
+  'call',
+  'declare',
+  'reset',
+  'analyze',
+  'vacuum',
+  'copy',
+  'grant',
+  'start transaction',
 ];
 const sqlStart = new RegExp(`^(?:${sqlKeywords.join('|')})(?![\\w:-])`, 'i');
 
@@ -68,7 +97,8 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   const line = typed.replace(/^-\s+/, '').replace(/^[\w-]+/, (word) => toCurrentName(word, scenario));
   const [actor, rest] = splitActor(line, scenario);
   const [written, text] = splitVerb(rest, actor !== null && onlyProduces(actor, scenario));
-  const verb = targetsProcess(written, actor, text, scenario) ? (written === 'pause' ? 'freeze' : 'thaw') : written;
+  const processVerb = written === 'pause' ? 'freeze' : 'thaw';
+  const verb = targetsProcess(written, actor, text, scenario) ? processVerb : written;
   if (verb === null && actor === null) return { yaml: line, verb };
   if (verb === 'say') return { yaml: splitModifiers(`say: ${text}`, false).join('\n'), verb };
   const [action, ...modifiers] = splitModifiers(` ${text}`, verb === 'sql' || (verb === null && !text.startsWith('{')));
@@ -80,7 +110,7 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
     .trim()
     .replace(/;$/, '')
     .replace(/^-9 (?=[a-z][\w.-]*$)/i, '');
-  if (WORLD_STEPS.some((each) => each === verb))
+  if (WORLD_STEPS.some((stepName) => stepName === verb))
     return step(worldStepYaml(verb, toCurrentName(`${actor ?? ''} ${object}`.trim(), scenario), scenario));
   const name = actor ?? defaultActor(verb, scenario);
   if (object === '' && bareVerbs.includes(verb)) return step(`${name}: ${verb}`);
@@ -98,7 +128,7 @@ function targetsProcess(verb: Verb | null, actor: string | null, object: string,
 
 /** Whether `commit transaction` can only mean Kafka's transaction. */
 function onlyProduces(name: string, { actors }: Scenario): boolean {
-  const actor = actors.find((each) => each.name === name);
+  const actor = actors.find((candidate) => candidate.name === name);
   return actor?.producer['transactional.id'] !== undefined && Object.keys(actor.sessions).length === 0;
 }
 
@@ -149,7 +179,8 @@ function worldStepYaml(verb: Verb, object: string, { processes, branches }: Scen
     const untilYaml = occurrence ? `{ operation: ${operation}, occurrence: ${occurrence} }` : operation;
     return `run: { process: ${name ?? onlyName(processes)}, until: ${untilYaml} }`;
   }
-  const candidates = processVerbs.includes(verb) ? processes : verb === 'rebalance' ? (branches[0]?.groups ?? []) : [];
+  const groups = verb === 'rebalance' ? (branches[0]?.groups ?? []) : [];
+  const candidates = processVerbs.includes(verb) ? processes : groups;
   return `${verb}: ${withBraces(object) || onlyName(candidates)}`;
 }
 
@@ -160,7 +191,8 @@ function operandYaml(verb: Verb, object: string, { events }: Scenario, defaultPa
   }
   const partitionPattern = /,?\s*\(?(?:(?:on|in|from|for)\s+)?partition:?\s+(\d+)\)?,?/;
   const topicPattern = /,?\s*(?:(?:on|in|of|from|for)\s+)?topic:?\s+([\w.-]+),?/;
-  const [partition, topic] = [partitionPattern, topicPattern].map((pattern) => pattern.exec(object)?.[1]);
+  const partition = partitionPattern.exec(object)?.[1];
+  const topic = topicPattern.exec(object)?.[1];
   const [isPlain, number] =
     /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/.exec(
       ` ${object.replace(partitionPattern, '').replace(topicPattern, '')}`,

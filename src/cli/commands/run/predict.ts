@@ -71,7 +71,7 @@ export async function predict(story: RunReport, runs: readonly Run[], options: P
     quiz.answers.close();
     const { answered } = quiz;
     const { score, nothingToAsk } = story.format.wording.prediction;
-    const right = answered.filter((each) => each.given === each.right).length;
+    const right = answered.filter((entry) => entry.given === entry.right).length;
     options.output.write(
       block(story.format.prose(questions.flat().length === 0 ? nothingToAsk : score(right, answered.length), 0)),
     );

@@ -31,7 +31,8 @@ export function renderFormat(
 }
 
 function warnIfLarge(html: string): string {
-  const [size, limit] = [Math.ceil(Buffer.byteLength(html) / 1000), limits.pageBytes / 1000];
+  const size = Math.ceil(Buffer.byteLength(html) / 1000);
+  const limit = limits.pageBytes / 1000;
   if (size > limit) writeStderr(`${cliMessages().pages.largePage(size, limit)}\n`);
   return html;
 }

@@ -79,8 +79,8 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
       format === 'text'
         ? await streamReport(context)
         : {
-            runs: reports.flatMap((each) => each.runs),
-            refusal: reports.find((each) => each.refusal)?.refusal,
+            runs: reports.flatMap((report) => report.runs),
+            refusal: reports.find((report) => report.refusal)?.refusal,
             wasReadToEnd: true,
           };
     if (format !== 'text') {

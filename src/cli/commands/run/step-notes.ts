@@ -14,7 +14,9 @@ import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 export function armedFaults({ faults }: Step, { done }: Stop): string[] {
   return faults
     .filter(({ operation, occurrence }) => occurrence > done.filter((name) => name === operation).length)
-    .map((each) => cliMessages().stepping.armed(faultText(each.fault).replace(': ', ' '), occurrenceText(each)));
+    .map((planned) =>
+      cliMessages().stepping.armed(faultText(planned.fault).replace(': ', ' '), occurrenceText(planned)),
+    );
 }
 
 export function unfiredFaults(events: readonly TraceEvent[]): string[] {

@@ -145,7 +145,7 @@ export class StepScreen {
   showSql({ run, statements }: ManualRun, stop: Stop | undefined): void {
     const at = stop?.at ?? run.trace.length;
     const began = run.trace.findLastIndex(({ kind }, index) => index < at && kind === 'step-began');
-    const inStep = statements.filter((each) => each.at >= began && each.at < at);
+    const inStep = statements.filter((statement) => statement.at >= began && statement.at < at);
     this.#print(
       inStep.length === 0
         ? [`   ${cliMessages().stepping.noSqlYet}`]

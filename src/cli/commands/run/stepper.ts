@@ -129,6 +129,7 @@ export class Stepper {
     const { choices, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } = cliMessages().stepping;
     const others = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
     const isUnsplittable = stop && stepsUpTo(this.#steps, selectedBranch(this.base), stop) === null;
+    const splitRestriction = isUnsplittable ? runsUntilIdle : false;
     const forwardChoices: Choice<MenuAction>[] = stop
       ? [
           { value: () => this.#moveTo(this.#stopIndex + 1), name: choices.on },
@@ -138,7 +139,7 @@ export class Stepper {
           {
             value: () => this.#insertStep(stop),
             name: choices.other,
-            disabled: others.length === 0 ? noOtherProcess : isUnsplittable ? runsUntilIdle : false,
+            disabled: others.length === 0 ? noOtherProcess : splitRestriction,
           },
         ]
       : [];
@@ -165,7 +166,7 @@ export class Stepper {
 
   /** The index of the first stop after the given stop's step. */
   #stopAfter({ step }: Stop): number {
-    const next = this.#stops.findIndex((each, index) => index > this.#stopIndex && each.step !== step);
+    const next = this.#stops.findIndex((stop, index) => index > this.#stopIndex && stop.step !== step);
     return next < 0 ? this.#stops.length : next;
   }
 

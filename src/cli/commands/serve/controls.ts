@@ -49,7 +49,7 @@ export class Controls {
       else if (first === 'expire' && name !== undefined && rest.length === 1) this.#expireByName(unquote(name));
       else if (first === 'time-out' && name !== undefined && rest.length === 1) this.#timeOut(unquote(name));
       else if (nodeStates.has(first) && name !== undefined && rest.length === 1) this.#setNode(first, name);
-      else if (OPERATIONS.some((each) => each === first)) this.arm(parseRule(line, words.wrongRule));
+      else if (OPERATIONS.some((operation) => operation === first)) this.arm(parseRule(line, words.wrongRule));
       else throw new UsageError(words.unknownCommand);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -96,7 +96,7 @@ export class Controls {
   expire(members: readonly NamedMember[]): void {
     const { words } = this.narrator;
     const live = this.members().filter(({ group, memberId }) =>
-      members.some((each) => each.group === group && each.memberId === memberId),
+      members.some((member) => member.group === group && member.memberId === memberId),
     );
     if (live.length === 0) this.#print(words.nothingToExpire, 'bad');
     for (const { name, ...member } of live) {
@@ -129,7 +129,8 @@ export class Controls {
   #setNode(command: string, name: string): void {
     const { replicas: words } = this.narrator.words;
     const { nodes } = this.cluster;
-    const [change, node] = [nodeStates.get(command), /^\d{1,3}$/.test(name) ? Number(name) : 0];
+    const change = nodeStates.get(command);
+    const node = /^\d{1,3}$/.test(name) ? Number(name) : 0;
     if (!nodes || !change) throw new UsageError(words.realCluster);
     if (nodes.count() === 1) throw new UsageError(words.none);
     if (node < 1 || node > nodes.count()) throw new UsageError(words.noSuchNode(nodes.count()));
@@ -139,10 +140,11 @@ export class Controls {
   }
 
   #print(text: string, tone: Tone = 'code', details: { readonly rule?: string } = {}): void {
-    const [command, ok] = [this.#unconfirmed, tone !== 'bad'];
+    const command = this.#unconfirmed;
+    const ok = tone !== 'bad';
     this.#unconfirmed = null;
-    const head =
-      command === null ? { type: ok ? 'log' : 'warning' } : { type: 'confirmation', command, ok, ...details };
+    const lineType = ok ? 'log' : 'warning';
+    const head = command === null ? { type: lineType } : { type: 'confirmation', command, ok, ...details };
     this.feed.add(() => [
       { ...this.narrator.line(ok ? '»' : '✗', text, tone), json: () => [{ ...head, message: text }] },
     ]);

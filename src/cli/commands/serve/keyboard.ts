@@ -4,7 +4,8 @@ import type { Controls, NamedMember } from './controls.js';
 import { actionKeys, type Legend, membersPerPage, ruleForKey } from './legend.js';
 import type { Screen } from './screen.js';
 
-const [russianKeys, latinKeys] = ['фывапячсмиукгй', 'asdfgzxcvberuq'];
+const russianKeys = 'фывапячсмиукгй';
+const latinKeys = 'asdfgzxcvberuq';
 
 /** Maps keypresses to actions, and shows the legend while attached. */
 export class Keyboard {

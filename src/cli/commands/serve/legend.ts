@@ -101,7 +101,8 @@ export class Legend {
     for (const [key, label] of items) {
       const prefix = key && `${key} `;
       const fitted = truncateTo(label, width - prefix.length);
-      const [text, painted] = [prefix + fitted, (key && `${this.paint.code(key)} `) + fitted];
+      const text = prefix + fitted;
+      const painted = (key && `${this.paint.code(key)} `) + fitted;
       const last = rows.at(-1);
       if (!last || widthOf(`${last.text}  ${text}`) > width) rows.push({ text, painted });
       else rows[rows.length - 1] = { text: `${last.text}  ${text}`, painted: `${last.painted}  ${painted}` };

@@ -82,7 +82,8 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   });
   feed.finish(controls.unfiredLines());
   const isClean = !(await Promise.all([closePort(ending), postgres?.close()])).includes(false);
-  const result = hasMetBug ? exitCodes.bug : isClean ? code : exitCodes.unexpected;
+  const codeWithoutBug = isClean ? code : exitCodes.unexpected;
+  const result = hasMetBug ? exitCodes.bug : codeWithoutBug;
   exitIfOutputUnread(result);
   return result;
 }
@@ -114,9 +115,9 @@ async function readContents(target: string | undefined, { topic = [], branch }: 
     target === undefined
       ? { scenario: null, contents: empty, sentences: [] }
       : await (await import('./scenario-contents.js')).scenarioContents(target, branch, words);
-  const repeated = topic.find(({ name }) => contents.topics.some((each) => each.name === name));
+  const repeated = topic.find(({ name }) => contents.topics.some((existing) => existing.name === name));
   if (repeated) throw new UsageError(words.topicOfScenario(repeated.name));
-  const topics = [...contents.topics, ...topic.map((each) => ({ ...each, config: {} }))];
+  const topics = [...contents.topics, ...topic.map((newTopic) => ({ ...newTopic, config: {} }))];
   return { scenario, contents: { ...contents, topics }, sentences };
 }
 

@@ -39,7 +39,8 @@ export async function closePort({ port, backend, feed, words, signal }: Shutdown
   if (!closed) cutShort();
   isDone = true;
   if (!closed?.cleanup) return closed !== null || created === '';
-  const [removed, left] = [namesOf(closed.cleanup.removed), namesOf(closed.cleanup.left)];
+  const removed = namesOf(closed.cleanup.removed);
+  const left = namesOf(closed.cleanup.left);
   feed.finish(removed !== '' || left === '' ? [{ text: words.removed(removed), tone: 'plain' }] : []);
   if (left !== '') warn(words.left(left));
   return left === '';

@@ -57,7 +57,7 @@ export interface CaseSelection extends ProgramFlags {
 export function loadSuite(targets: readonly string[], selection: CaseSelection, lang: Language): Suite {
   const { variant, filter } = selection;
   const ids = new ScenarioIds();
-  const files = targets.map((each) => loadSuiteFile(each, variant, ids, lang));
+  const files = targets.map((target) => loadSuiteFile(target, variant, ids, lang));
   const all = files.flatMap(({ entries }) => entries);
   if (variant !== undefined && all.length === 0)
     throw new UsageError(cliMessages().noCaseOfVariant(escapeControlChars(variant)));
@@ -100,7 +100,7 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
   const lineIndex = new LineIndex(normalizeSource(text));
   const file = path === target ? toDisplayPath(path) : name;
   const named = new Set<string>();
-  const loaded = parseFile({ path, text }, (each) => named.add(each));
+  const loaded = parseFile({ path, text }, (path) => named.add(path));
   if (loaded.kind === 'diagnostics') {
     const findings = loaded.diagnostics
       .filter(({ code }) => !isWarning(code))
@@ -118,12 +118,13 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
   const { scenario } = loaded;
   const other = ids.add(scenario.id, path);
   if (other !== undefined) {
-    const line = lineIndex.text.split('\n').findIndex((each) => /^["']?id\b/.test(each)) + 1 || 1;
+    const line = lineIndex.text.split('\n').findIndex((line) => /^["']?id\b/.test(line)) + 1 || 1;
     const text = wordings[lang].suite.sameId(scenario.id, toDisplayPath(other));
     return invalidFile(file, path, { code: 'same-id', line, text, frame: singleLineFrame(lineIndex, line) });
   }
   const variantCase = variant === undefined ? null : findVariantCase(scenario, variant);
-  const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
+  const variantCases = variantCase ? [variantCase] : [];
+  const cases = variant === undefined ? declaredCases(scenario) : variantCases;
   const findDuplicate = () => {
     const twin = ids.findDuplicate(scenario.id, path);
     return twin === undefined ? null : toDisplayPath(twin);

@@ -41,14 +41,14 @@ export function parseReporter(text: string, previous: readonly ReporterTarget[] 
   const colon = text.indexOf(':');
   const name = colon < 0 ? text : text.slice(0, colon);
   const file = colon < 0 ? null : text.slice(colon + 1);
-  const reporter = SUITE_REPORTERS.find((each) => each === name);
+  const reporter = SUITE_REPORTERS.find((reporter) => reporter === name);
   if (!reporter || file === '') {
     throw new InvalidArgumentError(cliMessages().usage.reporter(SUITE_REPORTERS.join(', ')));
   }
   const targets = [...previous, { reporter, file }];
   const onStdout = targets.filter((target) => target.file === null).map((target) => target.reporter);
   // `default` and `github` print independent lines and can share stdout. Each of the others prints one document.
-  const document = onStdout.find((each) => each !== 'default' && each !== 'github');
+  const document = onStdout.find((reporter) => reporter !== 'default' && reporter !== 'github');
   if (document && onStdout.length > 1) {
     throw new InvalidArgumentError(cliMessages().usage.reportersShareStdout(onStdout, document));
   }

@@ -84,7 +84,8 @@ export async function runEntries(
     needsAll,
   );
   const notRun = entries.slice(results.length);
-  const endedBy = signal.aborted ? 'interrupted' : notRun.length > 0 ? 'bail' : null;
+  const earlyEnd = notRun.length > 0 ? 'bail' : null;
+  const endedBy = signal.aborted ? 'interrupted' : earlyEnd;
   const files = new Set(entries.flatMap((entry) => (entry.kind === 'case' ? [entry.source] : [])));
   const obsolete = flags.snapshots === false ? [] : findObsoleteSnapshots([...files]);
   const pruned = flags.prune === true && obsolete.length > 0;

@@ -134,7 +134,7 @@ class TriggerQueue {
   #watch(paths: readonly string[], parents: readonly string[]): void {
     const watcher = watch([...paths, ...parents], {
       ignoreInitial: true,
-      ignored: (path) => !parents.includes(resolve(path)) && !paths.some((each) => isWatchedIn(each, path)),
+      ignored: (path) => !parents.includes(resolve(path)) && !paths.some((watched) => isWatchedIn(watched, path)),
     });
     const ready = once(watcher, 'ready', { signal: AbortSignal.timeout(scanMilliseconds) }).catch(() => {});
     this.#watchers.push({ watcher, ready });

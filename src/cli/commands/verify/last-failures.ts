@@ -55,7 +55,8 @@ export class LastFailures {
     const { failed, others } = this.#stored;
     const key = scheduleKey(schedule);
     return (
-      failed.includes(key) || (!others.includes(key) && failed.some((each) => each.startsWith(`${schedule.kind} `)))
+      failed.includes(key) ||
+      (!others.includes(key) && failed.some((failure) => failure.startsWith(`${schedule.kind} `)))
     );
   }
 
@@ -63,18 +64,20 @@ export class LastFailures {
   remember({ baselineSummary, schedules, results }: VerificationResult, plan: readonly Schedule[]): void {
     if (!baselineSummary || this.#path === null) return;
     const bugs = groupIntoBugs(results, baselineSummary, this.subject);
-    const ended = results.filter((each) => outcomeName(each) !== 'out-of-time');
+    const ended = results.filter((result) => outcomeName(result) !== 'out-of-time');
     const failing = ['failed', 'inconclusive', ...(this.subject.isStrict ? ['warning'] : [])];
     // Include the parent, because a recovery schedule is discovered only by running its parent.
-    const ids = ended.flatMap((each) =>
-      failing.includes(effectiveSeverity(bugs, each)) ? [each.schedule.id, parentScheduleId(each.schedule.id)] : [],
+    const ids = ended.flatMap((result) =>
+      failing.includes(effectiveSeverity(bugs, result))
+        ? [result.schedule.id, parentScheduleId(result.schedule.id)]
+        : [],
     );
-    const hasFailed = (each: Schedule) =>
-      ids.includes(each.id) || (this.shouldRun(each) && !ended.some(({ schedule }) => schedule.id === each.id));
+    const hasFailed = (candidate: Schedule) =>
+      ids.includes(candidate.id) ||
+      (this.shouldRun(candidate) && !ended.some(({ schedule }) => schedule.id === candidate.id));
     const all = [...new Set([...plan, ...schedules])];
-    const [failed, others] = [true, false].map((fails) =>
-      all.filter((each) => hasFailed(each) === fails).map(scheduleKey),
-    );
+    const failed = all.filter((schedule) => hasFailed(schedule)).map(scheduleKey);
+    const others = all.filter((schedule) => !hasFailed(schedule)).map(scheduleKey);
     try {
       writeState(this.#path, { version: 1, failed, others });
     } catch {
@@ -84,7 +87,7 @@ export class LastFailures {
 }
 
 function readFailures(path: string | null): StoredFailures {
-  const toStrings = (list: unknown) => (Array.isArray(list) ? list.filter((each) => typeof each === 'string') : []);
+  const toStrings = (list: unknown) => (Array.isArray(list) ? list.filter((item) => typeof item === 'string') : []);
   try {
     const { failed, others } = JSON.parse(readFileSync(path ?? '', 'utf8')) as Record<string, unknown>;
     return { failed: toStrings(failed), others: toStrings(others) };

@@ -100,7 +100,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
       await suite.finish();
     },
     abandon() {
-      for (const output of [...texts.map((each) => each.output), suite, page]) output?.abandon();
+      for (const output of [...texts.map((formatted) => formatted.output), suite, page]) output?.abandon();
     },
   };
 }

@@ -33,7 +33,7 @@ const isScheduleId = (word: string) =>
  */
 export async function verify(all: readonly string[], typed: VerifyFlags): Promise<number> {
   const ids = typed.replay && !all.every(isScheduleId) ? all.filter(isScheduleId) : [];
-  const args = all.filter((each) => !ids.includes(each));
+  const args = all.filter((id) => !ids.includes(id));
   const flags = typed.replay ? { ...typed, replay: [...typed.replay, ...ids.map((id) => id.replace(',', ''))] } : typed;
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   const words = verifyWordings[lang];
@@ -97,7 +97,7 @@ async function runAndPrint(
       progress.clear();
       outputs.print(render);
     },
-    onProgress: (each) => progress.update(each),
+    onProgress: (update) => progress.update(update),
     onCleanup: () => progress.showCleanup(),
     whileStarting: (starting) => withStartupStatus(flags.postgres ?? localServer, starting),
   });

@@ -27,7 +27,10 @@ export const nodeFiles: Files = {
   exists: (path) => existsSync(path),
   stat: (path) => {
     const stats = statSync(path);
-    return { kind: stats.isFile() ? 'file' : stats.isDirectory() ? 'folder' : 'other', bytes: stats.size };
+    let kind: 'file' | 'folder' | 'other' = 'other';
+    if (stats.isFile()) kind = 'file';
+    else if (stats.isDirectory()) kind = 'folder';
+    return { kind, bytes: stats.size };
   },
   read: (path) => readFileSync(path),
 };

@@ -25,7 +25,7 @@ const keysByLog = new WeakMap<object, ReadonlyMap<number, string | null>>();
 export function recordChange({ final }: BranchDocument, record: RecordRefDocument): PictureChange {
   const { topic, partition, offset, event } = record;
   const log = final.log[topic]?.[partition] ?? [];
-  const keys = keysByLog.get(log) ?? new Map(log.map((each) => [each.offset, each.key]));
+  const keys = keysByLog.get(log) ?? new Map(log.map((document) => [document.offset, document.key]));
   keysByLog.set(log, keys);
   return { kind: 'record', topic, partition, offset, event, key: keys.get(offset) ?? null };
 }

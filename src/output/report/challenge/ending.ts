@@ -13,7 +13,7 @@ import { type NamedTable, namedTables } from '../run-report/tables.js';
 export function finalTableLines({ world }: Run, format: Formatter): string[] {
   const tables = namedTables(world, null);
   const rows: string[][] = [];
-  for (const lines of tables.filter(({ table }) => table.size > 0).map((each) => tableLines(each, format))) {
+  for (const lines of tables.filter(({ table }) => table.size > 0).map((table) => tableLines(table, format))) {
     const left = rows.at(-1) ?? [];
     const width = Math.max(0, ...left.map(widthOf));
     const height = Math.max(left.length, lines.length);
@@ -33,7 +33,7 @@ export function finalTableLines({ world }: Run, format: Formatter): string[] {
 function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
   const rows = [...table.rows()]
     .slice(0, limits.report.rows)
-    .map(({ values }) => values.map((each) => format.value(each)));
+    .map(({ values }) => values.map((value) => format.value(value)));
   const omitted = table.size - rows.length;
   return [
     ...format.item(name),
@@ -67,9 +67,9 @@ export function describeMissedGoal(run: Run, baseline: Run, format: Formatter): 
   const contentOf = ({ table }: NamedTable) =>
     String([...table.rows()].map(({ values }) => JSON.stringify(values)).sort());
   const usual = namedTables(baseline.world, null);
-  for (const each of namedTables(run.world, null)) {
-    const twin = usual.find(({ name }) => name === each.name);
-    if (twin && contentOf(twin) !== contentOf(each)) return otherTable(each.name, each.table.size, twin.table.size);
+  for (const table of namedTables(run.world, null)) {
+    const twin = usual.find(({ name }) => name === table.name);
+    if (twin && contentOf(twin) !== contentOf(table)) return otherTable(table.name, table.table.size, twin.table.size);
   }
   return sameTables;
 }

@@ -57,7 +57,8 @@ export function numberedLines(text: string, marked: readonly number[], format: F
       const start = line.indexOf(code, end);
       end = start + code.length;
       const painted = start < 0 ? code : paintSpans(spans[index] ?? [], format, start, end);
-      const left = at === 0 ? (isMarked ? paint.warning : paint.quiet)(margin) : ' '.repeat(margin.length);
+      const paintMargin = isMarked ? paint.warning : paint.quiet;
+      const left = at === 0 ? paintMargin(margin) : ' '.repeat(margin.length);
       return left + row.slice(0, row.length - code.length) + painted;
     });
   });
@@ -76,7 +77,8 @@ export function paintSpans(spans: readonly SyntaxSpan[], { paint }: Formatter, s
     literal: paint.good,
     comment: paint.quiet,
   };
-  let [painted, offset] = ['', 0];
+  let painted = '';
+  let offset = 0;
   for (const { kind, text } of spans) {
     painted += colors[kind](text.slice(Math.max(0, start - offset), Math.max(0, end - offset)));
     offset += text.length;

@@ -32,7 +32,7 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
     run.branch.steps[step - 1]?.action === 'restart' &&
     shown.slice(0, at).findLast(({ moment }) => moment.actor === actor)?.operation?.client === 'ok';
   const needed = shown.filter(
-    (each, at) => each.unit !== '' || interruptsWork(each, at) || isFollowedByWork(each, shown.slice(at + 1)),
+    (entry, at) => entry.unit !== '' || interruptsWork(entry, at) || isFollowedByWork(entry, shown.slice(at + 1)),
   );
   const { again } = challengeWordings[format.language].story;
   const rest = [
@@ -40,7 +40,7 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
     ...[...repeaters].map(again),
   ];
   return [
-    ...needed.slice(0, maxMoments).flatMap((each) => renderEntry(each, format)),
+    ...needed.slice(0, maxMoments).flatMap((entry) => renderEntry(entry, format)),
     ...rest.flatMap((text) => format.item(text, 2).map(format.paint.warning)),
   ];
 }
@@ -75,10 +75,11 @@ function withoutIdle(entries: readonly TimelineEntry[]): TimelineEntry[] {
 
 /** Drops a failing unit of work that repeats the previous one, as happens with a poison message. */
 function withoutRepeats(entries: readonly TimelineEntry[]): { shown: TimelineEntry[]; repeaters: Set<string> } {
-  const [repeats, repeaters] = [new Set<string>(), new Set<string>()];
+  const repeats = new Set<string>();
+  const repeaters = new Set<string>();
   const latest = new Map<string, string>();
-  for (const unit of new Set(entries.map((each) => each.unit))) {
-    const own = entries.filter((each) => each.unit === unit);
+  for (const unit of new Set(entries.map((entry) => entry.unit))) {
+    const own = entries.filter((entry) => entry.unit === unit);
     const actor = own[0]?.moment.actor ?? '';
     const text = own.map(({ moment }) => moment.text.en).join();
     const fails = own.some(({ operation }) => operation?.error && !operation.fault);
@@ -96,7 +97,7 @@ function withoutRepeats(entries: readonly TimelineEntry[]): { shown: TimelineEnt
  * only in that case.
  */
 function isFollowedByWork({ moment }: TimelineEntry, later: readonly TimelineEntry[]): boolean {
-  return Boolean(later.find((each) => each.moment.actor === moment.actor)?.unit);
+  return Boolean(later.find((entry) => entry.moment.actor === moment.actor)?.unit);
 }
 
 function renderEntry({ moment: { text, notes = [] }, operation }: TimelineEntry, format: Formatter): string[] {
@@ -106,7 +107,7 @@ function renderEntry({ moment: { text, notes = [] }, operation }: TimelineEntry,
   // The client library masked this fault with an internal retry.
   const hidden =
     fault && isImmediateSuccess(operation) && faultTexts[fault.kind].sentence(actor, operationName(operation));
-  const texts = [...(hidden ? [`${hidden[language]}.`] : []), ...[text, ...notes].map((each) => each[language])];
+  const texts = [...(hidden ? [`${hidden[language]}.`] : []), ...[text, ...notes].map((note) => note[language])];
   if (!fault && (client === 'waiting' || client === 'ok')) return format.item(texts.join(' '), 2).map(paint.warning);
   return format.item(`✗ ${texts.join(' ')}`, 0).map(paint.bad);
 }

@@ -76,7 +76,8 @@ export function compare(
  */
 export function* narratedSteps(scenario: Scenario, run: Run): Generator<[NarratedStep, WorldState]> {
   const narrator = new Narrator(scenario, run.variant, undefined, { ...buildLookahead(run), questions: [] });
-  const [world, steps] = [new WorldState(), new StepCollector()];
+  const world = new WorldState();
+  const steps = new StepCollector();
   for (const event of run.trace) {
     world.apply(event);
     const step = event.kind === 'expectation' ? null : steps.add(event);
@@ -99,8 +100,10 @@ function summarizeSteps(scenario: Scenario, run: Run): Map<number, string> {
   return summaries;
 }
 
-/** Scores for sequence alignment. */
-const [same, alike, unrelated] = [2, 1, -1];
+// Scores for sequence alignment.
+const same = 2;
+const alike = 1;
+const unrelated = -1;
 
 function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch {
   const { branch } = runs.left;
@@ -112,7 +115,8 @@ function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch
     if (one.began.line !== other.began.line || one.began.action !== other.began.action) return unrelated;
     return one.began.subject.text === other.began.subject.text ? same : alike;
   };
-  const [ofLeft, ofRight] = [summarizeSteps(scenario, runs.left), summarizeSteps(scenario, runs.right)];
+  const ofLeft = summarizeSteps(scenario, runs.left);
+  const ofRight = summarizeSteps(scenario, runs.right);
   const steps = pairUp(groupBySteps(runs.left.trace), groupBySteps(runs.right.trace), score).map(
     ({ left, right }, at) => {
       const differs = !left || !right || ofLeft.get(left.began.step) !== ofRight.get(right.began.step);
@@ -124,9 +128,10 @@ function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch
     runs,
     steps,
     firstDifference: steps.find(({ differs }) => differs)?.index ?? null,
-    end: pairUp(finalStateEntries(runs.left.world), finalStateEntries(runs.right.world), (one, other) =>
-      one.label !== other.label ? unrelated : one.text === other.text ? same : alike,
-    ),
+    end: pairUp(finalStateEntries(runs.left.world), finalStateEntries(runs.right.world), (one, other) => {
+      if (one.label !== other.label) return unrelated;
+      return one.text === other.text ? same : alike;
+    }),
     invariants: compareInvariants(runs),
   };
 }

@@ -66,9 +66,9 @@ function branchNotes(
   format: Formatter,
 ): string[] {
   const { writtenFor, notInBranch } = format.wording.comparison;
-  const declaredVariants = (each: ComparedBranch) => {
-    const acting = comparedProcesses(scenario, each).filter(({ name }) =>
-      each.branch.steps.some((step) => 'actor' in step && step.actor === name),
+  const declaredVariants = (branch: ComparedBranch) => {
+    const acting = comparedProcesses(scenario, branch).filter(({ name }) =>
+      branch.branch.steps.some((step) => 'actor' in step && step.actor === name),
     );
     return [...new Set(acting.map((spec) => processVariant(spec, undefined).variant.name))].join(', ');
   };
@@ -106,9 +106,10 @@ function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch
 function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side: 'left' | 'right', full: Formatter) {
   const run = runs[side];
   // A step that is the same in both variants may break an invariant in only one of them.
-  const brokenIn = (each: Run) => new Set(buildLookahead(each).breaches.map(({ step }) => step));
+  const brokenIn = (variantRun: Run) => new Set(buildLookahead(variantRun).breaches.map(({ step }) => step));
   const broken = { left: brokenIn(runs.left), right: brokenIn(runs.right) };
-  const breaks = (step: ComparedStep) => sides.some((each) => broken[each].has(step[each]?.began.step ?? 0));
+  const breaks = (step: ComparedStep) =>
+    sides.some((candidate) => broken[candidate].has(step[candidate]?.began.step ?? 0));
   const differing = new Set(steps.flatMap((step) => (step.differs || breaks(step) ? [step[side]?.began.step] : [])));
   const databases = run.branch.name === null ? null : findUsedDatabases(scenario, run.branch);
   const narrow = sideFormat(full);

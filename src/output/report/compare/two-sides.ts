@@ -27,10 +27,8 @@ export function renderTwoSides(
     const title = `── ${escapeControlChars(name)} `;
     return format.paint.changed(title + '─'.repeat(Math.max(2, Math.min(columns, maxSideColumns) - widthOf(title))));
   };
-  const [one, other] = [
-    [rule(variants.left.name), ...left],
-    [rule(variants.right.name), ...right],
-  ];
+  const one = [rule(variants.left.name), ...left];
+  const other = [rule(variants.right.name), ...right];
   if (columns === format.columns) return [...one, ...other];
   return Array.from({ length: Math.max(one.length, other.length) }, (_, at) => {
     const line = one[at] ?? '';

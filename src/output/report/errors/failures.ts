@@ -76,7 +76,7 @@ export function refusalText(refused: StepRefused, file: string, wording: Wording
 export function refusalSentence({ refusal }: StepRefused, { failure, programReport }: Wording): string {
   const [session = '', other = ''] = refusal.sessions.map(escapeControlChars);
   const { reason } = refusal;
-  const code = reason === 'refused-sql' ? REFUSAL_CODES.find((each) => each === refusal.sessions[2]) : undefined;
+  const code = reason === 'refused-sql' ? REFUSAL_CODES.find((code) => code === refusal.sessions[2]) : undefined;
   const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : '');
   return refusal instanceof StartupRefusal && refusal.isMigration
     ? `${sentence} ${programReport.refusedAtStart}`
@@ -98,10 +98,13 @@ export function notesText(
   { failure }: Wording,
 ): string {
   return notes
-    .flatMap(({ step, line, message, statement, position, included }) => [
-      `${file}:${line}: ${failure.stepLabel(step)}: ${locationPrefix(included)}${escapeControlChars(failure.postgresSays(message))}`,
-      ...(position === null ? [] : frameLines(statement === null ? null : { text: statement, position })),
-    ])
+    .flatMap(({ step, line, message, statement, position, included }) => {
+      const located = statement === null ? null : { text: statement, position };
+      return [
+        `${file}:${line}: ${failure.stepLabel(step)}: ${locationPrefix(included)}${escapeControlChars(failure.postgresSays(message))}`,
+        ...(position === null ? [] : frameLines(located)),
+      ];
+    })
     .map((line) => `${line}\n`)
     .join('');
 }
@@ -112,7 +115,7 @@ function frameLines(statement: FailedStatement | null): string[] {
   // Without a position, show the first line that is not blank.
   const sql = position === null ? text.replace(/^\s*\n/, '') : text;
   const [line = '', caret = ''] = statementFrame(sql, position ?? 1, frameColumns - frameIndent.length);
-  return (position === null ? [line] : [...headLines(statement), line, caret]).map((each) => frameIndent + each);
+  return (position === null ? [line] : [...headLines(statement), line, caret]).map((row) => frameIndent + row);
 }
 
 /** The first line of a statement from a file, if the error is further down. */

@@ -15,7 +15,8 @@ export class LineIndex {
   }
 
   at(offset: number): LineAndColumn {
-    let [low, high] = [0, this.#starts.length];
+    let low = 0;
+    let high = this.#starts.length;
     while (high - low > 1) {
       const middle = (low + high) >> 1;
       if ((this.#starts[middle] ?? Infinity) <= offset) low = middle;

@@ -85,7 +85,8 @@ export function fileDocument(validated: ValidatedFile, language: Language): File
     problem,
     diagnostics: diagnostics.map((diagnostic) => {
       const { code, span } = diagnostic;
-      const [start, end] = [lineIndex.at(span.start), lineIndex.at(span.end)];
+      const start = lineIndex.at(span.start);
+      const end = lineIndex.at(span.end);
       return {
         code,
         severity: isWarning(code) ? 'warning' : 'error',

@@ -47,11 +47,13 @@ export function summarizeSteps(
   // Number a repeated operation, such as a second commit, the same way as `matrix.ts` does.
   const nameOf = (operation: OperationDone) => {
     const { id, actor, unit, name } = operation;
-    const program = scenario.processes.find((each) => each.name === actor)?.program ?? '';
+    const program = scenario.processes.find((process) => process.name === actor)?.program ?? '';
     if (name === 'sql' && isInlineProgram(program)) return operationName(operation);
-    const same = sent.filter((each) => each.actor === actor && each.unit === unit && each.name === name);
+    const same = sent.filter(
+      (operation) => operation.actor === actor && operation.unit === unit && operation.name === name,
+    );
     return numberedOperation(
-      { program, operation: name, occurrence: same.findIndex((each) => each.id === id) + 1 },
+      { program, operation: name, occurrence: same.findIndex((operation) => operation.id === id) + 1 },
       sites,
     );
   };
@@ -59,14 +61,17 @@ export function summarizeSteps(
     .filter(({ began }) => began.line !== null)
     .map((step, index) => {
       const scheduled = schedule.steps[index];
-      const site = scheduled && 'step' in scheduled && sites.find((each) => each.step?.number === scheduled.step + 1);
+      const site =
+        scheduled && 'step' in scheduled && sites.find((candidate) => candidate.step?.number === scheduled.step + 1);
       const label = site ? numberedOperation(site, sites) : null;
       const operations = eventsOf(step.events, 'operation').filter(({ arrived }) => !arrived);
       return {
         heading: stepHeading(step, wording, language),
         operations: step.began.action === 'run' ? operations.map(nameOf).join(', ') : '',
-        faults: operations.flatMap((each) =>
-          each.fault ? `${faultTexts[each.fault.kind].sentence(each.actor, label ?? nameOf(each))[language]}.` : [],
+        faults: operations.flatMap((operation) =>
+          operation.fault
+            ? `${faultTexts[operation.fault.kind].sentence(operation.actor, label ?? nameOf(operation))[language]}.`
+            : [],
         ),
       };
     });
@@ -96,6 +101,7 @@ export function violationTexts(
     escapeControlChars(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
   );
   const mistakes = findHandlerBugs(run).map(({ kind }) => describeBugPattern(kind, 'mistake', wording));
-  const notes = [...(faults === 0 ? [hasCrash(run) ? exploration.ownCrash : exploration.noFault] : []), ...mistakes];
+  const faultFreeNote = hasCrash(run) ? exploration.ownCrash : exploration.noFault;
+  const notes = [...(faults === 0 ? [faultFreeNote] : []), ...mistakes];
   return [...new Set(findings), ...failures, ...notes];
 }

@@ -27,7 +27,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
           ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)]
           : [];
       const steps = summarizeSteps(counterexample, callSites, wording, lang).map((step, index) => {
-        const details = [step.operations, ...step.faults].filter((each) => each !== '').join(' — ');
+        const details = [step.operations, ...step.faults].filter((fault) => fault !== '').join(' — ');
         return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
       });
       return [

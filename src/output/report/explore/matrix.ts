@@ -45,7 +45,7 @@ export function buildMatrix(
   const sites = sitesInOrder(explorations.map(({ exploration }) => exploration.callSites));
   const heading = [wording.operation, ...(several ? [''] : []), ...kinds];
   const programRows = (site: CallSite, place: number) =>
-    sites.some((each) => ownerOf(each) !== ownerOf(site)) && ownerOf(sites[place - 1]) !== ownerOf(site)
+    sites.some((otherSite) => ownerOf(otherSite) !== ownerOf(site)) && ownerOf(sites[place - 1]) !== ownerOf(site)
       ? [
           {
             cells: heading.map((_, column) => (column === 0 ? `${site.program}:` : '')),
@@ -132,7 +132,7 @@ function ownerOf(site: CallSite | undefined): string | undefined {
  */
 function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
   const all = variants.toSorted((one, other) => other.length - one.length).flat();
-  const sites = all.filter((site, index) => all.findIndex((each) => isSameSite(each, site)) === index);
+  const sites = all.filter((site, index) => all.findIndex((candidate) => isSameSite(candidate, site)) === index);
   sites.sort((one, other) => (one.step?.number ?? 0) - (other.step?.number ?? 0));
   const owners = sites.map(ownerOf);
   return sites.toSorted((one, other) => owners.indexOf(ownerOf(one)) - owners.indexOf(ownerOf(other)));

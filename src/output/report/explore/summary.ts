@@ -23,7 +23,7 @@ export function evaluateExploration(exploration: Exploration): ExplorationVerdic
 /** The invariants violated in at least one schedule. For a correct variant, only the guaranteed ones count. */
 export function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): string[] {
   const all = [...new Set(ends.flatMap(({ violated }) => violated))];
-  return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((each) => each === name)) : all;
+  return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((invariant) => invariant === name)) : all;
 }
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
@@ -212,7 +212,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
     ...(refused.size > 0
       ? [
           texts.refused(
-            [...refused.values()].reduce((sum, each) => sum + each, 0),
+            [...refused.values()].reduce((sum, count) => sum + count, 0),
             [...refused.keys()],
           ),
         ]

@@ -52,10 +52,13 @@ export function renderExploration(
   const context = { wording, paint: createPalette(color), columns: Math.max(limits.minimumColumns, columns), lang };
   const several = explorations.length > 1;
   const lines = [
-    ...explorations.flatMap((each, index) => [...(index === 0 ? [] : ['']), ...resultLines(each, context)]),
-    ...explorations.flatMap((each) => counterexampleLines(each, several, context)),
+    ...explorations.flatMap((exploration, index) => [
+      ...(index === 0 ? [] : ['']),
+      ...resultLines(exploration, context),
+    ]),
+    ...explorations.flatMap((exploration) => counterexampleLines(exploration, several, context)),
     ...matrixLines(explorations, context),
-    ...explorations.flatMap((each) => statisticsLines(each, several, context)),
+    ...explorations.flatMap((exploration) => statisticsLines(exploration, several, context)),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -101,16 +104,20 @@ function statisticsLines({ name, exploration }: NamedExploration, several: boole
 
 /** One combined table if it fits, otherwise one table per exploration. */
 function matrixLines(explorations: readonly NamedExploration[], context: Context): string[] {
+  const rowPaint = (isViolated: boolean | null) => {
+    if (isViolated === null) return context.paint.heading;
+    return isViolated ? context.paint.bad : context.paint.good;
+  };
   const rowsOf = ({ heading, rows }: Matrix): GridRow[] => [
     { cells: heading, paint: context.paint.quiet },
     ...rows.map(({ cells, isViolated }) => ({
       cells,
-      paint: isViolated === null ? context.paint.heading : isViolated ? context.paint.bad : context.paint.good,
+      paint: rowPaint(isViolated),
     })),
   ];
   const combined = buildMatrix(explorations, context.wording);
   const isWide = explorations.length > 1 && !tableFits(rowsOf(combined), 1, context.columns);
-  const all = isWide ? explorations.map((each) => [each]) : [explorations];
+  const all = isWide ? explorations.map((exploration) => [exploration]) : [explorations];
   return all.flatMap((shown) => {
     const matrix = buildMatrix(shown, context.wording);
     return matrix.rows.length + matrix.notes.length === 0

@@ -49,7 +49,7 @@ export function logLines(run: Run, { programReport: texts }: Messages): string[]
 export function programSummaries(run: Run): NonNullable<BranchDocument['programs']> {
   return externalHandlerProcesses(run.world).map((process) => ({
     process,
-    mistakes: findBugsInFailedRun(run).flatMap((each) => (each.process === process ? [each.kind] : [])),
+    mistakes: findBugsInFailedRun(run).flatMap((pattern) => (pattern.process === process ? [pattern.kind] : [])),
     log: collectLogs(run).get(process) ?? [],
   }));
 }

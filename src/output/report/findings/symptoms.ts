@@ -46,7 +46,9 @@ export function collectSymptoms(run: Run, file: string, wording: Wording): Sympt
   const problems = problemsOf(run, wording, limits.report).map((problem): Symptom => {
     const { code, line, text, event } = problem;
     const subject = event?.kind === 'expectation' ? event.subject : null;
-    const kind = subject === null || subject === 'error' ? 'off-plan' : subject === 'violates' ? subject : 'value';
+    let kind: Symptom['kind'] = 'value';
+    if (subject === null || subject === 'error') kind = 'off-plan';
+    else if (subject === 'violates') kind = subject;
     const step = findStep(problem, steps);
     const key = `${code} ${line} ${subject ?? text}`;
     return { code, line, text, kind, key, step, database: kind === 'value' ? databaseOf(step, subject) : undefined };
@@ -74,7 +76,7 @@ type Steps = ReadonlyMap<number, StepBegan>;
 
 function findStep({ event, line, unmetInStep }: Problem, steps: Steps): number {
   if (event?.kind === 'fault-unfired' || event?.kind === 'run-stopped') return event.step;
-  if (event?.kind === 'step-skipped') return [...steps.values()].find((each) => each.line === line)?.step ?? Infinity;
+  if (event?.kind === 'step-skipped') return [...steps.values()].find((began) => began.line === line)?.step ?? Infinity;
   return unmetInStep?.step ?? Infinity;
 }
 

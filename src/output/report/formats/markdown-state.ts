@@ -43,7 +43,8 @@ export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatMessag
   for (const { database, name, rows, deleted } of scene.tables) {
     if (!shows((change) => change.kind === 'row' && change.database === database && change.table === name)) continue;
     const { columns = [] } =
-      databases.find((each) => each.name === database)?.tables.find((each) => each.name === name) ?? {};
+      databases.find((candidate) => candidate.name === database)?.tables.find((candidate) => candidate.name === name) ??
+      {};
     const title = databases.length > 1 ? `${database}.${name}` : name;
     blocks.push(
       `**${words.table} ${escapeInline(title)}**`,
@@ -89,7 +90,10 @@ function renderGrid(
     const cells = values.map((value, index) =>
       before && before[index] !== value ? `${cell(before[index] ?? null)} → ${cell(value)}` : cell(value),
     );
-    return [`**${isDeleted ? words.deleted : before ? words.updated : words.added}**`, ...cells];
+    let label: string = words.added;
+    if (isDeleted) label = words.deleted;
+    else if (before) label = words.updated;
+    return [`**${label}**`, ...cells];
   });
   const hidden = lines.length - shown.length;
   return [

@@ -87,7 +87,7 @@ function questionBlocks({ text, quiz }: PictureQuestion, lang: Language): string
 
 function verdictBlocks({ invariants, problems, summary }: PictureEnd, lang: Language): string[] {
   const items = invariants.flatMap(({ verdict, text, evidence }) => [
-    `- ${verdict === 'holds' ? '✓' : verdict === 'violated' ? '✗' : '○'} ${escapeInline(text[lang])}`,
+    `- ${verdictMark(verdict)} ${escapeInline(text[lang])}`,
     ...evidence.map((line) => `  - ${escapeInline(line[lang])}`),
   ]);
   return [
@@ -95,6 +95,11 @@ function verdictBlocks({ invariants, problems, summary }: PictureEnd, lang: Lang
     ...problems.map((problem) => `✗ ${escapeInline(problem[lang])}`),
     escapeInline(summary[lang]),
   ];
+}
+
+function verdictMark(verdict: PictureEnd['invariants'][number]['verdict']): string {
+  if (verdict === 'holds') return '✓';
+  return verdict === 'violated' ? '✗' : '○';
 }
 
 function quote(text: LocalText | null | undefined, lang: Language): string[] {

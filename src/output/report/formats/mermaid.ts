@@ -54,7 +54,8 @@ function branchLines({ cast, steps, moments }: Picture, diagram: Diagram): strin
     ids.size > 1 ? note(`p1,p${ids.size}`, text, 22 * (ids.size - 1)) : note('p1', text);
   const lines = moments.flatMap((moment, index) => {
     const { step, message, label, text } = moment;
-    const [client, server] = [ids.get(moment.actor ?? ''), ids.get(message?.to ?? '')];
+    const client = ids.get(moment.actor ?? '');
+    const server = ids.get(message?.to ?? '');
     const primary = ids.get(findReplication({ cast }, moment)?.from ?? '');
     const own =
       moments[index - 1]?.step === step

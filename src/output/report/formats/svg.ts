@@ -64,7 +64,8 @@ export function renderSvg(pictures: readonly Picture[], lang: Language): string 
     top += height;
     return translate(MARGIN, top - height, markup);
   });
-  const [width, height] = [inner + 2 * MARGIN, top + MARGIN];
+  const width = inner + 2 * MARGIN;
+  const height = top + MARGIN;
   const dark = Object.entries(colors).map(([tone, [, color]]) => `.inbox-sim .${tone}{color:${color}}`);
   return `<svg xmlns="http://www.w3.org/2000/svg" class="inbox-sim" role="img" xml:lang="${lang}" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="Helvetica, Arial, sans-serif" font-size="12">
 <title>${escapeXml(toOneLine(title))}</title>
@@ -121,13 +122,17 @@ function paragraph(text: string | undefined, size: number, width: number): Block
 
 function legendBlock(layouts: readonly Layout[], width: number, lang: Language): Block {
   const used = new Set(layouts.flatMap(({ legend }) => legend.map(({ sign }) => sign)));
-  let [x, y] = [0, 0];
+  let x = 0;
+  let y = 0;
   const items = (Object.keys(symbolLabels) as LegendSymbol[])
     .filter((sign) => used.has(sign))
     .map((sign) => {
       const text = symbolLabels[sign][lang];
       const room = SAMPLE.width + textWidth(text) + 22;
-      if (x + room > width) [x, y] = [0, y + SAMPLE.height];
+      if (x + room > width) {
+        x = 0;
+        y = y + SAMPLE.height;
+      }
       x += room;
       return translate(
         x - room,

@@ -77,7 +77,7 @@ function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
   if (results.some(({ status }) => status === 'failed')) return [];
   const findings = results.flatMap((result) => result.findings).filter(({ code }) => code === 'mistake');
   const texts = findings
-    .filter(({ text }, index) => findings.findIndex((each) => each.text === text) === index)
+    .filter(({ text }, index) => findings.findIndex((finding) => finding.text === text) === index)
     .map(({ text, brief }) => (brief ? `${text}\n${brief}` : text));
   if (texts.length === 0) return [];
   const heading = layout.paint.heading(gradeMessages[layout.lang].remarks);
@@ -89,7 +89,7 @@ function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, pa
   const { totals, notTested } = gradeMessages[lang];
   const count = (isTrial: boolean) => {
     const ofKind = ({ file }: { file: string }) => trials.includes(file) === isTrial;
-    const passed = results.filter((each) => ofKind(each) && each.status === 'passed').length;
+    const passed = results.filter((result) => ofKind(result) && result.status === 'passed').length;
     return { passed, all: [...results, ...notRun].filter(ofKind).length };
   };
   const schedules = results.reduce((sum, result: LessonResult) => sum + (result.schedules ?? 0), 0);

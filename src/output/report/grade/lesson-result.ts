@@ -119,7 +119,8 @@ function identifySymptom(failure: Failure): string {
 }
 
 function reasonLines(failure: Failure, lang: Language): string[] {
-  const [wording, words] = [wordings[lang], gradeMessages[lang]];
+  const wording = wordings[lang];
+  const words = gradeMessages[lang];
   const { run, kind } = failure;
   const [failed] = eventsOf(run.trace, 'program-failed');
   if (failed) return [programFailureText(failed, wording)];

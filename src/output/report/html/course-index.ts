@@ -50,7 +50,8 @@ export function renderCourseIndex(
   const { id, title, about, chapters, homework } = course;
   const path = pathParts(course);
   const buttons = LANGUAGES.map(
-    (each) => `<button type="button" lang="${each}" aria-pressed="${each === lang}">${labels.language[each]}</button>`,
+    (language) =>
+      `<button type="button" lang="${language}" aria-pressed="${language === lang}">${labels.language[language]}</button>`,
   );
   const links = chapters.map(
     (chapter) =>

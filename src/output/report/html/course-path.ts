@@ -29,7 +29,8 @@ function renderMessage(text: (words: (typeof pathWordings)[Language], lang: Lang
 export function pathParts(course: Course): { navigation: string; sections: string } | null {
   const { path, final, recap, chapters } = course;
   if (!path) return null;
-  const [title, deeper] = [renderMessage((words) => words.title), renderMessage((words) => words.deeper)];
+  const title = renderMessage((words) => words.title);
+  const deeper = renderMessage((words) => words.deeper);
   const deeperHeading = `<section id="deeper" class="deeper">
 <h2>${deeper}</h2>
 <p class="audience">${renderMessage((words) => words.deeperSize(chapters.length, courseLessons({ chapters }).length))}</p>

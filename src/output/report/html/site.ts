@@ -51,7 +51,8 @@ export function courseSite(
   { lang, detectsLanguage = false, assets, storesAllLessons, pack }: CourseOptions,
   play: (lesson: string) => Promise<PlaygroundScenario>,
 ): Site {
-  const [lab, index] = [buildPlayground(assets), sharedCode('course')];
+  const lab = buildPlayground(assets);
+  const index = sharedCode('course');
   const lessons = courseEntries(contents).map(({ id, title, challenge }) => ({
     id,
     title,
@@ -61,7 +62,10 @@ export function courseSite(
   const site = new Map([...lab.files, ...index.files]);
   for (const { id, questions } of courseEntries(contents)) {
     const course = (): PageCourse => ({
-      ...{ id: contents.id, index: indexAddress, lessons, lesson: id },
+      id: contents.id,
+      index: indexAddress,
+      lessons,
+      lesson: id,
       questions: questions.map(({ key, signature }) => ({ key, signature })),
       position: localText(({ language }) => describePosition(contents, id, language)),
       next: suggestNext(contents, id),

@@ -72,8 +72,8 @@ export function renderHomework({ homework }: Course, { language, columns, color,
       ...wrapHanging(`${index + 1}) ${toOneLine(title[language])}`, 2, columns).map(heading),
       ...wrapParagraph(toOneLine(text[language]), 5, columns),
       // A wrapped command could not be copied.
-      ...commands.map((each) =>
-        code(`       ${adaptExample(escapeControlChars(each)).replace(/^inbox-sim(?= )/, () => launcher)}`),
+      ...commands.map((command) =>
+        code(`       ${adaptExample(escapeControlChars(command)).replace(/^inbox-sim(?= )/, () => launcher)}`),
       ),
     ]),
   ]);
@@ -99,7 +99,8 @@ function overviewLines(
   options: ListOptions,
 ): string[] {
   const { language, columns, color, done } = options;
-  const [paint, texts] = [createPalette(color), courseWordings[language].list];
+  const paint = createPalette(color);
+  const texts = courseWordings[language].list;
   const countDone = (lessons: readonly CatalogEntry[]) => lessons.filter(({ id }) => done.includes(id)).length;
   const withNote = (text: string, note: string, colour = (line: string) => line) =>
     `${colour(shorten(text, columns - note.length - 3))}${paint.quiet(` · ${note}`)}`;

@@ -24,7 +24,8 @@ const maxOverviewWidth = 100;
 /** Renders every lesson and challenge on the learning path, with its id. */
 export function renderPath(course: Course, options: ListOptions): string {
   const { language, columns, color, wins = [] } = options;
-  const [paint, texts] = [createPalette(color), pathWordings[language]];
+  const paint = createPalette(color);
+  const texts = pathWordings[language];
   const stops = pathStops(course).flatMap((stop) => [
     ...(stop.lesson
       ? lessonLines(stop.lesson, options, ` · ${texts.minutes(stop.minutes)}`)
@@ -80,7 +81,9 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
   const { next } = findPathPosition(path, { done: options.done, wins: options.wins ?? [] });
   if (!next && chapters.length > 0) return null;
   const { language, columns, color } = options;
-  const [paint, texts, { list }] = [createPalette(color), pathWordings[language], courseWordings[language]];
+  const paint = createPalette(color);
+  const texts = pathWordings[language];
+  const { list } = courseWordings[language];
   const hints: Hint[] = [
     ...(next ? [[list.next, `run ${next.id}`] as const] : recapHints(course, options)),
     ...(chapters.length > 0 ? [[`${texts.deeper}:`, 'list deeper'] as const] : []),
@@ -137,10 +140,17 @@ function stopLine(
 ): string {
   const { lesson, challenges } = stop;
   const { language, columns, color, done, wins = [] } = options;
-  const [paint, texts] = [createPalette(color), pathWordings[language]];
-  const stars = challenges.map((each) => (wins.includes(each.id) ? '★' : each === next ? '▶' : '☆')).join('');
-  const goal = stars === '' ? '' : `${stars} ${/^★+$/.test(stars) ? texts.won : texts.challenge}`;
-  const mostStars = Math.max(...path.map((each) => each.challenges.length));
+  const paint = createPalette(color);
+  const texts = pathWordings[language];
+  const stars = challenges
+    .map((entry) => {
+      if (wins.includes(entry.id)) return '★';
+      return entry === next ? '▶' : '☆';
+    })
+    .join('');
+  const starsLabel = /^★+$/.test(stars) ? texts.won : texts.challenge;
+  const goal = stars === '' ? '' : `${stars} ${starsLabel}`;
+  const mostStars = Math.max(...path.map((chapter) => chapter.challenges.length));
   const finalTitles = challenges.map(({ title }) => toOneLine(title[language])).join();
   const name = lesson
     ? `${lessonSign(lesson, next, done)} ${String(path.indexOf(stop) + 1).padStart(2)}. ${toOneLine(lesson.title[language])}`

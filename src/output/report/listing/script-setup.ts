@@ -134,8 +134,7 @@ function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[]
     const lag = replica.lagMilliseconds === null ? 'manual' : formatDuration(replica.lagMilliseconds);
     return entry(`${name}: ${script.replicaOf(replica.of)}, lag ${lag}`);
   }
-  const source =
-    schema.kind === 'built-in' ? script.builtIn(schema.name) : schema.from === null ? script.inlineSql : schema.from;
+  const source = schema.kind === 'built-in' ? script.builtIn(schema.name) : (schema.from ?? script.inlineSql);
   const files = schema.kind === 'custom' ? schema.files : [];
   const { sql, changedBy } = shownSchema(database, processes);
   return {

@@ -92,7 +92,7 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
   const { script, subjects } = wording;
   const groups = branch.groups.flatMap(({ name, topic, topics = [topic], reset, deadLetter, committed }) => {
     const offsets = committed
-      .map((each) => `${each.topic ? `${each.topic} ` : ''}${each.partition}:${each.offset}`)
+      .map((offset) => `${offset.topic ? `${offset.topic} ` : ''}${offset.partition}:${offset.offset}`)
       .join(' ');
     const rest = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
     const parksIn = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;

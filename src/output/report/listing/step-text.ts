@@ -45,7 +45,8 @@ function concludesText({ outcome, record }: DeclaredOutcome): string {
 }
 
 function writesText({ item, value }: WritesItem): string {
-  return `writes ${templateText(item)}${value === undefined ? '' : `: ${value === null ? 'NULL' : templateText(value)}`}`;
+  if (value === undefined) return `writes ${templateText(item)}`;
+  return `writes ${templateText(item)}: ${value === null ? 'NULL' : templateText(value)}`;
 }
 
 function readsText({ item, key, value }: ReadsItem): string {

@@ -18,15 +18,18 @@ export function groupMoment(event: GroupChanged): Moment {
   const { group, state, generation, members } = event;
   const shares = (wording: Wording) =>
     members
-      .map((each) => {
-        const [name, topics] = [memberName(each, event), formatTopicAssignments(each, wording)];
-        return topics ? wording.kafka.hasPartitions(name, topics) : wording.moments.group.share(name, each.partitions);
+      .map((member) => {
+        const name = memberName(member, event);
+        const topics = formatTopicAssignments(member, wording);
+        return topics
+          ? wording.kafka.hasPartitions(name, topics)
+          : wording.moments.group.share(name, member.partitions);
       })
       .join('; ');
   const label = members.length === 0 ? 'emptyGroup' : 'rebalance';
   const moment = backgroundMoment(event, brokerId, label, (words, { wording }) => {
     if (isRebalancing(event))
-      return words.groupRebalancing(group, members.map((each) => memberName(each, event)).join(', '));
+      return words.groupRebalancing(group, members.map((member) => memberName(member, event)).join(', '));
     if (members.length === 0) return state === 'Dead' ? words.groupDeleted(group) : words.groupEmpty(group);
     return words.groupStable(group, generation, shares(wording));
   });
@@ -58,9 +61,10 @@ export function assignmentMoment(event: AssignmentChanged, { events, scenario }:
     );
   // A group that reads several topics emits one assignment event per topic.
   const index = scenario.topics.length > 1 ? events.indexOf(event) : -2;
-  const [before, after] = [events[index - 1], events[index + 1]].map(
-    (other) => other?.kind === event.kind && other.process === process && other.cause === cause,
-  );
+  const hasSameCause = (other: (typeof events)[number] | undefined) =>
+    other?.kind === event.kind && other.process === process && other.cause === cause;
+  const before = hasSameCause(events[index - 1]);
+  const after = hasSameCause(events[index + 1]);
   if (cause === 'revoked' || cause === 'lost')
     return before
       ? null
@@ -75,11 +79,15 @@ export function positionMoment(event: PositionMoved, { world, abortedBefore }: S
   const { process, group, topic, partition, offset, cause } = event;
   const texts: LazyText<string[]> = (format) => {
     const { step, kafka } = format.wording;
-    const [log, note] = [world.partition(topic, partition), partitionNote(event, world, format)];
+    const log = world.partition(topic, partition);
+    const note = partitionNote(event, world, format);
     if (cause === 'skipped') {
       const isMarker = log.markers.some((marker) => marker.offset === offset - 1);
       const hasAborted = abortedBefore(event).length > 0;
-      return [kafka.movesPast(offset, note, hasAborted ? 'aborted' : isMarker ? 'marker' : 'gap')];
+      let reason: 'aborted' | 'marker' | 'gap' = 'gap';
+      if (hasAborted) reason = 'aborted';
+      else if (isMarker) reason = 'marker';
+      return [kafka.movesPast(offset, note, reason)];
     }
     // Omit the position in a partition that never had a record.
     if (log.end === 0 && cause !== 'truncated') return [];

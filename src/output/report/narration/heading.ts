@@ -35,7 +35,8 @@ export function needsHeading({ action }: StepBegan): boolean {
 export function headingMoment({ began, events }: StepEvents, heading: LocalText): Moment {
   const { action, actor, subject } = began;
   const broker = eventsOf(events, 'broker-changed')[0]?.text;
-  const key = broker === 'up' || broker === 'down' ? broker : action === 'restart' ? 'restarted' : action;
+  const actionKey = action === 'restart' ? 'restarted' : action;
+  const key = broker === 'up' || broker === 'down' ? broker : actionKey;
   const statement = action === 'sql' ? subject.text : undefined;
   if (statement !== undefined && subject.skippedBy !== undefined)
     return skippedStatement(began, statement, subject.skippedBy);

@@ -132,5 +132,9 @@ export function groupReactionsByCall(events: readonly TraceEvent[]): ReadonlyMap
 /** Moves each leader election before the record loss that it causes. The trace has them in the opposite order. */
 export function withElectionsFirst(events: readonly TraceEvent[]): TraceEvent[] {
   const isPair = (at: number) => events[at]?.kind === 'log-truncated' && events[at + 1]?.kind === 'replicas-changed';
-  return events.map((event, at) => events[isPair(at) ? at + 1 : isPair(at - 1) ? at - 1 : at] ?? event);
+  const swappedIndex = (at: number) => {
+    if (isPair(at)) return at + 1;
+    return isPair(at - 1) ? at - 1 : at;
+  };
+  return events.map((event, at) => events[swappedIndex(at)] ?? event);
 }

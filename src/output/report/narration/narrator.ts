@@ -92,8 +92,8 @@ export class Narrator {
       const request = { operation: event, world, session, wasExecuted: this.#executed.has(event.id), appended };
       if (event.client === 'waiting' && event.server === 'done') this.#executed.add(event.id);
       appended = null;
-      const caused = (reactions.get(event) ?? []).flatMap((each) =>
-        each.kind === 'record-appended' ? flushMoment(each, context) : (eventMoment(each, context) ?? []),
+      const caused = (reactions.get(event) ?? []).flatMap((reaction) =>
+        reaction.kind === 'record-appended' ? flushMoment(reaction, context) : (eventMoment(reaction, context) ?? []),
       );
       return operationMoment(request, context, caused);
     });

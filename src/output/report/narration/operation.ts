@@ -101,7 +101,8 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
       },
     ];
   }
-  const what = !arrived ? name : resumed === undefined ? words.endsLate(name) : words.resumes(name);
+  let what = name;
+  if (arrived) what = resumed === undefined ? words.endsLate(name) : words.resumes(name);
   if (arrived && isImmediateSuccess({ ...operation, arrived: false }))
     return [
       { text: [what, replyText(operation, world, format)].filter(Boolean).join(' → '), tone: 'plain', lacksActor },
@@ -150,7 +151,7 @@ function successSentence(request: Request, format: Formatter): string {
   const { operation, session } = request;
   const { name, subject } = operation;
   const reply = summarizeReply(request, format);
-  const call = TRANSACTION_OPERATIONS.find((each) => each === name);
+  const call = TRANSACTION_OPERATIONS.find((operation) => operation === name);
   if (call === 'send-offsets') return format.wording.kafka.does[call](session, reply);
   if (call) return format.wording.kafka.does[call](session) + (reply && `: ${reply}`);
   if (name === 'begin') return does.begin(session);

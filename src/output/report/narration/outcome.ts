@@ -15,7 +15,9 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
   /** The error that the program returned, or the actor's last one. */
   const error: LazyText<string | null> = ({ words }) => {
     if (errorFrom === 'other') return words.programError(reason ?? '');
-    const source = isActor ? own.findLast((each) => each.error) : operations.findLast(({ id }) => id === errorFrom);
+    const source = isActor
+      ? own.findLast((operation) => operation.error)
+      : operations.findLast(({ id }) => id === errorFrom);
     return source ? words.errorOf(operationName(source), errorText(source)) : null;
   };
   const brief: LazyText<Line> = (format) => {

@@ -181,7 +181,7 @@ export function summarizeReply({ operation, world }: Request, format: Formatter)
   if (result?.kind === 'offsets')
     return truncatedList(
       result.offsets,
-      (each) => format.wording.reply.offset(each.offset) + partitionNote(each, world, format),
+      (position) => format.wording.reply.offset(position.offset) + partitionNote(position, world, format),
       format,
     );
   return replyText({ ...operation, client: 'ok' }, world, format);

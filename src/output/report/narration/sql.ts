@@ -27,7 +27,10 @@ export function statementName(text: string): string {
   }
   const word = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
   if (table === null) return word;
-  return `${word} ${verb === 'update' ? '' : verb === 'insert' ? 'INTO ' : 'FROM '}${table}`;
+  let preposition = 'FROM ';
+  if (verb === 'update') preposition = '';
+  else if (verb === 'insert') preposition = 'INTO ';
+  return `${word} ${preposition}${table}`;
 }
 
 /** A statement's main keyword, such as `INSERT`. */

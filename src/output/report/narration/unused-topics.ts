@@ -4,7 +4,8 @@ import { topicsOf } from '../../../simulator/trace/world-event.js';
 
 /** Finds the topics that the run does not use, such as those of other branches, provided that it uses some topic. */
 export function findUnusedTopics({ trace, world }: Pick<Run, 'trace' | 'world'>): string[] {
-  const [appended, operations] = [eventsOf(trace, 'record-appended'), eventsOf(trace, 'operation')];
+  const appended = eventsOf(trace, 'record-appended');
+  const operations = eventsOf(trace, 'operation');
   const stored = new Set(appended.map(({ event }) => event));
   // The trace does not record the topic of a send that never succeeded.
   const hasUnknownTopic = operations.some(

@@ -15,13 +15,15 @@ export function applyEvent(event: TraceEvent, world: WorldState): PictureChange[
   const changes = toPictureChanges(event, world);
   world.apply(event);
   if (event.kind === 'operation') {
-    const fetched = new Map(fetchedRecords(event).map((each) => [`${each.partition} ${each.topic}`, each]));
+    const fetched = new Map(fetchedRecords(event).map((record) => [`${record.partition} ${record.topic}`, record]));
     for (const { topic, partition } of fetched.values()) {
       const offset = world.position(event.actor, topic, partition);
       changes.push({ kind: 'position', consumer: event.actor, topic, partition, offset });
     }
   }
-  const consumer = event.kind === 'process' ? event.name : event.kind === 'assignment-changed' ? event.process : '';
+  let consumer = '';
+  if (event.kind === 'process') consumer = event.name;
+  else if (event.kind === 'assignment-changed') consumer = event.process;
   return [...changes, ...assignments(consumer, world), ...lastStableOffset(event, world)];
 }
 

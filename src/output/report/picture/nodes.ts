@@ -31,11 +31,9 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
   });
   const withRole = (...roles: string[]) => participants.filter(({ role }) => roles.includes(role));
   const uses = (users: readonly PictureNode[], server: string) => users.some(({ id }) => servers.get(id)?.has(server));
-  const [senders, consumers, clients] = [
-    withRole('service', 'producer', 'relay'),
-    withRole('consumer'),
-    withRole('client'),
-  ];
+  const senders = withRole('service', 'producer', 'relay');
+  const consumers = withRole('consumer');
+  const clients = withRole('client');
   const databases = buildDatabaseNodes(world);
   const sources = databases.filter(({ name, replicaOf }) => {
     const id = databaseId(replicaOf ?? name);

@@ -21,7 +21,8 @@ export class OpenTransactions {
     const latest = this.#latest.get(session);
     if (!latest?.rows) this.#latest.delete(session);
     if (isLost && !(name === 'commit' && server === 'done')) return 'lost';
-    const state = this.#executed.get(id) ?? (latest?.rows ? 'open' : latest ? 'ended' : 'none');
+    const latestEnd = latest ? 'ended' : 'none';
+    const state = this.#executed.get(id) ?? (latest?.rows ? 'open' : latestEnd);
     if (client === 'waiting' && server === 'done') this.#executed.set(id, state);
     return state;
   }

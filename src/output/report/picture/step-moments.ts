@@ -91,7 +91,9 @@ export class StepMoments {
     const { world, sessions } = this.state;
     const { clock } = world;
     const transactions = sessions.transactions.get(event) ?? [];
-    const actor = event.kind === 'process' ? event.name : 'actor' in event ? event.actor : null;
+    let actor: string | null = null;
+    if (event.kind === 'process') actor = event.name;
+    else if ('actor' in event) actor = event.actor;
     const lost = transactions.filter(
       ({ sessionEnded, owner }) => sessionEnded && owner === actor && !('resumed' in event),
     );

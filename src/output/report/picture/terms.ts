@@ -26,7 +26,12 @@ export function collectTerms({ intro, variantSummary, cast, initial, moments, en
     end.teaches,
     ...end.invariants.map(({ text }) => text),
     ...moments.flatMap(({ text, notes = [], say, question, breaches = [] }) => [
-      ...[text, ...notes, say, question?.text, question?.quiz?.because, ...(question?.quiz?.answers ?? [])],
+      text,
+      ...notes,
+      say,
+      question?.text,
+      question?.quiz?.because,
+      ...(question?.quiz?.answers ?? []),
       ...breaches.flatMap((breach) => [breach.text, ...breach.evidence]),
     ]),
   ];
@@ -47,7 +52,8 @@ export function collectTerms({ intro, variantSummary, cast, initial, moments, en
 }
 
 function toPictureTerm(term: GlossaryTerm): PictureTerm {
-  const [en, ru] = [glossaries.en[term], glossaries.ru[term]];
+  const en = glossaries.en[term];
+  const ru = glossaries.ru[term];
   const both = (key: 'name' | 'text'): LocalText => ({ en: en[key], ru: ru[key] });
   return { term, name: both('name'), text: both('text'), forms: { en: en.forms, ru: ru.forms } };
 }

@@ -7,9 +7,9 @@ import { sentence } from './local-text.js';
 
 /** Describes an invariant's verdict. A custom invariant has a message only for its violation. */
 export function verdictText(name: string, verdict: 'holds' | 'violated', { branch }: Run): LocalText {
-  const builtIn = INVARIANTS.find((each) => each === name);
-  const data = branch.dataInvariants.find((each) => each.name === name);
-  const custom = branch.customInvariants.find((each) => each.name === name);
+  const builtIn = INVARIANTS.find((invariant) => invariant === name);
+  const data = branch.dataInvariants.find((invariant) => invariant.name === name);
+  const custom = branch.customInvariants.find((invariant) => invariant.name === name);
   return sentence((format) => {
     const { invariants, world } = format.wording.moments;
     if (builtIn) return invariants[builtIn][verdict];
@@ -31,12 +31,10 @@ function dataSentences(spec: DataInvariantSpec, { wording }: Formatter) {
     }
     case 'once-per-fact': {
       const { target, fact, source } = spec;
-      const place =
-        'effect' in target
-          ? words.calls(target.effect)
-          : 'output' in target
-            ? words.topic(target.output)
-            : words.table(tableName(target));
+      let place: string;
+      if ('effect' in target) place = words.calls(target.effect);
+      else if ('output' in target) place = words.topic(target.output);
+      else place = words.table(tableName(target));
       return words.fact(fact.length > 1 ? `(${fact.join(', ')})` : fact.join(), place, source !== null);
     }
     case 'counter-matches-events':

@@ -32,13 +32,14 @@ export interface DrawnStep {
  */
 export function attachViolations(steps: readonly DrawnStep[], run: Run): Moment[] {
   const { trace } = run;
-  const moments = steps.flatMap((each) => each.moments);
+  const moments = steps.flatMap((step) => step.moments);
   const firstOf = (drawn: DrawnStep) => moments.findIndex(({ step }) => step === drawn.step.began.step);
   const byMoment = new Map<number, PictureViolation[]>();
   for (const reported of steps) {
     for (const violation of reported.step.violations) {
       const cause = steps.find(({ step }) => step.began.step === violation.step) ?? reported;
-      const [first, starts] = [firstOf(cause), cause.origins.map((event) => trace.indexOf(event))];
+      const first = firstOf(cause);
+      const starts = cause.origins.map((event) => trace.indexOf(event));
       const causes = violation.breaches.map((breach) => first + findMomentIndex(breach, starts, trace));
       const asked = moments.findLastIndex(({ step, question }) => question && step <= reported.step.began.step);
       for (const at of new Set(causes)) {
@@ -66,7 +67,7 @@ function formatEvidence({ step, breaches }: Violation, reportedAt: number | unde
   const shown = breaches.slice(0, maxEvidenceItems);
   return sentences((format) => [
     ...shown
-      .map((each) => describeFoundRow(each.evidence, format) ?? describeViolation(each, format))
+      .map((violation) => describeFoundRow(violation.evidence, format) ?? describeViolation(violation, format))
       .map((text) => (step === reportedAt ? text : format.wording.step.ofStep(step, text))),
     breaches.length > shown.length && format.wording.furtherItems(breaches.length - shown.length),
   ]);

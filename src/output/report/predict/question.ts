@@ -143,7 +143,9 @@ function sqlQuestions(
 ): QuestionBody[] {
   if (action !== 'sql' || !operation || operation.fault) return [];
   const { server, client, result } = operation;
-  const right = server === 'blocked' ? 'waits' : client === 'error' ? 'error' : 'at-once';
+  let right: 'waits' | 'error' | 'at-once' = 'at-once';
+  if (server === 'blocked') right = 'waits';
+  else if (client === 'error') right = 'error';
   const count = result?.kind === 'sql' && client === 'ok' ? parseRowCount(result.tag) : null;
   const subject = '';
   return [
@@ -162,7 +164,9 @@ function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
   const faulted = operations.find(({ name, fault }) => name !== 'respond' && isLoss(fault?.kind));
   if (!faulted?.fault) return [];
   const { name: subject, server, client } = faulted;
-  const known = client === 'ok' ? 'done' : client === 'error' ? 'refused' : 'nothing';
+  let known: 'done' | 'refused' | 'nothing' = 'nothing';
+  if (client === 'ok') known = 'done';
+  else if (client === 'error') known = 'refused';
   return [
     { kind: 'server', subject, options: ['done', 'nothing'], right: server === 'done' ? 'done' : 'nothing' },
     { kind: 'client', subject, options: ['done', 'refused', 'nothing'], right: known },
@@ -178,7 +182,7 @@ function outcomeQuestion({ began, events }: StepEvents, world: WorldState): Ques
       kind: 'outcome',
       subject: '',
       place: concluded.record,
-      options: OUTCOMES.filter((each) => each !== 'rejected' || world.groupOf(concluded.process)?.deadLetter),
+      options: OUTCOMES.filter((outcome) => outcome !== 'rejected' || world.groupOf(concluded.process)?.deadLetter),
       right: concluded.outcome,
     },
   ];
@@ -191,7 +195,7 @@ function rowsQuestion({ began, events }: StepEvents, { rows }: StateBefore, worl
   );
   const group = world.processes.get(began.actor ?? '')?.group ?? null;
   const groupTables = group === null ? [] : world.effectTablesOf(group).map(nameOf);
-  const effects = world.tablesOf('effect').map((each) => [nameOf(each), each.table.size] as const);
+  const effects = world.tablesOf('effect').map((effectTable) => [nameOf(effectTable), effectTable.table.size] as const);
   const [subject, size] =
     effects.find(([name]) => changed.includes(name)) ?? effects.find(([name]) => groupTables.includes(name)) ?? [];
   if (subject === undefined || size === undefined) return [];
@@ -254,7 +258,7 @@ function recordFetchedIn({ began, events }: StepEvents, world: WorldState) {
 function captureCounts(world: WorldState, step: StepEvents): Omit<StateBefore, 'hasUncommitted'> {
   const read = recordFetchedIn(step, world);
   return {
-    rows: new Map(world.tablesOf('effect').map((each) => [nameOf(each), each.table.size])),
+    rows: new Map(world.tablesOf('effect').map((effectTable) => [nameOf(effectTable), effectTable.table.size])),
     records: recordsIn([...world.partitions.values()].flat()),
     committed: read && world.committed(read.group, read.topic, read.partition),
   };

@@ -104,10 +104,10 @@ function causeLines({ finding, consequences }: Cause<Finding>, file: string, lay
   return [
     // Never wrap the location, so that it stays clickable in a terminal.
     `  ${location}`,
-    ...frame.map((each) => paint.quiet(`  ${each}`.trimEnd())),
+    ...frame.map((row) => paint.quiet(`  ${row}`.trimEnd())),
     ...messageLines(text, 4, layout),
     ...(consequences.length > 0 ? wrapParagraph(wording.suite.consequences, 4, columns).map(paint.quiet) : []),
-    ...consequences.flatMap((each) => messageLines(each, 6, layout)),
+    ...consequences.flatMap((consequence) => messageLines(consequence, 6, layout)),
   ];
 }
 
@@ -116,12 +116,12 @@ function messageLines(text: string, indent: number, { paint, columns, difference
   const paintBySign = { '-': paint.removed, '+': paint.added, ' ': paint.quiet };
   return [
     ...wrapHanging(first, indent, columns),
-    ...rest.flatMap((each) => {
+    ...rest.flatMap((line) => {
       // Never wrap a command, so that the user can copy it.
-      if (each.startsWith('$ ')) return [paint.code(' '.repeat(indent) + escapeControlChars(each))];
-      if (isHunkLabel(each)) return wrapHanging(each, indent, differenceColumns).map(paint.heading);
-      const [sign = ''] = /^[-+ ](?= )/.exec(each) ?? [];
-      const lines = wrapDiffLine(each, indent, sign === '' ? columns : differenceColumns).map((part) => part.trimEnd());
+      if (line.startsWith('$ ')) return [paint.code(' '.repeat(indent) + escapeControlChars(line))];
+      if (isHunkLabel(line)) return wrapHanging(line, indent, differenceColumns).map(paint.heading);
+      const [sign = ''] = /^[-+ ](?= )/.exec(line) ?? [];
+      const lines = wrapDiffLine(line, indent, sign === '' ? columns : differenceColumns).map((part) => part.trimEnd());
       return sign === '' ? lines : lines.map(paintBySign[sign as keyof typeof paintBySign]);
     }),
   ];

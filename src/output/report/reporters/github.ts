@@ -46,7 +46,9 @@ function mergeIncluded(causes: readonly CaseCause[]): CaseCause[] {
     const { included, causeKey, text, result } = cause.finding;
     const key = included ? JSON.stringify([included, causeKey ?? text]) : cause;
     const earlier = merged.get(key) ?? { finding: cause.finding, findings: [], consequences: [] };
-    const consequences = cause.consequences.map((each) => (included ? `${result.file}: ${each}` : each));
+    const consequences = cause.consequences.map((consequence) =>
+      included ? `${result.file}: ${consequence}` : consequence,
+    );
     merged.set(key, {
       finding: earlier.finding,
       findings: [...earlier.findings, ...cause.findings],

@@ -32,8 +32,8 @@ type StatusLabels = Wording['suite']['status'];
 
 function renderSuite(file: string, summary: SuiteSummary, words: StatusLabels): string {
   const results = summary.results.filter((result) => result.file === file);
-  const notRun = summary.notRun.filter((each) => each.file === file);
-  const skipped = summary.skipped?.filter((each) => each.file === file) ?? [];
+  const notRun = summary.notRun.filter((notRun) => notRun.file === file);
+  const skipped = summary.skipped?.filter((skipped) => skipped.file === file) ?? [];
   return element('testsuite', { name: file, ...countAttributes({ results, notRun, skipped }) }, [
     ...results.map((result) => renderCase(result, words)),
     ...skipped.map(({ name, text }) =>

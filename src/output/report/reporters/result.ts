@@ -154,7 +154,8 @@ function snapshotFinding(
     }) as const;
   switch (snapshot.kind) {
     case 'differs': {
-      const [stored, found] = [splitLines(snapshot.stored), splitLines(text)];
+      const stored = splitLines(snapshot.stored);
+      const found = splitLines(text);
       const first = found.findIndex((line, index) => line !== stored[index]);
       const diff = snapshotDiff(stored, found, wording, fullDiff ? Infinity : limits.report.differences);
       const lines = [differs(name), ...diff, ...advice];

@@ -43,10 +43,10 @@ export function renderResultsCsv(
     ...(challenges > 0 ? [student.wins.length] : []),
     student.check?.passed ?? null,
     student.check?.total ?? null,
-    ...student.lessons.flatMap((lesson) => [
-      Number(lesson.isRead),
-      ...(lesson.questions > 0 ? [lesson.answered > 0 ? lesson.right : null] : []),
-    ]),
+    ...student.lessons.flatMap((lesson) => {
+      const score = lesson.answered > 0 ? lesson.right : null;
+      return [Number(lesson.isRead), ...(lesson.questions > 0 ? [score] : [])];
+    }),
   ]);
   return renderCsv([heading, ...rows], separator);
 }

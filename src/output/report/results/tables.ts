@@ -57,8 +57,8 @@ export function renderClassTable(
   ]);
   const byLesson = lessons.map(({ id, results }) => {
     const readBy = results.filter(({ isRead }) => isRead).length;
-    const answered = results.reduce((sum, each) => sum + each.answered, 0);
-    const right = results.reduce((sum, each) => sum + each.right, 0);
+    const answered = results.reduce((sum, result) => sum + result.answered, 0);
+    const right = results.reduce((sum, result) => sum + result.right, 0);
     return [results[0]?.isCounted ? id : `${id} *`, readBy, answered, right];
   });
   const notes = lessons.map(({ id }) => {

@@ -35,7 +35,7 @@ export function branchTable(scenario: Scenario, runs: readonly Run[], format: Fo
   const ends = finalStateDifferences(scenario, runs, format);
   const rows = scenario.branches.map((branch, index) => {
     const named = [String(index + 1), escapeControlChars(branchTitle(branch, format))];
-    const at = runs.findIndex((each) => each.branch.name === branch.name);
+    const at = runs.findIndex((candidate) => candidate.branch.name === branch.name);
     const run = runs[at];
     if (!run) return { cells: [...named, '', words.branchVerdict.refused], paint: paint.bad };
     const facts = (ends[at] ?? [])

@@ -47,14 +47,17 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
   const processByName = new Map(processes.map((process) => [process.name, process]));
   /** The first access sets the direction. If it is a read, data flows from the database, as for a relay. */
   const connect = (actor: string, database: string, reads: boolean) => {
-    const [actorNode, databaseNode] = [`actor ${actor}`, `database ${database}`];
+    const actorNode = `actor ${actor}`;
+    const databaseNode = `database ${database}`;
     if (flows.get(actorNode)?.has(databaseNode) || flows.get(databaseNode)?.has(actorNode)) return;
     if (reads) add(databaseNode, actorNode);
     else add(actorNode, databaseNode);
   };
   for (const step of steps) {
     if (!('actor' in step)) continue;
-    const [node, actor, process] = [`actor ${step.actor}`, actorByName.get(step.actor), processByName.get(step.actor)];
+    const node = `actor ${step.actor}`;
+    const actor = actorByName.get(step.actor);
+    const process = processByName.get(step.actor);
     const consumer = (process ?? actor)?.consumer;
     const group = consumer && groups.get(consumer.group);
     for (const topic of group ? topicsOf(group) : []) add(`topic ${topic}`, node);
@@ -88,7 +91,7 @@ function splitIntoChains(flows: Flows): Stage[][] {
   const stageOf = new Map<string, Stage>();
   for (const node of new Set([...flows.keys(), ...sources.keys()])) {
     const key = node.startsWith('actor')
-      ? JSON.stringify([sources, flows].map((each) => [...(each.get(node) ?? [])].sort()))
+      ? JSON.stringify([sources, flows].map((edges) => [...(edges.get(node) ?? [])].sort()))
       : node;
     const stage = stages.get(key) ?? [];
     stage.push(node);

@@ -21,7 +21,8 @@ export function deadLetterTexts(world: WorldState, format: Formatter): string[] 
 export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatter): string[] {
   const losses = invariants.flatMap(({ evidence, announced }) => (announced ? [] : evidence));
   const advice = losses.flatMap(({ code, args: { event = '', group: name = '' } }) => {
-    const [group, topic] = [world.groups.get(name), world.recordsOf(event).at(-1)?.topic];
+    const group = world.groups.get(name);
+    const topic = world.recordsOf(event).at(-1)?.topic;
     if (
       code !== 'lost-behind-offset' ||
       topic === undefined ||

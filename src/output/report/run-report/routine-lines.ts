@@ -17,7 +17,7 @@ export class RoutineLines {
   find(step: number, lookahead: Lookahead | undefined): Routine | undefined {
     const { sql, payloads, tables, isReplay } = this.format.options;
     if (!lookahead || sql || payloads || isReplay || tables === 'all') return undefined;
-    const routine = lookahead.routines?.find((each) => contains(each, step));
+    const routine = lookahead.routines?.find((candidate) => contains(candidate, step));
     // A routine's first steps are missing if the report folded them as shared with the previous branch.
     if (!routine || step !== routine.firstStep + this.#summaries.length) return undefined;
     return lookahead.questions.some((asked) => contains(routine, asked)) ? undefined : routine;

@@ -113,7 +113,8 @@ function buildHeadingResult(step: NarratedStep, world: WorldState, format: Forma
     parts.push(format.words.outcome[concluded.outcome]);
   }
   const { warning, good, bad } = format.paint;
-  const ofOutcome = concluded ? (isApplied(concluded.outcome) ? good : warning) : (text: string) => text;
+  let ofOutcome = (text: string) => text;
+  if (concluded) ofOutcome = isApplied(concluded.outcome) ? good : warning;
   const paint = step.violations.some((violation) => violation.step === step.began.step) ? bad : ofOutcome;
   return { text: parts.filter(Boolean).join(' · '), paint, events };
 }

@@ -56,7 +56,9 @@ function logCounts(state: PartitionState, name: string, world: WorldState, forma
   const log = `${topic} ${partition}`;
   const remark = (text: string): StoreCount => ({ log, key: '', text });
   const groups = [...world.groups.values()].filter((group) => topicsOf(group).includes(topic));
-  const paused = [...world.processes.keys()].filter((each) => world.pausedPartitions(each, topic).includes(partition));
+  const paused = [...world.processes.keys()].filter((process) =>
+    world.pausedPartitions(process, topic).includes(partition),
+  );
   const inSync = replicas && kafka.inSyncCount(inSyncBrokers(replicas).length, replicas.replicas.length);
   return [
     {

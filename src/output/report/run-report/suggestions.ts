@@ -66,9 +66,10 @@ function suggestComparison(
   const canSwitchVariant = override !== null || scenario.branches.length === 1;
   for (const { program, variant } of running) {
     const { variants, defaultVariant } = programOf({ program });
-    const wanted = variant.correct ? breaking : canSwitchVariant ? [defaultVariant] : [];
+    const fixedVariants = canSwitchVariant ? [defaultVariant] : [];
+    const wanted = variant.correct ? breaking : fixedVariants;
     const [other] = wanted.flatMap((name) =>
-      variants.filter((each) => each.name === name && each.correct !== variant.correct),
+      variants.filter((candidate) => candidate.name === name && candidate.correct !== variant.correct),
     );
     if (!other || !variants.some(({ name }) => name === variant.name)) continue;
     return [

@@ -42,7 +42,7 @@ function termsIntroducedBefore(id: string): GlossaryTerm[] {
   const isLater = course.chapters.slice(1).some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
   return [
     ...(isLater ? basicTerms : []),
-    ...earlier.flatMap((each) => (Object.hasOwn(explainedIn, each) && explainedIn[each]) || []),
+    ...earlier.flatMap((concept) => (Object.hasOwn(explainedIn, concept) && explainedIn[concept]) || []),
   ];
 }
 

@@ -28,11 +28,9 @@ export function invariantLines(run: Run, format: Formatter): string[] {
   const withVerdict = (wanted: CheckedInvariant['verdict']) =>
     invariants.filter(({ verdict, applies }) => applies && verdict === wanted);
   const names = (all: readonly CheckedInvariant[]) => all.map(({ name }) => name).join(', ');
-  const [violated, holding, unexercised] = [
-    withVerdict('violated'),
-    withVerdict('holds'),
-    withVerdict('not-exercised').filter(({ name }) => name !== matchesBuiltIn),
-  ];
+  const violated = withVerdict('violated');
+  const holding = withVerdict('holds');
+  const unexercised = withVerdict('not-exercised').filter(({ name }) => name !== matchesBuiltIn);
   const listsNames = format.options.tables === 'all' || holding.length <= 2;
   const holds = listsNames
     ? words.holdingNames(names(holding), holding.length)
@@ -66,10 +64,8 @@ export function violationLines(violations: readonly Violation[], format: Formatt
 function columnLines({ name, columns }: CheckedInvariant, format: Formatter): string[] {
   if (!columns) return [];
   const { words, paint } = format;
-  const [compared, skipped] = [
-    escapeControlChars(columns.compared.join(', ')),
-    escapeControlChars(columns.skipped.join(', ')),
-  ];
+  const compared = escapeControlChars(columns.compared.join(', '));
+  const skipped = escapeControlChars(columns.skipped.join(', '));
   return [
     ...format.prose(words.comparedColumns(name, compared), indent + 2).map(paint.quiet),
     ...(skipped ? format.prose(words.skippedColumns(skipped), indent + 2).map(paint.warning) : []),

@@ -125,7 +125,8 @@ function recordTexts(event: EventOf<'batch-appended'>, words: ServeWording): str
       key && bytesText(key, shownBytes.key, words.bytes),
       value && bytesText(value, shownBytes.value, words.bytes),
     );
-  const [first, last] = [records[0], records.at(-1)];
+  const first = records[0];
+  const last = records.at(-1);
   if (!first || !last || records.length <= linesPerBatch)
     return records.map((record) => line(record, record, contentOf(record)));
   return [line(first, last, words.batch(records.length, contentOf(first)))];

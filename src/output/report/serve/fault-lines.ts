@@ -48,9 +48,9 @@ function requestText(request: RequestSummary, words: ServeWording): string {
 
 function partitionsText({ operation, partitions }: RequestSummary, words: ServeWording): string {
   const hasOffsets = operation === 'commit-offset' || operation === 'send-offsets';
-  const places = partitions.slice(0, shownPartitions).map((each) => {
-    if (!hasOffsets) return `${nameText(each.topic)} [${each.partition}]`;
-    return words.offsetOf(each.offset ?? 0, words.places.partition(truncateTopicName(each), 'inside'));
+  const places = partitions.slice(0, shownPartitions).map((partition) => {
+    if (!hasOffsets) return `${nameText(partition.topic)} [${partition.partition}]`;
+    return words.offsetOf(partition.offset ?? 0, words.places.partition(truncateTopicName(partition), 'inside'));
   });
   if (partitions.length > places.length) places.push('…');
   return places.join(', ');

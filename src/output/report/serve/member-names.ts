@@ -58,8 +58,8 @@ export class MemberNames {
 
   #add({ group, memberId, clientId }: GroupMember): MemberEntry {
     const members = this.#groups.get(group) ?? new Map<string, MemberEntry>();
-    const namesakes = [...members.values()].filter((each) => each.clientId === clientId);
-    for (const each of namesakes) each.isShared = true;
+    const namesakes = [...members.values()].filter((member) => member.clientId === clientId);
+    for (const namesake of namesakes) namesake.isShared = true;
     const last = namesakes.at(-1)?.number ?? 0;
     const named = { clientId, number: last + 1, isShared: last > 0 };
     this.#groups.set(group, members.set(memberId, named));

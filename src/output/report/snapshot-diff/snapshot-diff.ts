@@ -83,7 +83,8 @@ function describeStep({ left, right }: Pair<StepOutline>, { suite: { diff } }: W
 
 function diffStep({ left, right }: Pair<StepOutline>, numbers: StepNumbers, wording: Wording): string[] {
   if (!left || !right) return diffLines(left?.lines ?? [], right?.lines ?? [], wording);
-  const [storedHeading, heading] = [headingLine(left), headingLine(right)];
+  const storedHeading = headingLine(left);
+  const heading = headingLine(right);
   const stored = left.lines.map((line) => (line === storedHeading && left.heading === right.heading ? heading : line));
   const lines = diffLines(renumber(stored, right.lines, numbers), right.lines, wording);
   if (lines.length === 0 || lines.some((line) => line.slice(2) === heading)) return lines;

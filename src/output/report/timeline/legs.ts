@@ -16,7 +16,9 @@ export function classifyLegs(message: Message, earlier: Message | undefined): Le
   const wasSent = isCrash(fault) && effectOnRequest(fault) !== 'unsent' && !isLocalCall(message);
   const crashedFirst = client === 'crashed' && server === 'nothing' && !wasSent;
   if (!earlier && (client === 'not-sent' || crashedFirst)) return { request: 'unsent', reply: null };
-  const request = server === 'pending' ? 'delayed' : server === 'nothing' ? 'lost' : 'arrives';
+  let request: Legs['request'] = 'arrives';
+  if (server === 'pending') request = 'delayed';
+  else if (server === 'nothing') request = 'lost';
   return { request: earlier && earlier.server !== 'pending' ? null : request, reply: classifyReply(message) };
 }
 

@@ -17,11 +17,14 @@ export function drawChanges(
       const y = heights.get(change.name);
       const own = changes.filter((other) => other.kind === 'participant' && other.name === change.name);
       // A line starts before the moment's message and ends after it.
-      const aside = hasMessage ? (change.state === 'running' ? -LEG_WIDTH : LEG_WIDTH) : 0;
-      const shift = own.length > 1 ? (own[0] === change ? -12 : 12) : aside;
+      let aside = 0;
+      if (hasMessage) aside = change.state === 'running' ? -LEG_WIDTH : LEG_WIDTH;
+      let shift = aside;
+      if (own.length > 1) shift = own[0] === change ? -12 : 12;
       if (y !== undefined) drawState(canvas, change, middle + shift, y);
     } else if (change.kind === 'eviction') {
-      const [key, y] = [`eviction ${change.consumer}`, heights.get(change.consumer)];
+      const key = `eviction ${change.consumer}`;
+      const y = heights.get(change.consumer);
       if (change.isEvicted && y !== undefined) canvas.open(key, 'evicted', [middle, y + 4]);
       else canvas.close(key, middle);
     } else if (change.kind === 'broker') {
@@ -38,7 +41,8 @@ export function drawChanges(
       if (change.state === 'ready') canvas.close(`of ${change.producer} fenced`, middle);
       if (fencedY !== undefined) canvas.open(`of ${change.fenced} fenced`, 'fenced', [middle, fencedY - 5]);
     } else if (change.kind === 'paused') {
-      const [key, y] = [`of ${change.consumer} paused ${change.topic}`, heights.get(change.consumer)];
+      const key = `of ${change.consumer} paused ${change.topic}`;
+      const y = heights.get(change.consumer);
       if (change.partitions.length > 0 && y !== undefined) canvas.open(key, 'paused', [middle, y + 4]);
       else canvas.close(key, middle);
     }

@@ -13,7 +13,8 @@ export function drawSection(layout: Layout, left: number, right: number, reached
   const brackets = layout.brackets
     .filter(({ first, last }) => last.right > left && first.left < right)
     .flatMap(({ step, heading, headingFrom, first, last }) => {
-      const [from, to] = [Math.max(left, first.left) + 3, Math.min(right, last.right) - 3];
+      const from = Math.max(left, first.left) + 3;
+      const to = Math.min(right, last.right) - 3;
       // Omit a heading that would be truncated to a few letters.
       const hasHeading = headingFrom <= reached && to - from > 100;
       const text = hasHeading ? fitText(`${step} · ${heading}`, to - from) : String(step);

@@ -56,7 +56,8 @@ export function line(stroke: Stroke, ...points: Point[]): Shape {
 
 /** Draws an arrow. Its tip stops short of `to`, to leave room for a mark there. */
 export function arrow(stroke: Stroke, from: Point, to: Point): Shape[] {
-  const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
+  const dx = to[0] - from[0];
+  const dy = to[1] - from[1];
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
   const near = (back: number, aside: number): Point => [
     to[0] - (dx * back + dy * aside) / length,

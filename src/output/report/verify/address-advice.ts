@@ -22,14 +22,14 @@ export function variablesFor(log: readonly string[]) {
 /** Returns advice for the last socket error in the log of a process that exits, or null if there is none. */
 export function adviseOnSocketError(process: string, log: readonly string[], view: ReportView): Advice[] | null {
   const words = view.words.advice;
-  const line = log.findLast((each) => addressInUse.test(each) || connectionRefused.test(each));
+  const line = log.findLast((logLine) => addressInUse.test(logLine) || connectionRefused.test(logLine));
   if (line === undefined) return null;
   if (addressInUse.test(line))
     return [
       [words.addressInUse, suggestVariable('HTTP_PORT', 'PORT', `\${processes.${process}.port}`)],
       [words.fixedPort],
     ];
-  const refusals = log.filter((each) => connectionRefused.test(each)).join('\n');
+  const refusals = log.filter((logLine) => connectionRefused.test(logLine)).join('\n');
   const { postgresVariable, kafkaVariable } = variablesFor(log);
   if (/\b5432\b|postgres|psycopg/i.test(refusals))
     return [[`${words.refusedBy('PostgreSQL')} ${words.ownVariables}`, postgresVariable]];

@@ -70,7 +70,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const finding = findingIn(representative);
   const origin = finding && findDifferenceOrigin(finding, baselineSummary, view.service);
   const differences = finding ? rankDifferences(finding, baselineSummary, view) : [];
-  const [place] = differences.map((each) => each.place.name);
+  const [place] = differences.map((difference) => difference.place.name);
   const impact = impactName(representative) as BugOutcome;
   const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.ofInputs;
   const harm = reordersInputs ? words.bug.inputsReordered : words.bug.harms[impact];
@@ -80,7 +80,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     return texts.length > 0 ? [{ key, form, lines: texts }] : [];
   };
   const warning = outcome.kind === 'policy' ? outcome.warning : null;
-  const ids = bug.shown.map((each) => each.schedule.id);
+  const ids = bug.shown.map((result) => result.schedule.id);
   return {
     name:
       place === undefined || !isPlaceSpecific[impact]
@@ -157,11 +157,12 @@ function rankDifferences(finding: Finding, baselineSummary: BaselineSummary, { s
  * and finally inbox and outbox rows.
  */
 function sortByRelevance(differences: readonly Difference[], { inboxes, outboxes }: BaselineSummary): Difference[] {
-  const rankOf = (each: Difference) => {
-    if ([...inboxes, ...outboxes].includes(each.place.name)) return 5;
-    if (each.kind !== 'changed') return each.place.kind === 'table' ? 2 : 3;
-    const values = each.fields.flatMap(({ found }) => (isOpaque(found) ? [] : [found]));
-    return values.length === 0 ? 4 : values.some((value) => value !== null && !Number.isNaN(Number(value))) ? 0 : 1;
+  const rankOf = (difference: Difference) => {
+    if ([...inboxes, ...outboxes].includes(difference.place.name)) return 5;
+    if (difference.kind !== 'changed') return difference.place.kind === 'table' ? 2 : 3;
+    const values = difference.fields.flatMap(({ found }) => (isOpaque(found) ? [] : [found]));
+    if (values.length === 0) return 4;
+    return values.some((value) => value !== null && !Number.isNaN(Number(value))) ? 0 : 1;
   };
   return differences.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
@@ -227,7 +228,7 @@ function requestTexts(
   const input = view.service.input[index];
   if (!input || input.kind === 'send') return [];
   const responsesIn = (subset: typeof after) =>
-    subset.flatMap((each) => (each.kind === 'response' && each.index === index ? each : []));
+    subset.flatMap((event) => (event.kind === 'response' && event.index === index ? event : []));
   const response = responsesIn(after)[0] ?? responsesIn(before).at(-1);
   const parts = input.kind === 'run' ? [input.run.replace(/\s+/g, ' ')] : [input.method, input.path, input.body ?? ''];
   const request = parts

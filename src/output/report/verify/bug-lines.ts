@@ -22,7 +22,7 @@ export function bugParagraphs(
 ): string[][] {
   const { words } = view;
   const failures = bugs.filter(({ severity }) => severity === 'failed');
-  const inOrder = [...(['known', 'warning', 'inconclusive'] as const), 'failed'].flatMap((severity) =>
+  const inOrder = ['known', 'warning', 'inconclusive', 'failed'].flatMap((severity) =>
     bugs.filter((bug) => bug.severity === severity),
   );
   return inOrder.map((bug) => {

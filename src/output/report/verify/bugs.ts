@@ -48,17 +48,17 @@ export function groupIntoBugs(
   subject: ReportSubject,
 ): FoundBug[] {
   if (!baselineSummary) return [];
-  const symptoms = results.flatMap((each) => toSymptom(each, baselineSummary, subject) ?? []);
+  const symptoms = results.flatMap((result) => toSymptom(result, baselineSummary, subject) ?? []);
   const { known: lines } = subject.service;
   const acceptedAlone = groupBy(symptoms, ({ result }) => matchAlone(lines, result));
   // Warnings and failures are grouped separately, because a `known` entry accepts only one or the other.
   const groups = [
-    ...groupBy(acceptedAlone.get(null) ?? [], ({ result: each, impact }) =>
-      wouldFail(each) ? 'failed' : impact,
+    ...groupBy(acceptedAlone.get(null) ?? [], ({ result: member, impact }) =>
+      wouldFail(member) ? 'failed' : impact,
     ).values(),
   ].flatMap(groupSymptoms);
   const resultsIn = (group: readonly Symptom[]) =>
-    results.filter((each) => group.some(({ result }) => result === each));
+    results.filter((candidate) => group.some(({ result }) => result === candidate));
   const toBug = (group: readonly Symptom[], known: KnownBug | null): FoundBug => {
     const shown = resultsIn(group);
     const { result: representative, fix } = pickRepresentative(group);
@@ -85,8 +85,8 @@ function mergeRelatedBugs(
   const merged: FoundBug[] = [];
   const rank = ({ known, severity }: FoundBug) => (known ? -1 : severityOrder.indexOf(severity));
   for (const bug of bugs.toSorted((one, other) => rank(one) - rank(other))) {
-    const cause = merged.find((each) => explains(each, bug, baselineSummary));
-    const shown = results.filter((each) => bug.shown.includes(each) || cause?.shown.includes(each));
+    const cause = merged.find((candidate) => explains(candidate, bug, baselineSummary));
+    const shown = results.filter((result) => bug.shown.includes(result) || cause?.shown.includes(result));
     if (cause) merged[merged.indexOf(cause)] = { ...cause, shown };
     else merged.push(bug);
   }
@@ -101,7 +101,7 @@ function explains(
   if (known) return known === cause.known;
   if (worstSeverity(cause.shown) !== 'failed') return false;
   if (severity === 'warning')
-    return cause.fix === 'skipped' && shown.every((each) => isExplainedBySkipping(each, cause.shown));
+    return cause.fix === 'skipped' && shown.every((result) => isExplainedBySkipping(result, cause.shown));
   if (fix !== 'dual-write' || cause.fix !== fix || (cause.known && matchScore(cause.known, shown) === 0)) return false;
   return isSameDualWrite(cause.shown, shown, baselineSummary) || isSameDualWrite(shown, cause.shown, baselineSummary);
 }
@@ -114,7 +114,8 @@ export function effectiveSeverity(bugs: readonly FoundBug[], result: ScheduleRes
 
 function worstSeverity(shown: readonly ScheduleResult[]): FoundBug['severity'] {
   const severities = shown.map(scheduleSeverity);
-  return severities.includes('failed') ? 'failed' : severities.includes('warning') ? 'warning' : 'inconclusive';
+  if (severities.includes('failed')) return 'failed';
+  return severities.includes('warning') ? 'warning' : 'inconclusive';
 }
 
 /** Whether the schedule fails, or would fail if its difference were confirmed. */
@@ -128,7 +129,9 @@ function toSymptom(result: ScheduleResult, baselineSummary: BaselineSummary, sub
   const finding = findingIn(result);
   if (scheduleSeverity(result) === 'passed' || (!finding && !('isMeant' in result.outcome))) return null;
   return {
-    ...{ result, impact: impactName(result), trigger: scheduleTrigger(result.schedule) },
+    result,
+    impact: impactName(result),
+    trigger: scheduleTrigger(result.schedule),
     fix: finding ? suggestFix(result, finding, baselineSummary, subject) : suggestPoisonFix(result),
     places: differingPlaces(result),
     faultedPlaces: findFaultedPlaces(result.schedule, baselineSummary),
@@ -140,7 +143,8 @@ function findFaultedPlaces({ faults }: Schedule, { sites }: BaselineSummary): st
   if (fault && 'site' in fault) {
     const { change } = fault.site;
     if (change.kind === 'commit') return change.writes.map(({ table }) => table);
-    return [change.kind === 'call' ? change.stub : 'topic' in change ? change.topic : change.kind];
+    if (change.kind === 'call') return [change.stub];
+    return ['topic' in change ? change.topic : change.kind];
   }
   const tables = sites.flatMap(({ change }) =>
     change.kind === 'commit' ? change.writes.map(({ table }) => table) : [],
@@ -149,7 +153,7 @@ function findFaultedPlaces({ faults }: Schedule, { sites }: BaselineSummary): st
 }
 
 const countShared = (one: readonly string[], other: readonly string[]) =>
-  one.filter((each) => other.includes(each)).length;
+  one.filter((item) => other.includes(item)).length;
 
 const differInSamePlaces = (one: Symptom, other: Symptom): boolean =>
   countShared(one.places, other.places) > 0 || one.places.length === 0 || other.places.length === 0;

@@ -2,7 +2,7 @@
 
 import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
-import { outcomeName } from '../../../verify/verdict/severity.js';
+import { outcomeName, type Severity } from '../../../verify/verdict/severity.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
 import { effectiveSeverity, groupIntoBugs } from './bugs.js';
@@ -34,19 +34,21 @@ export function toSuiteSummary(verification: VerificationResult, view: ReportVie
   const { baselineSummary, schedules, results: played, stoppedBy } = verification;
   const file = view.subject.invocation.target;
   const toCase = (schedule: Schedule) => ({ name: `${schedule.id}: ${scheduleText(schedule, view)}`, file });
-  const [results, skipped]: [CaseResult[], SkippedCase[]] = [expectationCases(verification, view), []];
+  const results: CaseResult[] = expectationCases(verification, view);
+  const skipped: SkippedCase[] = [];
   const { isStrict } = view.subject;
   const bugs = groupIntoBugs(played, baselineSummary, view.subject);
-  for (const each of played) {
-    const { schedule, milliseconds } = each;
-    const [code, severity] = [outcomeName(each), effectiveSeverity(bugs, each)];
-    const questions = each.questions.flatMap((question) => questionDetails(question, view));
-    const text = joinText(outcomeSentence(each, view), [
-      ...(baselineSummary ? outcomeDetails(each, baselineSummary, view) : []),
+  for (const result of played) {
+    const { schedule, milliseconds } = result;
+    const code = outcomeName(result);
+    const severity = effectiveSeverity(bugs, result);
+    const questions = result.questions.flatMap((question) => questionDetails(question, view));
+    const text = joinText(outcomeSentence(result, view), [
+      ...(baselineSummary ? outcomeDetails(result, baselineSummary, view) : []),
       ...questions,
     ]);
-    const cause = bugs.find(({ shown }) => shown.includes(each))?.representative.schedule.id;
-    const questionEntries = code === 'question' ? each.questions.map(({ entry }) => entry).join() : null;
+    const cause = bugs.find(({ shown }) => shown.includes(result))?.representative.schedule.id;
+    const questionEntries = code === 'question' ? result.questions.map(({ entry }) => entry).join() : null;
     const causeKey = code === 'out-of-time' ? code : (cause ?? questionEntries ?? schedule.id);
     const findings = code === 'same' ? [] : [{ ...toFinding(code, text, causeKey), brief: schedule.id }];
     const durationMs = Math.round(milliseconds);
@@ -55,17 +57,18 @@ export function toSuiteSummary(verification: VerificationResult, view: ReportVie
     else
       results.push({
         ...toCase(schedule),
-        status: severity === 'warning' ? 'failed' : severity === 'inapplicable' ? 'passed' : severity,
+        status: caseStatus(severity),
         snapshot: null,
         findings,
         durationMs,
       });
   }
   for (const { code, sentence, details } of [
-    ...(baselineSummary?.warnings.map((each) => formatBaselineWarning(each, view)) ?? []),
+    ...(baselineSummary?.warnings.map((warning) => formatBaselineWarning(warning, view)) ?? []),
     ...lateWarnings(verification, view),
   ]) {
-    const [name, text] = [escapeControlChars(sentence), joinText(sentence, details)];
+    const name = escapeControlChars(sentence);
+    const text = joinText(sentence, details);
     if (isStrict)
       results.push({ name, file, status: 'failed', snapshot: null, findings: [toFinding(code, text, name)] });
     else skipped.push({ name, file, code, text });
@@ -75,17 +78,25 @@ export function toSuiteSummary(verification: VerificationResult, view: ReportVie
     stoppedBy !== 'interrupt' &&
     status !== 'passed' &&
     ((stoppedBy && stoppedBy.setupError.kind !== 'unmet-expectations') ||
-      !results.some((each) => each.status === status))
+      !results.some((result) => result.status === status))
   ) {
     const text = stoppedBy
       ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view))
       : joinText(explainIncompleteRun(verification, view) ?? '');
-    const code = status === 'inconclusive' ? 'out-of-time' : status === 'failed' ? 'without-fault' : 'cannot-verify';
+    let code: 'out-of-time' | 'without-fault' | 'cannot-verify' = 'cannot-verify';
+    if (status === 'inconclusive') code = 'out-of-time';
+    else if (status === 'failed') code = 'without-fault';
     results.push({ name: view.words.wholeRun, file, status, snapshot: null, findings: [toFinding(code, text, code)] });
   }
   const ended = new Set(played.map(({ schedule }) => schedule.id));
   const notRun = schedules.filter(({ id }) => !ended.has(id)).map(toCase);
-  const endedBy = stoppedBy === 'interrupt' ? 'interrupted' : notRun.length > 0 ? 'obstacle' : null;
-  const inputs = findInputEffects(verification).map((each, at) => ({ name: inputContent(at, view), ...each }));
+  const earlyEnd = notRun.length > 0 ? 'obstacle' : null;
+  const endedBy = stoppedBy === 'interrupt' ? 'interrupted' : earlyEnd;
+  const inputs = findInputEffects(verification).map((effects, at) => ({ name: inputContent(at, view), ...effects }));
   return { ...(inputs.length > 0 && { inputs }), results, skipped, notRun, endedBy, obsolete: [], pruned: false };
+}
+
+function caseStatus(severity: Exclude<Severity, 'known'>): CaseResult['status'] {
+  if (severity === 'warning') return 'failed';
+  return severity === 'inapplicable' ? 'passed' : severity;
 }

@@ -41,14 +41,10 @@ export function explainClientError(setupError: ClientSetupError, view: ReportVie
   }
   const command = view.service.input[setupError.input];
   const namesNoProcess = command?.kind === 'run' && command.to.length === 0;
-  const advice =
-    status === null
-      ? words.commandMustEnd
-      : status === 126 || status === 127
-        ? words.installProgram
-        : namesNoProcess
-          ? words.nameProcess(view.service.processes[0]?.name ?? '')
-          : words.checkCommand;
+  let advice: string = words.checkCommand;
+  if (status === null) advice = words.commandMustEnd;
+  else if (status === 126 || status === 127) advice = words.installProgram;
+  else if (namesNoProcess) advice = words.nameProcess(view.service.processes[0]?.name ?? '');
   return explanation(
     words.commandFailed(input, status === null ? body : `exit ${status}`),
     advice,

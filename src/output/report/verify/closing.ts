@@ -48,7 +48,7 @@ export function closingLines(verification: VerificationResult, view: ReportView)
       : [],
     showsAll ? exitLines(results, view) : [],
     isReplay && showsAll ? limitLines(results, view).map(paint.quiet) : [],
-    lateWarnings(verification, view).flatMap((each) => warningLines(each, view)),
+    lateWarnings(verification, view).flatMap((warning) => warningLines(warning, view)),
     hasTotal ? outcomeListLines(results, bugs, view) : [],
     ...(subject.isVerbose || isReplay ? [] : questionLines(results, view)),
     ...(baselineSummary ? bugParagraphs(reportedBugs, baselineSummary, view) : []),
@@ -76,8 +76,11 @@ export function overallVerdict(
 ): { severity: Exclude<Severity, 'inapplicable'>; text: string } {
   const { schedules, results } = verification;
   const { words, subject } = view;
-  const count = (severity: Severity) => results.filter((each) => effectiveSeverity(bugs, each) === severity).length;
-  const [failed, warned, passed, known] = [count('failed'), count('warning'), count('passed'), count('known')];
+  const count = (severity: Severity) => results.filter((result) => effectiveSeverity(bugs, result) === severity).length;
+  const failed = count('failed');
+  const warned = count('warning');
+  const passed = count('passed');
+  const known = count('known');
   const others = countGeneralWarnings(verification, subject);
   const undecided = results.filter((result) => outcomeName(result) === 'undecided').length;
   const inapplicable = count('inapplicable') - undecided;
@@ -85,9 +88,8 @@ export function overallVerdict(
   const status = verificationStatus(verification, subject);
   const hasWarnings = warned + others > 0;
   const passSeverity = hasWarnings || known > 0 ? 'warning' : 'passed';
-  const [failedBugs = 0, knownBugs = 0] = ['failed', 'known'].map(
-    (each) => bugs.filter(({ severity }) => severity === each).length,
-  );
+  const failedBugs = bugs.filter(({ severity }) => severity === 'failed').length;
+  const knownBugs = bugs.filter(({ severity }) => severity === 'known').length;
   const counts = [
     ...(failedBugs > 0 ? [words.bug.count(failedBugs)] : []),
     ...(knownBugs > 0 ? [words.bug.knownCount(knownBugs)] : []),
@@ -98,8 +100,11 @@ export function overallVerdict(
     ...(others > 0 ? [words.otherWarnings(others)] : []),
     ...(subject.isStrict && hasWarnings ? [words.strict] : []),
   ];
+  let severity: Exclude<Severity, 'inapplicable'> = 'failed';
+  if (status === 'inconclusive') severity = status;
+  else if (status === 'passed') severity = passSeverity;
   return {
-    severity: status === 'inconclusive' ? status : status === 'passed' ? passSeverity : 'failed',
+    severity,
     text: sentences.join(' '),
   };
 }
@@ -113,7 +118,7 @@ export function ignoredItemLines(setAside: readonly IgnoredItem[], view: ReportV
   const section = (heading: string, isRenamed: boolean) => {
     const lines = Object.entries(words.whys).flatMap(([why, label]) => {
       const entries = setAside.filter(
-        (each) => each.why === why && normalizationReasons.includes(each.why) === isRenamed,
+        (item) => item.why === why && normalizationReasons.includes(item.why) === isRenamed,
       );
       const places = [...groupBy(entries, ({ place }) => place.name)].map(([name, group]) => {
         const fields = [...new Set(group.map(({ field }) => field))];
@@ -131,11 +136,11 @@ export function ignoredItemLines(setAside: readonly IgnoredItem[], view: ReportV
 function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly FoundBug[], view: ReportView): string[] {
   const { words, subject } = view;
   const showsAll = subject.isVerbose || subject.replay !== null;
-  const isCoveredBelow = (each: ScheduleResult) =>
-    outcomeName(each) === 'question' || bugs.some(({ shown }) => shown.includes(each));
-  const byName = groupBy(showsAll ? results : results.filter((each) => !isCoveredBelow(each)), outcomeName);
+  const isCoveredBelow = (result: ScheduleResult) =>
+    outcomeName(result) === 'question' || bugs.some(({ shown }) => shown.includes(result));
+  const byName = groupBy(showsAll ? results : results.filter((result) => !isCoveredBelow(result)), outcomeName);
   return (Object.keys(severityByOutcome) as OutcomeName[]).flatMap((name) =>
-    [...groupBy(byName.get(name) ?? [], (each) => effectiveSeverity(bugs, each))].flatMap(([severity, subset]) => {
+    [...groupBy(byName.get(name) ?? [], (result) => effectiveSeverity(bugs, result))].flatMap(([severity, subset]) => {
       if (name === 'same' || name === 'kept') return [];
       const { sign, color } = severityStyle(severity, view);
       const generalReason = name === 'out-of-time' ? words.evidence.outOfTime : '';

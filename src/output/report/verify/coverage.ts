@@ -19,7 +19,8 @@ export function coverageLines(verification: VerificationResult, view: ReportView
   const fired = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
   const tested = scheduleKinds.flatMap((kind) => {
     const count = fired.get(kind)?.length ?? 0;
-    return count === 0 ? [] : words.kinds[kind].name + (count > 1 ? ` ×${count}` : '');
+    if (count === 0) return [];
+    return words.kinds[kind].name + (count > 1 ? ` ×${count}` : '');
   });
   const specific = [words.tried(tested.join(', ')), ...stressTexts(results, view), ...adviceTexts(verification, view)];
   const lines = specific.flatMap((text) => view.item(text, 0));

@@ -23,7 +23,7 @@ export function differencesByPlace(differences: readonly Difference[], view: Rep
         ? `${name}: ${words.count(first.place.kind, first.count.found, first.count.expected)}`
         : name,
       items: [
-        ...group.slice(0, displayLimits.items).map((each) => formatDifference(each, view)),
+        ...group.slice(0, displayLimits.items).map((difference) => formatDifference(difference, view)),
         ...(rest > 0 ? [{ sign: '…', text: words.more(rest) } as const] : []),
       ],
     };

@@ -5,7 +5,7 @@ import { findingIn } from '../../../verify/verdict/symptoms.js';
 
 const halfDone = (results: readonly ScheduleResult[], event: 'lost' | 'phantom'): Finding[] =>
   results
-    .flatMap((each) => findingIn(each) ?? [])
+    .flatMap((result) => findingIn(result) ?? [])
     .filter(({ diagnosis }) => diagnosis.name === 'half-done' && diagnosis.event === event);
 
 const lacksEvent = ({ differences }: Finding, topic: string): boolean =>
@@ -20,7 +20,7 @@ export function isSameDualWrite(
   return sites.some(
     ({ input, change }) =>
       change.kind === 'produce' &&
-      halfDone(losses, 'lost').some((each) => each.input === input && lacksEvent(each, change.topic)) &&
-      halfDone(phantoms, 'phantom').some((each) => each.input === input && !lacksEvent(each, change.topic)),
+      halfDone(losses, 'lost').some((finding) => finding.input === input && lacksEvent(finding, change.topic)) &&
+      halfDone(phantoms, 'phantom').some((finding) => finding.input === input && !lacksEvent(finding, change.topic)),
   );
 }

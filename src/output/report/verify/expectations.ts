@@ -18,11 +18,11 @@ export function explainUnmetExpectations(unmet: readonly UnmetExpectation[], vie
   const { service, lang } = view;
   const words = view.words.expectations;
   const isValid = unmet.every(isViolation);
-  const evidence = unmet.flatMap((each) => {
-    const expectation = present(service.expect?.[each.index], 'expectation');
+  const evidence = unmet.flatMap((unmetEntry) => {
+    const expectation = present(service.expect?.[unmetEntry.index], 'expectation');
     return [
       ...view.item(`${service.file}:${expectation.line}: ${expectationName(expectation, view)}`),
-      ...problemTexts(expectation, each, view).flatMap((text) => view.data(text)),
+      ...problemTexts(expectation, unmetEntry, view).flatMap((text) => view.data(text)),
     ];
   });
   const lateWork = [words.lateWork(durationText(watchTimes(service).baseline, lang))] as const;
@@ -37,7 +37,7 @@ export function expectationCases({ baselineSummary, stoppedBy }: VerificationRes
   return (view.service.expect ?? []).map((expectation, index) => {
     const name = escapeControlChars(`expect-${index + 1}: ${expectationName(expectation, view)}`);
     const testCase = { name, file: view.subject.invocation.target, snapshot: null };
-    const problem = unmet.find((each) => each.index === index);
+    const problem = unmet.find((candidate) => candidate.index === index);
     if (!problem) return { ...testCase, status: 'passed', findings: [] };
     const text = problemTexts(expectation, problem, view).map(escapeControlChars).join('\n');
     const finding = { code: 'expectation', line: expectation.line, text, frame: [], causeKey: name } as const;
@@ -76,7 +76,8 @@ function rowTexts(
   { columns, rows, count, firstDifference }: Extract<UnmetExpectation, { kind: 'rows' }>,
   { words: { expectations: words } }: ReportView,
 ): string[] {
-  const [expectedRow, foundRow] = [expected.rows?.[firstDifference], rows[firstDifference]];
+  const expectedRow = expected.rows?.[firstDifference];
+  const foundRow = rows[firstDifference];
   const cells: ExpectedRow = expectedRow ?? columns.map((column) => ({ column, value: null }));
   const found = cells.map((cell, at) => ({
     ...cell,

@@ -8,7 +8,7 @@ import {
   type Schedule,
   type SideEffect,
 } from '../../../verify/model/schedule.js';
-import { toSideEffect } from '../../../verify/model/side-effect.js';
+import { externalTarget, toSideEffect } from '../../../verify/model/side-effect.js';
 import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import { findDifferenceOrigin } from './origin.js';
 import { isSameSideEffect, splitAtFault } from './phrases.js';
@@ -42,9 +42,8 @@ export function createFixContext(
   const baselineSummary = origin?.baselineSummary ?? fullBaseline;
   const isOwn = (change: SideEffect | null) => !change || !origin?.isForeign(change);
   const { input, ...around } = splitAtFault(schedule, timeline, finding.input);
-  const [before = [], after = []] = [around.before, around.after].map((subset) =>
-    subset.filter((each) => isOwn(toSideEffect(each))),
-  );
+  const before = around.before.filter((event) => isOwn(toSideEffect(event)));
+  const after = around.after.filter((event) => isOwn(toSideEffect(event)));
   // The difference appeared before the fault, so the timeline says nothing about its cause.
   if (before.length === 0 && after.length === 0) return null;
   const baselineEffects = baselineSummary.sites.flatMap((site) =>
@@ -52,9 +51,7 @@ export function createFixContext(
   );
   const isDownstream = origin?.isDownstream ?? differsDownstream(finding, baselineEffects, baselineSummary);
   const isRequest = (service.input[input]?.kind ?? 'send') !== 'send' && !isDownstream;
-  const first = schedule.faults[0]?.kind ?? schedule.feed.way;
-  const faultKind =
-    first === 'statement' || first === 'server-restart' ? 'error' : first === 'kill-process' ? 'kill' : first;
+  const faultKind = toFaultKind(schedule.faults[0]?.kind ?? schedule.feed.way);
   const appliedEffects = isOverlapFeed(schedule.feed)
     ? appliedEffectsInBacklog(schedule, baselineEffects, before)
     : sideEffectsIn(before);
@@ -72,6 +69,11 @@ export function createFixContext(
   };
 }
 
+function toFaultKind(kind: FixContext['faultKind']): FixContext['faultKind'] {
+  if (kind === 'statement' || kind === 'server-restart') return 'error';
+  return kind === 'kill-process' ? 'kill' : kind;
+}
+
 /** A backlog mixes the side effects of several inputs, so use the baseline to find those of the faulted input. */
 function appliedEffectsInBacklog(
   schedule: Schedule,
@@ -80,13 +82,13 @@ function appliedEffectsInBacklog(
 ): SideEffect[] {
   const at = baselineEffects.findIndex((change) => isSameSideEffect(change, firstFaultPoint(schedule)?.change ?? null));
   const own = baselineEffects.slice(0, Math.max(0, at + Number(schedule.faults[0]?.kind === 'kill')));
-  return own.filter((change) => sideEffectsIn(before).some((each) => isSameSideEffect(each, change)));
+  return own.filter((change) => sideEffectsIn(before).some((sideEffect) => isSameSideEffect(sideEffect, change)));
 }
 
 export const isCommit = (change: SideEffect) => change.kind === 'commit';
 export const isOffset = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
 export const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] =>
-  timeline.flatMap((each) => toSideEffect(each) ?? []);
+  timeline.flatMap((event) => toSideEffect(event) ?? []);
 export const writesAny = (change: SideEffect, tables: readonly string[]) =>
   isCommit(change) && change.writes.some(({ table }) => tables.includes(table));
 
@@ -111,7 +113,7 @@ export function differingBusinessTables({ finding, baselineSummary }: FixContext
 }
 
 export function writesDifferingPlace(change: SideEffect, context: FixContext): boolean {
-  const name = change.kind === 'call' ? change.stub : change.kind === 'produce' ? change.topic : null;
+  const name = externalTarget(change);
   return (
     writesAny(change, differingBusinessTables(context)) ||
     context.finding.differences.some(({ place }) => place.name === name)

@@ -11,15 +11,15 @@ export function fixForHeldWork(context: FixContext): SuggestedFix | null {
   const lacksWork = ['lost', 'half-done'].includes(finding.diagnosis.name);
   if (!held || !lacksWork || !isOverlapFeed(schedule.feed)) return null;
   const end = after.findIndex(
-    (each) => each.kind === 'service' || (each.kind === 'fault' && each.fault === 'released'),
+    (event) => event.kind === 'service' || (event.kind === 'fault' && event.fault === 'released'),
   );
   const duringHold = after.slice(0, Math.max(0, end));
   const sideEffects = sideEffectsIn([...before, ...duringHold]);
-  const overtakenAt = sideEffects.findIndex((each) => isSameSideEffect(each, held));
+  const overtakenAt = sideEffects.findIndex((effect) => isSameSideEffect(effect, held));
   if (faultKind === 'stall') {
     const hasReceived = duringHold.some(({ kind }) => kind === 'fetched' || kind === 'response');
     // A lost update has a commit for every input, and a dropped input has none.
-    const count = sideEffectsIn(after).filter((each) => isSameSideEffect(each, held)).length;
+    const count = sideEffectsIn(after).filter((sideEffect) => isSameSideEffect(sideEffect, held)).length;
     const isDropped = count < schedule.feed.inputs.length && !finding.pending;
     return hasReceived && isDropped ? 'backpressure' : null;
   }

@@ -38,17 +38,18 @@ export function inputSummaryLines(effects: readonly InputEffects[], view: Report
 }
 
 export function groupInputs(effects: readonly InputEffects[], view: ReportView): InputGroup[] {
-  const inputs = effects.map((each, index) => ({
+  const inputs = effects.map((inputEffects, index) => ({
     index,
-    hasEvents: each.events.length > 0,
-    did: effectsText(each, view),
+    hasEvents: inputEffects.events.length > 0,
+    did: effectsText(inputEffects, view),
   }));
   const groups = groupBy(inputs, ({ index, did }) => `${inputKindKey(view.service.input[index])} ${did}`);
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (!first) return [];
     const indexes = [first, ...others].map(({ index }) => index);
     const [name = '', otherName] = new Set(indexes.map((index) => inputContent(index, view, false)));
-    const label = others.length > 0 ? view.words.effects.each(otherName ? `${name}, …` : name) : name;
+    const listed = otherName ? `${name}, …` : name;
+    const label = others.length > 0 ? view.words.effects.each(listed) : name;
     return { indexes, hasEvents: first.hasEvents, text: `${rangesText(indexes, view)}. ${label}: ${first.did}` };
   });
 }

@@ -37,7 +37,8 @@ export function buildMoments(result: ScheduleResult, views: Readonly<Record<Lang
     ru: new TimelineNarrator(result.start, views.ru),
   };
   for (const [index, timelineEvent] of result.timeline.entries()) {
-    const [[en], [ru]] = [narrators.en.describe(timelineEvent), narrators.ru.describe(timelineEvent)];
+    const [en] = narrators.en.describe(timelineEvent);
+    const [ru] = narrators.ru.describe(timelineEvent);
     if (en && ru) builder.add(timelineEvent, { en: sentence(en[1]), ru: sentence(ru[1]) });
     const left = result.timeline.length - index - 1;
     if (builder.moments.length < pictureLimits.moments || left === 0) continue;
@@ -105,7 +106,7 @@ class MomentBuilder {
 
   /** Updates the reply in the moment that already shows this side effect. Returns the index of that moment. */
   #markReplyLost(change: SideEffect, client: Client, fault: string): number {
-    const at = this.#changes.findLastIndex((each) => isSameSideEffect(each, change));
+    const at = this.#changes.findLastIndex((candidate) => isSameSideEffect(candidate, change));
     const moment = this.moments[at];
     if (moment?.message)
       this.moments[at] = { ...moment, message: { ...moment.message, ...this.#sides(client, 'done'), fault } };
@@ -213,7 +214,10 @@ class MomentBuilder {
 
   #fault({ change, fault }: EventOfKind<'fault'>): MomentDraft | null {
     if (fault === 'released') {
-      if (this.#held) [this.#held.isReleased, this.#service] = [true, this.#held.actor];
+      if (this.#held) {
+        this.#held.isReleased = true;
+        this.#service = this.#held.actor;
+      }
       return null;
     }
     const sides = {
@@ -240,11 +244,11 @@ class MomentBuilder {
     const actor = what === 'second-copy' || what === 'second-leaves' ? actors.second : actors.first;
     this.#service =
       what === 'second-copy' && presentationOf(this.result.schedule).secondTakesOver ? actor : actors.first;
-    const hasSecond = what === 'stopped' && this.moments.some((each) => each.actor === actors.second);
+    const hasSecond = what === 'stopped' && this.moments.some((moment) => moment.actor === actors.second);
     const names: string[] = [actor, ...(hasSecond ? [actors.second] : [])];
     const changes: PictureChange[] = names.map((name) => ({ kind: 'participant', name, state }));
     if (what === 'killed' || what === 'stopped' || what === 'terminated')
-      changes.push(...this.#positions.splice(0).map((each) => ({ ...each, offset: null })));
+      changes.push(...this.#positions.splice(0).map((position) => ({ ...position, offset: null })));
     if (what === 'thawed') return { actor, changes, notes: [this.local(({ words }) => words.story.page.bothCopies)] };
     if (what === 'second-copy' && this.#service === actors.first)
       return { actor, changes, notes: [this.local(({ words }) => words.story.page.whichCopy)] };

@@ -50,10 +50,10 @@ export function scheduleLines(schedules: readonly Schedule[], view: ReportView):
   const width = Math.max(0, ...schedules.map(({ id }) => id.length));
   const byKind = groupBy(schedules, ({ kind }) => kind);
   return scheduleKinds.flatMap((kind) => {
-    const rows = (byKind.get(kind) ?? []).flatMap((each) =>
+    const rows = (byKind.get(kind) ?? []).flatMap((schedule) =>
       view
-        .prose(scheduleText(each, view), width + 6)
-        .map((row, at) => (at === 0 ? `    ${each.id.padEnd(width)}${row.slice(width + 4)}` : row)),
+        .prose(scheduleText(schedule, view), width + 6)
+        .map((row, at) => (at === 0 ? `    ${schedule.id.padEnd(width)}${row.slice(width + 4)}` : row)),
     );
     return rows.length > 0 ? [`  ${view.paint.heading(kind)}`, ...rows] : [];
   });
@@ -66,7 +66,7 @@ function remarkLines({ effects = [], warnings, hints }: BaselineSummary, view: R
     ...(service.expect?.length
       ? view.item(`✓ ${words.expectations.met(service.expect.length)}`, 0).map(view.paint.good)
       : []),
-    ...warnings.flatMap((each) => ['', ...warningLines(formatBaselineWarning(each, view), view)]),
+    ...warnings.flatMap((warning) => ['', ...warningLines(formatBaselineWarning(warning, view), view)]),
     ...hints
       .slice(0, displayLimits.hints)
       .flatMap((hint) => ['', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintFixLines(hint, view)]),

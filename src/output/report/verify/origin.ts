@@ -5,7 +5,7 @@ import type { Difference } from '../../../verify/compare/difference.js';
 import { multiDatabaseNames, splitTable } from '../../../verify/model/database-names.js';
 import type { BaselineSummary, Finding } from '../../../verify/model/result.js';
 import type { SideEffect } from '../../../verify/model/schedule.js';
-import { sideEffectKey } from '../../../verify/model/side-effect.js';
+import { externalTarget, sideEffectKey } from '../../../verify/model/side-effect.js';
 import type { Service } from '../../../verify/service-file/service.js';
 
 export interface DifferenceOrigin {
@@ -32,13 +32,15 @@ export function findDifferenceOrigin(
   if (multiDatabaseNames(service).length === 0) return null;
   const changes = baselineSummary.sites.flatMap((site) => (site.input === input ? site.change : []));
   const owners = databasesBySideEffect(changes, baselineSummary);
-  const first = changes.find((change) => differences.some((each) => causesDifference(change, each, changes)));
+  const first = changes.find((change) =>
+    differences.some((difference) => causesDifference(change, difference, changes)),
+  );
   const database = first && owners.get(sideEffectKey(first));
   if (!first || database === undefined) return null;
   const inDatabase = (tables: readonly string[]) => tables.filter((name) => splitTable(name).database === database);
   return {
     database,
-    differences: differences.filter((each) => causesDifference(first, each, changes)),
+    differences: differences.filter((difference) => causesDifference(first, difference, changes)),
     isDownstream: [...owners.values()][0] !== database,
     baselineSummary: {
       ...baselineSummary,
@@ -59,7 +61,7 @@ function databasesBySideEffect(changes: readonly SideEffect[], { senders = [] }:
   for (const change of changes) {
     const writes = change.kind === 'commit' ? change.writes : [];
     lastInsert = writes.find(({ kind }) => kind === 'insert')?.table ?? lastInsert;
-    const target = change.kind === 'produce' ? change.topic : change.kind === 'call' ? change.stub : null;
+    const target = externalTarget(change);
     const sender = target === null ? undefined : (senders.find(({ to }) => to === target)?.outbox ?? lastInsert);
     // A slot's source has a database prefix, like a table name.
     const table = change.kind === 'confirm' ? change.source : (writes[0]?.table ?? sender);
@@ -76,8 +78,10 @@ function databasesBySideEffect(changes: readonly SideEffect[], { senders = [] }:
 function causesDifference(change: SideEffect, { place, kind }: Difference, all: readonly SideEffect[]): boolean {
   if (change.kind === 'produce') return place.kind === 'topic' && place.name === change.topic;
   if (change.kind === 'call') return place.kind === 'stub' && place.name === change.stub;
-  const writesOf = (each: SideEffect) =>
-    each.kind === 'commit' && place.kind === 'table' ? each.writes.filter(({ table }) => table === place.name) : [];
+  const writesOf = (sideEffect: SideEffect) =>
+    sideEffect.kind === 'commit' && place.kind === 'table'
+      ? sideEffect.writes.filter(({ table }) => table === place.name)
+      : [];
   const isUpdated = kind === 'changed' && all.flatMap(writesOf).some((write) => write.kind === 'update');
   return writesOf(change).some((write) => !isUpdated || write.kind === 'update');
 }

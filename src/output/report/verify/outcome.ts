@@ -9,7 +9,9 @@ import type { ReportView } from './view.js';
 
 export function severityStyle(severity: Severity, { paint }: ReportView) {
   if (severity === 'inapplicable') return { sign: '–', color: paint.quiet };
-  const color = severity === 'passed' ? paint.good : severity === 'failed' ? paint.bad : paint.warning;
+  let color = paint.warning;
+  if (severity === 'passed') color = paint.good;
+  else if (severity === 'failed') color = paint.bad;
   return { sign: { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' }[severity], color };
 }
 
@@ -46,8 +48,10 @@ export function explainDiagnosis(
 ): string | null {
   const { meanings } = words;
   if (unreclaimed) return meanings.unreclaimed(unreclaimed.join(', '));
-  if (diagnosis.name === 'half-done')
-    return diagnosis.event === 'lost' ? meanings.lostEvent : hasReadAborted ? meanings.aborted : meanings.phantom;
+  if (diagnosis.name === 'half-done') {
+    if (diagnosis.event === 'lost') return meanings.lostEvent;
+    return hasReadAborted ? meanings.aborted : meanings.phantom;
+  }
   if (diagnosis.name === 'parked') {
     const parked = meanings.parked(words.place(diagnosis.place));
     if (outageMilliseconds === undefined) return parked;

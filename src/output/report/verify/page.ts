@@ -4,7 +4,7 @@ import type { Language, LocalText } from '../../../common/model/text.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import { replayId } from '../../../verify/model/schedule.js';
 import type { Table } from '../../../verify/model/state.js';
-import { scheduleSeverity } from '../../../verify/verdict/severity.js';
+import { type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import type { TraceDocument } from '../../json-trace/document.js';
 import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { Moment, Picture, PictureChange, PictureEnd, PictureNode } from '../../picture/picture.js';
@@ -35,7 +35,7 @@ export function renderSchedulePage(
     version: 1,
     scenario: { id: result.schedule.id, hash: '' },
     options: { variant: null, lang, server: null },
-    verdict: severity === 'passed' ? 'as-announced' : severity === 'failed' ? 'not-as-announced' : 'inconclusive',
+    verdict: pageVerdict(severity),
     branch: null,
     steps: [],
     final: { tables: {}, groups: {}, log: {}, memberships: {}, ledger: [], blocked: [] },
@@ -45,6 +45,11 @@ export function renderSchedulePage(
     branches: [],
   };
   return renderHtml({ traces: [trace], lang });
+}
+
+function pageVerdict(severity: Severity): 'as-announced' | 'not-as-announced' | 'inconclusive' {
+  if (severity === 'passed') return 'as-announced';
+  return severity === 'failed' ? 'not-as-announced' : 'inconclusive';
 }
 
 export function schedulePicture(
@@ -58,8 +63,11 @@ export function schedulePicture(
   const moments = buildMoments(result, views);
   const tables = tablesToShow(result, baselineSummary);
   const counts = new Map(subject.service.topics.map(({ name, partitions }) => [name, partitions]));
-  const changes = [...moments.flatMap((each) => each.changes), ...baselineSummary.sites.map(({ change }) => change)];
-  const topics = new Set(changes.flatMap((each) => ('topic' in each ? each.topic : [])));
+  const changes = [
+    ...moments.flatMap((moment) => moment.changes),
+    ...baselineSummary.sites.map(({ change }) => change),
+  ];
+  const topics = new Set(changes.flatMap((change) => ('topic' in change ? change.topic : [])));
   return {
     title: local((view) => view.words.replays(schedule.id, scheduleText(schedule, view, timeline))),
     branchTitle: null,
@@ -90,18 +98,18 @@ export function schedulePicture(
 
 /** Returns the tables that the service writes, with their first few rows and all changed rows. */
 function tablesToShow({ start, timeline }: ScheduleResult, { sites }: BaselineSummary): Table[] {
-  const changes = timeline.flatMap((each) => (each.kind === 'commit' ? each.rows : []));
+  const changes = timeline.flatMap((event) => (event.kind === 'commit' ? event.rows : []));
   const writes = sites.flatMap(({ change }) => (change.kind === 'commit' ? change.writes : []));
   const changed = new Set(changes.map(({ table, before }) => JSON.stringify([table, before])));
   return [...new Set([...writes, ...changes].map(({ table }) => table))].map((name) => {
-    const table = start?.tables.find((each) => each.name === name);
+    const table = start?.tables.find((candidate) => candidate.name === name);
     if (table)
       return {
         ...table,
         rows: table.rows.filter((row, at) => at < seedRows || changed.has(JSON.stringify([name, row]))),
       };
     // The service created this table after the first input, so its columns are unknown.
-    const row = changes.find((each) => each.table === name)?.after ?? [];
+    const row = changes.find((change) => change.table === name)?.after ?? [];
     const columns = row.map((_, at) => ({
       name: String(at + 1),
       type: 'text',
@@ -128,7 +136,7 @@ function buildParticipants(
   const databases = picturedDatabases(service).flatMap((name): PictureNode | [] => {
     const own = tables.flatMap(({ name: whole, columns }) => {
       const { database, table } = picturedTable(whole, service);
-      return database === name ? { name: table, columns: columns.map((each) => each.name), role: null } : [];
+      return database === name ? { name: table, columns: columns.map((column) => column.name), role: null } : [];
     });
     const id = databaseId(name);
     return own.length > 0 || used.has(id) ? { id, name, kind: 'database', replicaOf: null, tables: own } : [];
@@ -169,7 +177,7 @@ function buildPictureEnd(
   }));
   const fix = finding ? suggestFix(result, finding, baselineSummary, subject) : suggestPoisonFix(result);
   const meaning = local((view) => (finding && explainDiagnosis(finding, view)) ?? '');
-  const asked = finding ? [] : result.questions.map((each) => local((view) => howToAnswerText(each, view)));
+  const asked = finding ? [] : result.questions.map((question) => local((view) => howToAnswerText(question, view)));
   const problems = [...warnings, ...(meaning.en === '' ? [] : [meaning]), ...asked];
   if (!fix) return { summary, invariants, problems, teaches: null, next: [again] };
   const lesson = lessonByFix[fix];

@@ -68,13 +68,13 @@ export function statementText(shape: string | null, view: ReportView): string {
   return shape === null ? view.words.story.login : ellipsize(shape, displayLimits.statement);
 }
 
-function isFault(each: TimelineEvent): boolean {
-  if (each.kind === 'service') return each.what === 'killed';
-  return ['fault', 'statement-fault', 'fetch-fault', 'retention', 'server', 'garbage'].includes(each.kind);
+function isFault(event: TimelineEvent): boolean {
+  if (event.kind === 'service') return event.what === 'killed';
+  return ['fault', 'statement-fault', 'fetch-fault', 'retention', 'server', 'garbage'].includes(event.kind);
 }
 
-export const isInputAt = (index: number, isRepeat: boolean) => (each: TimelineEvent) =>
-  each.kind === 'input' && each.index === index && each.isRepeat === isRepeat;
+export const isInputAt = (index: number, isRepeat: boolean) => (event: TimelineEvent) =>
+  event.kind === 'input' && event.index === index && event.isRepeat === isRepeat;
 
 /**
  * Splits the timeline into the events from the faulted input up to the first fault, and those after it. In a schedule
@@ -86,11 +86,12 @@ export function splitAtFault(
   lastInput = Infinity,
 ) {
   if (feed.way === 'long-backlog') return splitAtLastRelease(timeline, lastInput);
-  const repeats = timeline.flatMap((each) => (each.kind === 'input' && each.isRepeat ? each.index : []));
+  const repeats = timeline.flatMap((event) => (event.kind === 'input' && event.isRepeat ? event.index : []));
   const feedInput = isOverlapFeed(feed) ? feed.inputs[0] : repeats.findLast((index) => index <= lastInput);
   const input = fault ? faultedInput(fault) : (feedInput ?? 0);
-  const isFree = (each: TimelineEvent) => each.kind === 'backlog' && each.what === 'is-free';
-  const at = timeline.findIndex(fault ? isFault : isOverlapFeed(feed) ? isFree : isInputAt(input, true));
+  const isFree = (event: TimelineEvent) => event.kind === 'backlog' && event.what === 'is-free';
+  const isFaultFreeSplit = isOverlapFeed(feed) ? isFree : isInputAt(input, true);
+  const at = timeline.findIndex(fault ? isFault : isFaultFreeSplit);
   if (at < 0) return { input, before: [], after: [] };
   return {
     input,
@@ -100,11 +101,11 @@ export function splitAtFault(
 }
 
 function splitAtLastRelease(timeline: readonly TimelineEvent[], lastInput: number) {
-  const sent = timeline.filter((each) => each.kind === 'input').findLast(({ index }) => index <= lastInput);
+  const sent = timeline.filter((event) => event.kind === 'input').findLast(({ index }) => index <= lastInput);
   const since = sent ? timeline.slice(timeline.indexOf(sent)) : [];
   const at = Math.max(
     0,
-    since.findIndex((each) => each.kind === 'backlog' && each.what === 'is-free'),
+    since.findIndex((event) => event.kind === 'backlog' && event.what === 'is-free'),
   );
   return { input: sent?.index ?? 0, before: since.slice(0, at), after: since.slice(at + 1) };
 }
@@ -126,7 +127,7 @@ export function attributeToInput(
 
 /** Whether an offset was committed while the side effect was held. */
 export function commitsOffsetInHold(after: readonly TimelineEvent[]): boolean {
-  const first = after.find((each) => each.kind === 'service' || toSideEffect(each)?.kind === 'offset-commit');
+  const first = after.find((event) => event.kind === 'service' || toSideEffect(event)?.kind === 'offset-commit');
   return first?.kind === 'broker';
 }
 
@@ -201,11 +202,13 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
   const namesInput = isOverlapFeed(schedule.feed) && fault === schedule.faults[0];
   const change = namesInput ? story.ofInput(faultPointText(site, view), site.input + 1) : faultPointText(site, view);
   const { before, after } = splitAtFault(schedule, timeline);
-  const [code = null] = timeline.flatMap((each) => (each.kind === 'fault' && each.fault === 'error' ? each.code : []));
+  const [code = null] = timeline.flatMap((event) =>
+    event.kind === 'fault' && event.fault === 'error' ? event.code : [],
+  );
   switch (fault.kind) {
     case 'kill': {
       // Relay and consumer timing varies between runs, so the next side effect may have happened already.
-      const isAhead = before.length > 0 && !before.some((each) => isSameSideEffect(toSideEffect(each), site.next));
+      const isAhead = before.length > 0 && !before.some((event) => isSameSideEffect(toSideEffect(event), site.next));
       return story.kill(change, site.next && isAhead && !namesInput ? sideEffectText(site.next, view) : null);
     }
     case 'kill-process':

@@ -33,8 +33,11 @@ export function sceneChanges(timelineEvent: SideEffectEvent, actor: string, serv
   }
   if (timelineEvent.kind === 'commit') {
     return timelineEvent.rows.slice(0, pictureLimits.rows).map(({ table, kind, before, after }) => ({
-      ...{ kind: 'row', ...picturedTable(table, service), change: kind },
-      ...{ before: before && shownRow(before), after: after && shownRow(after) },
+      kind: 'row',
+      ...picturedTable(table, service),
+      change: kind,
+      before: before && shownRow(before),
+      after: after && shownRow(after),
     }));
   }
   const { event } = timelineEvent;
@@ -44,8 +47,8 @@ export function sceneChanges(timelineEvent: SideEffectEvent, actor: string, serv
     ];
   if (event.kind !== 'batch-appended') return [];
   const { topic, partition, batch } = event;
-  return batch.records.slice(0, pictureLimits.rows).map((each) => {
-    const record = toLogRecord(topic, partition, batch, each);
+  return batch.records.slice(0, pictureLimits.rows).map((batchRecord) => {
+    const record = toLogRecord(topic, partition, batch, batchRecord);
     const place = guessEventIdPath(record);
     const [key = null, id = null] = shownRow([record.key, place && extractEventId(record, [place])]);
     return { kind: 'record', topic, partition, offset: record.offset, key, event: id };

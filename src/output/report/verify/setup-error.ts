@@ -97,7 +97,7 @@ function explainStart(
   switch (setupError.kind) {
     case 'setup-failed': {
       const { step, detail } = setupError;
-      const isCommand = service.setup.some((each) => each.kind === 'run' && each.run === step);
+      const isCommand = service.setup.some((setupStep) => setupStep.kind === 'run' && setupStep.run === step);
       const place = isCommand ? step : step.replace(`${service.folder}/`, '');
       const cause = isNotFound(detail)
         ? ([words.notFound] as const)
@@ -249,7 +249,7 @@ function explainDisagreement(
   view: ReportView,
 ): Explanation {
   const words = view.words.advice;
-  const mayBeRandom = kind === 'clean-runs-differ' && differences.every((each) => each.kind === 'changed');
+  const mayBeRandom = kind === 'clean-runs-differ' && differences.every((difference) => difference.kind === 'changed');
   return {
     what: kind === 'work-varies' ? words.workVaries : words.runsDiffer,
     evidence: listDifferences(words.secondRun, differences, view),

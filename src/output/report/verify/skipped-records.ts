@@ -24,12 +24,14 @@ export function isExplainedBySkipping(warning: ScheduleResult, losses: readonly 
  */
 export function mayHaveSkippedRecord({ schedule, timeline }: ScheduleResult): boolean {
   if (scheduleTrigger(schedule) !== 'error') return false;
-  const restart = timeline.findLastIndex((each) => each.kind === 'service' && each.what === 'stopped');
+  const restart = timeline.findLastIndex((event) => event.kind === 'service' && event.what === 'stopped');
   const kinds = timeline.map(({ kind }) => kind);
   const error = kinds.findLastIndex((kind) => kind === 'fault' || kind === 'statement-fault' || kind === 'server');
-  const positions = timeline.map((each) =>
-    each.kind === 'fetched' ? `${each.topic} ${each.partition} ${each.offset}` : null,
+  const positions = timeline.map((event) =>
+    event.kind === 'fetched' ? `${event.topic} ${event.partition} ${event.offset}` : null,
   );
-  const isRedelivered = positions.slice(restart).some((each) => each !== null && positions.indexOf(each) < restart);
+  const isRedelivered = positions
+    .slice(restart)
+    .some((position) => position !== null && positions.indexOf(position) < restart);
   return restart > error && !kinds.slice(error, restart).includes('input') && isRedelivered;
 }

@@ -63,7 +63,7 @@ function fixForFault(
   const { feed } = schedule;
   const owners =
     isOverlapFeed(feed) && feed.way !== 'race'
-      ? timeline.flatMap((each) => attributeToInput(each, feed, subject.service) ?? [])
+      ? timeline.flatMap((event) => attributeToInput(event, feed, subject.service) ?? [])
       : [];
   const firsts = [...new Set(owners)];
   if (diagnosis.name === 'different' && firsts.some((owner, at) => owner < (firsts[at - 1] ?? 0))) return 'unordered';
@@ -156,7 +156,7 @@ function losesInSlot({ finding: { differences }, baselineEffects, baselineSummar
  * it never received.
  */
 function fixForSlot({ appliedEffects, after }: FixContext): SuggestedFix | null {
-  const restart = after.findIndex((each) => each.kind === 'service' && each.what === 'restarted');
+  const restart = after.findIndex((event) => event.kind === 'service' && event.what === 'restarted');
   const early = [...appliedEffects, ...sideEffectsIn(restart < 0 ? after : after.slice(0, restart))];
   if (early.some(({ kind }) => kind === 'confirm')) return 'confirms-first';
   return restart >= 0 && !after.slice(restart).some(({ kind }) => kind === 'decoded') ? 'starts-ahead' : null;
@@ -230,7 +230,7 @@ function fixForLost(context: FixContext): SuggestedFix | null {
   const offset = appliedEffects.findIndex(isOffset);
   if (offset >= 0 && !isRequest && !appliedEffects.slice(0, offset).some(isCommit)) return 'offset-first';
   const commitsOffsetLater = sideEffectsIn(after).some(isOffset);
-  const hasRetried = after.some((each) => each.kind === 'fault' && each.fault === 'error');
+  const hasRetried = after.some((event) => event.kind === 'fault' && event.fault === 'error');
   if (!isRequest && commitsOffsetLater && hasRetried) return 'gives-up';
   if (appliedEffects.some(isCommit)) {
     const rest = baselineEffects.slice(appliedEffects.length).filter((change) => writesDifferingPlace(change, context));
@@ -239,8 +239,13 @@ function fixForLost(context: FixContext): SuggestedFix | null {
     if (rest.some(isCommit) && offset < 0) return isMarkedAfter && faultKind !== 'kill' ? null : 'marker-first';
     return rest.length > 0 && !rest.some(isCommit) && !usesOutbox(context) ? 'dual-write' : null;
   }
-  const [success] = [...before, ...after].flatMap((each) => (each.kind === 'response' && isSuccess(each) ? each : []));
-  if (isRequest) return success ? (success.isCommand ? 'command-ignores-error' : 'false-success') : null;
+  const [success] = [...before, ...after].flatMap((event) =>
+    event.kind === 'response' && isSuccess(event) ? event : [],
+  );
+  if (isRequest) {
+    if (success) return success.isCommand ? 'command-ignores-error' : 'false-success';
+    return null;
+  }
   if (!commitsOffsetLater) return null;
   const exit = after.findIndex(({ kind }) => kind === 'exited');
   const isReadAgain = isRedelivered(context);
@@ -253,7 +258,8 @@ function fixForLost(context: FixContext): SuggestedFix | null {
 
 /** Whether the record that was last fetched before the fault is fetched again. */
 function isRedelivered({ before, after }: FixContext): boolean {
-  const fetches = (subset: readonly TimelineEvent[]) => subset.flatMap((each) => (each.kind === 'fetched' ? each : []));
+  const fetches = (subset: readonly TimelineEvent[]) =>
+    subset.flatMap((event) => (event.kind === 'fetched' ? event : []));
   const own = fetches(before).at(-1);
   return fetches(after).some(
     ({ topic, partition, offset }) =>

@@ -40,7 +40,7 @@ export class TextReport {
     const { view } = this;
     if (view.subject.replay === null) return joinLines(baselineLines(baselineSummary, schedules, view));
     return joinLines(
-      baselineSummary.warnings.flatMap((each) => ['', ...warningLines(formatBaselineWarning(each, view), view)]),
+      baselineSummary.warnings.flatMap((warning) => ['', ...warningLines(formatBaselineWarning(warning, view), view)]),
     );
   }
 
@@ -118,7 +118,10 @@ export class TextReport {
       ...this.#gap(!isReplay && sameAsId !== undefined && questions.length === 0),
       ...outcomeHeading(result, view, sameAsId),
       ...(sameAsId === undefined || isReplay ? outcomeDetails(result, baselineSummary, view) : []),
-      ...questions.flatMap((each) => [...view.prose(view.words.question.heading), ...questionDetails(each, view)]),
+      ...questions.flatMap((question) => [
+        ...view.prose(view.words.question.heading),
+        ...questionDetails(question, view),
+      ]),
     ]);
   }
 
@@ -127,9 +130,9 @@ export class TextReport {
     const { stoppedBy } = verification;
     if (stoppedBy === null || stoppedBy === 'interrupt') return joinLines(closingLines(verification, view));
     const heading = view.item(`✗ ${setupErrorSentence(stoppedBy, view)}`, 0).map(view.paint.bad);
-    const warnings = lateWarnings({ ...verification, unusedEntries: [] }, view).flatMap((each) => [
+    const warnings = lateWarnings({ ...verification, unusedEntries: [] }, view).flatMap((warning) => [
       '',
-      ...warningLines(each, view),
+      ...warningLines(warning, view),
     ]);
     const summary = verification.results.length > 0 ? closingLines(verification, view) : warnings;
     const inputs = verification.baselineSummary ? [] : inputSummaryLines(findInputEffects(verification), view);

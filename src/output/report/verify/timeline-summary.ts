@@ -22,8 +22,8 @@ export function summarizeTimeline(result: ScheduleResult, lastInput: number, vie
   if (feed.way === 'stress') return `${words.inOrder} ${wholeChain(timeline, view)}.`;
   const { input, before, after } = splitAtFault(schedule, timeline, lastInput);
   if (!isOverlapFeed(feed)) {
-    const read = new Set(before.flatMap((each) => (each.kind === 'fetched' ? recordName(each) : [])));
-    const links = after.flatMap((each) => describeEvent(each, read, view) ?? []);
+    const read = new Set(before.flatMap((event) => (event.kind === 'fetched' ? recordName(event) : [])));
+    const links = after.flatMap((event) => describeEvent(event, read, view) ?? []);
     return `${words.at(inputText(input, view))} ${feed.way === 'long-backlog' ? words.inOrder : words.afterwards} ${compactChain(links, maxLinks.afterFault, view).join(' → ')}.`;
   }
   return `${words.inOrder} ${overlapChain(result, feed, view).join(' → ')}.`;
@@ -31,10 +31,10 @@ export function summarizeTimeline(result: ScheduleResult, lastInput: number, vie
 
 function overlapChain({ schedule, timeline }: ScheduleResult, feed: OverlapFeed, view: ReportView): string[] {
   const events = timeline.slice(Math.max(0, timeline.findIndex(isInputAt(feed.inputs[0] ?? 0, false))));
-  const links = events.flatMap((each) => describeOverlapEvent(each, feed, view) ?? []);
+  const links = events.flatMap((event) => describeOverlapEvent(event, feed, view) ?? []);
   // If there is only one kind of COMMIT, the heading already describes it in full.
   const commits = new Set(
-    events.flatMap((each) => (each.kind === 'commit' ? sideEffectText(toCommitEffect(each.rows), view) : [])),
+    events.flatMap((event) => (event.kind === 'commit' ? sideEffectText(toCommitEffect(event.rows), view) : [])),
   );
   const [only] =
     commits.size === 1 &&
@@ -54,10 +54,10 @@ export function briefTimeline(result: ScheduleResult, lastInput: number, view: R
   const fault = timeline[timeline.length - after.length - 1];
   const read = new Set<string>();
   const describeAll = (subset: readonly TimelineEvent[]) =>
-    subset.flatMap((each) => describeFault(each, view) ?? describeEvent(each, read, view) ?? []);
+    subset.flatMap((event) => describeFault(event, view) ?? describeEvent(event, read, view) ?? []);
   const begin = describeAll([...before, ...(fault ? [fault] : [])]);
   // The first fetch of a record is not worth mentioning.
-  const first = before.find((each) => each.kind === 'fetched');
+  const first = before.find((event) => event.kind === 'fetched');
   const known = first && view.words.story.brief.fetched(recordText(first, view.lang), false);
   const lead = begin.filter((link) => link !== known);
   const links = [...(lead.length > maxLinks.untilFault ? [lead[0] ?? '', '…', ...lead.slice(-3)] : lead)];
@@ -86,10 +86,8 @@ function describeOverlapEvent(timelineEvent: TimelineEvent, feed: OverlapFeed, v
   if (timelineEvent.kind === 'fetched') return story.brief.fetchedUpTo(recordText(timelineEvent, view.lang));
   if (timelineEvent.kind === 'fault' && timelineEvent.fault === 'held')
     return story.brief.held(sideEffectText(timelineEvent.change, view));
-  const [link, owner] = [
-    describeEvent(timelineEvent, new Set(), view),
-    attributeToInput(timelineEvent, feed, view.service),
-  ];
+  const link = describeEvent(timelineEvent, new Set(), view);
+  const owner = attributeToInput(timelineEvent, feed, view.service);
   if (link === null) return null;
   if (timelineEvent.kind === 'response' && showsInputs) return story.brief.responseTo(link, timelineEvent.index + 1);
   return owner === null ? link : story.ofInput(link, owner + 1);
@@ -162,9 +160,11 @@ function collapseRepeats(links: readonly string[]): string[] {
       while (end < links.length && links[end] === links[end - length]) end++;
       return Math.floor((end - at) / length);
     };
-    const length = [1, 2, 3].find((each) => countRepeats(each) > 1) ?? 1;
-    const [times, loop] = [countRepeats(length), links.slice(at, at + length).join(' → ')];
-    chain.push(times === 1 ? loop : `${length > 1 ? `(${loop})` : loop} ×${times}`);
+    const length = [1, 2, 3].find((size) => countRepeats(size) > 1) ?? 1;
+    const times = countRepeats(length);
+    const loop = links.slice(at, at + length).join(' → ');
+    const grouped = length > 1 ? `(${loop})` : loop;
+    chain.push(times === 1 ? loop : `${grouped} ×${times}`);
     at += times * length;
   }
   return chain;

@@ -39,7 +39,7 @@ export function findStaleKnownBugs(
     isPart ||
     !baselineSummary ||
     stoppedBy !== null ||
-    results.some((each) => scheduleSeverity(each) === 'inconclusive')
+    results.some((result) => scheduleSeverity(result) === 'inconclusive')
   )
     return [];
   const bugs = groupIntoBugs(results, baselineSummary, subject);

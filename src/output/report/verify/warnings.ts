@@ -34,26 +34,32 @@ export function formatBaselineWarning(warning: BaselineWarning, view: ReportView
     const details = [...view.prose(advice.markFails), ...line];
     return { code: warning.kind, sentence: advice.sentAgain(warning.topic, warning.copies), details };
   }
-  const [sentence, text, line] =
-    warning.kind === 'unsent-outbox'
-      ? [advice.unsentOutbox(warning.table), advice.relayElsewhere, 'relay: elsewhere']
-      : warning.kind === 'slot-lag'
-        ? [advice.unconfirmed(warning.source), advice.confirmsRarely, 'offsets: elsewhere']
-        : [
-            advice.uncommitted(warning.group, warning.topic, warning.hasCommitted),
-            advice.offsetsElsewhere,
-            'offsets: elsewhere',
-          ];
-  return { code: warning.kind, sentence, details: [...view.prose(text), ...suggestionLines({ lines: [line] }, view)] };
+  const withSuggestion = (sentence: string, text: string, line: string): Warning => ({
+    code: warning.kind,
+    sentence,
+    details: [...view.prose(text), ...suggestionLines({ lines: [line] }, view)],
+  });
+  if (warning.kind === 'unsent-outbox') {
+    return withSuggestion(advice.unsentOutbox(warning.table), advice.relayElsewhere, 'relay: elsewhere');
+  }
+  if (warning.kind === 'slot-lag') {
+    return withSuggestion(advice.unconfirmed(warning.source), advice.confirmsRarely, 'offsets: elsewhere');
+  }
+  const uncommitted = advice.uncommitted(warning.group, warning.topic, warning.hasCommitted);
+  return withSuggestion(uncommitted, advice.offsetsElsewhere, 'offsets: elsewhere');
 }
 
 function formatKeyWarning({ kind, topic, keys, entity }: KeyWarning, view: ReportView): Warning {
   const words = view.words.keyCheck;
   const [one, other] = keys.flatMap((key) => (key === null ? [] : ellipsize(key, longestKey)));
+  const describeKeys = () => {
+    if (one === undefined) return words.noKeys;
+    return other === undefined ? words.oneKey(one) : words.twoKeys(one, other);
+  };
   const evidence = entity
     ? [
         words.sameRow(entity.inputs[0] + 1, entity.inputs[1] + 1, entity.table, ellipsize(entity.id, longestKey)),
-        one === undefined ? words.noKeys : other === undefined ? words.oneKey(one) : words.twoKeys(one, other),
+        describeKeys(),
         words.useId,
       ]
     : [words.splitKey(one ?? '')];
@@ -74,9 +80,12 @@ export function lateWarnings(verification: VerificationResult, view: ReportView)
   const hintFor = (entry: string) =>
     database === undefined || entry.includes('/') ? '' : ` ${words.tableOfDatabase(qualifyTable(database, 'outbox'))}`;
   return [
-    ...refused.map((each) => {
-      const text = rejectedRequestText(each, view);
-      return { code: 'refused', sentence: each.server === 'stub' ? text : words.refused(each.server, text) } as const;
+    ...refused.map((request) => {
+      const text = rejectedRequestText(request, view);
+      return {
+        code: 'refused',
+        sentence: request.server === 'stub' ? text : words.refused(request.server, text),
+      } as const;
     }),
     ...unusedEntries.map(
       ({ list, entry }) =>
@@ -110,7 +119,8 @@ export function questionDetails(asked: Question, view: ReportView): string[] {
   const { entry, isByName, isOfGrouping, command, differences } = asked;
   const { question } = view.words;
   const byStructure = entry.startsWith(orderPrefix) ? question.byOrder : question.byLikeness;
-  const why = isOfGrouping ? question.byGrouping : isByName ? question.byName : byStructure;
+  const evidenceText = isByName ? question.byName : byStructure;
+  const why = isOfGrouping ? question.byGrouping : evidenceText;
   const [text, harmless, ifBugLine] =
     command === undefined
       ? [

@@ -24,12 +24,16 @@ function collapseUnchanged(lines: readonly string[], contextLines: number): stri
     for (let other = index - contextLines; other <= index + contextLines; other++) if (differs(other)) return true;
     return false;
   });
-  return lines.flatMap((line, index) => (near[index] ? [line] : near[index - 1] || index === 0 ? ['  ...'] : []));
+  return lines.flatMap((line, index) => {
+    if (near[index]) return [line];
+    return near[index - 1] || index === 0 ? ['  ...'] : [];
+  });
 }
 
 function compare(expected: readonly string[], found: readonly string[], maxPairs: number): string[] {
   const lines: string[] = [];
-  let [left, right] = [0, 0];
+  let left = 0;
+  let right = 0;
   for (const line of [...commonLines(expected, found, maxPairs), null]) {
     while (left < expected.length && expected[left] !== line) lines.push(`- ${expected[left++]}`);
     while (right < found.length && found[right] !== line) lines.push(`+ ${found[right++]}`);

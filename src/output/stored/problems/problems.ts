@@ -48,7 +48,7 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
       problems.push({ code: 'step-skipped', line, text, unmetInStep: null, event });
     } else if (event.kind === 'run-stopped') {
       const { line } = event;
-      const failed = trace.find((each) => each.kind === 'program-failed');
+      const failed = trace.find((candidate) => candidate.kind === 'program-failed');
       const text =
         failed && wording.programFailure
           ? `${failed.process}: ${wording.programFailure(failed)}`
@@ -64,7 +64,8 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
 
 /** Finds an expectation's step by its source line, because a delayed reply is checked during a later step. */
 function stepOf({ line }: Expectation, startedSteps: readonly StepBegan[]): number {
-  const step = startedSteps.findLast((each) => each.line !== null && each.line <= line) ?? startedSteps.at(-1);
+  const step =
+    startedSteps.findLast((candidate) => candidate.line !== null && candidate.line <= line) ?? startedSteps.at(-1);
   return step?.step ?? 0;
 }
 

@@ -55,7 +55,7 @@ export function invariantFindings(
 
 export function notExercisedReason({ name, reason }: CheckedInvariant, { atEnd, evidence }: ProblemWords): string {
   if (reason) return evidence[reason.code](reason.args);
-  const builtIn = INVARIANTS.find((each) => each === name);
+  const builtIn = INVARIANTS.find((invariant) => invariant === name);
   return builtIn ? atEnd.notExercised[builtIn] : atEnd.queryNeverRan;
 }
 

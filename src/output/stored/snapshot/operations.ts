@@ -36,13 +36,16 @@ export function operationLines(event: OperationDone, step: StepBegan): string[] 
   const appendsValues = event.name === 'produce' && event.client === 'ok' && values !== '';
   const eventId = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record?.event : null;
   const appendsEventId = values === '' && event.client === 'ok' && eventId != null && !headingNamesEvent(step, eventId);
+  const lateNote = event.arrived ? wording.late : '';
   const parts = [
     appendsValues ? '' : values,
-    event.resumed === undefined ? (event.arrived ? wording.late : '') : resumedNote(event),
+    event.resumed === undefined ? lateNote : resumedNote(event),
     note,
     event.fault && !event.arrived ? wording.fault(faultText(event.fault).replace(': ', ' ')) : '',
   ].filter((part) => part !== '');
-  const shown = appendsValues ? `${reply} ${values}` : appendsEventId ? `${reply} ${eventId}` : reply;
+  let shown = reply;
+  if (appendsValues) shown = `${reply} ${values}`;
+  else if (appendsEventId) shown = `${reply} ${eventId}`;
   return [...alignColumns(event.name, shown, parts.join('; ')), ...resultLines(event), ...errorFrameLines(event)];
 }
 
@@ -78,12 +81,9 @@ export function outcomeLines(event: RecordConcluded, status: CheckpointStatus): 
   // An actor commits in a separate step, and its heading does not name the record.
   const isActor = event.unit === 0;
   const record = isActor ? `${recordName(event.record)} ${event.record.event ?? ''}`.trim() : null;
-  const checkpoint =
-    status === 'stays' && (unknown || !isActor)
-      ? wording.checkpointWaits(partition)
-      : unknown && typeof status === 'object'
-        ? wording.checkpointPasses(status.past)
-        : null;
+  let checkpoint: string | null = null;
+  if (status === 'stays' && (unknown || !isActor)) checkpoint = wording.checkpointWaits(partition);
+  else if (unknown && typeof status === 'object') checkpoint = wording.checkpointPasses(status.past);
   const note = [record, event.reason, checkpoint].filter((part) => part !== null).join('; ');
   return alignColumns(wording.outcome, event.outcome, note);
 }

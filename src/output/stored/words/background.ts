@@ -45,7 +45,7 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
       if (event.added || world.groups.get(event.group)?.topics) return partialAssignmentText(event);
       if (event.cause === 'lost') return `${event.process} has lost its partitions`;
       if (event.cause === 'revoked') return `${event.process} gives its partitions up`;
-      return `${event.process} is given ${event.partitions.map((each) => `${event.topic}-${each}`).join(', ') || 'no partition'}`;
+      return `${event.process} is given ${event.partitions.map((partition) => `${event.topic}-${partition}`).join(', ') || 'no partition'}`;
     case 'position-moved': {
       if (world.partition(event.topic, event.partition).end === 0) return null;
       const reset = `no usable offset, auto.offset.reset=${world.groups.get(event.group)?.reset ?? ''}`;

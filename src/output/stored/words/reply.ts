@@ -47,7 +47,9 @@ export function serverHas(operation: Operation): string {
 /** Describes an operation as the client saw it. */
 export function replyOf(event: OperationDone): Reply {
   const { name, result, error, server, blockedBy } = event;
-  const has = result?.kind === 'offset' ? `offset ${result.offset}` : server === 'done' ? serverHas(name) : 'nothing';
+  let has = 'nothing';
+  if (result?.kind === 'offset') has = `offset ${result.offset}`;
+  else if (server === 'done') has = serverHas(name);
   const bothSides = `the client knows nothing; the server has: ${has}`;
   // The violated constraint, or else the Kafka client's exception unless it repeats the error code.
   const errorDetail = error?.constraint ?? (error?.exception === error?.code ? '' : (error?.exception ?? ''));

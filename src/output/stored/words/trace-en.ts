@@ -27,12 +27,13 @@ export const traceEn = {
   furtherItems: (count: number) => `... ${count} more`,
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
     `line ${line}: the fault ${kind} of step ${step} never fired: no ${operation} number ${occurrence} was sent`,
-  skippedStep: (line: string, step: number, why: StepSkipped['why']) =>
-    why === 'transaction-open'
-      ? `line ${line}: step ${step}: the scenario's own invariants could not be asked, because a transaction was open`
-      : why === 'item-in-transaction' || why === 'no-column'
-        ? `line ${line}: what step ${step} writes or reads could not be judged`
-        : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'not taken'}`,
+  skippedStep: (line: string, step: number, why: StepSkipped['why']) => {
+    if (why === 'transaction-open')
+      return `line ${line}: step ${step}: the scenario's own invariants could not be asked, because a transaction was open`;
+    return why === 'item-in-transaction' || why === 'no-column'
+      ? `line ${line}: what step ${step} writes or reads could not be judged`
+      : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'not taken'}`;
+  },
   stoppedStep: (line: string, step: number, why: string) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
   nothingChecked: 'nothing was judged: the scenario lists no invariant and expects nothing',

@@ -11,12 +11,13 @@ export const traceRu: TraceWords = {
   furtherItems: (count) => `... ещё ${count}`,
   unfired: (line, step, operation, kind, occurrence) =>
     `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
-  skippedStep: (line, step, why) =>
-    why === 'transaction-open'
-      ? `строка ${line}: шаг ${step}: свои инварианты сценария не проверены, потому что была открыта транзакция`
-      : why === 'item-in-transaction' || why === 'no-column'
-        ? `строка ${line}: то, что пишет или читает шаг ${step}, проверить не удалось`
-        : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он не кончился бы никогда' : 'не выполнен'}`,
+  skippedStep: (line, step, why) => {
+    if (why === 'transaction-open')
+      return `строка ${line}: шаг ${step}: свои инварианты сценария не проверены, потому что была открыта транзакция`;
+    return why === 'item-in-transaction' || why === 'no-column'
+      ? `строка ${line}: то, что пишет или читает шаг ${step}, проверить не удалось`
+      : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он не кончился бы никогда' : 'не выполнен'}`;
+  },
   stoppedStep: (line, step, why) =>
     line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,
   nothingChecked: 'ничего не проверено: в сценарии нет ни инвариантов, ни ожиданий',

@@ -179,7 +179,8 @@ export const challengeFeedback = {
 /** Rounds a long delay down to whole days. */
 function delay(milliseconds: number): string {
   const days = Math.floor(milliseconds / 86_400_000);
-  return days === 0 ? durationText(milliseconds, 'en') : days === 1 ? 'a day' : `${days} days`;
+  if (days === 0) return durationText(milliseconds, 'en');
+  return days === 1 ? 'a day' : `${days} days`;
 }
 
 export type FeedbackWording = typeof challengeFeedback;

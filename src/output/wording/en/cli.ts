@@ -76,8 +76,11 @@ export const en = {
   isServiceFile: (path: string) => `${path} is a service file, not a scenario; run it with "inbox-sim verify ${path}"`,
   onlyDefinitions: (path: string) => `there are only definitions in ${path}; pass a scenario that includes them`,
   noScenarioIn: (folder: string) => `${folder} contains no scenarios (.yaml or .yml files)`,
-  noVariant: (name: string, suggestions: string, known: string) =>
-    `there is no variant "${name}"; ${suggestions === '' ? `this scenario has ${known === '' ? 'none' : known}.` : `did you mean ${suggestions}?`}`,
+  noVariant: (name: string, suggestions: string, known: string) => {
+    if (suggestions !== '') return `there is no variant "${name}"; did you mean ${suggestions}?`;
+    if (known === '') return `there is no variant "${name}"; this scenario has none.`;
+    return `there is no variant "${name}"; this scenario has ${known}.`;
+  },
   variantOfOtherProgram: (name: string, program: string, used: string) =>
     `"${name}" is a variant of the program ${program}, which this scenario does not run; it runs ${used}.`,
   variantTwice: (name: string) => `"${name}" is given twice; choose two different variants`,
@@ -85,8 +88,11 @@ export const en = {
     `"${one}" and "${other}" are variants of different programs; choose two variants of the same program`,
   nothingToCompare: (scenario: string) =>
     `${scenario} runs no program, so there are no variants to compare; run it instead: inbox-sim run ${scenario}`,
-  noBranch: (name: string, suggestions: string, known: string) =>
-    `there is no branch "${name}"; ${suggestions === '' ? (known === '' ? 'this scenario has none.' : `this scenario has ${known}.`) : `did you mean ${suggestions}?`}`,
+  noBranch: (name: string, suggestions: string, known: string) => {
+    if (suggestions !== '') return `there is no branch "${name}"; did you mean ${suggestions}?`;
+    if (known === '') return `there is no branch "${name}"; this scenario has none.`;
+    return `there is no branch "${name}"; this scenario has ${known}.`;
+  },
   replicaNotExplored: (scenario: string, replica: string) =>
     `${scenario} cannot be explored: its database ${replica} is a replica, and "explore" does not vary replication lag`,
   tooManyCrashes: (crashes: number, faults: number) =>

@@ -45,8 +45,10 @@ export const moments = {
     rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be reassigned`,
     stable: (group: string, generation: number, shares: string) =>
       `Group ${group} rebalanced (generation ${generation}): ${shares}`,
-    share: (member: string, partitions: readonly number[]) =>
-      `${member} has ${partitions.length === 0 ? 'no partition' : `partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`}`,
+    share: (member: string, partitions: readonly number[]) => {
+      if (partitions.length === 0) return `${member} has no partition`;
+      return `${member} has partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`;
+    },
     empty: (group: string) => `Group ${group} has no members now`,
     deleted: (group: string) => `Kafka deletes the empty group ${group}`,
   },

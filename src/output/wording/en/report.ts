@@ -107,14 +107,14 @@ export const en = {
     `${formatLocation(subject, 'en', 'alone')}: expected ${expected}, found ${found}`,
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
     `line ${line}: the fault ${kind} of step ${step} never triggered: no ${operation} number ${occurrence} was sent`,
-  skippedStep: (line: string, step: number, why: StepSkipped['why']) =>
-    why === 'never-came'
-      ? `line ${line}: step ${step} did not reach the operation in "until"`
-      : why === 'transaction-open'
-        ? `line ${line}: step ${step}: custom invariants could not be checked because a transaction was open`
-        : why === 'item-in-transaction' || why === 'no-column'
-          ? `line ${line}: the "writes" or "reads" of step ${step} could not be checked`
-          : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would never finish' : 'skipped'}`,
+  skippedStep: (line: string, step: number, why: StepSkipped['why']) => {
+    if (why === 'never-came') return `line ${line}: step ${step} did not reach the operation in "until"`;
+    if (why === 'transaction-open')
+      return `line ${line}: step ${step}: custom invariants could not be checked because a transaction was open`;
+    return why === 'item-in-transaction' || why === 'no-column'
+      ? `line ${line}: the "writes" or "reads" of step ${step} could not be checked`
+      : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would never finish' : 'skipped'}`;
+  },
   nothingChecked: 'nothing to check: add "invariants", "end" or an "expect"',
   /** Reports a stopped step. `line` is `-` if all steps had finished; `why` is a message from `failure.stopped`. */
   stoppedStep: (line: string, step: number, why: string) =>

@@ -102,8 +102,12 @@ export const story = {
   answer: (text: string) => `Answer: ${text}`,
   sharedSteps: (count: number) =>
     `${count === 1 ? 'Step 1 is' : `Steps 1 to ${count} are`} the same as in the previous branch.`,
-  routine: (actor: string, event: string | null, facts: { changesRows: boolean; commitsOffset: boolean }) =>
-    `${actor} ${event === null ? '' : `reads ${event}${facts.commitsOffset ? ',' : ' and'} `}${facts.changesRows ? 'saves its changes' : 'changes no rows'}${facts.commitsOffset ? ' and commits the offset' : ''}`,
+  routine: (actor: string, event: string | null, facts: { changesRows: boolean; commitsOffset: boolean }) => {
+    const conjunction = facts.commitsOffset ? ',' : ' and';
+    const read = event === null ? '' : `reads ${event}${conjunction} `;
+    const write = facts.changesRows ? 'saves its changes' : 'changes no rows';
+    return `${actor} ${read}${write}${facts.commitsOffset ? ' and commits the offset' : ''}`;
+  },
   skippedInRoutine: (operation: string) => `${operation}: skipped`,
   expandRoutines: 'To see these steps one by one, add --sql.',
   allBranches: 'All branches',

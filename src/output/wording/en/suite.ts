@@ -67,8 +67,8 @@ export const suite = {
   failures: 'not passed',
   totals: (counts: StatusCounts, notRun: number) => {
     const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);
-    const parts = CASE_STATUSES.toReversed().flatMap((each) =>
-      counts[each] > 0 ? [`${counts[each]} ${status[each]}`] : [],
+    const parts = CASE_STATUSES.toReversed().flatMap((caseStatus) =>
+      counts[caseStatus] > 0 ? [`${counts[caseStatus]} ${status[caseStatus]}`] : [],
     );
     const rest = notRun > 0 ? [`${notRun} not run`] : [];
     return `${all} ${all === 1 ? 'case' : 'cases'}: ${[...parts, ...rest].join(', ')}`;

@@ -17,8 +17,10 @@ export const effects = {
 };
 
 export const expectations = {
-  met: (count: number) =>
-    `The baseline meets ${count === 1 ? 'the expectation' : count === 2 ? 'both expectations' : `all ${count} expectations`}.`,
+  met: (count: number): string => {
+    if (count === 1) return 'The baseline meets the expectation.';
+    return count === 2 ? 'The baseline meets both expectations.' : `The baseline meets all ${count} expectations.`;
+  },
   violated: (count: number) => `The baseline fails ${pluralize(count, 'expectation')}, so no faults were injected.`,
   invalid: 'an item in "expect" is invalid.',
   topic: (topic: string) => `events in ${topic}`,

@@ -47,10 +47,15 @@ export const bug = {
   cameRight: (id: string) => `Schedule ${id} matched the baseline after all.`,
   more: 'Use --verbose for details.',
   also: (places: string) => `also in ${places}`,
-  answer: (status: number | null, body: string, usual: number | null) =>
-    `${status === null ? `no response (${body})` : `returned ${status} with ${body === '' ? 'an empty body' : body}`}${usual === null ? '' : `; baseline: ${usual}`}`,
-  exit: (code: number | null, output: string) =>
-    code === null ? `was terminated (${output})` : `exited with code ${code}${output === '' ? '' : `: ${output}`}`,
+  answer: (status: number | null, body: string, usual: number | null) => {
+    const baseline = usual === null ? '' : `; baseline: ${usual}`;
+    if (status === null) return `no response (${body})${baseline}`;
+    return `returned ${status} with ${body === '' ? 'an empty body' : body}${baseline}`;
+  },
+  exit: (code: number | null, output: string) => {
+    if (code === null) return `was terminated (${output})`;
+    return `exited with code ${code}${output === '' ? '' : `: ${output}`}`;
+  },
   howToAccept: (file: string | null) =>
     `To keep a bug from failing the run, add its "Mark as known" line under "known:" in ${file ?? 'a service file'}.`,
   staleLine: (line: string) => `No finding matches the known bug ${line}. If the bug is fixed, remove this entry.`,

@@ -176,5 +176,6 @@ export const challengeFeedback: FeedbackWording = {
 
 function delay(milliseconds: number): string {
   const days = Math.floor(milliseconds / 86_400_000);
-  return days === 0 ? durationText(milliseconds, 'ru') : days === 1 ? 'сутки' : pluralize(days, 'день', 'дня', 'дней');
+  if (days === 0) return durationText(milliseconds, 'ru');
+  return days === 1 ? 'сутки' : pluralize(days, 'день', 'дня', 'дней');
 }

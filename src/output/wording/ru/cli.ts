@@ -54,8 +54,11 @@ export const ru = {
   isServiceFile: (path) => `${path} — файл сервиса, а не сценарий; запустите его так: "inbox-sim verify ${path}"`,
   onlyDefinitions: (path) => `в ${path} только определения; укажите сценарий, который их подключает`,
   noScenarioIn: (folder) => `в папке ${folder} нет сценариев: ни одного файла .yaml или .yml`,
-  noVariant: (name, suggestions, known) =>
-    `варианта "${name}" нет; ${suggestions === '' ? (known === '' ? 'в этом сценарии вариантов нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${suggestions}?`}`,
+  noVariant: (name, suggestions, known) => {
+    if (suggestions !== '') return `варианта "${name}" нет; может быть, ${suggestions}?`;
+    if (known === '') return `варианта "${name}" нет; в этом сценарии вариантов нет.`;
+    return `варианта "${name}" нет; в этом сценарии есть ${known}.`;
+  },
   variantOfOtherProgram: (name, program, used) =>
     `"${name}" — вариант программы ${program}, а этот сценарий её не запускает; он запускает ${used}.`,
   variantTwice: (name) => `"${name}" указан дважды; выберите два разных варианта`,
@@ -63,8 +66,11 @@ export const ru = {
     `"${one}" и "${other}" — варианты разных программ; выберите два варианта одной программы`,
   nothingToCompare: (scenario) =>
     `в ${scenario} нет программ, поэтому сравнивать нечего; просто запустите его: inbox-sim run ${scenario}`,
-  noBranch: (name, suggestions, known) =>
-    `ветки "${name}" нет; ${suggestions === '' ? (known === '' ? 'в этом сценарии веток нет.' : `в этом сценарии есть ${known}.`) : `может быть, ${suggestions}?`}`,
+  noBranch: (name, suggestions, known) => {
+    if (suggestions !== '') return `ветки "${name}" нет; может быть, ${suggestions}?`;
+    if (known === '') return `ветки "${name}" нет; в этом сценарии веток нет.`;
+    return `ветки "${name}" нет; в этом сценарии есть ${known}.`;
+  },
   replicaNotExplored: (scenario, replica) =>
     `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание перебор не моделирует`,
   tooManyCrashes: (crashes, faults) =>

@@ -40,8 +40,10 @@ export const moments = {
   group: {
     rebalancing: (group) => `В группе ${group} идёт ребаланс: партиции распределят заново`,
     stable: (group, generation, shares) => `Ребаланс группы ${group} завершён (generation ${generation}): ${shares}`,
-    share: (member, partitions) =>
-      `у ${member} ${partitions.length === 0 ? 'партиций нет' : `${partitions.length > 1 ? 'партиции' : 'партиция'} ${partitions.join(', ')}`}`,
+    share: (member, partitions) => {
+      if (partitions.length === 0) return `у ${member} партиций нет`;
+      return `у ${member} ${partitions.length > 1 ? 'партиции' : 'партиция'} ${partitions.join(', ')}`;
+    },
     empty: (group) => `В группе ${group} не осталось участников`,
     deleted: (group) => `Kafka удаляет пустую группу ${group}`,
   },

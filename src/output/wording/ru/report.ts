@@ -90,14 +90,14 @@ export const ru = {
     `${formatLocation(subject, 'ru', 'alone')}: ожидалось ${expected}, получено ${found}`,
   unfired: (line, step, operation, kind, occurrence) =>
     `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
-  skippedStep: (line, step, why) =>
-    why === 'never-came'
-      ? `строка ${line}: шаг ${step} не дошёл до операции из "until"`
-      : why === 'transaction-open'
-        ? `строка ${line}: шаг ${step}: SQL-инварианты сценария не проверены, потому что была открыта транзакция`
-        : why === 'item-in-transaction' || why === 'no-column'
-          ? `строка ${line}: не удалось проверить "writes" или "reads" шага ${step}`
-          : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он никогда не закончился бы' : 'пропущен'}`,
+  skippedStep: (line, step, why) => {
+    if (why === 'never-came') return `строка ${line}: шаг ${step} не дошёл до операции из "until"`;
+    if (why === 'transaction-open')
+      return `строка ${line}: шаг ${step}: SQL-инварианты сценария не проверены, потому что была открыта транзакция`;
+    return why === 'item-in-transaction' || why === 'no-column'
+      ? `строка ${line}: не удалось проверить "writes" или "reads" шага ${step}`
+      : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он никогда не закончился бы' : 'пропущен'}`;
+  },
   nothingChecked: 'проверять нечего: добавьте "invariants", "end" или "expect"',
   stoppedStep: (line, step, why) =>
     line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,

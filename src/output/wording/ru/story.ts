@@ -105,8 +105,12 @@ export const story = {
 
   answer: (text) => `Ответ: ${text}`,
   sharedSteps: (count) => `${count === 1 ? 'Шаг 1 тот же' : `Шаги 1–${count} те же`}, что в предыдущей ветке.`,
-  routine: (actor, event, { changesRows, commitsOffset }) =>
-    `${actor} ${event === null ? '' : `читает ${event}${commitsOffset ? ',' : ' и'} `}${changesRows ? 'сохраняет изменения' : 'ничего не меняет в базе'}${commitsOffset ? ' и коммитит offset' : ''}`,
+  routine: (actor, event, { changesRows, commitsOffset }) => {
+    const conjunction = commitsOffset ? ',' : ' и';
+    const read = event === null ? '' : `читает ${event}${conjunction} `;
+    const write = changesRows ? 'сохраняет изменения' : 'ничего не меняет в базе';
+    return `${actor} ${read}${write}${commitsOffset ? ' и коммитит offset' : ''}`;
+  },
   skippedInRoutine: (operation) => `${operation}: пропущен`,
   expandRoutines: 'Чтобы увидеть эти шаги по одному, добавьте --sql.',
   allBranches: 'Все ветки',

@@ -49,8 +49,8 @@ export const suite = {
   failures: 'не прошли',
   totals: (counts, notRun) => {
     const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);
-    const parts = CASE_STATUSES.toReversed().flatMap((each) =>
-      counts[each] > 0 ? [`${status[each]} ${counts[each]}`] : [],
+    const parts = CASE_STATUSES.toReversed().flatMap((caseStatus) =>
+      counts[caseStatus] > 0 ? [`${status[caseStatus]} ${counts[caseStatus]}`] : [],
     );
     const rest = notRun > 0 ? [`не запускалось ${notRun}`] : [];
     return `всего ${all}: ${[...parts, ...rest].join(', ')}`;

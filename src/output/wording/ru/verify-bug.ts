@@ -47,10 +47,15 @@ export const bug: typeof en = {
   cameRight: (id) => `Расписание ${id} в итоге совпало с эталоном.`,
   more: 'Подробности покажет --verbose.',
   also: (places) => `а также в ${places}`,
-  answer: (status, body, usual) =>
-    `${status === null ? `ответа нет (${body})` : `ответ ${status}${body === '' ? ' с пустым телом' : `: ${body}`}`}${usual === null ? '' : `; без сбоев — ${usual}`}`,
-  exit: (code, output) =>
-    code === null ? `прервана (${output})` : `код выхода ${code}${output === '' ? '' : `: ${output}`}`,
+  answer: (status, body, usual) => {
+    const baseline = usual === null ? '' : `; без сбоев — ${usual}`;
+    if (status === null) return `ответа нет (${body})${baseline}`;
+    return `ответ ${status}${body === '' ? ' с пустым телом' : `: ${body}`}${baseline}`;
+  },
+  exit: (code, output) => {
+    if (code === null) return `прервана (${output})`;
+    return `код выхода ${code}${output === '' ? '' : `: ${output}`}`;
+  },
   howToAccept: (file) =>
     `Чтобы отметить баг как известный, добавьте его строку «Принять» в список «known:» в ${file ?? 'файле сервиса'}.`,
   staleLine: (line) => `Ни одна находка не подходит под известный баг ${line}. Если он исправлен, удалите эту строку.`,

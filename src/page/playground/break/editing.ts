@@ -27,7 +27,11 @@ export function createEditContext(playground: Playground, choices: Choices) {
     });
   };
   return {
-    ...{ playground, lang, choices, words: labels[lang], picture: playback.run.picture },
+    playground,
+    lang,
+    choices,
+    words: labels[lang],
+    picture: playback.run.picture,
     /** The number of moments played. */
     at: playback.screen.at[0] ?? 0,
     goTo: (moment: number) => playback.go(playback.screens.findIndex(({ at }) => at[0] === moment)),

@@ -17,7 +17,8 @@ export function Processes({ words, choices, picture, at, goTo, add }: EditContex
   const requests = new Map(choices.targets.map(({ moment, name }) => [moment, name]));
   const nameOf = ({ at: point, moment }: InsertionPoint) => {
     if (point === 'end') return words.atEnd(picture.moments[moment - 2]?.step ?? 0);
-    const [request, step] = [requests.get(moment), picture.moments[moment - 1]?.step ?? 0];
+    const request = requests.get(moment);
+    const step = picture.moments[moment - 1]?.step ?? 0;
     return request ? `${words.before(request)} (${words.step(step)})` : words.beforeStep(step);
   };
   return (
@@ -31,8 +32,8 @@ export function Processes({ words, choices, picture, at, goTo, add }: EditContex
           value={gap.moment}
           onChange={(event) => goTo(Number(event.currentTarget.value) - 1)}
         >
-          {choices.gaps.map((each) => (
-            <option value={each.moment}>{nameOf(each)}</option>
+          {choices.gaps.map((point) => (
+            <option value={point.moment}>{nameOf(point)}</option>
           ))}
         </select>
         {byProcess(gap).map(({ process, kinds }) => (
@@ -66,8 +67,8 @@ export function RestartPrompt({ words, choices, at, add }: EditContext) {
   const gap = gapAfter(at, choices);
   if (!gap) return null;
   const next = choices.gaps[choices.gaps.indexOf(gap) + 1] ?? gap;
-  const crashedAt = (each: InsertionPoint) =>
-    byProcess(each).flatMap(({ process, kinds }) => (kinds.includes('crash') ? [] : process));
+  const crashedAt = (point: InsertionPoint) =>
+    byProcess(point).flatMap(({ process, kinds }) => (kinds.includes('crash') ? [] : process));
   const crashed = gap.moment > at ? crashedAt(gap).filter((process) => crashedAt(next).includes(process)) : [];
   return (
     <>

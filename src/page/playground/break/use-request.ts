@@ -11,7 +11,9 @@ export function useRequest<T>(key: unknown) {
   const [isBusy, setBusy] = useState(false);
   const [finished, setFinished] = useState<FinishedRequest<T>>();
   return {
-    ...{ isBusy, value: finished?.value, error: finished?.key === key ? finished?.error : undefined },
+    isBusy,
+    value: finished?.value,
+    error: finished?.key === key ? finished?.error : undefined,
     isOutdated: finished?.key !== key,
     async start(work: () => Promise<T>) {
       if (isBusy) return;

@@ -25,27 +25,28 @@ const unitName = ({ at, record }: Pick<PageOperation, 'at' | 'record'>, words: C
 export function BreakTask({ game, challenge }: Props) {
   const { words, client, lang } = game;
   const { turn, isPlaying, error, add, replace, undo } = useMoves(game);
-  const [code, schemas] = ['code', 'schema'].map((wanted) => challenge.parts.filter(({ kind }) => kind === wanted));
+  const code = challenge.parts.filter(({ kind }) => kind === 'code');
+  const schemas = challenge.parts.filter(({ kind }) => kind === 'schema');
   const operations = turn?.played.operations ?? challenge.operations;
   return (
     <>
-      {code?.map((part) => (
-        <FoldedPart key={part.id} {...{ game, part }} isOpen />
+      {code.map((part) => (
+        <FoldedPart key={part.id} game={game} part={part} isOpen />
       ))}
-      <Operations key={turn?.moves.length} {...{ game, operations, isPlaying, add }} />
+      <Operations key={turn?.moves.length} game={game} operations={operations} isPlaying={isPlaying} add={add} />
       <EngineStatus client={client} lang={lang} />
       <div role="status">
         {isPlaying && <p class="lab-hint">{words.playing}</p>}
         {error && <Verdict end="undecided" title={error} result={error} />}
-        {turn && <Result {...{ game, challenge, turn, undo }} />}
+        {turn && <Result game={game} challenge={challenge} turn={turn} undo={undo} />}
       </div>
       {!turn && <WatchRun game={game} />}
-      {schemas?.map((part) => (
-        <FoldedPart key={part.id} {...{ game, part }} />
+      {schemas.map((part) => (
+        <FoldedPart key={part.id} game={game} part={part} />
       ))}
       <Hints game={game}>
         {challenge.solution.map(({ at, fault }) => {
-          const operation = challenge.operations.find((each) => keyOf(each.at) === keyOf(at));
+          const operation = challenge.operations.find((candidate) => keyOf(candidate.at) === keyOf(at));
           const named = operation ?? { at, sql: null, record: null };
           return (
             <p>

@@ -32,7 +32,7 @@ export function Editor({ part, text, words, mistake, marked, onChange }: Props) 
         <label class="lab-heading" for={id}>
           {words.part[part.kind](part.of)}
         </label>
-        {part.kind === 'code' && <LineButtons {...{ words, text, line, move }} />}
+        {part.kind === 'code' && <LineButtons words={words} text={text} line={line} move={move} />}
       </div>
       <div class="editor-text">
         <div aria-hidden="true">
@@ -48,7 +48,11 @@ export function Editor({ part, text, words, mistake, marked, onChange }: Props) 
           ))}
         </div>
         <textarea
-          {...{ id, onKeyDown, autocapitalize: 'off', autocomplete: 'off', spellcheck: false }}
+          id={id}
+          onKeyDown={onKeyDown}
+          autocapitalize="off"
+          autocomplete="off"
+          spellcheck={false}
           ref={field}
           value={text}
           aria-invalid={mistake !== null}
@@ -56,7 +60,8 @@ export function Editor({ part, text, words, mistake, marked, onChange }: Props) 
             onChange(currentTarget.value);
             follow();
           }}
-          {...{ onClick: follow, onKeyUp: follow }}
+          onClick={follow}
+          onKeyUp={follow}
         />
       </div>
       {mistake && (

@@ -30,8 +30,11 @@ export function FixTask({ game }: { game: Game }) {
       {own.map((part) => (
         <Editor
           key={part.id}
-          {...{ part, words, text: textOf(part), mistake: mistakeIn(part) }}
-          marked={blamed.flatMap((each) => (each.part === part.id ? each.line : []))}
+          part={part}
+          words={words}
+          text={textOf(part)}
+          mistake={mistakeIn(part)}
+          marked={blamed.flatMap((blame) => (blame.part === part.id ? blame.line : []))}
           onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
         />
       ))}
@@ -42,7 +45,7 @@ export function FixTask({ game }: { game: Game }) {
       )}
       <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
       <EngineStatus client={client} lang={lang} />
-      <div role="status">{result && !isAtLine && <Result {...{ game, result, isOutdated }} />}</div>
+      <div role="status">{result && !isAtLine && <Result game={game} result={result} isOutdated={isOutdated} />}</div>
       <div class="lab-row challenge-links">
         {!result?.picture && <WatchRun game={game} />}
         {own.some((part) => textOf(part) !== part.start) && (

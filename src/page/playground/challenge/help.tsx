@@ -103,7 +103,7 @@ export function SyntaxReference({ game: { words }, parts }: { game: Game; parts:
           {words.names} <code>{fields.map((name) => `:${name}`).join(', ')}</code>
         </p>
       )}
-      <p>{[words.columns, ...programs.map((each) => words.afterError[each])].join(' ')}</p>
+      <p>{[words.columns, ...programs.map((program) => words.afterError[program])].join(' ')}</p>
     </details>
   );
 }

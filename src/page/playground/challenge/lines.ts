@@ -10,7 +10,8 @@ export function endOfLine(text: string, line: number): number {
 /** Swaps a line with its neighbor; null if it has none on that side. */
 export function withLineMoved(text: string, line: number, by: -1 | 1): string | null {
   const lines = text.split('\n');
-  const [moved, other] = [lines[line], lines[line + by]];
+  const moved = lines[line];
+  const other = lines[line + by];
   if (moved === undefined || other === undefined) return null;
   return lines
     .with(line, other)

@@ -13,12 +13,15 @@ let count = 0;
  */
 export function shownRun(picture: Picture, caption: Caption, start = picture): Run {
   const summary = { en: labels.en.shows[caption], ru: labels.ru.shows[caption] };
-  const invariants = picture.end.invariants.map((each) => ({ ...each, expected: false }));
+  const invariants = picture.end.invariants.map((invariant) => ({ ...invariant, expected: false }));
   const end = { summary, invariants, problems: [], teaches: null, next: [] };
   // Keep the glossary terms that the goal uses.
   const terms = [...(start.terms ?? []), ...(picture.terms ?? [])];
   return {
-    ...{ id: String(++count), lesson: '', variant: '', branch: '' },
+    id: String(++count),
+    lesson: '',
+    variant: '',
+    branch: '',
     picture: { ...picture, variantSummary: null, end, terms },
     // As in any edited run, show all participants from the start.
     original: { id: '' },

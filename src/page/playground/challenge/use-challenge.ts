@@ -45,9 +45,20 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
     },
   );
   return {
-    ...{ challenge, course, client, isEmbedded, playback, start, view, setView, record, goTo: setAt },
+    challenge,
+    course,
+    client,
+    isEmbedded,
+    playback,
+    start,
+    view,
+    setView,
+    record,
+    goTo: setAt,
     ...useWork(`inbox-sim:challenge:${course?.id ?? ''}:${traces[0]?.scenario.id}`),
-    ...{ lang: playback.lang, words: labels[playback.lang], source: playground.source },
+    lang: playback.lang,
+    words: labels[playback.lang],
+    source: playground.source,
     show(picture: Picture, caption: Caption, screen: string | number) {
       setRun(shownRun(picture, caption, start));
       setAt(String(screen));

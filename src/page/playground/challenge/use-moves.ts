@@ -35,7 +35,9 @@ export function useMoves({ client, source, lang, start, show, win }: Game) {
   };
   const turn = turns.at(-1);
   return {
-    ...{ turn, isPlaying, error },
+    turn,
+    isPlaying,
+    error,
     add: (move: PageMove) => play(turns, [...(turn?.moves ?? []), move]),
     replace: (moves: readonly PageMove[]) => play([], moves),
     undo: () => isPlaying || showTurns(turns.slice(0, -1)),

@@ -28,7 +28,7 @@ export function OptionFields({ options, lang, onChange }: Props) {
   const setFault = (kind: FaultKind, isOn: boolean) =>
     onChange({
       ...options,
-      faults: FAULT_KINDS.filter((each) => (each === kind ? isOn : options.faults.includes(each))),
+      faults: FAULT_KINDS.filter((faultKind) => (faultKind === kind ? isOn : options.faults.includes(faultKind))),
     });
   return (
     <div class="lab-stack search-options">

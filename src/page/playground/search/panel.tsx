@@ -36,6 +36,7 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
       begin({ ...target, variant });
   };
   const isPrimary = !isRunning && (!isCurrent || areOptionsOpen || search?.kind === 'failed');
+  const startLabel = isCurrent ? labels.again : labels.start;
   return (
     <div class="lab-stack search">
       <div class="lab-row">
@@ -45,7 +46,7 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
           class={`lab-button search-start${isPrimary ? ' lab-primary' : ''}`}
           onClick={isRunning ? stop : () => begin(target)}
         >
-          {isRunning ? labels.stop : isCurrent ? labels.again : labels.start}
+          {isRunning ? labels.stop : startLabel}
         </button>
         <button
           type="button"

@@ -45,7 +45,8 @@ export function SearchStatus({ search, isCurrent, lang }: Props) {
 function phaseOf({ progress, isStopping }: RunningSearch) {
   if (isStopping) return 'stopping';
   if (!progress) return 'waiting';
-  return progress.isShortening ? 'shortening' : progress.foundViolation ? 'found' : 'searching';
+  if (progress.isShortening) return 'shortening';
+  return progress.foundViolation ? 'found' : 'searching';
 }
 
 const noticeKinds = { holds: 'done', breaks: 'error', open: 'warning' } as const;

@@ -38,25 +38,25 @@ export class Drafts {
   save(text: string, previous: Draft | null): Draft {
     const all = this.list();
     const isSameDraft = previous !== null && !removesMost(previous.text, text);
-    const replaced = all.find((each) =>
-      isSameDraft ? each.id === previous.id && each.text === previous.text : each.text === text,
+    const replaced = all.find((candidate) =>
+      isSameDraft ? candidate.id === previous.id && candidate.text === previous.text : candidate.text === text,
     );
     const draft = { id: replaced?.id ?? nextId(all), text };
-    this.write([draft, ...all.filter((each) => each !== replaced)].slice(0, MAX_DRAFTS));
+    this.write([draft, ...all.filter((stored) => stored !== replaced)].slice(0, MAX_DRAFTS));
     return draft;
   }
 
   remove(id: number): void {
-    this.write(this.list().filter((each) => each.id !== id));
+    this.write(this.list().filter((draft) => draft.id !== id));
   }
 
   /** Merges in drafts from other tabs, because the next successful write replaces the whole list. */
   private addFromOtherTabs(stored: readonly Draft[]): void {
     for (const { id, text } of stored) {
-      const before = this.lastRead.find((each) => each.id === id);
+      const before = this.lastRead.find((draft) => draft.id === id);
       if (before?.text === text) continue;
-      const others = this.known.filter((each) => each.text !== before?.text);
-      this.known = [{ id: others.some((each) => each.id === id) ? nextId(others) : id, text }, ...others];
+      const others = this.known.filter((draft) => draft.text !== before?.text);
+      this.known = [{ id: others.some((draft) => draft.id === id) ? nextId(others) : id, text }, ...others];
     }
   }
 
@@ -80,6 +80,7 @@ function nextId(drafts: readonly Draft[]): number {
  * not survive a reload.
  */
 function removesMost(before: string, after: string): boolean {
-  const [lines, kept] = [before.split('\n'), new Set(after.split('\n'))];
+  const lines = before.split('\n');
+  const kept = new Set(after.split('\n'));
   return lines.filter((line) => !kept.has(line)).length > Math.max(3, lines.length / 2);
 }

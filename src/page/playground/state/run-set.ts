@@ -35,9 +35,10 @@ export async function addRun(known: RunSet, spec: RunSpec, execute: ExecuteRun) 
   const played = await execute(spec);
   const added = toPlaygroundRuns(played.trace, spec);
   const { id, original } = added.find(({ branch }) => branch === spec.branch) ?? (added[0] as PlaygroundRun);
-  const kept = isSameSource(known.source, spec.source) ? (original ? withoutChange(known) : known).runs : [];
+  let kept: typeof known.runs = [];
+  if (isSameSource(known.source, spec.source)) kept = original ? withoutChange(known).runs : known.runs;
   const plain = { ...spec, edits: [] };
-  const lacksOriginal = original && !kept.some((each) => each.id === original.id);
+  const lacksOriginal = original && !kept.some((run) => run.id === original.id);
   const runs = withoutRepeats([
     ...kept,
     ...(lacksOriginal ? toPlaygroundRuns((await execute(plain)).trace, plain) : []),

@@ -111,7 +111,8 @@ export class PlaygroundStore {
     const spec = { ...wanted, edits: change.edits ?? (keepsEdits ? wanted.edits : []) };
     const isTyped =
       !textState && change.source !== undefined && this.typed.some((text) => text === textOf(spec.source));
-    const origin = this.isLesson(spec.source) ? 'page' : isNewSource ? 'own' : this.state.origin;
+    const editedOrigin = isNewSource ? 'own' : this.state.origin;
+    const origin = this.isLesson(spec.source) ? 'page' : editedOrigin;
     return this.attempt(async (play, signal) => {
       const known = withoutChange(isNewSource ? this.stored : this.state.set);
       const { set, run, played } = await this.add(known, spec, play).catch((error) => {

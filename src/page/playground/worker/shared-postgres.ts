@@ -24,7 +24,9 @@ class BrowserServer extends PgliteServer {
   }
 
   override async createDatabase(name: string, definition: string): Promise<Database> {
-    const bundles = splitExtensions(definition).extensions.flatMap((each) => extensionBundles.get(each.name) ?? []);
+    const bundles = splitExtensions(definition).extensions.flatMap(
+      (extension) => extensionBundles.get(extension.name) ?? [],
+    );
     await this.download(bundles.map((bundle) => `pglite/${bundle}.tar.gz`));
     return super.createDatabase(name, definition);
   }

@@ -149,7 +149,7 @@ function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions):
       return hasBom ? [change, { changes: { from: 0, to: 1 }, sequential: true }] : change;
     }),
     EditorView.updateListener.of(({ transactions, state }) => {
-      if (transactions.some((each) => each.docChanged && !each.annotation(Transaction.remote)))
+      if (transactions.some((transaction) => transaction.docChanged && !transaction.annotation(Transaction.remote)))
         onChange(state.doc.toString());
     }),
     EditorView.domEventHandlers({

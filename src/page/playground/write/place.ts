@@ -35,12 +35,12 @@ export function matchingScreen(
   if (step === undefined) return '0';
   const find = ({ moments }: RunWithLines, fits: (step: number) => boolean) =>
     moments.flatMap((moment, at) => (fits(moment.step) ? [at] : []));
-  const atLine = (run: RunWithLines, wanted?: number | null) => find(run, (each) => run.lines[each - 1] === wanted);
+  const atLine = (run: RunWithLines, wanted?: number | null) => find(run, (number) => run.lines[number - 1] === wanted);
   const moved = before.lines.length > 0 ? atLine(after, line) : [];
   const [old, now] =
     moved.length > 0
       ? [atLine(before, before.lines[step - 1]), moved]
-      : [find(before, (each) => each === step), find(after, (each) => each === step)];
+      : [find(before, (number) => number === step), find(after, (number) => number === step)];
   const target = now[old.indexOf(index)] ?? now.at(-1) ?? after.moments.length - 1;
   return `${target + 1}${screen.kind === 'question' && after.moments[target]?.question ? 'a' : ''}`;
 }

@@ -19,7 +19,7 @@ export function ProblemList({ editor, problems, lang }: Props) {
   useLayoutEffect(() => {
     if (!problems) return;
     editor.underline(problems, lang);
-    const numbered = problems.map((each) => ({ ...each, line: editor.lineAt(each.span?.start ?? 0) }));
+    const numbered = problems.map((problem) => ({ ...problem, line: editor.lineAt(problem.span?.start ?? 0) }));
     setRows(numbered.sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error')));
   }, [problems, lang]);
   useLayoutEffect(() => {

@@ -23,7 +23,10 @@ export function suggestions(complete: CompletionProvider, onNone: () => void): E
     const isWhole = found.suggestions.some(({ insert }) => insert[0].toLowerCase() === typed.toLowerCase());
     const opensBlock = context.matchBefore(/: $/) && found.suggestions.every(({ insert }) => insert[1] !== '');
     if (!explicit && (isWhole || opensBlock)) return null;
-    return { from: found.from, options: found.suggestions.map((each, index) => toOption(each, index, found.to - pos)) };
+    return {
+      from: found.from,
+      options: found.suggestions.map((suggestion, index) => toOption(suggestion, index, found.to - pos)),
+    };
   };
   return autocompletion({
     override: [source],

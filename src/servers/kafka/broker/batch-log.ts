@@ -75,7 +75,7 @@ export class BatchLog extends OffsetLog<BatchEntry> {
     for (let index = this.countBelow(timestamp, ({ newest }) => newest); index < entries.length; index++) {
       const entry = entries[index] as BatchEntry;
       if (entry.timestamp < timestamp) continue;
-      const record = this.#readableRecords(entry).find((each) => each.timestamp >= timestamp);
+      const record = this.#readableRecords(entry).find((record) => record.timestamp >= timestamp);
       if (record) return record;
     }
     return null;

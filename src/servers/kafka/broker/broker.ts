@@ -168,7 +168,7 @@ export class Broker implements Endpoint {
   purge(keeps: (group: string, topic: string) => boolean): void {
     const { topics, offsets, coordinator } = this.#state;
     for (const { name } of topics.all()) for (const log of this.partitions(name)) log.deleteBefore(log.highWatermark);
-    for (const { group } of coordinator.groups().map((each) => each.view()))
+    for (const { group } of coordinator.groups().map((known) => known.view()))
       for (const committed of offsets.forGroup(group))
         if (!keeps(group, committed.topic)) offsets.delete(group, committed);
   }

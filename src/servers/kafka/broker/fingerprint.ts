@@ -38,7 +38,7 @@ export function fingerprintBroker(state: BrokerState, scope: FingerprintScope): 
   const logs = topics.logs().map((log) => fingerprintLog(log, scope));
   const transactions = state.transactions
     .all()
-    .map((each) => [each.transactionalId, fingerprintTransaction(each, state, scope)]);
+    .map((metadata) => [metadata.transactionalId, fingerprintTransaction(metadata, state, scope)]);
   return [
     logs,
     Object.fromEntries(groups),
@@ -74,7 +74,8 @@ function fingerprintLog(log: PartitionLog, scope: FingerprintScope): unknown {
     [log.start, log.end, log.followerEnd],
     batches.map(serializeBatch),
     timestamps && batches.map(({ records }) => records.map(({ timestamp }) => timestamp).join()),
-    timestamps && log.segments().map((each) => [each.base, each.bytes, each.firstTimestamp, each.largestTimestamp]),
+    timestamps &&
+      log.segments().map((segment) => [segment.base, segment.bytes, segment.firstTimestamp, segment.largestTimestamp]),
     retryingProducers.map((clientId) => log.producers.fingerprint(clientId)),
     isCompacted && [log.cleanedUntil, batches.map(({ deleteHorizon }) => deleteHorizon ?? null)],
     log.transactions.isUsed && [

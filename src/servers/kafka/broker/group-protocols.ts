@@ -47,14 +47,14 @@ export function areEqualProtocols(one: readonly GroupProtocol[], other: readonly
 export function computeSubscribedTopics(group: Group): ReadonlySet<string> | null {
   if (group.protocolType !== consumerProtocolType) return null;
   const topics = [...group.members.values()].map((member) => decodeSubscribedTopics(metadataOf(group, member)));
-  return topics.every((each) => each !== null) ? new Set(topics.flat()) : null;
+  return topics.every((topic) => topic !== null) ? new Set(topics.flat()) : null;
 }
 
 /** Returns a predicate that checks whether all members support a protocol. */
 function sharedBy({ members }: Group): (protocol: GroupProtocol) => boolean {
   const supporters = new Map<string, number>();
   for (const { protocols } of members.values())
-    for (const name of new Set(protocols.map((each) => each.name)))
+    for (const name of new Set(protocols.map((protocol) => protocol.name)))
       supporters.set(name, (supporters.get(name) ?? 0) + 1);
   return ({ name }) => (supporters.get(name) ?? 0) === members.size;
 }

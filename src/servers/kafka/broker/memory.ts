@@ -108,7 +108,7 @@ export function memoryOfOffset(topic: string, metadata: string): number {
 
 export function memoryOfState(topics: readonly Topic[], groups: readonly Group[], offsets: OffsetStore): number {
   const ofOffsets = (group: Group) =>
-    sum(offsets.forGroup(group.id), (each) => memoryOfOffset(each.topic, each.metadata));
+    sum(offsets.forGroup(group.id), (offset) => memoryOfOffset(offset.topic, offset.metadata));
   return (
     sum(topics, ({ name, setup, logs }) => memoryOfTopic(name, setup, 0, null) + sum(logs, memoryOfLog)) +
     sum(groups, (group) => memoryOfGroup(group) + ofOffsets(group))

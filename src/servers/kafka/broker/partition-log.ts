@@ -209,7 +209,7 @@ export class PartitionLog {
     this.cleanedUntil = Math.min(this.cleanedUntil, end);
     this.epochs.truncate(end);
     const batches = this.batches();
-    this.producers.truncate(end, this.replicas ? batches : batches.filter((each) => each.isTransactional));
+    this.producers.truncate(end, this.replicas ? batches : batches.filter((batch) => batch.isTransactional));
     if (lost.some(({ batch }) => batch.isTransactional)) this.transactions.truncate(end, batches);
     return lost;
   }

@@ -128,7 +128,9 @@ export class ProducerState {
 function findOriginalBatch(batch: RecordBatch, producer: KnownProducer | undefined): BatchMetadata | undefined {
   if (producer?.epoch !== batch.producerEpoch) return undefined;
   const next = nextSequenceOf(batch);
-  return producer.batches.find((each) => each.baseSequence === batch.baseSequence && each.nextSequence === next);
+  return producer.batches.find(
+    (candidate) => candidate.baseSequence === batch.baseSequence && candidate.nextSequence === next,
+  );
 }
 
 /** Sequence numbers wrap around to 0 after the largest int32. */

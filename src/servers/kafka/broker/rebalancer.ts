@@ -169,10 +169,10 @@ export class Rebalancer {
       leader: group.leader ?? '',
       skipAssignment: isLeader && skipAssignment,
       memberId: member.memberId,
-      members: (isLeader ? [...group.members.values()] : []).map((each) => ({
-        memberId: each.memberId,
-        groupInstanceId: each.instanceId,
-        metadata: metadataOf(group, each),
+      members: (isLeader ? [...group.members.values()] : []).map((groupMember) => ({
+        memberId: groupMember.memberId,
+        groupInstanceId: groupMember.instanceId,
+        metadata: metadataOf(group, groupMember),
       })),
     };
     this.#replyToJoin(member, reply, now);

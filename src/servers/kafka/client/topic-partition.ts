@@ -16,5 +16,5 @@ export function comparePartitions(one: TopicPartition, other: TopicPartition): n
 
 /** Returns the numbers of the partitions that belong to `topic`. */
 export function partitionNumbers(partitions: readonly TopicPartition[], topic: string): number[] {
-  return partitions.filter((each) => each.topic === topic).map(({ partition }) => partition);
+  return partitions.filter((partition) => partition.topic === topic).map(({ partition }) => partition);
 }

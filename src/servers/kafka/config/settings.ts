@@ -73,7 +73,7 @@ function isValidValue(setting: Setting, value: unknown): boolean {
       return value === null || typeof value === 'string';
     case 'enum':
       if (typeof value !== 'string') return false;
-      return (setting.isList ? value.split(/ *, */) : [value]).every((each) => setting.values.includes(each));
+      return (setting.isList ? value.split(/ *, */) : [value]).every((item) => setting.values.includes(item));
     case 'ratio':
       return typeof value === 'number' && value >= setting.min && value <= setting.max;
     case 'int':

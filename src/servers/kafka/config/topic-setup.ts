@@ -175,10 +175,11 @@ function buildSetup(given: ReadonlyMap<string, string>): TopicSetup {
   const policies = splitList(getString(given, 'cleanup.policy'));
   const isCompacted = policies.includes('compact');
   const deletes = policies.includes('delete');
+  const compactPolicy = deletes ? 'compact,delete' : 'compact';
   return {
     given,
     config: {
-      'cleanup.policy': isCompacted ? (deletes ? 'compact,delete' : 'compact') : 'delete',
+      'cleanup.policy': isCompacted ? compactPolicy : 'delete',
       'retention.ms': deletes ? getNumber(given, 'retention.ms') : -1,
       'retention.bytes': deletes ? getNumber(given, 'retention.bytes') : -1,
       'segment.bytes': getNumber(given, given.has(smallSegments.name) ? smallSegments.name : 'segment.bytes'),

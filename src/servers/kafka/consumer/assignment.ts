@@ -45,7 +45,7 @@ export class Assignment {
     member: { readonly memberId: string; readonly generation: number; readonly cooperative: boolean },
     now: Instant,
   ): void {
-    const added = partitions.filter((each) => !this.find(each));
+    const added = partitions.filter((partition) => !this.find(partition));
     for (const topic of this.fetchers.keys()) {
       const numbers = { partitions: partitionNumbers(partitions, topic), added: partitionNumbers(added, topic) };
       this.emit({ kind: 'partitions-assigned', topic, ...numbers, ...member });
@@ -56,11 +56,12 @@ export class Assignment {
   /** Revokes all partitions except `kept`, and returns whether any were revoked. */
   revoke(kept: readonly TopicPartition[], how: { readonly lost: boolean; readonly cooperative: boolean }): boolean {
     const names = new Set(kept.map(partitionName));
-    const revoked = this.all.filter((each) => !names.has(partitionName(each)));
-    for (const each of revoked) this.#partitions.delete(partitionName(each));
-    for (const topic of new Set(revoked.map((each) => each.topic))) {
+    const revoked = this.all.filter((partition) => !names.has(partitionName(partition)));
+    for (const partition of revoked) this.#partitions.delete(partitionName(partition));
+    for (const topic of new Set(revoked.map((partition) => partition.topic))) {
       const numbers = { partitions: partitionNumbers(revoked, topic), kept: partitionNumbers(this.all, topic) };
-      if (revoked.some((each) => each.topic === topic && each.isPaused)) this.#reportPaused(topic, 'rebalance');
+      if (revoked.some((partition) => partition.topic === topic && partition.isPaused))
+        this.#reportPaused(topic, 'rebalance');
       this.emit({ kind: 'partitions-revoked', topic, ...numbers, ...how });
     }
     return revoked.length > 0;
@@ -70,7 +71,7 @@ export class Assignment {
   assignProvisionally(partitions: readonly TopicPartition[], now: Instant): void {
     this.#replace(partitions, now);
     this.#discover(now);
-    for (const each of this.all) each.isProvisional = true;
+    for (const partition of this.all) partition.isProvisional = true;
   }
 
   /** Extends a manual assignment to each partition that a metadata refresh shows (rule L11). */
@@ -89,9 +90,9 @@ export class Assignment {
   setPaused(partitions: readonly TopicPartition[], isPaused: boolean): void {
     const topics = new Set<string>();
     try {
-      for (const each of partitions) {
-        this.require(each).isPaused = isPaused;
-        topics.add(each.topic);
+      for (const partition of partitions) {
+        this.require(partition).isPaused = isPaused;
+        topics.add(partition.topic);
       }
     } finally {
       for (const topic of topics) this.#reportPaused(topic, isPaused ? 'pause' : 'resume');
@@ -101,7 +102,7 @@ export class Assignment {
   /** Replaces provisional positions with real ones, and asks again for pending offsets. */
   poll(now: Instant): void {
     const starting = this.all.filter(({ isProvisional, waitsFor }) => isProvisional || waitsFor === 'pending-offset');
-    for (const each of starting) each.isProvisional = false;
+    for (const partition of starting) partition.isProvisional = false;
     this.#start(starting, now);
     this.#discover(now);
   }
@@ -112,7 +113,7 @@ export class Assignment {
     const isStable = waiting.length > 0 && !startingPoints(waiting).includes('pending');
     return earliest([
       isStable ? now : null,
-      ...this.all.map((each) => each.nextLookup(now)),
+      ...this.all.map((partition) => partition.nextLookup(now)),
       ...this.#metadata.map((metadata) => (metadata.isOutdated() ? metadata.nextRefresh(now) : null)),
     ]);
   }
@@ -121,7 +122,7 @@ export class Assignment {
   catchUp(now: Instant): void {
     this.#start(this.#waitingForOffsets(), now);
     this.#discover(now);
-    for (const each of this.#partitions.values()) each.catchUp(now);
+    for (const partition of this.#partitions.values()) partition.catchUp(now);
   }
 
   #waitingForOffsets(): AssignedPartition[] {
@@ -132,9 +133,11 @@ export class Assignment {
     const before = this.#partitions;
     const create = ({ topic, partition }: TopicPartition) =>
       new AssignedPartition(present(this.fetchers.get(topic), topic), partition, this.reset, this.emit);
-    this.#partitions = new Map(partitions.map((each) => [partitionName(each), this.find(each) ?? create(each)]));
+    this.#partitions = new Map(
+      partitions.map((partition) => [partitionName(partition), this.find(partition) ?? create(partition)]),
+    );
     this.#start(
-      this.all.filter((each) => !before.has(partitionName(each)) || each.waitsFor === 'pending-offset'),
+      this.all.filter((partition) => !before.has(partitionName(partition)) || partition.waitsFor === 'pending-offset'),
       now,
     );
   }
@@ -143,10 +146,10 @@ export class Assignment {
   #start(partitions: readonly AssignedPartition[], now: Instant): void {
     const points = startingPoints(partitions);
     const isPending = points.includes('pending');
-    for (const [index, each] of partitions.entries()) {
+    for (const [index, partition] of partitions.entries()) {
       const point = points[index] ?? null;
-      if (isPending || point === 'pending') each.waitForOffset();
-      else each.start(point, now);
+      if (isPending || point === 'pending') partition.waitForOffset();
+      else partition.start(point, now);
     }
   }
 

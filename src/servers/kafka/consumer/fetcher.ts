@@ -127,7 +127,7 @@ function isAborted(batch: RecordBatch, { abortedTransactions, records: batches }
   if (!batch.isTransactional || !abortedTransactions?.length) return false;
   const { producerId, baseOffset } = batch;
   const marker = batches.findLast(
-    (each) => each.marker && each.producerId === producerId && each.baseOffset < baseOffset,
+    (candidate) => candidate.marker && candidate.producerId === producerId && candidate.baseOffset < baseOffset,
   );
   const since = marker?.baseOffset ?? -1;
   return abortedTransactions.some(

@@ -85,8 +85,8 @@ export abstract class RecordReader {
     const last = this.#lastRead;
     const isAfter = ({ topic, partition }: TopicPartition) =>
       (topics.indexOf(topic) - topics.indexOf(last.topic) || partition - last.partition) > 0;
-    const ready = this.partitions.all.filter((each) => each.isReady(now));
-    const inTurn = [...ready.filter(isAfter), ...ready.filter((each) => !isAfter(each))];
+    const ready = this.partitions.all.filter((partition) => partition.isReady(now));
+    const inTurn = [...ready.filter(isAfter), ...ready.filter((partition) => !isAfter(partition))];
     return inTurn.map(({ topic, partition }) => ({ topic, partition }));
   }
 
@@ -111,7 +111,7 @@ export abstract class RecordReader {
    * Advances the positions past trailing transaction markers. Call it at the end of a poll that is not full (rule L7).
    */
   skipUnreadable(): void {
-    for (const each of this.partitions.all) each.skipUnreadable();
+    for (const partition of this.partitions.all) partition.skipUnreadable();
   }
 
   /**
@@ -151,7 +151,7 @@ export abstract class RecordReader {
   protected get readerFingerprint(): unknown[] {
     const { topic } = this.#lastRead;
     const partitions = this.partitions.all.map(({ fingerprint }) => fingerprint);
-    return [...partitions, topic === this.firstTopic ? null : topic].filter((each) => each !== null);
+    return [...partitions, topic === this.firstTopic ? null : topic].filter((name) => name !== null);
   }
 
   #fetcherOf(topic: string): Fetcher {

@@ -178,9 +178,9 @@ export class Producer {
   /** Marks the record and all earlier records in its partition as sent. They can no longer be canceled (rule X2). */
   markSent({ record, send }: EnqueuedRecord): void {
     if (this.transactions.id === null) return;
-    for (const each of this.#inFlightOf(record)) {
-      if (each > send) break;
-      this.#records.markSent(each);
+    for (const earlierSend of this.#inFlightOf(record)) {
+      if (earlierSend > send) break;
+      this.#records.markSent(earlierSend);
     }
   }
 

@@ -21,7 +21,7 @@ function fieldBytes(field: Uint8Array | null): number {
 function recordBytes({ offsetDelta, timestamp, key, value, headers }: BatchRecord, baseTimestamp: number): number {
   const attributesAndDeltas = 1 + varintBytes(offsetDelta) + varintBytes(timestamp - baseTimestamp);
   const headerBytes = headers.reduce(
-    (sum, each) => sum + fieldBytes(textToBytes(each.key)) + fieldBytes(each.value),
+    (sum, header) => sum + fieldBytes(textToBytes(header.key)) + fieldBytes(header.value),
     0,
   );
   const body = attributesAndDeltas + fieldBytes(key) + fieldBytes(value) + varintBytes(headers.length) + headerBytes;

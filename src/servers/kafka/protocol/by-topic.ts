@@ -11,6 +11,9 @@ export function mapPartitions<In, Out>(
 ): ByTopic<Out> {
   return topics.map(({ name, partitions }) => ({
     name,
-    partitions: partitions.map((each) => ({ partitionIndex: each.partitionIndex, ...answer(name, each) })),
+    partitions: partitions.map((partition) => ({
+      partitionIndex: partition.partitionIndex,
+      ...answer(name, partition),
+    })),
   }));
 }

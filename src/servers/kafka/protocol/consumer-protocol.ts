@@ -11,7 +11,8 @@ export type Assignment = ReadonlyMap<string, readonly number[]>;
 
 /** Encodes a version 2 subscription. Simulated members list their owned partitions in the user data. */
 export function encodeSubscription(topics: readonly string[], userData: Uint8Array, generationId: number): Uint8Array {
-  const [version, ownedPartitions] = [int16(2), int32(0)];
+  const version = int16(2);
+  const ownedPartitions = int32(0);
   const data = [...int32(userData.length), ...userData];
   return Uint8Array.from([...version, ...array(topics, string), ...data, ...ownedPartitions, ...int32(generationId)]);
 }

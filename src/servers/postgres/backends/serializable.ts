@@ -30,14 +30,21 @@ interface Transaction {
  */
 export function readSerializableState(memory: Memory): SerializableState {
   const all = readTransactions(memory);
-  const running = all.filter((each) => !has(each, 'committed'));
-  const viable = running.filter((each) => !has(each, 'doomed'));
+  const running = all.filter((transaction) => !has(transaction, 'committed'));
+  const viable = running.filter((transaction) => !has(transaction, 'doomed'));
   const oldestSnapshot = Math.min(...viable.map(({ horizon }) => horizon));
   const writers = all
-    .filter((each) => has(each, 'committed') && !has(each, 'readOnly') && each.preparedAt > oldestSnapshot)
+    .filter(
+      (transaction) =>
+        has(transaction, 'committed') && !has(transaction, 'readOnly') && transaction.preparedAt > oldestSnapshot,
+    )
     .sort((one, other) => one.preparedAt - other.preparedAt);
-  const countWritersBefore = ({ horizon }: Transaction) => writers.filter((each) => each.preparedAt <= horizon).length;
-  const readers = all.filter((each) => has(each, 'committed') && has(each, 'readOnly') && countWritersBefore(each) > 0);
+  const countWritersBefore = ({ horizon }: Transaction) =>
+    writers.filter((writer) => writer.preparedAt <= horizon).length;
+  const readers = all.filter(
+    (transaction) =>
+      has(transaction, 'committed') && has(transaction, 'readOnly') && countWritersBefore(transaction) > 0,
+  );
   const peers = [...writers, ...readers, ...viable].map(({ address }) => address);
   const readPeers = (head: number, link: number, peer: number) =>
     readList(memory, head, link)
@@ -52,15 +59,15 @@ export function readSerializableState(memory: Memory): SerializableState {
     return [transaction.flags, countWritersBefore(transaction), outgoing.sort(), incoming.sort(), runningReaders];
   };
   const description = JSON.stringify([
-    writers.map((each) => (has(each, 'conflictOut') ? countWritersBefore(each) : null)),
+    writers.map((writer) => (has(writer, 'conflictOut') ? countWritersBefore(writer) : null)),
     readers.map(countWritersBefore),
-    running.map((each) => (has(each, 'doomed') ? null : describeRunning(each))),
+    running.map((transaction) => (has(transaction, 'doomed') ? null : describeRunning(transaction))),
   ]);
-  const transactions = [...writers, ...readers, ...running].map((each) => {
-    const field = (name: keyof typeof xact) => memory.read(each.address + xact[name]);
+  const transactions = [...writers, ...readers, ...running].map((transaction) => {
+    const field = (name: keyof typeof xact) => memory.read(transaction.address + xact[name]);
     return {
-      id: `${field('procNumber')}/${field('localTransactionId')}/${each.address}`,
-      pid: has(each, 'committed') ? null : field('pid'),
+      id: `${field('procNumber')}/${field('localTransactionId')}/${transaction.address}`,
+      pid: has(transaction, 'committed') ? null : field('pid'),
     };
   });
   return { transactions, description };

@@ -26,7 +26,8 @@ export function withHexColumns(messages: Uint8Array, binaryColumns: readonly boo
   if (!binaryColumns.includes(true)) return messages;
   const view = new DataView(messages.buffer, messages.byteOffset, messages.byteLength);
   const rewritten: Uint8Array[] = [];
-  for (let start = 0, end = 0; start < messages.length; start = end) {
+  let end = 0;
+  for (let start = 0; start < messages.length; start = end) {
     end = start + sizeAt(messages, start);
     if (messages[start] !== dataRow) {
       rewritten.push(messages.subarray(start, end));

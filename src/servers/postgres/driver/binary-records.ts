@@ -5,7 +5,8 @@ import type { ConversionResult } from '../database.js';
 
 type ToText = (type: number, value: Uint8Array) => Promise<ConversionResult<string>>;
 
-const [record, recordArray] = [2249, 2287];
+const record = 2249;
+const recordArray = 2287;
 
 export function holdsAnonymousRecords(type: number): boolean {
   return type === record || type === recordArray;
@@ -51,7 +52,9 @@ function readItems(type: number, bytes: Uint8Array): Items | null {
     return items;
   };
   const readArray = (): Items => {
-    const [depth, , itemType] = [int(), int(), int()];
+    const depth = int();
+    int(); // Skips the flag that says whether the array has nulls.
+    const itemType = int();
     const dimensions = list(depth, () => ({ size: int(), lower: int() }));
     const count = depth === 0 ? 0 : dimensions.reduce((product, { size }) => product * size, 1);
     const items = list(count, () => ({ type: itemType >>> 0, value: value() }));

@@ -94,7 +94,7 @@ export class SavedRows {
     );
     const rewrite = [
       'SET LOCAL session_replication_role = replica',
-      ...stale.flatMap((each) => this.#deleteSql(each)),
+      ...stale.flatMap((table) => this.#deleteSql(table)),
       ...tables.flatMap((table) => (stale.includes(table.database) ? this.#insertSql(table) : [])),
     ];
     if (stale.length > 0) statements.push('BEGIN', ...rewrite, 'COMMIT');

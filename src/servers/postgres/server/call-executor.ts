@@ -129,13 +129,13 @@ export class CallExecutor {
     await this.#waitDetector.settle(this.#connectedSessions());
     const resumed = await this.#collectResumed();
     const own = present(
-      resumed.find((each) => each.session === session),
+      resumed.find((statement) => statement.session === session),
       'cancelled statement',
     );
     assert(own.answer.kind === 'error', `cancelling ${session.name} raised no error`);
     const failure = { ...own.answer.failure, code, message };
     const cancelled: ResumedStatement = { ...own, answer: { kind: 'error', failure } };
-    return [cancelled, ...resumed.filter((each) => each !== own)];
+    return [cancelled, ...resumed.filter((statement) => statement !== own)];
   }
 
   async close(session: ServerSession): Promise<ResumedStatement[]> {

@@ -11,7 +11,12 @@ export const clockKeywords: ReadonlyMap<string, string> = new Map([
 
 /** The built-in functions that {@link clockFunctionsSql} replaces. */
 export const clockFunctions: ReadonlySet<string> = new Set([
-  ...['now', 'transaction_timestamp', 'statement_timestamp', 'clock_timestamp', 'timeofday', 'age'],
+  'now',
+  'transaction_timestamp',
+  'statement_timestamp',
+  'clock_timestamp',
+  'timeofday',
+  'age',
 ]);
 
 /** Transaction-local settings that hold the virtual time if it advanced after BEGIN. */
@@ -27,7 +32,8 @@ export function clockFunctionsSql(schema: string): string {
   const create = (signature: string, type: string, value: string, volatility = 'STABLE') =>
     `CREATE FUNCTION ${schema}.${signature} RETURNS ${type} LANGUAGE sql ${volatility} PARALLEL SAFE RETURN ${value};`;
   const read = (setting: string) => `nullif(current_setting('${setting}', true), '')::timestamptz`;
-  const [now, statement] = [`${schema}.now()`, `${schema}.statement_timestamp()`];
+  const now = `${schema}.now()`;
+  const statement = `${schema}.statement_timestamp()`;
   const withWords = [
     ['now', now],
     ['today', `${now}::date`],

@@ -57,7 +57,8 @@ export class ServerReplicas {
       const { rows } = await this.#query(primaryRowsQuery(table, tables, primary.schema));
       await this.#queryAll(replaceRowsSql(table, rows, tables));
     }
-    const [replicaSchema, primarySchema] = [identifier(schema), identifier(primary.schema)];
+    const replicaSchema = identifier(schema);
+    const primarySchema = identifier(primary.schema);
     replica.tables = primary.tables.map((table) => ({
       ...table,
       source: table.source.replace(`${primarySchema}.`, `${replicaSchema}.`),

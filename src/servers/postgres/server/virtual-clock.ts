@@ -60,7 +60,9 @@ function editsInString(string: Token, outer: Scope): Edit[] {
 }
 
 function keywordEdit(tokens: readonly Token[], index: number, { schema }: Scope): Edit | null {
-  const [previous, token, next] = [tokens[index - 1], tokens[index], tokens[index + 1]];
+  const previous = tokens[index - 1];
+  const token = tokens[index];
+  const next = tokens[index + 1];
   if (token?.kind !== 'word' || !clockKeywords.has(token.value)) return null;
   // A column may have the same name as a keyword.
   if (isWord(previous, 'as') || isOperator(previous, '.') || isString(previous) || previous?.kind === 'number')
@@ -73,7 +75,8 @@ function keywordEdit(tokens: readonly Token[], index: number, { schema }: Scope)
 }
 
 function callEdit(tokens: readonly Token[], index: number, { schema, hasOwnPath }: Scope): Edit | null {
-  const [token, qualifier] = [tokens[index], tokens[index - 2]];
+  const token = tokens[index];
+  const qualifier = tokens[index - 2];
   if (!token || !clockFunctions.has(functionNameAt(tokens, index))) return null;
   const isQualified = isOperator(tokens[index - 1], '.');
   if (isQualified ? qualifier?.value !== 'pg_catalog' : !hasOwnPath) return null;
@@ -103,7 +106,8 @@ function constantEdit(tokens: readonly Token[], index: number, { schema, storedA
   const { start, end } = token;
   // A cast from text is evaluated at run time: `DEFAULT ('now'::text)::date` reads the clock for each row.
   const isText = isOperator(tokens[index + 1], '::') && isWord(tokens[index + 2], 'text');
-  const next = isText ? index + (isOperator(tokens[index + 3], ')') ? 4 : 3) : index + 1;
+  const textLength = isOperator(tokens[index + 3], ')') ? 4 : 3;
+  const next = isText ? index + textLength : index + 1;
   const type = tokens[next + (tokens[next + 1]?.value === 'pg_catalog' ? 3 : 1)];
   const hasCast = isOperator(tokens[next], '::') || (isWord(tokens[next], 'as') && isWord(tokens[index - 2], 'cast'));
   const isArgument = isOperator(tokens[index - 1], '(') && isWord(tokens[index - 2], 'date', 'timestamptz');
@@ -118,7 +122,7 @@ function constantEdit(tokens: readonly Token[], index: number, { schema, storedA
   return {
     start: prefix[0]?.start ?? start,
     end,
-    text: `CAST(${text} AS ${prefix.map((each) => each.text).join(' ')})`,
+    text: `CAST(${text} AS ${prefix.map((prefixToken) => prefixToken.text).join(' ')})`,
   };
 }
 

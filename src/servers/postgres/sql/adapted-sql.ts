@@ -39,7 +39,9 @@ export function adaptDefinition(definition: string): string {
   const statements = splitStatements(text);
   const schemas = new MergedSchemas(statements);
   // The grant to the application's role is removed, so the REVOKE before it would lock every session out.
-  const grantsFunctions = statements.some((each) => isFunctionPrivilege(each, 'grant') && isServerSetup(each));
+  const grantsFunctions = statements.some(
+    (statement) => isFunctionPrivilege(statement, 'grant') && isServerSetup(statement),
+  );
   const spans = statements.flatMap((statement) => {
     const { tokens } = statement;
     if (isServerSetup(statement) || isAdministration(statement) || schemas.isSetup(tokens)) return [statement];

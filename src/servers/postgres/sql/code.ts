@@ -16,7 +16,8 @@ export function findBodies(tokens: readonly Token[]): Token[] {
   const first = tokens.findIndex((token, index) => isString(token) && isWord(tokens[index - 1], 'as'));
   // A constant may continue on the next line.
   const end = tokens.findIndex((token, index) => index > first && !isString(token));
-  return first < 0 ? [] : tokens.slice(first, end < 0 ? undefined : end);
+  if (first < 0) return [];
+  return tokens.slice(first, end < 0 ? undefined : end);
 }
 
 /** Returns a function that converts an offset in the value of a string to an offset in the string's text. */
@@ -24,7 +25,8 @@ export function createOffsetMapper({ kind, text, value }: Token): (offset: numbe
   const opening = text.indexOf(kind === 'string' ? "'" : '$', kind === 'string' ? 0 : 1) + 1;
   if (kind !== 'string' || !value.includes("'")) return (offset) => opening + offset;
   const offsets = [opening];
-  for (let [index, at] = [0, opening]; index < value.length; index++) {
+  let at = opening;
+  for (let index = 0; index < value.length; index++) {
     at += text.startsWith("''", at) ? 2 : 1;
     offsets.push(at);
   }
@@ -39,7 +41,8 @@ export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[
   return findBodies(tokens).flatMap((body) => {
     const offsetOf = createOffsetMapper(body);
     return codeTokens(body.value).map((token) => {
-      const [start, end] = [offsetOf(token.start), offsetOf(token.end)];
+      const start = offsetOf(token.start);
+      const end = offsetOf(token.end);
       return { ...token, text: body.text.slice(start, end), start: body.start + start, end: body.start + end };
     });
   });

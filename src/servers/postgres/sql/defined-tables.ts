@@ -73,7 +73,8 @@ function columnsAt(tokens: readonly Token[], opening: number): string[] | null {
   let depth = 0;
   let at = opening;
   for (; at < tokens.length; at++) {
-    const [token, next] = [tokens[at], tokens[at + 1]];
+    const token = tokens[at];
+    const next = tokens[at + 1];
     if (isOperator(token, '(')) depth++;
     if (isOperator(token, ')')) depth--;
     if (depth === 0) break;

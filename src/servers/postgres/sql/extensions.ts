@@ -12,10 +12,38 @@ export const extensionSchema = 'inbox_sim_extensions';
 /** The extensions that PGlite ships, each with the name of its archive. */
 export const extensionBundles: ReadonlyMap<string, string> = new Map([
   ...[
-    ...['amcheck', 'bloom', 'btree_gin', 'btree_gist', 'citext', 'cube', 'dict_int', 'dict_xsyn', 'earthdistance'],
-    ...['file_fdw', 'fuzzystrmatch', 'hstore', 'intarray', 'isn', 'lo', 'ltree', 'pageinspect', 'pg_buffercache'],
-    ...['pg_freespacemap', 'pg_logicalinspect', 'pg_stat_statements', 'pg_surgery', 'pg_trgm', 'pg_visibility'],
-    ...['pg_walinspect', 'pgcrypto', 'seg', 'tablefunc', 'tcn', 'tsm_system_rows', 'tsm_system_time', 'unaccent'],
+    'amcheck',
+    'bloom',
+    'btree_gin',
+    'btree_gist',
+    'citext',
+    'cube',
+    'dict_int',
+    'dict_xsyn',
+    'earthdistance',
+    'file_fdw',
+    'fuzzystrmatch',
+    'hstore',
+    'intarray',
+    'isn',
+    'lo',
+    'ltree',
+    'pageinspect',
+    'pg_buffercache',
+    'pg_freespacemap',
+    'pg_logicalinspect',
+    'pg_stat_statements',
+    'pg_surgery',
+    'pg_trgm',
+    'pg_visibility',
+    'pg_walinspect',
+    'pgcrypto',
+    'seg',
+    'tablefunc',
+    'tcn',
+    'tsm_system_rows',
+    'tsm_system_time',
+    'unaccent',
     'uuid-ossp',
   ].map((name) => [name, name] as const),
   ...['autoinc', 'insert_username', 'moddatetime', 'refint'].map((name) => [name, 'spi'] as const),
@@ -41,7 +69,7 @@ export function splitExtensions(definition: string): { extensions: Extension[]; 
   const extensions = splitStatements(definition).flatMap(({ tokens, start, end }) => {
     const name = parseCreateExtension(tokens)?.value;
     if (name === undefined) return [];
-    return (name === 'earthdistance' ? ['cube', name] : [name]).map((each) => ({ name: each, start, end }));
+    return (name === 'earthdistance' ? ['cube', name] : [name]).map((extension) => ({ name: extension, start, end }));
   });
   return { extensions, sql: blankOut(definition, extensions) };
 }

@@ -47,13 +47,26 @@ const lockFunctions = ['lock', 'lock_shared', 'unlock', 'unlock_shared', 'unlock
   (end) => `pg_advisory_${end}`,
 );
 const fileFunctions = [
-  ...['pg_read_file', 'pg_read_binary_file', 'pg_ls_dir', 'pg_stat_file', 'pg_ls_logdir', 'pg_ls_waldir'],
-  ...['pg_ls_tmpdir', 'pg_ls_archive_statusdir', 'pg_file_write', 'lo_import', 'lo_export'],
+  'pg_read_file',
+  'pg_read_binary_file',
+  'pg_ls_dir',
+  'pg_stat_file',
+  'pg_ls_logdir',
+  'pg_ls_waldir',
+  'pg_ls_tmpdir',
+  'pg_ls_archive_statusdir',
+  'pg_file_write',
+  'lo_import',
+  'lo_export',
 ];
 
 /** These expose transaction ids as bigint, which looks like any other number and cannot be renumbered. */
 const transactionIdFunctions = [
-  ...['txid_current', 'txid_current_if_assigned', 'txid_snapshot_xmin', 'txid_snapshot_xmax', 'txid_snapshot_xip'],
+  'txid_current',
+  'txid_current_if_assigned',
+  'txid_snapshot_xmin',
+  'txid_snapshot_xmax',
+  'txid_snapshot_xip',
   'txid_current_snapshot',
 ];
 /** These return an id type, which can be renumbered. They are rejected only if the result is cast to another type. */

@@ -26,7 +26,8 @@ function splitUncached(text: string): StatementTokens[] {
   let parentheses = 0;
   let blocks = 0;
   const finish = () => {
-    const [first, last] = [tokens[0], tokens.at(-1)];
+    const first = tokens[0];
+    const last = tokens.at(-1);
     if (first && last) statements.push({ tokens, start: first.start, end: last.end });
     tokens = [];
     parentheses = 0;

@@ -116,7 +116,8 @@ export function classifyTransactionControl(tokens: readonly Token[]): { kind: St
 function parseIsolationLevel(tokens: readonly Token[]): IsolationLevel | null {
   const level = tokens.findIndex((token, index) => isWord(token, 'level') && isWord(tokens[index - 1], 'isolation'));
   if (level < 0) return null;
-  const [one, two] = [tokens[level + 1]?.value, tokens[level + 2]?.value];
+  const one = tokens[level + 1]?.value;
+  const two = tokens[level + 2]?.value;
   if (one === 'serializable') return one;
   const both = `${one} ${two}`;
   return both === 'read uncommitted' || both === 'read committed' || both === 'repeatable read' ? both : null;

@@ -11,17 +11,15 @@ const idFunctions =
 
 /** No table can have a column named `xmin` or `xmax`, and only the types and the system views have the other names. */
 const idWords = new Set([
-  ...[
-    'xmin',
-    'xmax',
-    'xid8',
-    'pg_snapshot',
-    'txid_snapshot',
-    'backend_xid',
-    'backend_xmin',
-    'relfrozenxid',
-    'datfrozenxid',
-  ],
+  'xmin',
+  'xmax',
+  'xid8',
+  'pg_snapshot',
+  'txid_snapshot',
+  'backend_xid',
+  'backend_xmin',
+  'relfrozenxid',
+  'datfrozenxid',
 ]);
 
 /** Whether `text` may read, compare or store transaction ids. */
@@ -40,7 +38,9 @@ export function usesTransactionIds(text: string): boolean {
 /** Distinguishes a type from a column of the same name: `1::xid`, `xid '1'`, `CAST(1 AS xid)`, `(id int, seen xid)`. */
 function isTypeAt(tokens: readonly Token[], index: number): boolean {
   const at = tokens[index - 2]?.value === 'pg_catalog' ? index - 2 : index;
-  const [before, previous, next] = [tokens[at - 2], tokens[at - 1], tokens[index + 1]];
+  const before = tokens[at - 2];
+  const previous = tokens[at - 1];
+  const next = tokens[index + 1];
   if (isOperator(previous, '::') || isString(next) || isWord(previous, 'returns', 'setof')) return true;
   if (isWord(previous, 'as')) return isOperator(next, ')') || isOperator(next, '[') || isWord(tokens[1], 'domain');
   const startsDeclaration =

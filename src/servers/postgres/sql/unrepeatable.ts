@@ -7,8 +7,17 @@ export const walPositionFunctions = ['pg_current_wal_lsn', 'pg_current_wal_inser
 
 /** Functions whose results differ between runs. */
 const unrepeatableFunctions = new Set([
-  ...['pg_postmaster_start_time', 'pg_conf_load_time', 'random', 'random_normal', 'uuidv4', 'uuidv7', 'pg_backend_pid'],
-  ...['uuid_generate_v1', 'uuid_generate_v1mc', 'gen_random_bytes', 'gen_salt'],
+  'pg_postmaster_start_time',
+  'pg_conf_load_time',
+  'random',
+  'random_normal',
+  'uuidv4',
+  'uuidv7',
+  'pg_backend_pid',
+  'uuid_generate_v1',
+  'uuid_generate_v1mc',
+  'gen_random_bytes',
+  'gen_salt',
   ...walPositionFunctions,
 ]);
 

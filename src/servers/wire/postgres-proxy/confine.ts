@@ -40,7 +40,8 @@ export function confineSql(text: string, targetDatabase: TargetDatabase, onRewri
 
 /** Formats the start of a statement as one line for display. */
 export function formatStatement(sql: string): string {
-  let [shown, at] = ['', 0];
+  let shown = '';
+  let at = 0;
   for (const token of tokenize(sql)) {
     if (token.kind === 'comment') continue;
     shown += (token.start > at ? ' ' : '') + (isString(token) ? "'...'" : token.text);
@@ -60,7 +61,8 @@ function replaceEach(
   statements: readonly StatementTokens[],
   replace: (statement: StatementTokens) => string | null,
 ): string {
-  let [replaced, at] = ['', 0];
+  let replaced = '';
+  let at = 0;
   for (const statement of statements) {
     const replacement = replace(statement);
     if (replacement === null) continue;
@@ -77,7 +79,7 @@ function confineBlock(
   targetDatabase: TargetDatabase,
   onRewrite: RewriteListener,
 ): string | null {
-  const token = tokens.find((each, index) => isString(each) && !isWord(tokens[index - 1], 'language'));
+  const token = tokens.find((candidate, index) => isString(candidate) && !isWord(tokens[index - 1], 'language'));
   // The lexer does not decode the escapes of E'...'.
   if (!token?.closed || !/^['$]/.test(token.text)) return null;
   const body = token.value;
@@ -157,7 +159,9 @@ function rewriteStatement(
   }
   if (isWord(verb, 'create') && isWord(object, 'schema')) {
     const index = tokens.findIndex((token) => isWord(token, 'authorization'));
-    const [before, word, role] = [tokens[index - 1], tokens[index], tokens[index + 1]];
+    const before = tokens[index - 1];
+    const word = tokens[index];
+    const role = tokens[index + 1];
     if (!word || !role || isWord(role, 'current_user', 'current_role', 'session_user')) return null;
     const name = isWord(before, 'schema', 'exists') ? role.text : '';
     return ['owner', text.slice(start, word.start) + name + text.slice(role.end, end)];

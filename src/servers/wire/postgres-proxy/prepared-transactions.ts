@@ -30,7 +30,7 @@ export class PreparedTransactions {
     const [statement, second] = splitStatements(text);
     const [verb, object, name] = statement?.tokens ?? [];
     if (second || !isWord(verb, 'commit') || !isWord(object, 'prepared')) return null;
-    return [...this.#waiting].find((each) => each.name === name?.value) ?? null;
+    return [...this.#waiting].find((transaction) => transaction.name === name?.value) ?? null;
   }
 
   /** Asks the server which prepared transactions ended, and reports each commit once. */

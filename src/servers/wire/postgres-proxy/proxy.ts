@@ -151,9 +151,9 @@ async function hasClosed(client: Socket): Promise<boolean> {
 /** Keeps dropping held messages until `ended` settles, because an in-flight commit may still have its reply held. */
 async function dropUntil(ended: Promise<unknown>, faults: readonly (CommitFaults | ConfirmFaults)[]): Promise<void> {
   const drop = () => {
-    for (const each of faults) each.drop();
+    for (const fault of faults) fault.drop();
   };
-  for (const each of faults) each.disarm();
+  for (const fault of faults) fault.disarm();
   drop();
   const dropping = setInterval(drop, 20);
   await ended.finally(() => clearInterval(dropping));

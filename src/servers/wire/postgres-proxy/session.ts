@@ -262,7 +262,10 @@ export class Session {
     if (isCommitPrepared ? 'CE'.includes(type) : type !== 'N') await this.#commits.end(type !== 'E');
     if (type === 'E' && !injected && !this.#isTerminating) this.host.report({ kind: 'error', code, message: text });
     if (type === 'C') await this.#onTag(message.toString('latin1', headerBytes));
-    if (type === 'Z') [this.#tags, this.#awaitsReady] = [0, false];
+    if (type === 'Z') {
+      this.#tags = 0;
+      this.#awaitsReady = false;
+    }
     if (type === 'Z' && message.toString('latin1', headerBytes) === 'I') await this.#onIdle();
     if (injected) this.#addError(injected);
     else this.#client.add(message);

@@ -53,8 +53,12 @@ export function parameterDescription(types: readonly number[]): Buffer {
 export function rowDescription(columns: readonly TypedColumn[] | null, isBinary: readonly boolean[] = []): Buffer {
   if (!columns) return encodeMessage('n');
   const fields = columns.flatMap(({ name, type }, index) => [
-    ...[stringField(name), int32(0), int16(0)],
-    ...[int32(type), int16(typeSizes.get(type) ?? -1), int32(-1)],
+    stringField(name),
+    int32(0),
+    int16(0),
+    int32(type),
+    int16(typeSizes.get(type) ?? -1),
+    int32(-1),
     int16(isBinary[index] ? 1 : 0),
   ]);
   return encodeMessage('T', int16(columns.length), ...fields);

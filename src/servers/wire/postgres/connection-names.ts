@@ -72,7 +72,9 @@ function resultEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
     if (calls.length === 0 && isWord(token, 'from', 'union', 'intersect', 'except')) isSelectList = false;
     const found = nameAt(tokens, at);
     if (!found) return [];
-    const [before, after, type] = [tokens[found.first - 1], tokens[found.last + 1], tokens[found.last + 2]];
+    const before = tokens[found.first - 1];
+    const after = tokens[found.last + 1];
+    const type = tokens[found.last + 2];
     const startsItem = isSelectList && calls.length === 0 && (isWord(before, 'select') || isOperator(before, ','));
     const endsItem = isOperator(after, ',') || isOperator(after, '::') || isWord(after, 'as', 'from');
     const isLookedUp = calls.some((name) => /^(?:pg_|has_|to_reg)/.test(name)) || isWord(type, 'regrole');
@@ -101,7 +103,8 @@ function filterEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
 
 /** Matches a keyword or function call at index `at` that returns one of the names, and returns its token range. */
 function nameAt(tokens: readonly Token[], at: number): { kind: NameKind; first: number; last: number } | null {
-  const [token, before] = [tokens[at], tokens[at - 1]];
+  const token = tokens[at];
+  const before = tokens[at - 1];
   if (token?.kind !== 'word' || isWord(before, 'as')) return null;
   const isQualified = isOperator(before, '.');
   const keyword = keywords.get(token.value);

@@ -42,7 +42,8 @@ export function parseCursorCommand(tokens: readonly Token[]): CursorCommand | nu
   if (!isWord(first, 'fetch', 'move') || !second) return null;
   const name = parseName(tokens.at(-1));
   const direction = parseDirection(tokens.slice(1, isWord(tokens.at(-2), 'from', 'in') ? -2 : -1));
-  return name && direction ? { kind: isWord(first, 'fetch') ? 'fetch' : 'move', name, direction } : null;
+  if (name && direction) return { kind: isWord(first, 'fetch') ? 'fetch' : 'move', name, direction };
+  return null;
 }
 
 function parseName(token: Token | undefined): string | null {
@@ -56,5 +57,6 @@ function parseDirection(tokens: readonly Token[]): Direction | null {
   const kind = word as Direction['kind'];
   if (all) return kind === 'forward' || kind === 'backward' ? { kind, count: Number.POSITIVE_INFINITY } : null;
   const count = Number(digits.replaceAll('_', ''));
-  return found && count < 2 ** 31 ? { kind, count: sign === '-' ? -count : count } : null;
+  if (found && count < 2 ** 31) return { kind, count: sign === '-' ? -count : count };
+  return null;
 }

@@ -37,7 +37,8 @@ export class ExtendedQuery {
   }
 
   async bind(body: MessageBody): Promise<void> {
-    const [name, statementName] = [body.string(), body.string()];
+    const name = body.string();
+    const statementName = body.string();
     const statement = this.session.statement(statementName);
     const parameterFormats = body.list(() => body.uint16());
     const values = body.list(() => body.value());
@@ -72,7 +73,8 @@ export class ExtendedQuery {
   }
 
   async execute(body: MessageBody): Promise<void> {
-    const [name, maxRows] = [body.string(), body.int32()];
+    const name = body.string();
+    const maxRows = body.int32();
     body.expectEnd();
     const portal = await this.cursors.find(name, maxRows);
     const { command, columns, isBinary } = portal.statement;
@@ -122,7 +124,8 @@ function binaryFlags(formats: readonly number[], count: number, counted: 'parame
 }
 
 function readTarget(body: MessageBody, message: 'DESCRIBE' | 'CLOSE'): { isPortal: boolean; name: string } {
-  const [kind, name] = [body.bytes(1).toString('latin1'), body.string()];
+  const kind = body.bytes(1).toString('latin1');
+  const name = body.string();
   body.expectEnd();
   if (kind !== 'P' && kind !== 'S') throw sqlError('08P01', `invalid ${message} message subtype ${kind.charCodeAt(0)}`);
   return { isPortal: kind === 'P', name };

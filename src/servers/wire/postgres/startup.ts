@@ -56,7 +56,8 @@ async function checkPassword(client: ClientSocket, password: string): Promise<bo
   client.flush();
   const { type, body } = await client.next(wireLimits.startupBytes);
   if (type !== 'p') throw fatalError('08P01', `expected password response, got message type ${type.charCodeAt(0)}`);
-  const [given, expected] = [Buffer.from(body.string()), Buffer.from(password)];
+  const given = Buffer.from(body.string());
+  const expected = Buffer.from(password);
   return given.length === expected.length && timingSafeEqual(given, expected);
 }
 

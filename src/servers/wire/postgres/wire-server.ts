@@ -28,7 +28,8 @@ export interface WireServer {
 
 /** Serves `host` over the PostgreSQL protocol on a free loopback port. `language` is used for error hints. */
 export async function serveWire(host: SqlHost, language: Language = 'en'): Promise<WireServer> {
-  const [user, password] = ['inbox_sim', randomBytes(16).toString('hex')];
+  const user = 'inbox_sim';
+  const password = randomBytes(16).toString('hex');
   const connections = new Connections(host, { user, password, database: host.database }, wireHints[language]);
   const server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) => void connections.serve(socket));
   server.maxConnections = wireLimits.sockets;
@@ -90,7 +91,8 @@ class Connections {
     if (this.sessions.size >= wireLimits.connections) {
       throw fatalError('53300', 'sorry, too many clients already', this.hints.connections);
     }
-    const [processId, secret] = [++this.lastProcessId, randomInt(2 ** 31)];
+    const processId = ++this.lastProcessId;
+    const secret = randomInt(2 ** 31);
     const { user, database } = this.credentials;
     const calls = new HostCalls(this.host.connect(), this.closing.signal, { user, database, processId });
     this.sessions.set(processId, { secret, calls });

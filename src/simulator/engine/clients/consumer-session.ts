@@ -120,7 +120,8 @@ export class ConsumerSession {
     among = this.client.assigned(),
   ): TopicPartition[] {
     return among.filter(
-      (each) => (topic ?? each.topic) === each.topic && (partition ?? each.partition) === each.partition,
+      (candidate) =>
+        (topic ?? candidate.topic) === candidate.topic && (partition ?? candidate.partition) === candidate.partition,
     );
   }
 

@@ -26,7 +26,8 @@ function failedOperations(step: Step, operations: readonly OperationDone[]): rea
   if (step.action !== 'run') return [...unexpectedErrors(step, operations), ...mismatched];
   // Programs handle their errors. Class 42 is the exception: the program's SQL does not fit the schema.
   return operations.filter(
-    (each) => mismatched.includes(each) || (each.fault === null && each.error?.code.startsWith('42')),
+    (operation) =>
+      mismatched.includes(operation) || (operation.fault === null && operation.error?.code.startsWith('42')),
   );
 }
 

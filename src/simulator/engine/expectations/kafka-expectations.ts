@@ -59,9 +59,9 @@ function topicsOfGroup(name: string, { groups }: WorldState): readonly string[] 
 /** Formats a partition list, with topic names only if there are several topics. */
 function printPartitions(partitions: ExpectedPartitions, topics: readonly string[]): string {
   const names = topics.flatMap((topic) =>
-    sortNumbers(partitions.filter((each) => (each.topic ?? topic) === topic).map(({ partition }) => partition)).map(
-      (partition) => (topics.length > 1 ? `${topic}-${partition}` : partition),
-    ),
+    sortNumbers(
+      partitions.filter((partition) => (partition.topic ?? topic) === topic).map(({ partition }) => partition),
+    ).map((partition) => (topics.length > 1 ? `${topic}-${partition}` : partition)),
   );
   return names.join(', ') || '-';
 }

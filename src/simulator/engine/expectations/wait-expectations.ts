@@ -17,14 +17,15 @@ export function checkWaits(checker: ExpectationChecker, step: Step, events: read
     )?.blockedBy;
     // An empty list expects any blocker, and ['false'] expects none.
     const expectedBlockers = blocked.value.join(', ') || 'yes';
-    const found = blockers ? (expectedBlockers === 'yes' ? 'yes' : blockers.join(', ')) : 'no';
+    let found = 'no';
+    if (blockers) found = expectedBlockers === 'yes' ? 'yes' : blockers.join(', ');
     checker.compare(blocked.line, 'blocked', [expectedBlockers === 'false' ? 'no' : expectedBlockers], [found]);
   }
   if (resumed) {
     const expectedSessions = resumed.value;
     // If the scenario only names a session, its result is not compared.
     const isNamedOnly = (session: string) =>
-      expectedSessions.some((each) => each.session === session && each.rows === null);
+      expectedSessions.some((expectedSession) => expectedSession.session === session && expectedSession.rows === null);
     const found = operations.flatMap((operation) => {
       const { resumed: session } = operation;
       if (session === undefined) return [];

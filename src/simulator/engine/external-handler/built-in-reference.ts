@@ -87,7 +87,7 @@ function selectRecords(
     ({ record }) => topics.includes(record.topic) && delivered.size > 0,
   );
   const wanted = all.filter(({ record }, index) => index < maxUndeliveredRecords || delivered.has(recordName(record)));
-  return [...new Map(wanted.map((each) => [recordContentKey(each.record), each])).values()];
+  return [...new Map(wanted.map((wantedRecord) => [recordContentKey(wantedRecord.record), wantedRecord])).values()];
 }
 
 async function computeBuiltInResults(
@@ -130,7 +130,7 @@ async function replayAll(
   const isDuplicate = ({ outcome }: ReplayedRecord) => outcome === 'already-applied';
   if (!executed.some(({ outcome }) => outcome === 'applied')) return executed;
   const again = executed.filter(isDuplicate).map(({ appended }) => appended);
-  return [...executed.filter((each) => !isDuplicate(each)), ...(await replayAll(spec, again, options))];
+  return [...executed.filter((record) => !isDuplicate(record)), ...(await replayAll(spec, again, options))];
 }
 
 async function replayOnce(

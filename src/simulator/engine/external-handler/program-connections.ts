@@ -31,7 +31,9 @@ export class ProgramConnections {
 
   /** The connections that are in a handler transaction or are waiting for a lock. */
   get busy(): Connection[] {
-    return this.drivers.map(({ connection }) => connection).filter((each) => each.inTransaction || each.blocked);
+    return this.drivers
+      .map(({ connection }) => connection)
+      .filter((connection) => connection.inTransaction || connection.blocked);
   }
 
   /** Returns the connections with an open background transaction that may end soon. */

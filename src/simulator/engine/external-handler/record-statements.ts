@@ -21,9 +21,9 @@ export function recordValues({ topic, key, value }: DeliveredRecord, event: stri
   const names = new Set([event, topic, key].flatMap((name) => name || []));
   const all = new Set([...names, value ?? '']);
   try {
-    JSON.parse(value ?? '', (_, each: unknown) => {
-      if (typeof each === 'string') all.add(each);
-      return each;
+    JSON.parse(value ?? '', (_, value: unknown) => {
+      if (typeof value === 'string') all.add(value);
+      return value;
     });
   } catch {
     // The whole value is already in the set.

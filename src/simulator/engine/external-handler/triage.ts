@@ -82,7 +82,10 @@ export class StatementClassifier {
 async function classifyTransactionEnd(operation: SqlOperation, driver: DriverConnection): Promise<StatementRole> {
   const { current, transaction, connection, hasOperations } = driver;
   // A pool may roll back an idle connection.
-  if (transaction === 'none') return !hasOperations ? 'hidden' : operation === 'rollback' ? 'active' : 'passive';
+  if (transaction === 'none') {
+    if (!hasOperations) return 'hidden';
+    return operation === 'rollback' ? 'active' : 'passive';
+  }
   if (!current.belongsToHandler) return 'hidden';
   if (operation === 'rollback') return current.triesToWrite ? 'active' : 'passive';
   // A query may have called a function that writes.

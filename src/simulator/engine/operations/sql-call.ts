@@ -183,7 +183,8 @@ export class SqlCall implements ServerCall {
 
 /** Maps an error position in the SQL sent (with `$1`) to the scenario's text (with `${...}`). */
 function sourcePosition(source: string, sent: string, position: number): number {
-  let [inSource, inSent] = [0, 0];
+  let inSource = 0;
+  let inSent = 0;
   const end = textOffset(sent, position);
   while (inSent < end) {
     const parameter = /^\$\d+/.exec(sent.slice(inSent))?.[0];

@@ -133,8 +133,8 @@ export class Actor extends Participant<ActorIncarnation> {
         const [first, last] = [items[0], items.at(-1)].map(
           (item) => evaluate([reference], createScope(this.world, life, item ?? null)) ?? 'null',
         );
-        values[referenceText(reference)] =
-          first === last ? `${first}` : [first, last].join(items.length > 2 ? ' … ' : ', ');
+        const separator = items.length > 2 ? ' … ' : ', ';
+        values[referenceText(reference)] = first === last ? `${first}` : [first, last].join(separator);
       } catch (error) {
         if (!(error instanceof NoValue)) throw error;
       }

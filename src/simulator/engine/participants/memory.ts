@@ -69,7 +69,8 @@ export class ActorMemory {
   }
 
   get(name: string): MemoryValue | undefined {
-    const [first, added] = [this.#values.get(name), this.#added.get(name)];
+    const first = this.#values.get(name);
+    const added = this.#added.get(name);
     if (first && added) this.set(name, concatenate([first, ...added]));
     return this.#values.get(name);
   }
@@ -210,8 +211,14 @@ function resolve(
   const value = name === eachName ? (item ?? undefined) : memory.get(name);
   const [first = '', ...rest] = path;
   const items = splitItems(value);
-  const index = first === 'first' ? 0 : first === 'last' ? -1 : /^\d{1,6}$/.test(first) ? Number(first) : null;
+  const index = parseIndex(first);
   return items && index !== null ? { value: items.at(index), rest } : { value, rest: path };
+}
+
+function parseIndex(segment: string): number | null {
+  if (segment === 'first') return 0;
+  if (segment === 'last') return -1;
+  return /^\d{1,6}$/.test(segment) ? Number(segment) : null;
 }
 
 function selectRow(value: Extract<MemoryValue, { kind: 'rows' }>, index: number): MemoryValue {

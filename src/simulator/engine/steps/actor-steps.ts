@@ -128,7 +128,10 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
 
   *'send-offsets'(step, { life, scope }) {
     const consumer = requireConsumer(life);
-    const offsets = [...evaluateOffsets(step, consumer, scope)].map((each) => ({ ...each, metadata: step.metadata }));
+    const offsets = [...evaluateOffsets(step, consumer, scope)].map((offset) => ({
+      ...offset,
+      metadata: step.metadata,
+    }));
     const group = consumer.client.groupMetadata();
     yield { call: new TransactionCall(life.producer, { name: 'send-offsets', group, offsets }) };
   },

@@ -98,7 +98,8 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
     }
     case 'log-compacted': {
       const { topic, partition, removed } = event;
-      const [offsets, causes] = [removed.map(({ offset }) => offset), removed.map(({ cause }) => cause)];
+      const offsets = removed.map(({ offset }) => offset);
+      const causes = removed.map(({ cause }) => cause);
       return removed.length === 0 ? [] : { kind: 'log-compacted', topic, partition, offsets, causes };
     }
     case 'transactional-id-expired':
@@ -128,7 +129,7 @@ function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
   const isConsumers = protocolType === consumerProtocolType;
   const assignments = view.members.map(({ assignment }) => (isConsumers ? decodeAssignment(assignment) : undefined));
   const info = world.groups.get(group);
-  const topic = info?.topic ?? assignments.flatMap((each) => [...(each?.keys() ?? [])])[0] ?? '';
+  const topic = info?.topic ?? assignments.flatMap((assignment) => [...(assignment?.keys() ?? [])])[0] ?? '';
   const members = view.members.map(({ memberId, clientId, instanceId }, index): GroupMember => {
     const partitionsOf = (name: string) => assignments[index]?.get(name) ?? [];
     const partitions = partitionsOf(topic);

@@ -110,7 +110,9 @@ export function resolveSchema(
   if (schema.kind === 'custom') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
   // An external handler is written for the correct schema, even if a buggy variant shares its database.
   const hasExternalHandler = processes.some(({ database, externalHandler }) => database === name && externalHandler);
-  const variantSchema = hasExternalHandler ? undefined : variants.flatMap((each) => each.schema ?? [])[0];
+  const variantSchema = hasExternalHandler
+    ? undefined
+    : variants.flatMap((programVariant) => programVariant.schema ?? [])[0];
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
   const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
   return { sql: sql(definition.sql), bindings: bindings ?? base };

@@ -169,7 +169,8 @@ export class Servers implements ProcessWorld {
     await postgres?.reset();
     for (const { name, partitions, config, replicas } of topics)
       this.broker.createTopic(name, partitions, config, this.#clock, replicas);
-    const [defined, created] = [[], []] as [(() => Promise<CreatedDatabase>)[], CreatedDatabase[]];
+    const defined: (() => Promise<CreatedDatabase>)[] = [];
+    const created: CreatedDatabase[] = [];
     for (const spec of databases)
       defined.push(await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication));
     for (const withRoles of defined) created.push(await withRoles());
@@ -180,7 +181,7 @@ export class Servers implements ProcessWorld {
   /** Records the initial state: what exists, then the records, rows and offsets in it. */
   protected beginTrace(created: readonly CreatedDatabase[]): void {
     const { topics = [], groups = [], clients = [], observed = [] } = this.#setup;
-    const unobserved = OBSERVATIONS.filter((each) => !observed.includes(each));
+    const unobserved = OBSERVATIONS.filter((observation) => !observed.includes(observation));
     this.recorder.emit({
       kind: 'world-began',
       clock: this.#clock,

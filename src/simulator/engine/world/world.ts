@@ -68,7 +68,7 @@ export class World extends Servers {
   sharesDatabase(name: string, session = ''): boolean {
     const database = this.participant(name).databases.get(session);
     return [...this.processes.values(), ...this.#actors.values()].some(
-      (other) => other.name !== name && [...other.databases.values()].some((each) => each === database),
+      (other) => other.name !== name && [...other.databases.values()].some((candidate) => candidate === database),
     );
   }
 
@@ -101,7 +101,7 @@ export class World extends Servers {
     for (const consumer of consumers) consumer.recordEventsUpTo('membership-lost');
     while (events[0]?.kind === 'member-removed') this.recorder.emit(present(events.shift(), 'broker event'));
     for (const consumer of consumers) consumer.recordEventsUpTo('partitions-revoked');
-    for (const each of events) this.recorder.emit(each);
+    for (const event of events) this.recorder.emit(event);
     for (const consumer of consumers) consumer.recordEvents();
   }
 

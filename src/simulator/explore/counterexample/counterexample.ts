@@ -132,7 +132,7 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
     if (firstPartition !== undefined) yield { steps: steps.with(index, withoutPartition), without };
     if (!('run' in step)) continue;
     for (const fault of step.faults ?? []) {
-      const faults = step.faults?.filter((each) => each !== fault) ?? [];
+      const faults = step.faults?.filter((otherFault) => otherFault !== fault) ?? [];
       yield { steps: steps.with(index, { ...step, faults }), without };
     }
     const { until, ...rest } = step;

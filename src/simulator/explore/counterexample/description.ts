@@ -47,11 +47,12 @@ export function describeRun(base: BaseScenario, { processes }: Scenario, { branc
       const faults = branch.steps.flatMap((step, index) =>
         describeFaults(step, words).map((fault) => `${fault} (${words.step} ${index + 1})`),
       );
+      const noViolationText = isChecked ? words.holds : words.unchecked;
       return [
         words.origin(id, base.branch),
         ...formatList(words.variants, variants),
         ...formatList(words.faults, faults),
-        ...(violated.length > 0 ? formatList(words.violated, violated) : [isChecked ? words.holds : words.unchecked]),
+        ...(violated.length > 0 ? formatList(words.violated, violated) : [noViolationText]),
       ].join(' ');
     }),
   };

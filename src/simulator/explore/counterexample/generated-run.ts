@@ -25,7 +25,9 @@ export async function runGenerated(
   const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, {
     onEvent: (event, world) => losses.observe(event, world),
   });
-  const explained = run.invariants.filter((each) => each.verdict === 'violated' && losses.explains(each, run.world));
+  const explained = run.invariants.filter(
+    (invariant) => invariant.verdict === 'violated' && losses.explains(invariant, run.world),
+  );
   return { scenario, run, unavoidable: explained.map(({ name }) => name) };
 }
 
@@ -46,6 +48,6 @@ export function omitsNeededAdvance(
   const countIn = (all: readonly ScheduledStep[]) => all.filter((step) => isAdvance(setup, step)).length;
   return (
     countIn(shorter) < countIn(steps) &&
-    invariants.some((each) => each.name === 'drained' && each.verdict === 'violated')
+    invariants.some((invariant) => invariant.name === 'drained' && invariant.verdict === 'violated')
   );
 }

@@ -13,7 +13,8 @@ const earlyWarnings: readonly InvariantName[] = [
  * Ranks a violation by how clearly it shows the impact: 0 for incorrect data, 1 for stuck work, 2 for an early warning.
  */
 export function rankByImpact(invariant: string): number {
-  return earlyWarnings.some((name) => name === invariant) ? 2 : invariant === 'drained' ? 1 : 0;
+  if (earlyWarnings.some((name) => name === invariant)) return 2;
+  return invariant === 'drained' ? 1 : 0;
 }
 
 /** Groups violated invariants in the order in which an example should show them. */

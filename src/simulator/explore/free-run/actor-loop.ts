@@ -243,7 +243,7 @@ export class ActorLoop {
       const boundary = round.queue.find(({ step }) => ['begin', 'commit', 'rollback'].includes(stepVerb(step) ?? ''));
       const inKafka = round.queue.find(({ step }) => step.action.endsWith('-transaction'));
       round.queue = round.queue.filter(
-        (each) => [boundary, inKafka].includes(each) && !(stepVerb(each.step) ?? each.step.action).startsWith('begin'),
+        (step) => [boundary, inKafka].includes(step) && !(stepVerb(step.step) ?? step.step.action).startsWith('begin'),
       );
     }
   }

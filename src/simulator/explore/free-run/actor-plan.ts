@@ -53,7 +53,7 @@ export function planActors(
       const script = steps.get(name) ?? [];
       const emptied = script.flatMap(({ step }) => (stepVerb(step) === 'delete' ? stepTable(step) : []));
       const queues = sources.filter(({ table, pendingColumns }) => pendingColumns || emptied.includes(table));
-      const isOutbox = (table: string) => /outbox/i.test(table) || queues.some((each) => each.table === table);
+      const isOutbox = (table: string) => /outbox/i.test(table) || queues.some((queue) => queue.table === table);
       const topics = groups.filter((group) => group.name === consumer?.group).flatMap(topicsOf);
       return [name, planActor(script, { topics, isOutbox, hasProcesses: processes.length > 0 })];
     }),
@@ -63,7 +63,9 @@ export function planActors(
 function planActor(script: readonly ScriptedStep[], context: ActorContext): ActorPlan {
   const fetches = findUnitFetches(script);
   const polls = fetches.length > 0 ? fetches : findOutboxQueries(script, context);
-  const role = fetches.length > 0 ? 'consumer' : polls.length > 0 ? 'relay' : 'writer';
+  let role: ActorPlan['role'] = 'writer';
+  if (fetches.length > 0) role = 'consumer';
+  else if (polls.length > 0) role = 'relay';
   const joins = script.some(({ step }) => step.action === 'join');
   // A group waits for a crashed member's session timeout, and the script does not advance the clock for that.
   if (joins || !canRecover(script, role, context)) {
@@ -139,12 +141,12 @@ function findOutboxQueries(script: readonly ScriptedStep[], { isOutbox }: ActorC
 function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly ScriptedStep[], role: ActorRole): ActorUnit[] {
   const starts = new Set(polls.map((poll) => findUnitStart(script, poll)));
   const groups: ScriptedStep[][] = [];
-  for (const [at, each] of script.entries()) {
-    if (at === 0 || starts.has(at) || isCrashOrRestart(each) || isCrashOrRestart(script[at - 1])) groups.push([]);
-    groups.at(-1)?.push(each);
+  for (const [at, step] of script.entries()) {
+    if (at === 0 || starts.has(at) || isCrashOrRestart(step) || isCrashOrRestart(script[at - 1])) groups.push([]);
+    groups.at(-1)?.push(step);
   }
   return groups.map((steps) => {
-    const poll = steps.find((each) => polls.includes(each)) ?? null;
+    const poll = steps.find((step) => polls.includes(step)) ?? null;
     return { role: poll ? role : 'writer', steps, poll };
   });
 }
@@ -156,7 +158,7 @@ function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly Scripte
 function findUnitStart(script: readonly ScriptedStep[], poll: ScriptedStep): number {
   const before = script.slice(0, script.indexOf(poll));
   const afterRestart =
-    before.findLastIndex((each) => isCrashOrRestart(each) || each.step.action === 'init-transactions') + 1;
+    before.findLastIndex((earlier) => isCrashOrRestart(earlier) || earlier.step.action === 'init-transactions') + 1;
   const isFirstWork = before.slice(afterRestart).every(({ step }) => !isSend(step) && !isInsertStep(step));
   if (poll.step.action === 'sql' && isFirstWork) return afterRestart;
   const last = (...words: string[]) =>

@@ -148,7 +148,10 @@ export class FreeRun {
     const { isIdle } = actor ?? this.#loopOf(name);
     const { waiting, consumer } = this.world.participant(name);
     const otherwise = canUnblockMembers(state, name) ? 'anything' : 'nothing';
-    const changedBy = isGroupMember ? 'anything' : isIdle ? 'wake-up' : waiting ? 'unblocking' : otherwise;
+    let changedBy: LocalState['changedBy'] = otherwise;
+    if (isGroupMember) changedBy = 'anything';
+    else if (isIdle) changedBy = 'wake-up';
+    else if (waiting) changedBy = 'unblocking';
     const common = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
     const hasTimer = clock.time.timedClients.includes(name);
     if (actor) {

@@ -114,7 +114,9 @@ export class KafkaLosses {
       this.#hasSkipped || listGroupPartitions(world).some((place) => this.#skipsAfterRestart(place, world));
     if (name === 'drained') return hasLoss || this.#expired.size > 0;
     // Custom invariants may depend on any record.
-    return hasLoss && (name === 'no-lost-event' || ![...INVARIANTS, matchesBuiltIn].some((each) => each === name));
+    return (
+      hasLoss && (name === 'no-lost-event' || ![...INVARIANTS, matchesBuiltIn].some((invariant) => invariant === name))
+    );
   }
 
   /**

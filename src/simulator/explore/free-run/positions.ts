@@ -35,7 +35,7 @@ export function collectLogEnds(state: WorldState): LogEnds {
   const endOf = (log: PartitionState): LogEnd => {
     const { topic, partition, lastStableOffset, afterLastRecord, start, end } = log;
     const last = log.records.findLast((stored) => stored.record.offset < lastStableOffset && !isAborted(stored));
-    const pending = state.pendingOffsets.filter((each) => each.topic === topic && each.partition === partition);
+    const pending = state.pendingOffsets.filter((offset) => offset.topic === topic && offset.partition === partition);
     return {
       afterLast: afterLastRecord,
       afterLastCommitted: last ? last.record.offset + 1 : start,

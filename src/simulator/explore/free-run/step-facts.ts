@@ -54,7 +54,8 @@ function findReferences(value: unknown): string[] {
 
 /** Whether `next` writes even if the ON CONFLICT DO NOTHING of `step` finds a duplicate. */
 export function ignoresConflict(step: Step, next: Step | undefined): boolean {
-  const skipsDuplicate = (each: Step) => stepVerb(each) === 'insert' && sqlWords(each).includes('nothing');
+  const skipsDuplicate = (candidate: Step) =>
+    stepVerb(candidate) === 'insert' && sqlWords(candidate).includes('nothing');
   if (!next || step.as !== null || !skipsDuplicate(step) || skipsDuplicate(next)) return false;
   return stepVerb(next) === 'insert' || stepVerb(next) === 'update';
 }

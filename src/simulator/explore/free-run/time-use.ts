@@ -77,7 +77,8 @@ export function analyzeTimeDependence(
 function shortestRetention({ topics }: Scenario): number {
   const limits = topics.flatMap(({ config }) => {
     const { 'retention.ms': milliseconds, 'retention.bytes': bytes } = configure(topicSettings, config);
-    return bytes >= 0 ? 0 : milliseconds < 0 ? [] : milliseconds;
+    if (bytes >= 0) return 0;
+    return milliseconds < 0 ? [] : milliseconds;
   });
   return Math.min(...limits);
 }

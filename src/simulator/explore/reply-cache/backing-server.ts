@@ -89,7 +89,8 @@ export class BackingServer {
 
   async #recreateDatabases(): Promise<void> {
     await this.server.reset();
-    for (const each of this.#defined) each.database = await this.server.createDatabase(each.name, each.definition);
+    for (const defined of this.#defined)
+      defined.database = await this.server.createDatabase(defined.name, defined.definition);
     this.#isReleased = false;
   }
 
@@ -153,9 +154,9 @@ export class BackingServer {
       resumed: this.#withSessionKeys(executed.resumed),
     };
     const uncommitted = [await this.#readWrites(query, reply)];
-    for (const each of reply.resumed) {
-      const blocked = open.find(({ session }) => session === each.session)?.blockedQuery;
-      uncommitted.push(await this.#readWrites(blocked ?? query, each));
+    for (const resumed of reply.resumed) {
+      const blocked = open.find(({ session }) => session === resumed.session)?.blockedQuery;
+      uncommitted.push(await this.#readWrites(blocked ?? query, resumed));
     }
     const { hasCode, definition } = this.#definitionOf(query.database);
     const inspected = {

@@ -181,7 +181,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   async send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<SessionResult> {
     const result = await this.#reply(session, request);
     if (request.kind !== 'cancel') session.noteActivity(request.text, result, this.#clock);
-    for (const each of result.resumed) each.session.noteActivity('', each, this.#clock);
+    for (const resumed of result.resumed) resumed.session.noteActivity('', resumed, this.#clock);
     return result;
   }
 
@@ -218,7 +218,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   async end(session: CachingSession): Promise<readonly ResumedStatement[]> {
     const { key } = session;
     const { open = [], sessions } = this.#current ?? {};
-    const hasServerState = open.some((each) => each.session === key) || sessions?.has(key);
+    const hasServerState = open.some((transaction) => transaction.session === key) || sessions?.has(key);
     const { resumed } = hasServerState
       ? await this.send(session, { kind: 'close', text: '', parameters: [] })
       : emptyReply('');
@@ -244,7 +244,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     { open }: ServerState,
   ): CachedResult | null {
     if (kind !== 'execute' || this.#backing.traits.observesSessions) return null;
-    if (open.some((each) => each.session === session.key)) return null;
+    if (open.some((transaction) => transaction.session === session.key)) return null;
     const tag = transactionCommandOf(text);
     const { deferredBegin, hasQueried } = session;
     if (!deferredBegin) {

@@ -14,7 +14,8 @@ const sharedResources = [/uuid/i, /advisory/i, /serializable/i];
 export function hasIndependentDatabases(scenario: Scenario): boolean {
   const sqlByDatabase = listSqlByDatabase(scenario);
   const countUsers = (pattern: RegExp) => sqlByDatabase.filter((sql) => pattern.test(sql)).length;
-  const sharesNothing = countUsers(serverWideValues) === 0 && sharedResources.every((each) => countUsers(each) <= 1);
+  const sharesNothing =
+    countUsers(serverWideValues) === 0 && sharedResources.every((resource) => countUsers(resource) <= 1);
   const joinsDatabases = scenario.branches.some(({ customInvariants }) => customInvariants.some(({ scope }) => scope));
   return sqlByDatabase.length > 1 && sharesNothing && !joinsDatabases && !findSqlTraits(scenario).observesSessions;
 }
@@ -43,7 +44,9 @@ export class DatabaseParts {
     }
     const all = [...parts.values()].sort((one, other) => one.id - other.id);
     if (all.length <= 1) return all[0] ?? this.initial;
-    const rows = [...parts].flatMap(([name, each]) => [...each.rows].filter(([table]) => table.startsWith(`${name}.`)));
+    const rows = [...parts].flatMap(([name, serverState]) =>
+      [...serverState.rows].filter(([table]) => table.startsWith(`${name}.`)),
+    );
     const combined = this.intern(
       {
         ...this.initial,

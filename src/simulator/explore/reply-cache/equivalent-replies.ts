@@ -136,10 +136,10 @@ function renameSessions(recorded: RecordedReply, from: readonly string[], to: re
     reply: {
       ...reply,
       answer: renameBlockers(reply.answer),
-      resumed: reply.resumed.map((each) => ({
-        ...each,
-        answer: renameBlockers(each.answer),
-        session: keyOf(each.session),
+      resumed: reply.resumed.map((resumed) => ({
+        ...resumed,
+        answer: renameBlockers(resumed.answer),
+        session: keyOf(resumed.session),
       })),
     },
   };

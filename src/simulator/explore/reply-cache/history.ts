@@ -12,7 +12,7 @@ import { transactionCommandOf } from './statement-effects.js';
 export function discardsTransaction({ open, sessions }: ServerState, { session, kind, text }: Query): boolean {
   const own = sessions.get(session);
   if (own?.hidden === 'session' || own?.lockCalls.length) return false;
-  if (kind === 'raise') return !open.some((each) => each.session === session && each.hasSavepoint);
+  if (kind === 'raise') return !open.some((transaction) => transaction.session === session && transaction.hasSavepoint);
   return kind === 'close' || (kind === 'execute' && transactionCommandOf(text) === 'ROLLBACK');
 }
 
@@ -27,7 +27,7 @@ export function historyAfter(
   if (!isHidden && !continues) return null;
   const history = before.history ?? { start: before, events: [] };
   if (!discardsTransaction(before, query)) return { ...history, events: [...history.events, query] };
-  const own = before.open.find((each) => each.session === query.session);
+  const own = before.open.find((transaction) => transaction.session === query.session);
   if (!own || own.isAborted) return history;
   return { ...history, events: [...history.events, abortOf(query)] };
 }

@@ -141,7 +141,8 @@ export class ReplyCache {
   #createEntry(state: ServerState, query: Query, recorded: RecordedReply): Exclude<CacheEntry, { refusal: unknown }> {
     const { reply, holdsNothing, baseline } = recorded;
     const next = holdsNothing ? null : stateAfter(state, query, recorded);
-    const to = next ? this.intern(baseline ? { ...next, baseline, counterUses: [] } : next) : state;
+    let to = state;
+    if (next) to = this.intern(baseline ? { ...next, baseline, counterUses: [] } : next);
     return { reply, to, holdsNothing };
   }
 

@@ -17,7 +17,8 @@ export interface Route {
  */
 export function routeBetween(from: ServerState, to: ServerState): Route | null {
   if (from.baseline.saved !== to.baseline.saved) return null;
-  const [current, target] = [from.baseline.since, to.baseline.since];
+  const current = from.baseline.since;
+  const target = to.baseline.since;
   let common = 0;
   while (common < current.length && current[common] === target[common]) common++;
   const toUndo = current.slice(common);
@@ -26,7 +27,7 @@ export function routeBetween(from: ServerState, to: ServerState): Route | null {
   const earlierSessions = new Set(current.slice(0, common).map(({ session }) => session));
   const canUndo = sessions.every((session) => {
     const first = toUndo.find((query) => query.session === session);
-    const transaction = from.open.find((each) => each.session === session);
+    const transaction = from.open.find((candidate) => candidate.session === session);
     // An aborted transaction has released its locks, which may have let another statement finish.
     return transaction && transaction.firstQuery === first && !transaction.isAborted && !earlierSessions.has(session);
   });
@@ -44,10 +45,12 @@ interface QueryInState {
  * Within one state, queries that begin a transaction come first, because a rollback undoes them.
  */
 export function compareByRoute(one: QueryInState, other: QueryInState): number {
-  const [left, right] = [one.state.baseline, other.state.baseline];
+  const left = one.state.baseline;
+  const right = other.state.baseline;
   if (left.saved !== right.saved) return compareStrings(baselineKey(left.saved), baselineKey(right.saved));
   for (let index = 0; ; index++) {
-    const [leftQuery, rightQuery] = [left.since[index], right.since[index]];
+    const leftQuery = left.since[index];
+    const rightQuery = right.since[index];
     if (!leftQuery && !rightQuery) return Number(one.query.begin === null) - Number(other.query.begin === null);
     if (!leftQuery || !rightQuery) return leftQuery ? 1 : -1;
     const order = leftQuery === rightQuery ? 0 : compareStrings(JSON.stringify(leftQuery), JSON.stringify(rightQuery));

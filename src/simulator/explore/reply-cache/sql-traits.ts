@@ -18,7 +18,9 @@ export function listSqlByDatabase(scenario: Scenario): string[] {
   const { processes, actors, branches } = scenario;
   const statements = branches.flatMap(({ steps }) => steps.filter((step) => step.action === 'sql'));
   return (buildDefinitions(scenario, undefined) ?? []).map(([database, definition]) => {
-    const code = processes.filter((each) => each.database === database).map((each) => each.programOptions.code);
+    const code = processes
+      .filter((process) => process.database === database)
+      .map((process) => process.programOptions.code);
     const steps = statements.filter(({ actor, session }) =>
       actors.some(({ name, sessions }) => name === actor && sessions[session] === database),
     );

@@ -57,7 +57,8 @@ function splitSchema(sql: string): { keys: SurrogateKey[]; rest: Token[] } {
     const isTable = isWord(tokens[0], 'create') && isWord(tokens[1], 'table');
     const definitions = (isTable ? splitList(tokens, open) : []).filter(([first]) => !isTableConstraint(first));
     const hidden = definitions.flatMap((definition, index) => {
-      const [column = '', table = ''] = [definition[0]?.value, tokens[open - 1]?.value];
+      const column = definition[0]?.value ?? '';
+      const table = tokens[open - 1]?.value ?? '';
       const type = toText(definition.slice(1));
       if (!/^[a-z_\d]+$/.test(column) || !generatedValue.test(type) || /check|references|\( \w/.test(type)) return [];
       keys.push({ table, column, index });

@@ -22,7 +22,8 @@ export interface FaultsUsed {
 export const noFaultsUsed: FaultsUsed = { faults: 0, crashes: 0 };
 
 export function countFault({ faults, crashes }: FaultsUsed, { fault }: Move): FaultsUsed {
-  return fault === null ? { faults, crashes } : { faults: faults + 1, crashes: crashes + (isCrash(fault) ? 1 : 0) };
+  if (fault === null) return { faults, crashes };
+  return { faults: faults + 1, crashes: crashes + (isCrash(fault) ? 1 : 0) };
 }
 
 /** Returns the move itself, plus a copy for each fault that can hit it and that the bound still allows. */

@@ -145,7 +145,8 @@ export function buildFaultMatrix(
 ): { readonly byOperation: Cell[]; readonly byCallSite: CallSiteCell[] } {
   const violated = violatedWithoutFaults(states);
   const faultFreeViolations = new Set([...present(violated.get(root), 'root'), ...known]);
-  const [byOperation, byCallSite] = [new Map<string, FaultResults>(), new Map<string, FaultResults>()];
+  const byOperation = new Map<string, FaultResults>();
+  const byCallSite = new Map<string, FaultResults>();
   const add = (all: Map<string, FaultResults>, key: string, move: Move, to: State) => {
     const results = all.get(key) ?? { move, violated: new Set(), isIncomplete: false };
     for (const invariant of violated.get(to) ?? []) results.violated.add(invariant);
@@ -186,10 +187,14 @@ interface FaultResults {
 
 function toCell({ move, violated, isIncomplete }: FaultResults, faultFreeViolations: ReadonlySet<string>): Cell {
   const causedByFault = [...violated].filter((invariant) => !faultFreeViolations.has(invariant));
+  let verdict: Cell['verdict'] = 'held';
+  if (causedByFault.length > 0) verdict = 'violated';
+  else if (violated.size > 0) verdict = 'masked';
+  else if (isIncomplete) verdict = 'unknown';
   return {
     operation: move.site?.operation ?? (move.action as Operation),
     fault: present(move.fault, 'fault'),
-    verdict: causedByFault.length > 0 ? 'violated' : violated.size > 0 ? 'masked' : isIncomplete ? 'unknown' : 'held',
+    verdict,
     violated: causedByFault.length > 0 ? causedByFault : [...violated],
   };
 }

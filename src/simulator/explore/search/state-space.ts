@@ -161,7 +161,7 @@ export class StateSpace {
   #connect(state: SearchState, edge: SearchEdge, found: GlobalState | MoveFailure): void {
     if (found === 'impossible') {
       edge.pruned = true;
-      state.edges = this.expandEdges(state).filter((each) => each !== edge);
+      state.edges = this.expandEdges(state).filter((otherEdge) => otherEdge !== edge);
     } else if (typeof found === 'string') {
       edge.pruned = true;
       this.#countRefusal(found);

@@ -94,8 +94,9 @@ export class TransitionCache {
     const mover = this.#moverIndex(move);
     const locals: LocalPart[] = [];
     for (const [index, part] of from.locals.entries()) {
-      const next =
-        index === mover ? transition.local : transition.wakesIdle && isIdle(part) ? this.#woken.get(part) : part;
+      let next: typeof part | undefined = part;
+      if (index === mover) next = transition.local;
+      else if (transition.wakesIdle && isIdle(part)) next = this.#woken.get(part);
       if (!next) return null;
       locals.push(next);
     }
@@ -119,7 +120,8 @@ export class TransitionCache {
     const local = succeeded ? present(to.locals[mover], move.actor) : null;
     const usesShared = !isDatabaseOnly || (succeeded && to.shared !== from.shared);
     const [databaseKey, sharedKey] = localKeys(from, mover, move);
-    const result = local && succeeded ? { local, shared: usesShared ? to.shared : null, wakesIdle, interests } : null;
+    const sharedAfter = succeeded && usesShared ? to.shared : null;
+    const result = local && succeeded ? { local, shared: sharedAfter, wakesIdle, interests } : null;
     const sessions = this.#sessionsOf(mover);
     const transition = this.#local.record(
       usesShared ? sharedKey : databaseKey,
@@ -198,7 +200,8 @@ function mayAffect({ locals }: GlobalState, mover: number, index: number): boole
 
 /** Whether the move can change participant `index` in any way, by firing its timer or by rebalancing its group. */
 function mayChangeFreely(locals: GlobalState['locals'], mover: number, index: number): boolean {
-  const [moving, other] = [locals[mover]?.state, locals[index]?.state];
+  const moving = locals[mover]?.state;
+  const other = locals[index]?.state;
   if (moving?.next === 'advance') return other?.hasTimer === true;
   return moving?.changedBy === 'anything' && other?.changedBy === 'anything';
 }

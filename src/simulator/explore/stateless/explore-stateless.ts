@@ -30,7 +30,8 @@ export async function exploreStateless(
   const { tree, violations, divergences, refused, unavoidable } = search;
   // A program that cannot handle a record even without faults would fail in the same way in every schedule.
   const cannotRun = () =>
-    search.played === 1 && [...violations.values()].some((each) => !each.faults && each.violated[0] === programFailed);
+    search.played === 1 &&
+    [...violations.values()].some((violation) => !violation.faults && violation.violated[0] === programFailed);
   for (let more = true; more && tree.size < limits.explore.states && !cannotRun(); ) {
     const progress = { played: search.played, states: tree.size, foundViolation: violations.size > 0 };
     if (await shouldStop({ ...progress, queued: chooser ? null : tree.queued })) break;
@@ -99,12 +100,12 @@ async function rankViolations(
   programs: ExternalHandlers,
 ): Promise<Candidate[]> {
   const candidates: Candidate[] = [];
-  for (const each of violations.values()) {
+  for (const violation of violations.values()) {
     // With external handlers, the search already dropped the unavoidable violations.
     const shared =
-      programs.size > 0 ? [] : await violatedByCorrectVariants(setup, { steps: each.steps, without: {} }, server);
-    const violated = groupByImpact(setup, each.violated).flat();
-    candidates.push({ ...each, violated, avoidable: violated.find((name) => !shared?.includes(name)) });
+      programs.size > 0 ? [] : await violatedByCorrectVariants(setup, { steps: violation.steps, without: {} }, server);
+    const violated = groupByImpact(setup, violation.violated).flat();
+    candidates.push({ ...violation, violated, avoidable: violated.find((name) => !shared?.includes(name)) });
   }
   const groups = groupByImpact(
     setup,

@@ -13,7 +13,7 @@ export type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
 export function setupWithPrograms(base: BaseScenario, programs: ExternalHandlers): RunSetup {
   const setup = prepareSetup(base);
   const originalOf = (name: string) =>
-    base.scenario.processes.some((each) => each.name === name) ? name : name.replace(/-\d+$/, '');
+    base.scenario.processes.some((process) => process.name === name) ? name : name.replace(/-\d+$/, '');
   const scenario = attachPrograms(setup.scenario, (name) => programs.get(originalOf(name)));
   const redelivered = [...listExternalHandlers(scenario).keys()];
   // The scenario does not show whether an external handler's SQL reads the clock.

@@ -31,9 +31,9 @@ export function findRaces(schedule: readonly MeasuredMove[], from: number): Race
     const later = { move, footprint, index, causes };
     // An optional move is enabled only after all others, so it cannot overtake any.
     for (const at of index < from || isOptional(move) ? [] : rivals) {
-      const moved = [...seen.slice(at + 1).filter((each) => !each.causes.has(at)), later];
-      const starts = moved.filter((each) => !moved.some((other) => each.causes.has(other.index)));
-      races.push({ at, reversal: moved.map((each) => each.move), starts: starts.map((each) => each.move) });
+      const moved = [...seen.slice(at + 1).filter((later) => !later.causes.has(at)), later];
+      const starts = moved.filter((measured) => !moved.some((other) => measured.causes.has(other.index)));
+      races.push({ at, reversal: moved.map((measured) => measured.move), starts: starts.map((start) => start.move) });
     }
     seen.push(later);
   }

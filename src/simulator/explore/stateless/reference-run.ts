@@ -56,7 +56,7 @@ class ReferenceRun {
   /** Makes the built-in variant mirror an external handler's move. `next` is the same process's following move. */
   async follow(move: Move, next: Move | undefined): Promise<void> {
     const { actor, action } = move;
-    if (action === 'fetch') await this.#advance(actor, (each) => each !== 'fetch');
+    if (action === 'fetch') await this.#advance(actor, (next) => next !== 'fetch');
     if (action !== IMPLICIT_COMMIT)
       await (isInHandler(action) ? this.#followStatement(move) : this.takeIfEnabled(move));
     if (next && (isInHandler(next.action) || next.action === 'arrival')) return;
@@ -66,10 +66,13 @@ class ReferenceRun {
 
   async #followStatement({ actor, action, fault }: Move): Promise<void> {
     const isAutocommit = stageOf(action) === stages.write && !this.#inTransaction.has(actor);
-    const stage = action === 'sql' ? null : isAutocommit ? stages.end : stageOf(action);
+    let stage: ReturnType<typeof stageOf> | null;
+    if (action === 'sql') stage = null;
+    else if (isAutocommit) stage = stages.end;
+    else stage = stageOf(action);
     if (stage === stages.begin) this.#inTransaction.add(actor);
     if (stage === stages.end) this.#inTransaction.delete(actor);
-    if (stage !== null) await this.#advance(actor, (each) => isInHandler(each) && stageOf(each) < stage);
+    if (stage !== null) await this.#advance(actor, (next) => isInHandler(next) && stageOf(next) < stage);
     const { next } = this.run.statusOf(actor);
     if (next === null) return;
     if (isInHandler(next) && stageOf(next) === stage) await this.takeIfEnabled({ actor, action: next, fault });
@@ -78,7 +81,7 @@ class ReferenceRun {
   }
 
   async takeIfEnabled(wanted: Move): Promise<void> {
-    const move = this.#moves().find((each) => moveText(each) === moveText(wanted));
+    const move = this.#moves().find((candidate) => moveText(candidate) === moveText(wanted));
     if (move) await this.run.take(move);
   }
 
@@ -90,7 +93,7 @@ class ReferenceRun {
   /** Runs fault-free moves for as long as `accepts` matches one. */
   async takeWhile(accepts: (move: Move) => boolean): Promise<void> {
     for (let count = 0; count < limits.explore.moves; count++) {
-      const move = this.#moves().find((each) => each.fault === null && accepts(each));
+      const move = this.#moves().find((candidate) => candidate.fault === null && accepts(candidate));
       if (!move) return;
       await this.run.take(move);
     }
@@ -110,7 +113,8 @@ class ReferenceRun {
 const stages = { begin: 0, write: 1, end: 2 } as const;
 
 function stageOf(action: MoveAction): number {
-  return action === 'begin' ? stages.begin : action === 'commit' || action === 'rollback' ? stages.end : stages.write;
+  if (action === 'begin') return stages.begin;
+  return action === 'commit' || action === 'rollback' ? stages.end : stages.write;
 }
 
 /** Whether the action belongs to the handler rather than to the consumer loop around it. */

@@ -91,7 +91,7 @@ export class ScheduleTree {
   extend(node: TreeNode, turns: readonly string[], guided: Move | undefined, distance: number): TreeEdge | null {
     const awake = awakeMoves(node);
     const plain = turns.flatMap((name) => awake.filter(({ actor, fault }) => actor === name && fault === null));
-    const move = awake.find((each) => guided && isSameMove(each, guided)) ?? plain[0];
+    const move = awake.find((candidate) => guided && isSameMove(candidate, guided)) ?? plain[0];
     const edge = move ? this.getOrAddEdge(node, move) : null;
     // After a fault, the bound may rule out faults in other participants, so a fault-free move must run here too.
     const mover = (plain.find(({ actor }) => actor === move?.actor) ?? plain[0])?.actor;
@@ -105,14 +105,15 @@ export class ScheduleTree {
   recordMove(edge: TreeEdge, footprint: Footprint, distance: number): void {
     const { from, to, move } = edge;
     to.asleep = [...from.asleep, ...measuredMoves(from.edges)].filter(
-      (each) => !areDependent(each.footprint, footprint),
+      (measured) => !areDependent(measured.footprint, footprint),
     );
     edge.footprint = footprint;
     // Race detection cannot find a move that this move disabled.
     const disabled = from.moves.filter(
-      (each) => each.actor !== move.actor && !each.fault && !to.moves.some((other) => isSameMove(each, other)),
+      (otherMove) =>
+        otherMove.actor !== move.actor && !otherMove.fault && !to.moves.some((other) => isSameMove(otherMove, other)),
     );
-    this.#enqueue(from, ({ actor }) => disabled.some((each) => each.actor === actor), distance);
+    this.#enqueue(from, ({ actor }) => disabled.some((disabledMove) => disabledMove.actor === actor), distance);
   }
 
   /** Queues the opposite order of each race on the way to `end`. */
@@ -132,7 +133,7 @@ export class ScheduleTree {
     // The move may succeed at an earlier point, so it races with all moves before it.
     failed.footprint = 'everything';
     if (isImpossible) {
-      from.moves = from.moves.filter((each) => each !== move);
+      from.moves = from.moves.filter((otherMove) => otherMove !== move);
       from.edges = from.edges.filter((edge) => edge.move !== move);
     }
     if (from.moves.length === 0) this.#queue.set(from, { node: from, guide: [], distance });
@@ -163,7 +164,7 @@ function measuredMoves(edges: readonly TreeEdge[]): MeasuredMove[] {
 }
 
 function awakeMoves({ moves, asleep }: TreeNode): Move[] {
-  return moves.filter((move) => !asleep.some((each) => isSameMove(each.move, move)));
+  return moves.filter((move) => !asleep.some((sleeping) => isSameMove(sleeping.move, move)));
 }
 
 function isSameMove(one: Move, other: Move): boolean {

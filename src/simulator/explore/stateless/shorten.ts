@@ -136,14 +136,16 @@ export async function violatedByCorrectVariants(
 function withoutStep(steps: readonly ScheduledStep[], index: number): ScheduledStep[] {
   const [step, next] = steps.slice(index);
   if (!step || !next || !('run' in step && 'run' in next) || step.run !== next.run) return steps.toSpliced(index, 1);
-  const [first, second] = [step.until, next.until];
+  const first = step.until;
+  const second = next.until;
   if (typeof first !== 'object' || typeof second !== 'object' || first.operation !== second.operation)
     return steps.toSpliced(index, 1);
   return steps.toSpliced(index, 2, { ...next, until: { ...second, occurrence: first.occurrence + second.occurrence } });
 }
 
 function participantOf(step: ScheduledStep): string | null {
-  return 'run' in step ? step.run : 'restart' in step ? step.restart : null;
+  if ('run' in step) return step.run;
+  return 'restart' in step ? step.restart : null;
 }
 
 function followsSchedule({ trace }: Run): boolean {

@@ -180,7 +180,8 @@ export class StatelessSearch {
     }
     const divergence = findDivergence(node.observed, observed, moves);
     if (divergence) this.divergences.push(divergence);
-    else for (const each of statementsWithOtherValues(node.observed, observed)) this.varyingStatements.add(each);
+    else
+      for (const statement of statementsWithOtherValues(node.observed, observed)) this.varyingStatements.add(statement);
     return divergence === null;
   }
 

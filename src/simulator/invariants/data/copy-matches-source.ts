@@ -134,7 +134,7 @@ function withSourceKind({ source }: CopySpec, verdict: Verdict<Code>): Verdict<C
   const { evidence, reason } = verdict;
   return {
     ...verdict,
-    evidence: evidence.map((each) => withPlaceKind(kind, each)),
+    evidence: evidence.map((piece) => withPlaceKind(kind, piece)),
     ...(reason && { reason: withPlaceKind(kind, reason) }),
   };
 }
@@ -187,7 +187,8 @@ function versionsInTopic(history: TopicHistory, keyNames: readonly string[], wor
 /** Sorts row states oldest first. States without a version sort before the others. */
 function sortByVersion(all: readonly Version[], name: string): Version[] {
   return all.toSorted((left, right) => {
-    const [one, other] = [left.fields(name), right.fields(name)];
+    const one = left.fields(name);
+    const other = right.fields(name);
     if (one == null || other == null) return Number(one != null) - Number(other != null);
     return Number(isOlder(other, one)) - Number(isOlder(one, other));
   });
@@ -237,6 +238,7 @@ function compareRow(
     (pair) => source(pair.from) !== undefined && !isCopied(copy, source, pair, pairType(spec, pair, world)),
   );
   if (differing.length === 0) return null;
-  const [inCopy, inSource] = [differing.map(({ column }) => column), differing.map(({ from }) => from)];
+  const inCopy = differing.map(({ column }) => column);
+  const inSource = differing.map(({ from }) => from);
   return { found: valuesText(copy, inCopy), newest: valuesText(source, inSource) };
 }

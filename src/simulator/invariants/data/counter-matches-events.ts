@@ -124,7 +124,9 @@ function checkCounter(spec: CounterSpec, state: State, world: WorldState): Verdi
     return notExercisedVerdict({ code: 'no-event-to-count', args: { topic, names } });
   }
   // A service that keeps the counter and publishes the events is ahead of the topic until its outbox is empty.
-  const isConsumer = [...world.processes.values()].some((each) => each.database === database && each.group !== null);
+  const isConsumer = [...world.processes.values()].some(
+    (process) => process.database === database && process.group !== null,
+  );
   const delay =
     unfinishedClient(state.unfinished, world) ??
     replicaLag(world, database) ??
@@ -180,6 +182,7 @@ function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[]
 /** Returns the amount that an event adds, or null if it has none, such as an event of another type. */
 function eventAmount({ add, subtract }: CounterSpec, fields: FieldReader): bigint | null {
   if (add === null && subtract === null) return parseDecimal('1');
-  const [plus, minus] = [add, subtract].map((name) => (name === null ? null : parseDecimal(fields(name))));
+  const plus = add === null ? null : parseDecimal(fields(add));
+  const minus = subtract === null ? null : parseDecimal(fields(subtract));
   return plus === null && minus === null ? null : (plus ?? 0n) - (minus ?? 0n);
 }

@@ -51,7 +51,8 @@ export function unreadEvents(world: WorldState): Map<string, InTransit> {
 export function unpublishedEvent(world: WorldState, database: string, isDrained: boolean): InTransit | undefined {
   // A cursor or CDC relay marks no rows, so only the drain shows that it has skipped one.
   const mayRelay =
-    !isDrained && [...world.processes.values()].some((each) => each.program === 'relay' && each.database === database);
+    !isDrained &&
+    [...world.processes.values()].some((process) => process.program === 'relay' && process.database === database);
   const spellingsOf = createSpellingLookup(world);
   for (const { table } of world.tablesOf('source', database)) {
     for (const event of table.events()) {

@@ -132,12 +132,12 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
   const { where, none, several } = describeTarget(spec);
   const types = keyTypes(spec, world);
   const byFact = new Map<string, [Occurrence, ...Occurrence[]]>();
-  for (const each of findOccurrences(spec, state, world)) {
-    const key = fieldsKey(each.fields, fact, types);
+  for (const occurrence of findOccurrences(spec, state, world)) {
+    const key = fieldsKey(occurrence.fields, fact, types);
     if (key === null) continue;
     const earlier = byFact.get(key);
-    if (earlier) earlier.push(each);
-    else byFact.set(key, [each]);
+    if (earlier) earlier.push(occurrence);
+    else byFact.set(key, [occurrence]);
   }
   // Before the run ends, the next step may still supply a missing row or call.
   const source = state.unfinished === null ? null : spec.source;
@@ -253,7 +253,7 @@ function callOccurrences(name: string, fact: readonly string[], world: WorldStat
   return world.ledger.flatMap(({ effect, event, step }) => {
     if (effect !== name || event === null) return [];
     const records = world.recordsOf(event).map(({ value }) => parseFields(value));
-    const [fields, ...others] = records.filter((each) => fieldsKey(each, fact, null) !== null);
+    const [fields, ...others] = records.filter((record) => fieldsKey(record, fact, null) !== null);
     // If one event id was reused for different facts, the call does not show which fact it was for.
     const isKnown = fields && others.every((other) => fieldsKey(other, fact, null) === fieldsKey(fields, fact, null));
     return isKnown ? [{ fields, event, step }] : [];

@@ -25,8 +25,8 @@ interface Interval {
 export function locateByReplay({ trace, branch }: CheckedRun, name: string, pieces: readonly EvidenceItem[]): number[] {
   // Remaining work is a violation only after the drain.
   if (name === 'drained') return pieces.map(() => trace.length - 1);
-  const builtIn = branch.invariants.filter((each) => each === name);
-  const data = branch.dataInvariants.filter((each) => each.name === name);
+  const builtIn = branch.invariants.filter((invariant) => invariant === name);
+  const data = branch.dataInvariants.filter((invariant) => invariant.name === name);
   if (builtIn.length + data.length === 0) return pieces.map((piece) => causeInStep(piece, trace));
   const intervals = pieces.map((piece): Interval => ({ piece, after: -1, upTo: trace.length - 1 }));
   for (let open = intervals; open.length > 0; open = open.filter(({ after, upTo }) => upTo - after > 1))

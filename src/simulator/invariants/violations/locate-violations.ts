@@ -37,7 +37,7 @@ function computeLocations(run: CheckedRun): LocatedViolation[] {
   const end = trace.findLastIndex(({ kind }) => kind === 'step-ended');
   const dated = run.invariants.flatMap(({ name, verdict, evidence: all }) => {
     if (verdict !== 'violated') return [];
-    const custom = branch.customInvariants.find((each) => each.name === name);
+    const custom = branch.customInvariants.find((invariant) => invariant.name === name);
     const indexes = custom ? locateByQueries(run, custom, all.length) : locateByReplay(run, name, all);
     return all.map((evidence, number) => {
       const index = Math.min(indexes[number] ?? end, end < 0 ? trace.length - 1 : end);

@@ -43,11 +43,9 @@ export function findAffectedData(located: readonly LocatedEvidence[], run: Check
     const { args, shownArgs = args } = piece.evidence;
     const query = run.branch.customInvariants.find(({ name }) => name === piece.invariant);
     const spec = run.branch.dataInvariants.find(({ name }) => name === piece.invariant);
-    const found = query
-      ? querySubjects(query, piece, run, world)
-      : spec
-        ? dataSubjects(spec, piece.evidence, world)
-        : null;
+    let found: ReturnType<typeof querySubjects> | null = null;
+    if (query) found = querySubjects(query, piece, run, world);
+    else if (spec) found = dataSubjects(spec, piece.evidence, world);
     return { rows: [], records: [], calls: [], ...(found ?? eventSubjects(shownArgs, world)) };
   });
 }
@@ -95,11 +93,13 @@ function dataSubjects(spec: DataInvariantSpec, { code, args }: Evidence, world: 
     if (source && args.topic !== undefined && code !== 'fact-of-aborted')
       return { records: recordsIn(source.topic, source.fields) };
     if ('table' in target) return { rows: rowsIn(target, fact) };
-    if ('output' in target) return { records: recordsIn(target.output, fact).filter((each) => isSettled(world, each)) };
+    if ('output' in target)
+      return { records: recordsIn(target.output, fact).filter((record) => isSettled(world, record)) };
     return { calls: findCalls(target.effect, args.events?.split(', ') ?? [], world) };
   }
   const table = spec.kind === 'copy-matches-source' ? spec.copy : spec.counter;
-  const [columns, fields] = [spec.key.map(({ column }) => column), spec.key.map(({ from }) => from)];
+  const columns = spec.key.map(({ column }) => column);
+  const fields = spec.key.map(({ from }) => from);
   const rows = rowsIn(table, columns);
   if (rows.length > 0) return { rows };
   const source = spec.kind === 'copy-matches-source' ? spec.source : spec;

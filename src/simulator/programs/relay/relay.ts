@@ -93,7 +93,9 @@ async function publishRow(
   switch (markTiming) {
     case 'after-ack':
     case 'before-send': {
-      const acksNeeded = markTiming === 'before-send' ? 0 : markAfter === 'first-record' ? 1 : records.length;
+      let acksNeeded: number = records.length;
+      if (markTiming === 'before-send') acksNeeded = 0;
+      else if (markAfter === 'first-record') acksNeeded = 1;
       for (const record of records.slice(0, acksNeeded)) {
         if (!(await succeeds(() => producer.send(record)))) return false;
       }

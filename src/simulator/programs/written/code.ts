@@ -62,9 +62,11 @@ interface OpenBlock {
 /** @throws CodeProblem */
 export function parseCode(text: string, role: CodeRole): Code {
   const lines = splitInstructions(text);
-  const [main, catches] = [[] as Instruction[], [] as Code['catches'][number][]];
+  const main: Instruction[] = [];
+  const catches: Code['catches'][number][] = [];
   const open: OpenBlock[] = [];
-  let [body, hasBegun] = [main, false];
+  let body = main;
+  let hasBegun = false;
   const requireEnd = () => {
     const [first] = open;
     if (first) throw new CodeProblem(first.line.number, codeTexts.noEnd(first.line.words));
@@ -80,7 +82,8 @@ export function parseCode(text: string, role: CodeRole): Code {
       body = [];
       catches.push({ error, body });
     } else if (/^(?:if (?:no )?rows?|for each row)$/.test(words)) {
-      const [inner, other] = [[] as Instruction[], [] as Instruction[]];
+      const inner: Instruction[] = [];
+      const other: Instruction[] = [];
       const [withRow, without] = words.includes('no') ? [other, inner] : [inner, other];
       const isLoop = words.startsWith('for');
       body.push(isLoop ? { line: number, kind: 'each', body: inner } : { line: number, kind: 'if', withRow, without });
@@ -88,7 +91,8 @@ export function parseCode(text: string, role: CodeRole): Code {
       body = inner;
     } else if (words === 'else') {
       if (!block?.other) throw problem(codeTexts.strayElse);
-      [body, block.other] = [block.other, null];
+      body = block.other;
+      block.other = null;
     } else if (/^end(?: if| for)?$/.test(words)) {
       // `end` is optional after an `on` section.
       if (!block && catches.length === 0) throw problem(codeTexts.strayEnd);
@@ -151,11 +155,13 @@ export function findStatement(code: Code, sent: string): (Instruction & { readon
 /** Whether any error-free path through the code ends inside a transaction. */
 export function leavesTransactionOpen({ main, catches }: Code): boolean {
   const after = (instructions: readonly Instruction[], wasOpen: boolean): boolean =>
-    instructions.reduce((isOpen, each) => {
-      if (each.kind === 'if') return after(each.withRow, isOpen) || after(each.without, isOpen);
-      if (each.kind === 'each') return isOpen || after(each.body, isOpen);
-      if (each.kind === 'sql') return isOpen || each.savepoint === 'rollback-to';
-      return each.kind === 'begin' || (isOpen && each.kind !== 'commit' && each.kind !== 'rollback');
+    instructions.reduce((isOpen, instruction) => {
+      if (instruction.kind === 'if') return after(instruction.withRow, isOpen) || after(instruction.without, isOpen);
+      if (instruction.kind === 'each') return isOpen || after(instruction.body, isOpen);
+      if (instruction.kind === 'sql') return isOpen || instruction.savepoint === 'rollback-to';
+      return (
+        instruction.kind === 'begin' || (isOpen && instruction.kind !== 'commit' && instruction.kind !== 'rollback')
+      );
     }, wasOpen);
   return [main, ...catches.map(({ body }) => body)].some((body) => after(body, false));
 }

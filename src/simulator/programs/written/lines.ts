@@ -30,7 +30,8 @@ export function splitInstructions(text: string): Line[] {
     if (token.text !== ';') current.push(token);
   }
   return [...groups, current].flatMap((group) => {
-    const [first, last] = [group[0], group.at(-1)];
+    const first = group[0];
+    const last = group.at(-1);
     if (!first || !last) return [];
     const own = text.slice(first.start, last.end);
     const words = group.map(({ value }) => value).join(' ');
@@ -56,14 +57,16 @@ function continuesExpression(token: Token | undefined): boolean {
 
 /** Whether `token`, the first token on its line, starts a new instruction. */
 function startsInstruction(before: readonly Token[], token: Token, next: Token | undefined): boolean {
-  let [depth, cases] = [0, 0];
+  let depth = 0;
+  let cases = 0;
   const outside: string[] = [];
   for (const { kind, value } of before) {
     if (kind === 'operator') depth += Number(value === '(') - Number(value === ')');
     if (kind === 'word') cases += Number(value === 'case') - Number(value === 'end');
     if (kind === 'word' && depth === 0) outside.push(value);
   }
-  const [verb = '', word] = [outside[0], token.kind === 'word' ? token.value : ''];
+  const verb = outside[0] ?? '';
+  const word = token.kind === 'word' ? token.value : '';
   if (verb === 'do') return !continuesDo(token);
   if (![...queries, ...otherVerbs].includes(verb)) return true;
   // `respond` is also a valid name, such as a column on a line of its own.
@@ -76,7 +79,7 @@ function startsInstruction(before: readonly Token[], token: Token, next: Token |
   if (word === 'else' || word === 'end') return cases <= 0;
   if (!queries.includes(word)) return [...keywords, ...otherVerbs].includes(word);
   if (!['with', 'create', ...queries].includes(verb)) return true;
-  const main = outside.findLast((each) => queries.includes(each) || each === 'values');
+  const main = outside.findLast((word) => queries.includes(word) || word === 'values');
   if (['do', 'then', 'for', 'union', 'all', 'except', 'intersect'].includes(before.at(-1)?.value ?? '')) return false;
   return main !== undefined && !(main === 'insert' && word === 'select');
 }

@@ -86,8 +86,10 @@ export class CodeExecution {
 
   /** Replaces each `if` with the block that it would run now. */
   #resolveConditions(body: readonly Instruction[]): Instruction[] {
-    return body.flatMap((each) =>
-      each.kind === 'if' ? this.#resolveConditions(rowCount(this.#last) > 0 ? each.withRow : each.without) : each,
+    return body.flatMap((instruction) =>
+      instruction.kind === 'if'
+        ? this.#resolveConditions(rowCount(this.#last) > 0 ? instruction.withRow : instruction.without)
+        : instruction,
     );
   }
 
@@ -142,7 +144,8 @@ export class CodeExecution {
     const known = this.#knownValues(row);
     const values: SqlValue[] = [];
     this.#hasMissingValue = false;
-    let [sent, from] = ['', 0];
+    let sent = '';
+    let from = 0;
     for (const [at, colon] of tokens.entries()) {
       const name = tokens[at + 1];
       if (colon.text !== ':' || name?.start !== colon.end) continue;

@@ -59,8 +59,8 @@ function recordFields({ value, key, partition, offset }: ConsumedRecord): Fields
   } catch {
     // The value is not JSON, so only its raw text is available.
   }
-  const textOf = (each: unknown) => (each === null || typeof each === 'string' ? each : JSON.stringify(each));
-  const own = Object.fromEntries(members.map(([name, each]) => [name.toLowerCase(), textOf(each)]));
+  const textOf = (value: unknown) => (value === null || typeof value === 'string' ? value : JSON.stringify(value));
+  const own = Object.fromEntries(members.map(([name, value]) => [name.toLowerCase(), textOf(value)]));
   return { value, key, partition: String(partition), offset: String(offset), ...own };
 }
 
@@ -82,7 +82,8 @@ async function poll(ports: Ports, code: Code, memory: Memory): Promise<WorkResul
   const error = await pass.run(code);
   const work = pass.work.length === 0 || error ? '' : JSON.stringify(pass.work);
   const passes = work === memory.lastWork ? maxBusyPasses : memory.busyPasses;
-  [memory.lastWork, memory.busyPasses] = [work, work === '' ? 0 : passes + 1];
+  memory.lastWork = work;
+  memory.busyPasses = work === '' ? 0 : passes + 1;
   return work === '' ? 'idle' : 'handled';
 }
 
@@ -109,13 +110,20 @@ function defineWrittenProgram(
   unit: (ports: Ports, code: Code, memory: Memory) => Promise<WorkResult>,
 ): Program {
   const variant = asVariant<Memory>({
-    ...{ name: `own-${role}`, correct: true, claims: [] },
+    name: `own-${role}`,
+    correct: true,
+    claims: [],
     summary: { en: `the ${role} does what its code says`, ru: `${role} делает то, что написано в его коде` },
     newMemory: () => ({ lastWork: '', busyPasses: 0 }),
     unit: (ports, memory, { code = '' }) => unit(ports, parseCached(code, role), memory),
   });
   return {
-    ...{ name: role, summary, ...own, statements: {}, defaultVariant: variant.name, variants: [variant] },
+    name: role,
+    summary,
+    ...own,
+    statements: {},
+    defaultVariant: variant.name,
+    variants: [variant],
     programOptions: [codeOption],
     sends: { begin: null, sql: null, commit: null, rollback: null, ...own.sends },
   };

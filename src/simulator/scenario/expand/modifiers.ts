@@ -56,7 +56,7 @@ export function applyModifiers(
   // Faults come first, because a crash changes which step is the last.
   if (fault) applyFaults(all, fault, use, reader);
   const steps = all.filter(({ node }) => node);
-  for (const pair of modifiers.filter((each) => each !== fault)) {
+  for (const pair of modifiers.filter((modifier) => modifier !== fault)) {
     const modifier = textOf(pair.key);
     if (modifier === 'params') applyParams(steps, pair, use, reader);
     else if (isSingle || modifier === 'label' || modifier === 'ask') setModifier(steps[0], pair);
@@ -106,8 +106,9 @@ function applyFaults(all: readonly ExpandedStep[], pair: NodePair, use: UseConte
     return undefined;
   }
   const hit = new Set<ExpandedStep>();
-  for (const each of faults) {
-    const [name, fault] = [{ value: textOf(each.key), span: spanOf(each.key) }, valueNode(each)];
+  for (const faultPair of faults) {
+    const name = { value: textOf(faultPair.key), span: spanOf(faultPair.key) };
+    const fault = valueNode(faultPair);
     const step = (use.isRepeated ? [...steps, ...all] : steps).find(({ names }) => names.includes(name.value));
     // A name that now stands for several steps is ambiguous rather than removed.
     if (!step && use.isRepeated && !all.some(({ starts }) => starts.includes(name.value))) continue;
@@ -121,7 +122,9 @@ function applyFaults(all: readonly ExpandedStep[], pair: NodePair, use: UseConte
     if (hit.has(step)) return reader.wrongValue(name.span, { is: 'one-for-occurrence', occurrence: 1 });
     hit.add(step);
     // A list of faults has no short form, so it needs the name of the operation.
-    const value = isSeq(fault) ? newMap([new Pair(newScalar(step.names[0] ?? '', each.key), fault)], fault) : fault;
+    const value = isSeq(fault)
+      ? newMap([new Pair(newScalar(step.names[0] ?? '', faultPair.key), fault)], fault)
+      : fault;
     setFault(step, new Pair(pair.key, value));
   }
   dropStepsAfterCrash(all, hit);

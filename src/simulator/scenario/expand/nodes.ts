@@ -9,7 +9,7 @@ export function textOf(node: Node | undefined): string {
 }
 
 export function childOf(node: Node, key: string): Node | undefined {
-  const pair = pairsOf(node).find((each) => textOf(each.key) === key);
+  const pair = pairsOf(node).find((candidate) => textOf(candidate.key) === key);
   return pair && valueNode(pair);
 }
 

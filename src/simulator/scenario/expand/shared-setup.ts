@@ -42,7 +42,7 @@ export function mergeSetup(root: Node, included: readonly Node[], reader: Reader
     // The grammar reports a section of the wrong type.
     if (!isEmpty && !(isList ? isSeq(own) : isMap(own))) continue;
     const sections = key === 'actors' || key === 'processes' ? ['actors', 'processes'] : [key];
-    const ownNames = new Set(sections.flatMap((each) => listSetupEntries(root, each)).map(({ name }) => name));
+    const ownNames = new Set(sections.flatMap((section) => listSetupEntries(root, section)).map(({ name }) => name));
     const shared = new Map<string, SetupEntry>();
     for (const entry of included.flatMap((file) => listSetupEntries(file, key))) {
       const { name, node } = entry;
@@ -72,6 +72,6 @@ function listSetupEntries(file: Node, key: string): SetupEntry[] {
 
 export function invariantNameOf(item: Node): string {
   if (isScalar(item)) return textOf(item);
-  const kind = DATA_INVARIANTS.find((each) => childOf(item, each));
+  const kind = DATA_INVARIANTS.find((kind) => childOf(item, kind));
   return textOf(childOf((kind && childOf(item, kind)) ?? item, 'name')) || (kind ?? '');
 }

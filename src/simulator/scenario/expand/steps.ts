@@ -95,7 +95,7 @@ export class StepExpander {
     const own = byActor ? [byActor] : pairs.filter(({ key }) => Object.hasOwn(useRule.fields, textOf(key)));
     const modifiers = pairs.filter((pair) => !own.includes(pair));
     const errorsBefore = reader.errorCount;
-    for (const pair of modifiers.filter((each) => !hasKeyIn(STEP_MODIFIERS, each))) {
+    for (const pair of modifiers.filter((modifier) => !hasKeyIn(STEP_MODIFIERS, modifier))) {
       const key = { value: textOf(pair.key), span: spanOf(pair.key) };
       if (Object.hasOwn(useRule.fields, key.value)) reader.wrongValue(key.span, 'range-beside-do');
       else reader.unknownKey(key, STEP_MODIFIERS);
@@ -158,7 +158,8 @@ export class StepExpander {
     const action = pairs.find((pair) => hasKeyIn(ACTOR_STEPS, pair) && !this.#namesParticipant(pair));
     if (isMap(item) && !action) return [describeStep(item)];
     if (!actor) return this.reader.wrongValue(spanOf(origin), 'actor-before-do') ?? [];
-    const value = !action ? item : textOf(action.key) === 'sql' ? valueNode(action) : newMap([action], item);
+    let value: Node = item;
+    if (action) value = textOf(action.key) === 'sql' ? valueNode(action) : newMap([action], item);
     const word = textOf(value);
     // A single word is more likely a misspelled name than SQL.
     if (!action && /^[\p{L}\p{N}._-]+$/u.test(word) && !isOperation(word)) {
@@ -185,7 +186,10 @@ function hasKeyIn(words: readonly string[], { key }: NodePair): boolean {
 
 /** Whether the word alone is an operation or an SQL statement. */
 function isOperation(word: string): boolean {
-  return ACTOR_STEPS.some((each) => each === word) || oneWordStatements.some((each) => each === word.toUpperCase());
+  return (
+    ACTOR_STEPS.some((stepName) => stepName === word) ||
+    oneWordStatements.some((statement) => statement === word.toUpperCase())
+  );
 }
 
 function sqlOf(value: Node): string {

@@ -209,12 +209,12 @@ export function nameExtraInstances(spec: ProcessSpec, { scenario, processes, ins
   const count = instances?.get(spec.name) ?? (programOf(spec).request ? 1 : processes);
   const workKeyOf = ({ program, database, consumer, topic }: ProcessSpec) =>
     [program, database, consumer?.group, topic].join('\0');
-  const peers = all.filter((each) => workKeyOf(each) === workKeyOf(spec));
+  const peers = all.filter((otherSpec) => workKeyOf(otherSpec) === workKeyOf(spec));
   if (peers[0] !== spec) return [];
   const names: string[] = [];
   for (let number = 2; peers.length + names.length < count; number++) {
     const name = `${spec.name}-${number}`;
-    if (all.every((each) => each.name !== name)) names.push(name);
+    if (all.every((process) => process.name !== name)) names.push(name);
   }
   return names;
 }
@@ -245,6 +245,6 @@ function endNode(value: unknown, document: Document<Node>): Node {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return document.createNode(value, { flow: true });
   const node = document.createNode({}) as YAMLMap;
-  for (const [key, each] of Object.entries(value)) node.set(key, document.createNode(each, { flow: true }));
+  for (const [key, member] of Object.entries(value)) node.set(key, document.createNode(member, { flow: true }));
   return node;
 }

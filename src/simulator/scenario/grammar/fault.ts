@@ -122,7 +122,7 @@ export function readFaults(node: Node, context: FaultContext, reader: Reader): P
 }
 
 function reportUnknownFault(node: Node, reader: Reader): boolean {
-  const name = faultNames(node).find((each) => wordOf(each) !== '' && !isFaultKind(wordOf(each)));
+  const name = faultNames(node).find((candidate) => wordOf(candidate) !== '' && !isFaultKind(wordOf(candidate)));
   if (name) reader.unknownName('fault', { value: wordOf(name), span: spanOf(name) }, FAULT_KINDS);
   return name !== undefined;
 }
@@ -142,7 +142,8 @@ const optionKeys = Object.keys(longForm.fields).filter((key) => !isFaultKind(key
 
 /** A key whose value is a fault is treated as an operation name, even if it is misspelled. */
 function isUnknownFaultKey(pair: NodePair): boolean {
-  const [key, value] = [wordOf(pair.key), valueNode(pair)];
+  const key = wordOf(pair.key);
+  const value = valueNode(pair);
   return (
     !isFaultKind(key) &&
     !allOperations.includes(key) &&
@@ -158,7 +159,7 @@ function wordOf(node: Node): string {
 function readOccurrences(value: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault[] {
   const nodes = isSeq(value) ? (value.items as Node[]) : [value];
   const before = reader.diagnostics.length;
-  const faults = nodes.flatMap((each) => readFault(each, operation, context, reader) ?? []);
+  const faults = nodes.flatMap((node) => readFault(node, operation, context, reader) ?? []);
   const seen = new Set<number>();
   for (const { occurrence } of faults) {
     if (seen.has(occurrence)) {

@@ -76,12 +76,7 @@ export interface ParsedProcess {
 
 /** Reads an option's value as the string that the program gets. Durations become milliseconds. */
 function optionRule({ range, summary }: ProgramOption): Rule<Located<string>> {
-  const rule: Rule<Located<string> | Located<number>> =
-    range.kind === 'words'
-      ? oneOf('knob-value', Object.keys(range.words))
-      : range.kind === 'whole'
-        ? integer(range.least, range.most)
-        : { duration, instant, code: text }[range.kind];
+  const rule: Rule<Located<string> | Located<number>> = rangeRule(range);
   return {
     ...described(`${summary.en[0]?.toUpperCase()}${summary.en.slice(1)}.`, rule),
     read: (node, reader) => {
@@ -89,6 +84,11 @@ function optionRule({ range, summary }: ProgramOption): Rule<Located<string>> {
       return read && { value: String(read.value), span: read.span };
     },
   };
+}
+
+function rangeRule(range: ProgramOption['range']): Rule<Located<string> | Located<number>> {
+  if (range.kind === 'words') return oneOf('knob-value', Object.keys(range.words));
+  return range.kind === 'whole' ? integer(range.least, range.most) : { duration, instant, code: text }[range.kind];
 }
 
 function buildProcessFields(candidates: readonly Program[]) {

@@ -72,7 +72,8 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
     wrong(heading(parsed.span), why.noActors);
   if (scenario.branches.some(({ databases, processes }) => databases || processes))
     wrong(heading(parsed.span), why.noOverrides);
-  const [written, hasTexts] = [solution.moves?.value ?? [], Boolean(solution.schema?.length || solution.code?.length)];
+  const written = solution.moves?.value ?? [];
+  const hasTexts = Boolean(solution.schema?.length || solution.code?.length);
   if (!parsed.break) {
     if (!hasTexts || solution.moves) wrong(heading(solution.span), why.needsCode);
     return {
@@ -149,7 +150,7 @@ function linkParts({ solution }: ParsedChallenge, { databases, processes }: Scen
   };
   for (const kind of ['schema', 'code'] as const)
     for (const { name, value } of solution[kind] ?? []) {
-      const program = processes.find((each) => each.name === name.value)?.program;
+      const program = processes.find((process) => process.name === name.value)?.program;
       if (!starts[kind].has(name.value))
         reader.report('wrong-challenge', name.span, {
           why: why.noPart(name.value, [...starts[kind].keys()].join(', ')),
@@ -166,5 +167,5 @@ function linkParts({ solution }: ParsedChallenge, { databases, processes }: Scen
     ...processes.flatMap(({ name, database }) => [...partOf('schema', database), ...partOf('code', name)]),
     ...databases.flatMap(({ name }) => partOf('schema', name)),
   ];
-  return parts.filter(({ id }, at) => parts.findIndex((each) => each.id === id) === at);
+  return parts.filter(({ id }, at) => parts.findIndex((part) => part.id === id) === at);
 }

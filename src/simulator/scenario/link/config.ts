@@ -111,7 +111,8 @@ export function allowsSessionTimeout(consumer: ConfigValues, broker: ConfigValue
 function parseSetting(name: string, setting: Setting, text: string): string | number | boolean {
   switch (setting.type) {
     case 'bool':
-      return text === 'true' ? true : text === 'false' ? false : text;
+      if (text === 'true') return true;
+      return text === 'false' ? false : text;
     case 'ratio':
       return /^\d(?:\.\d{1,15})?$/.test(text) ? Number(text) : text;
     case 'int':

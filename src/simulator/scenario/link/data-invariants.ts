@@ -14,11 +14,10 @@ export function linkDataInvariant(
   symbols: SymbolTable,
 ): DataInvariantSpec | undefined {
   const { 'copy-matches-source': copy, 'once-per-fact': fact, 'counter-matches-events': counter } = parsed;
-  const spec = copy
-    ? linkCopy(copy, symbols)
-    : fact
-      ? linkFact(fact, symbols)
-      : counter && linkCounter(counter, symbols);
+  let spec: DataInvariantSpec | undefined;
+  if (copy) spec = linkCopy(copy, symbols);
+  else if (fact) spec = linkFact(fact, symbols);
+  else spec = counter && linkCounter(counter, symbols);
   if (!spec) return undefined;
   const { name, kind } = spec;
   const { span } = parsed[kind]?.name ?? parsed;
@@ -46,14 +45,11 @@ function linkCopy(parsed: Declared<'copy-matches-source'>, symbols: SymbolTable)
 
 function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): DataInvariantSpec | undefined {
   const { table, effect, output, fact, topic, endpoint, span } = parsed;
-  const [, second] = [table, effect, output].filter((each) => each !== undefined);
+  const [, second] = [table, effect, output].filter((target) => target !== undefined);
   if (second) return symbols.reader.wrongValue(second.span, 'table-or-effect');
   if (output) symbols.topic(output);
-  const target = table
-    ? linkTable(table, symbols)
-    : effect
-      ? { effect: effect.value }
-      : output && { output: output.value };
+  const otherTarget = effect ? { effect: effect.value } : output && { output: output.value };
+  const target = table ? linkTable(table, symbols) : otherTarget;
   if (!target) return reportMissing(span, ['table', 'effect', 'output'], symbols);
   if (fact.length === 0) return reportMissing(span, ['fact'], symbols);
   if (topic) symbols.topic(topic);

@@ -44,7 +44,7 @@ export function linkDatabases(
   const all = [...primaries, ...replicas];
   symbols.databases = all.map(({ spec, tables }): DatabaseSymbol => {
     const { name, replica } = spec;
-    const hasReplica = replicas.some((each) => each.spec.replica?.of === name);
+    const hasReplica = replicas.some((database) => database.spec.replica?.of === name);
     return {
       name,
       tables,

@@ -68,7 +68,7 @@ export function linkStepExpectation(parsed: ParsedStepExpectation, symbols: Symb
   const { reader } = symbols;
   for (const by of parsed.blocked?.value ?? [])
     if (by.value !== anySession && by.value !== 'false') checkSession(by, symbols);
-  for (const each of parsed.resumed?.value ?? []) checkSession('name' in each ? each.name : each, symbols);
+  for (const session of parsed.resumed?.value ?? []) checkSession('name' in session ? session.name : session, symbols);
   return {
     outcome: toExpected(parsed.outcome, reader, identity<string>),
     response: toExpected(parsed.response, reader, ({ status, body }) => ({
@@ -84,8 +84,10 @@ export function linkStepExpectation(parsed: ParsedStepExpectation, symbols: Symb
       by.map(({ value }) => value).filter((name) => name !== anySession),
     ),
     resumed: toExpected(parsed.resumed, reader, (sessions) =>
-      sessions.map((each) =>
-        'name' in each ? { session: each.name.value, rows: each.value.value } : { session: each.value, rows: null },
+      sessions.map((session) =>
+        'name' in session
+          ? { session: session.name.value, rows: session.value.value }
+          : { session: session.value, rows: null },
       ),
     ),
     records: toExpected(parsed.records, reader, (records) => records.map((record) => toExpectedRecord(record))),

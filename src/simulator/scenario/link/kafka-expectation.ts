@@ -68,7 +68,7 @@ function linkReplicas(topics: ParsedState['replicas'] = [], symbols: SymbolTable
       const brokers = [
         ...(leader?.value === '-' || !leader ? [] : [leader]),
         ...(inSync ?? []),
-        ...logEnds.map((each) => each.name),
+        ...logEnds.map((end) => end.name),
       ];
       for (const { value, span } of brokers) symbols.checkBroker({ value: Number(value), span }, replicas);
       return {
@@ -77,7 +77,7 @@ function linkReplicas(topics: ParsedState['replicas'] = [], symbols: SymbolTable
         partition: Number(name.value),
         ...(leader && { leader: leader.value }),
         ...(inSync && { inSync: inSync.map(({ value }) => value) }),
-        logEnds: logEnds.map((each) => ({ broker: Number(each.name.value), end: each.value.value })),
+        logEnds: logEnds.map((end) => ({ broker: Number(end.name.value), end: end.value.value })),
       };
     });
   });

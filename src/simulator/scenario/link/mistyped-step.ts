@@ -35,7 +35,7 @@ const transactionCommands: ReadonlyMap<string, ActorStep> = new Map([
 /** The operation for a name such as `commitSync` or `begin_transaction`. */
 export function findOperationByName(name: string): ActorStep | undefined {
   const word = toStepSpelling(name);
-  return operationWords.find((each) => each === word) ?? clientNames.get(word);
+  return operationWords.find((operation) => operation === word) ?? clientNames.get(word);
 }
 
 /**
@@ -46,7 +46,8 @@ export function reportMistypedStep({ value, span }: Located<string>, spec: Actor
   const [, found] = /^([\p{L}_-]+(?: \p{L}+){0,3})(?:\(\))?;?$/u.exec(value.trim()) ?? [];
   const hasDatabase = Object.keys(spec.sessions).length > 0;
   if (found === undefined || found.length > 40 || reader.isBroken(spec.name)) return false;
-  const [actor, word] = [spec.name, toStepSpelling(found)];
+  const actor = spec.name;
+  const word = toStepSpelling(found);
   const isSql = transactionCommands.has(word) || /^(?:begin|start|commit|abort|rollback) transaction$/i.test(found);
   if (hasDatabase && (isSql || found.includes(' '))) return false;
   const spelled = (meant: ActorStep) => (bareOperations.includes(meant) ? meant : `{${meant}: ...}`);

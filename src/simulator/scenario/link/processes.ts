@@ -119,13 +119,14 @@ function checkOptions(
   const given = value.programOptions.map(({ name }) => name.value);
   const conflict = program.conflict?.(programOptions, given);
   const setting = (name: string) => {
-    const option = program.programOptions.find((each) => each.name === name);
+    const option = program.programOptions.find((candidate) => candidate.name === name);
     return `${name}: ${option ? formatOptionValue(option, programOptions[name] ?? '') : ''}`;
   };
   if (conflict) {
     const at =
       value.programOptions.find(({ name }) => name.value === conflict.knob)?.value ?? value.variant ?? value.program;
-    const [option, other] = [setting(conflict.knob), setting(conflict.other)];
+    const option = setting(conflict.knob);
+    const other = setting(conflict.other);
     reader.report('knobs-conflict', at.span, { program: program.name, knob: option, other, why: conflict.why });
     return;
   }

@@ -31,7 +31,8 @@ export function linkRows(
       const span = spanFrom(named[0]?.name.span ?? values[0]?.span ?? name.span, values.at(-1)?.span);
       if (named.length === 0 && allValuesRead) checkMissing(columns.slice(row.length), span, reader);
       for (const [at, { sql, span: place }] of values.entries()) {
-        const column = named.length === 0 ? columns[at] : columns.find((each) => each.name === named[at]?.name.value);
+        const column =
+          named.length === 0 ? columns[at] : columns.find((candidate) => candidate.name === named[at]?.name.value);
         if (sql !== null && column?.isDate) checkDate({ value: sql, span: place }, reader);
       }
       return {
@@ -73,7 +74,7 @@ function parseColumns(definition: string): Map<string, Column[]> {
     statements.flatMap(({ tokens }) => (isWord(tokens[0], 'alter') ? tokens.map(({ value }) => value) : [])),
   );
   for (const { name, start, columns } of findDefinedTables(definition).tables) {
-    const statement = statements.find((each) => each.start <= start && start < each.end);
+    const statement = statements.find((candidate) => candidate.start <= start && start < candidate.end);
     if (!columns || !statement || altered.has(name)) continue;
     const parts = splitColumnList(statement.tokens);
     found.set(

@@ -62,7 +62,7 @@ export function linkSolution(
   const texts: Record<string, string> = {};
   for (const kind of ['schema', 'code'] as const)
     for (const { name, value } of parsed[kind] ?? []) {
-      const part = editable.find((each) => each.kind === kind && each.of === name.value);
+      const part = editable.find((candidate) => candidate.kind === kind && candidate.of === name.value);
       if (!part) report(name.span, why.notEditable(`${kind}.${name.value}`, editablePaths || '-'));
       else if (value) texts[part.id] = value.value.trimEnd();
     }

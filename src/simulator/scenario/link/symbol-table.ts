@@ -197,7 +197,7 @@ const indexes = new WeakMap<readonly object[], ReadonlyMap<string, object>>();
 export function findByName<T extends { readonly name: string }>(all: readonly T[], name: string): T | undefined {
   let index = indexes.get(all) as ReadonlyMap<string, T> | undefined;
   if (!index) {
-    index = new Map(all.toReversed().map((each) => [each.name, each]));
+    index = new Map(all.toReversed().map((item) => [item.name, item]));
     indexes.set(all, index);
   }
   return index.get(name);

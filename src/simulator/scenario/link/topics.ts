@@ -11,7 +11,9 @@ export function linkTopics(parsed: ParsedScenario, reader: Reader): TopicSpec[] 
   const places = eventIdPlaces(parsed);
   return (parsed.topics ?? []).map(({ name, value }) => {
     const eventId = places.get(name.value);
-    const stray = value.replicas ? undefined : value.config?.find((each) => replicaSettings.includes(each.name.value));
+    const stray = value.replicas
+      ? undefined
+      : value.config?.find((entry) => replicaSettings.includes(entry.name.value));
     // An invalid `replicas` is reported, and marks the topic as broken.
     if (stray && !reader.isBroken(name.value))
       reader.report('conflicting-settings', stray.name.span, { conflict: 'without-replicas' });

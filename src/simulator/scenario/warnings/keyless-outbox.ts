@@ -10,10 +10,10 @@ const keyColumns = ['ticket_id', 'aggregate_id'];
 /** Warns about a relay whose records all get a null key. */
 export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: ParsedScenario, reader: Reader): void {
   for (const { name } of read.processes ?? []) {
-    const spec = processes.find((each) => each.name === name.value);
+    const spec = processes.find((process) => process.name === name.value);
     // The elements of a fan-out may have their own keys.
     if (spec?.program !== 'relay' || spec.programOptions.publishes === 'fan-out') continue;
-    const database = databases.find((each) => each.name === spec.database);
+    const database = databases.find((candidate) => candidate.name === spec.database);
     if (database?.schema.kind === 'custom' && lacksKey(adaptDefinition(database.schema.sql))) {
       reader.report('keyless-outbox', name.span, { process: spec.name, database: database.name });
     }

@@ -95,7 +95,8 @@ function warnOfLabels(all: readonly StepPair[], reader: Reader): void {
   const awaited = new Set(
     all.flatMap(({ step }) =>
       step.faults.flatMap(({ fault }) => {
-        const arrival = 'until' in fault ? fault.until : 'noticed' in fault ? fault.noticed : undefined;
+        const noticedAt = 'noticed' in fault ? fault.noticed : undefined;
+        const arrival = 'until' in fault ? fault.until : noticedAt;
         return arrival?.at === 'step' ? [arrival.label] : [];
       }),
     ),

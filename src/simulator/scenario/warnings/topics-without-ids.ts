@@ -49,7 +49,7 @@ function predictTopicContents({ topics, processes }: Scenario, steps: readonly S
       name,
       eventId,
       records,
-      hasIds: mayHaveIds.has(name) || records.some((each) => findEventId(each, topics) !== null),
+      hasIds: mayHaveIds.has(name) || records.some((record) => findEventId(record, topics) !== null),
     };
   });
 }

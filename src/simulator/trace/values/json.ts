@@ -8,8 +8,10 @@ const tokenPattern = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|-?\d[\d.eE+-]*/g;
  * undefined for invalid JSON.
  */
 export function parseExactJson(text: string): unknown {
-  const quoteToken = (token: string, string?: string, colon?: string) =>
-    colon ? token : JSON.stringify(string ? JSON.stringify(JSON.parse(string)) : (canonicalNumber(token) ?? token));
+  const quoteToken = (token: string, string?: string, colon?: string) => {
+    if (colon) return token;
+    return JSON.stringify(string ? JSON.stringify(JSON.parse(string)) : (canonicalNumber(token) ?? token));
+  };
   try {
     JSON.parse(text);
     return JSON.parse(text.replace(tokenPattern, quoteToken));

@@ -40,7 +40,7 @@ export class BackgroundWrites {
   }
 
   hasColumn({ name, columns }: Table, column: string): boolean {
-    const at = columns.findIndex((each) => each.name === column);
+    const at = columns.findIndex((candidate) => candidate.name === column);
     const changes = (row: RowChange) => row.table === name && changedColumns(row).includes(at);
     return this.observed.observations.background.includes(name) && this.idle.some(changes) && !this.work.some(changes);
   }

@@ -139,13 +139,13 @@ export class BaselineAnalysis {
     for (const commit of commits) {
       const names = [...new Set(commit.map(({ table }) => table))];
       for (const { table: name, before, after } of commit) {
-        const table = this.tables.find((each) => each.name === name);
+        const table = this.tables.find((candidate) => candidate.name === name);
         if (!table || !(before || after)) continue;
         this.written.add(`table ${name}`);
         const last = rowEntry(table, after ?? before ?? []);
         let known = before ? current.get(JSON.stringify([name, before])) : undefined;
         if (!before) {
-          const insertedWith = names.filter((each) => each !== name);
+          const insertedWith = names.filter((otherName) => otherName !== name);
           known = { first: last, last, commit, insertedWith, isMarked: false, isDeleted: false };
           addTo(this.newRows, name, known);
         } else {

@@ -27,8 +27,8 @@ export function inferCallRole(
   if (names.some(isIdempotencyKey)) return ['keyed', 'library'];
   if (isTokenRequest(entry)) return ['login', 'library'];
   const kind = callSignature(entry);
-  const calls = evidence.messages.sent.filter((each) => each.call && callSignature(each) === kind);
-  const isEmpty = [entry, ...calls].every((each) => hasNoBusinessData(each, evidence));
+  const calls = evidence.messages.sent.filter((sent) => sent.call && callSignature(sent) === kind);
+  const isEmpty = [entry, ...calls].every((call) => hasNoBusinessData(call, evidence));
   if (isEmpty && calls.length > 0 && (isOncePerProcess(entry, evidence) || fetchesToken(calls, evidence)))
     return ['login', 'observation'];
   if (isEmpty && isLoginPath(kind.slice(kind.indexOf('/')))) return ['login', 'name'];
@@ -58,11 +58,11 @@ function hasNoBusinessData(call: Entry, evidence: RoleEvidence): boolean {
  */
 function fetchesToken(calls: readonly Entry[], { observed, messages }: RoleEvidence): boolean {
   const all = messages.sent.filter(({ call }) => call !== null);
-  const hasToken = (each: Entry | undefined) =>
-    Object.values(each?.call?.headers ?? {}).some((value) =>
+  const hasToken = (entry: Entry | undefined) =>
+    Object.values(entry?.call?.headers ?? {}).some((value) =>
       value.split(/[\s=;]+/).some((word) => /\D/.test(word) && observed.knownValues.isStubResponse(word)),
     );
-  return calls.every((each) => !hasToken(each) && hasToken(all[all.indexOf(each) + 1]));
+  return calls.every((call) => !hasToken(call) && hasToken(all[all.indexOf(call) + 1]));
 }
 
 /**
@@ -77,7 +77,7 @@ function isOncePerProcess(entry: Entry, { observed }: RoleEvidence): boolean {
       .map((call) => callSignature({ ...entry, place: { kind: 'stub', name: call.stub }, call })),
   );
   const kind = callSignature(entry);
-  const [first = -1, ...later] = kinds.flatMap((each, at) => (each.includes(kind) ? at : []));
+  const [first = -1, ...later] = kinds.flatMap((group, at) => (group.includes(kind) ? at : []));
   if (first < 0 || later.length > 0) return false;
-  return first === 0 || kinds.slice(first + 1).some((each) => each.some((other) => kinds[first]?.includes(other)));
+  return first === 0 || kinds.slice(first + 1).some((group) => group.some((other) => kinds[first]?.includes(other)));
 }

@@ -44,7 +44,7 @@ export class ComparisonRules {
     return this.match(
       placeAliases(place),
       (entry, name) =>
-        entry.startsWith(`${name}.`) && fields.some((each) => `${name}.${each}.`.startsWith(`${entry}.`)),
+        entry.startsWith(`${name}.`) && fields.some((member) => `${name}.${member}.`.startsWith(`${entry}.`)),
     );
   }
 

@@ -20,7 +20,7 @@ export class ConsumedRecords {
     if (!fetchedBefore) return;
     const byKey = new Map(sent.map((entry) => [entryKey(entry), entry]));
     const records = (runs[0]?.at(-1)?.records ?? []).map(
-      (each) => [each, byKey.get(entryKey(recordEntry(each)))] as const,
+      (record) => [record, byKey.get(entryKey(recordEntry(record)))] as const,
     );
     const byCommit = new Map(
       commits.map((commit, at) => {

@@ -15,7 +15,7 @@ export const isDocument = ([first]: readonly Leaf[]): boolean =>
 export function wrapSentMessages(rows: readonly NewRow[], messages: MessageIndex): boolean {
   const matched = new Set<Entry>();
   for (const { last } of rows) {
-    const message = messages.findRelatedMessages(last).find((each) => !matched.has(each) && wraps(last, each));
+    const message = messages.findRelatedMessages(last).find((entry) => !matched.has(entry) && wraps(last, entry));
     if (!message) return false;
     matched.add(message);
   }

@@ -15,8 +15,8 @@ export function findRowReference(event: Entry, row: Entry): string | null {
   const isInEvent = (cell: Leaf) =>
     event.leaves.some((leaf) => leaf.text === cell.text && (/\D/.test(leaf.text ?? '') || isIdField(leaf, cell)));
   const isUnique = ({ name, text }: Leaf) => {
-    const at = row.table?.columns.findIndex((each) => each.name === name) ?? -1;
-    return (row.table?.rows ?? []).filter((each) => each[at] === text).length <= 1;
+    const at = row.table?.columns.findIndex((column) => column.name === name) ?? -1;
+    return (row.table?.rows ?? []).filter((cells) => cells[at] === text).length <= 1;
   };
   const key = cells.filter(({ column }) => column?.isKey);
   const id = key.every(isInEvent)

@@ -100,7 +100,7 @@ function inferMessageColumnRole(
   if (
     leaf.column?.isKey ||
     isContent ||
-    (!isChanged && lasts.some((each) => observed.knownValues.isFromInput(each))) ||
+    (!isChanged && lasts.some((leaf) => observed.knownValues.isFromInput(leaf))) ||
     (isPassedOn && !isChanged)
   )
     return null;
@@ -131,8 +131,8 @@ function inferMessageFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence)
   if (!sample || !sampleLeaf) return null;
   const links = messages.leafLinks(sample, sampleLeaf);
   const others = sample.leaves.filter((other) => other !== sampleLeaf && !other.path.includes('['));
-  const isStoredId = (each: Leaf) =>
-    evidence.messageIdsIn(sample, each).some((link) => isInputLink(link) || evidence.isStored(link));
+  const isStoredId = (candidate: Leaf) =>
+    evidence.messageIdsIn(sample, candidate).some((link) => isInputLink(link) || evidence.isStored(link));
   const isFresh =
     links.length > 0 &&
     links.every((link) => !isInputLink(link) && !evidence.isStored(link)) &&

@@ -44,7 +44,9 @@ export class GeneratedValues {
   splitValue(entry: Entry, leaf: Leaf): ValuePart[] {
     const { knownValues } = this.observed;
     return wordsIn(entry, leaf).flatMap((word) => {
-      const [kind, text, parts] = [this.kindBySlot.get(word.slot), wordText(word), this.splitByFormat(word)];
+      const kind = this.kindBySlot.get(word.slot);
+      const text = wordText(word);
+      const parts = this.splitByFormat(word);
       if (kind !== undefined && isBinary(text)) return [...parts.filter(({ id }) => id !== null), wildcardPart(text)];
       if (kind === 'varies') return [wildcardPart(text)];
       const isId = kind === 'id' || (parts[0]?.kind !== 'id' && this.idLengths.has(`${word.slot} ${text.length}`));
@@ -101,7 +103,8 @@ export class GeneratedValues {
 
   /** Whether the date has changed since the baseline runs, in UTC or in the local time zone. */
   private hasMidnightPassed(): boolean {
-    const [from, to] = [new Date(this.startedAt - 3_600_000), new Date(this.clock())];
+    const from = new Date(this.startedAt - 3_600_000);
+    const to = new Date(this.clock());
     return from.getUTCDate() !== to.getUTCDate() || from.getDate() !== to.getDate();
   }
 
@@ -150,13 +153,13 @@ export class GeneratedValues {
     );
     const keys = new Set(runs.flat().flatMap((word) => (word.leaf.column?.isKey ? wordText(word) : [])));
     for (const [slot, first] of bySlot[0] ?? []) {
-      const all = bySlot.map((each) => each.get(slot) ?? []);
+      const all = bySlot.map((slots) => slots.get(slot) ?? []);
       const differ = (of: (word: ParsedWord) => string) =>
-        all.some((each) => !isSameMultiset(each.map(of), first.map(of)));
+        all.some((samples) => !isSameMultiset(samples.map(of), first.map(of)));
       if (all.some(({ length }) => length !== first.length) || !differ(wordText)) continue;
       // A value that is constant within a run and is not a row key identifies the process, so it changes on restart.
       const identifiesProcess =
-        all.every((each) => new Set(each.map(wordText)).size === 1) &&
+        all.every((words) => new Set(words.map(wordText)).size === 1) &&
         this.spansInputs(first) &&
         !all.flat().some((word) => keys.has(wordText(word)) || word.parts.some(({ kind }) => kind === 'sequence'));
       if (differ(normalizeCell)) {
@@ -202,9 +205,10 @@ export class GeneratedValues {
       const isAddedTo = deltas
         .get(fieldKey(word.entry, word.leaf))
         ?.some((step) => step !== 0 && knownValues.isInput(String(Math.abs(step))));
-      const isCopied = runs.some((each) => each.every(({ leaf }) => knownValues.isFromInput(leaf)));
+      const isCopied = runs.some((run) => run.every(({ leaf }) => knownValues.isFromInput(leaf)));
       if (isAddedTo || isCopied) return null;
-      return isId && isLong ? 'id' : column?.isKey || column?.references ? null : 'varies';
+      if (isId && isLong) return 'id';
+      return column?.isKey || column?.references ? null : 'varies';
     }
     if (texts.every(isEnumWord) && !(isId && isLong)) return null;
     return isLong && !texts.some((text) => /^[\d.]+\p{L}{1,2}\.?$/u.test(text)) ? 'id' : 'varies';

@@ -49,10 +49,12 @@ export class MessageTables {
     const largest = new Map<Entry, number>();
     for (const { message, size } of stored.flat(2)) largest.set(message, Math.max(size, largest.get(message) ?? 0));
     for (const [index, { table, rows }] of candidates.entries()) {
-      const payloads = stored[index]?.map((each) => each.find(({ message, size }) => size === largest.get(message)));
+      const payloads = stored[index]?.map((matches) =>
+        matches.find(({ message, size }) => size === largest.get(message)),
+      );
       const found =
         this.detectOutbox(table, rows, payloads ?? [], largest) ?? this.detectOtherKind(table, rows, largest);
-      const targets = [...new Set(payloads?.flatMap((each) => each?.message.place.name ?? []))];
+      const targets = [...new Set(payloads?.flatMap((payload) => payload?.message.place.name ?? []))];
       if (found) this.tables.set(table.name, { ...found, rows, targets });
     }
   }
@@ -116,12 +118,14 @@ export class MessageTables {
     taken: ReadonlyMap<Entry, number>,
   ) {
     const { observed, messages } = this;
-    const [isPolled, isMarked] = [observed.observations.polled.includes(table.name), rows.some((row) => row.isMarked)];
+    const isPolled = observed.observations.polled.includes(table.name);
+    const isMarked = rows.some((row) => row.isMarked);
     // A row may store its message in separate columns, or only refer to it. In both cases, all of the row's input
     // values occur in the message.
     const isInMessage = ({ last }: NewRow) =>
       messages.findRelatedMessages(last).some((message) => {
-        const [own, sent] = [[...messages.entryLinks(last)], messages.entryLinks(message)];
+        const own = [...messages.entryLinks(last)];
+        const sent = messages.entryLinks(message);
         return (
           !taken.has(message) &&
           own.some((link) => sent.has(link)) &&
@@ -142,7 +146,9 @@ export class MessageTables {
         observed.observations.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
       const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
       const isTailed = isPolled && !isMarked && !isJoined && isInsertedWithWork && !observed.isUpdated(table);
-      const source = isTailed ? 'likeness' : this.isNamedOutbox(table) ? 'name' : null;
+      let source: 'likeness' | 'name' | null = null;
+      if (isTailed) source = 'likeness';
+      else if (this.isNamedOutbox(table)) source = 'name';
       const isPointer = isRelayed && rows.every((row) => this.referencesSentRow(row, taken));
       return (isSent || isPointer) && source ? ({ kind: 'outbox', source, holdsOnlyMessages: false } as const) : null;
     }
@@ -196,7 +202,7 @@ export class MessageTables {
   private isRelayedInPart(table: Table, rows: readonly NewRow[], taken: ReadonlyMap<Entry, number>): boolean {
     const { observed, messages } = this;
     if (!observed.observations.polled.includes(table.name) || observed.isUpdated(table)) return false;
-    const events = messages.sent.filter((each) => each.place.kind === 'topic' && !taken.has(each));
+    const events = messages.sent.filter((entry) => entry.place.kind === 'topic' && !taken.has(entry));
     const values = new Set(events.flatMap(({ leaves }) => leaves.map(({ text }) => text)));
     const isSent = ({ first }: NewRow) => first.leaves.some(({ text }) => text !== null && values.has(text));
     return events.length >= rows.length && rows.every((row) => row.isMarkedAfterProduce && isSent(row));
@@ -212,7 +218,7 @@ export class MessageTables {
   }
 
   private looksLikeInbox(name: string): boolean {
-    const table = this.observed.tables.find((each) => each.name === name);
+    const table = this.observed.tables.find((candidate) => candidate.name === name);
     const rows = this.observed.newRows.get(name);
     return table !== undefined && rows !== undefined && this.detectInbox(table, rows) === 'observation';
   }
@@ -252,7 +258,8 @@ export class MessageTables {
         ? 'likeness'
         : null;
     });
-    return sources.includes(null) ? null : sources.includes('likeness') ? 'likeness' : 'observation';
+    if (sources.includes(null)) return null;
+    return sources.includes('likeness') ? 'likeness' : 'observation';
   }
 
   private isInOtherTable({ place }: Entry, { text }: Leaf): boolean {

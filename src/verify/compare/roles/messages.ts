@@ -70,14 +70,14 @@ export class MessageIndex {
    */
   isOnlyId({ text }: Leaf): boolean {
     const owners = this.observed.knownValues.messages.filter(
-      (each) => !each.isRepeat && scalarLeaves(each).some((leaf) => leaf.text === text),
+      (message) => !message.isRepeat && scalarLeaves(message).some((leaf) => leaf.text === text),
     );
     const isKeyOfRecord = owners.some(({ envelope }) =>
       envelope.some((leaf) => leaf.name === 'key' && leaf.text === text),
     );
     return (
       owners.length === 1 &&
-      owners.every((each) => findMessageId(each) === null) &&
+      owners.every((owner) => findMessageId(owner) === null) &&
       !isKeyOfRecord &&
       !this.sentByValue.has(inputLink(text ?? ''))
     );
@@ -94,7 +94,7 @@ export class MessageIndex {
   findRelatedMessages(row: Entry): Entry[] {
     const arrived = this.consumed.fetchedBefore(row);
     const later = (sent: readonly Entry[] = []) =>
-      arrived.size > 0 ? sent.filter((each) => !arrived.has(each)) : sent;
+      arrived.size > 0 ? sent.filter((entry) => !arrived.has(entry)) : sent;
     const groups = [...this.entryLinks(row)].map((value) => later(this.sentByValue.get(value)));
     const rarest = groups
       .sort((one, other) => one.length - other.length)
@@ -105,7 +105,7 @@ export class MessageIndex {
   /** Finds the consumed record from which the row got this generated id. Applies only with several databases. */
   findSourceRecord(row: Entry, link: string): Entry | undefined {
     const arrived = this.consumed.fetchedBefore(row);
-    return isInputLink(link) ? undefined : this.sentByValue.get(link)?.find((each) => arrived.has(each));
+    return isInputLink(link) ? undefined : this.sentByValue.get(link)?.find((entry) => arrived.has(entry));
   }
 
   /** Whether the id came from a record that names it just `id`, so that it may identify an entity such as an order. */
@@ -132,7 +132,8 @@ export class MessageIndex {
   /** Whether the leaves hold a whole received message, or with `orSent` any message. Generated values may differ. */
   containsWholeMessage(leaves: readonly Leaf[], orSent = false): boolean {
     const { knownValues } = this.observed;
-    const [names, texts] = [new Set(leaves.map(({ name }) => name)), new Set(leaves.map(({ text }) => text))];
+    const names = new Set(leaves.map(({ name }) => name));
+    const texts = new Set(leaves.map(({ text }) => text));
     const isThere = (leaf: Leaf) =>
       leaf.name === '' || leaf.field === 'value'
         ? texts.has(leaf.text)
@@ -153,8 +154,8 @@ export class MessageIndex {
     // Use the first row: a later one may share a value with a message that the table's own service sent earlier.
     const first = observed.newRows.get(row.place.name)?.[0]?.first ?? row;
     const links = [...this.entryLinks(first)];
-    const sources = [...consumed.fetchedBefore(first)].filter((each) =>
-      links.some((link) => this.entryLinks(each).has(link)),
+    const sources = [...consumed.fetchedBefore(first)].filter((entry) =>
+      links.some((link) => this.entryLinks(entry).has(link)),
     );
     const others = [
       row.place,

@@ -44,7 +44,8 @@ export class Roles {
     clock: () => number,
   ) {
     this.evidence = new RoleEvidence(observed, clock);
-    [this.ignore, this.compare] = [new ComparisonRules(lists.ignore), new ComparisonRules(lists.compare)];
+    this.ignore = new ComparisonRules(lists.ignore);
+    this.compare = new ComparisonRules(lists.compare);
   }
 
   placeRole(place: Place, table: Table | null): PlaceRole {

@@ -75,7 +75,8 @@ export class Sequences {
   classifyToken(word: Word, at: number): ValuePart | null {
     const { text = '' } = word.tokens[at] ?? {};
     if (!/^\d{1,30}$/.test(text) || word.tokens.length > MAX_TOKENS) return null;
-    const [value, slot] = [BigInt(text), tokenSlot(word, at)];
+    const value = BigInt(text);
+    const slot = tokenSlot(word, at);
     const origin = this.findOrigin(slot, word.entry);
     if (origin?.kind === 'offset') return idPart('offset', text, `${slot} ${value}`);
     if (origin) return value > origin.last ? idPart('sequence', text, `${origin.name} ${value}`) : literalPart(text);

@@ -16,7 +16,7 @@ export function bridge(listener: Server, target: Address | (() => Promise<Socket
     from.on('close', () => sockets.delete(from));
   };
   const join = (inner: Socket, outer: Socket | null) => {
-    if (!outer || inner.destroyed) return void [inner, outer].map((each) => each?.destroy());
+    if (!outer || inner.destroyed) return void [inner, outer].map((socket) => socket?.destroy());
     pass(inner, outer);
     pass(outer, inner);
   };

@@ -73,8 +73,15 @@ export class Namespace {
     const { nsenter, unshare } = this.#programs;
     return [
       nsenter,
-      ...[`--target=${this.#holder.pid}`, '--user', '--net', '--mount', '--preserve-credentials'],
-      ...[unshare, '--user', `--map-user=${process.geteuid?.()}`, `--map-group=${process.getegid?.()}`],
+      `--target=${this.#holder.pid}`,
+      '--user',
+      '--net',
+      '--mount',
+      '--preserve-credentials',
+      unshare,
+      '--user',
+      `--map-user=${process.geteuid?.()}`,
+      `--map-group=${process.getegid?.()}`,
     ];
   }
 

@@ -19,7 +19,7 @@ export function planRoutes(service: Service, outside: Addresses): { routes: Rout
   };
   const stubs = Object.entries(outside.stubs).map(([name, stub]) => [
     name,
-    route(stub, service.stubs.find((each) => each.name === name)?.port),
+    route(stub, service.stubs.find((candidate) => candidate.name === name)?.port),
   ]);
   for (const helper of Object.values(outside.helpers ?? {})) if (helper.outside) route(helper.outside, helper.port);
   const inside = {

@@ -73,9 +73,9 @@ export class Aging {
 
   /** Whether the service copied an aged value into one of the differing rows, events or calls. */
   hasLeakedInto(differences: readonly Difference[]): boolean {
-    const values = differences.flatMap((each) => [
-      ...each.item.map(([, value]) => value),
-      ...(each.kind === 'changed' ? each.fields.map(({ found }) => found) : []),
+    const values = differences.flatMap((difference) => [
+      ...difference.item.map(([, value]) => value),
+      ...(difference.kind === 'changed' ? difference.fields.map(({ found }) => found) : []),
     ]);
     const toSeconds = (text: string | null) => parseTimes(text ?? '').map((time) => Math.floor(time / 1000));
     const aged = new Set(this.aged.flatMap(({ to }) => toSeconds(to)));
@@ -135,7 +135,7 @@ export class Aging {
     const history = { now: harness.now, movedAt: time.movedAt, lastFaultAt: this.lastFaultAt(), hasRestarted };
     return findExpiryChecks(statements, time).some(({ shape, ...times }) => {
       const runsWithInput = baseline.runs.every(({ checkpoints }) =>
-        checkpoints.slice(1).some((checkpoint) => checkpoint.statements.some((each) => each.shape === shape)),
+        checkpoints.slice(1).some((checkpoint) => checkpoint.statements.some((statement) => statement.shape === shape)),
       );
       return isStillToCome(times, history) && !runsWithInput;
     });

@@ -25,7 +25,8 @@ export async function ageAndWaitForRecovery(
   const { harness, baseline } = goal;
   const { journal, service } = harness;
   const sweeperDeadline = () => journal.observedTime + sweeperTimeouts * service.recoveryTimeout;
-  const lastRestart = () => journal.timeline.findLast((each) => each.kind === 'service' && each.what === 'restarted');
+  const lastRestart = () =>
+    journal.timeline.findLast((event) => event.kind === 'service' && event.what === 'restarted');
   let earliest = sweeperDeadline();
   let restart = lastRestart();
   let faultAt = aging.lastFaultAt();

@@ -47,11 +47,9 @@ export class SideEffectInjection extends Injection {
       case 'commit':
         servers.proxy?.faults.arm(
           withListener({
-            ...{
-              operation: 'commit',
-              times,
-              fault: this.#wireFault(action.isLasting ? errorCategories.lasting : errorCategories.passing),
-            },
+            operation: 'commit',
+            times,
+            fault: this.#wireFault(action.isLasting ? errorCategories.lasting : errorCategories.passing),
             picks: ({ rows }) => !action.skips?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows)),
           }),
         );
@@ -59,7 +57,8 @@ export class SideEffectInjection extends Injection {
       case 'confirm':
         servers.proxy?.confirmFaults.arm(
           withListener({
-            ...{ times, fault: this.#wireFault('') },
+            times,
+            fault: this.#wireFault(''),
             picks: ({ source }) => this.#matches({ kind: 'confirm', source }),
           }),
         );
@@ -67,7 +66,8 @@ export class SideEffectInjection extends Injection {
       case 'call':
         servers.callFaults.arm(
           withListener({
-            ...{ times, fault: this.#wireFault(String(stubErrorStatus)) },
+            times,
+            fault: this.#wireFault(String(stubErrorStatus)),
             picks: ({ stub, method, body }) => !action.skips?.([body]) && this.#matches({ kind: 'call', stub, method }),
           }),
         );
@@ -76,8 +76,10 @@ export class SideEffectInjection extends Injection {
         servers.port.faults.arm(
           withListener({
             operation: change.kind === 'offset-commit' ? 'commit-offset' : change.kind,
-            ...{ times, fault: this.#wireFault(kafkaError) },
-            picks: (request) => requestSideEffects(request, journal.kafka).some((each) => this.#matches(each)),
+            times,
+            fault: this.#wireFault(kafkaError),
+            picks: (request) =>
+              requestSideEffects(request, journal.kafka).some((sideEffect) => this.#matches(sideEffect)),
           }),
         );
     }

@@ -19,7 +19,7 @@ export class StatementInjection extends Injection {
     const isDue = ({ kind }: Statement) =>
       kind !== 'begin' ||
       isRequest(service.input[input]) ||
-      journal.timeline.slice(since).some((each) => each.kind === 'fetched');
+      journal.timeline.slice(since).some((event) => event.kind === 'fetched');
     const hit = <Result extends Answer>(answer: Result, failed = shape): Result => {
       journal.add({ kind: 'statement-fault', shape: failed, code: answer === 'cut' ? null : (answer?.code ?? null) });
       journal.markActive();

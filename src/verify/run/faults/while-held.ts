@@ -42,7 +42,7 @@ export function followSideEffects({
   return () =>
     timeline
       .slice(since)
-      .flatMap((each) => toSideEffect(each) ?? [])
+      .flatMap((event) => toSideEffect(event) ?? [])
       .filter((change) => !isBackground(change, baseline));
 }
 

@@ -59,9 +59,9 @@ export class LongBacklogDriver extends ScheduleDriver {
     const { baseline } = this.context;
     const [first, second] = baseline.runs;
     // The checker recognizes a baseline state by identity, and would then expect the work of a single copy.
-    const checkpoints = first.checkpoints.map((each, at) => ({
-      ...each,
-      state: steps.find((step) => step.input === at - 1)?.state ?? { ...each.state },
+    const checkpoints = first.checkpoints.map((checkpoint, at) => ({
+      ...checkpoint,
+      state: steps.find((step) => step.input === at - 1)?.state ?? { ...checkpoint.state },
     }));
     return new Goal(this.harness, { ...baseline, runs: [{ ...first, checkpoints }, second] }, input);
   }

@@ -80,7 +80,7 @@ class PacedSender {
     const { harness, baseline } = this.goal;
     const { journal } = harness;
     const changes = journal.takeChanges();
-    const rows = changes.flatMap((each) => each.rows).filter(({ table }) => !baseline.idleWrites.includes(table));
+    const rows = changes.flatMap((change) => change.rows).filter(({ table }) => !baseline.idleWrites.includes(table));
     if (rows.length > 0) journal.markActive();
     this.#changes.push(...changes);
     this.#writtenRows += rows.length;

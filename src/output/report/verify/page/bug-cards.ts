@@ -63,10 +63,10 @@ function factMarkup({ form, lines }: BugFact): Content {
 }
 
 function schedulesMarkup(shown: readonly ScheduleResult[], view: PageView): Markup {
-  const items = shown.map((each) => {
-    const { id } = each.schedule;
-    const sign = signMarkup(effectiveSeverity(view.results.bugs, each), view);
-    return html`<li data-shown="${id}">${sign} <span>${outcomeSentence(each, view)}. ${timelineLink(id, view, 'link')}</span></li>`;
+  const items = shown.map((result) => {
+    const { id } = result.schedule;
+    const sign = signMarkup(effectiveSeverity(view.results.bugs, result), view);
+    return html`<li data-shown="${id}">${sign} <span>${outcomeSentence(result, view)}. ${timelineLink(id, view, 'link')}</span></li>`;
   });
   const ids = view.truncateList(
     shown.map(({ schedule }) => schedule.id),

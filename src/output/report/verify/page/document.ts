@@ -35,9 +35,9 @@ function renderVerificationPage(verification: VerificationResult, subject: Repor
   const viewIn = (language: Language) =>
     new PageView(subject, language, { ending: verification, bugs, timelines: timelines });
   const view = viewIn(lang);
-  const others = LANGUAGES.filter((each) => each !== lang);
+  const others = LANGUAGES.filter((language) => language !== lang);
   const body = html`<div id="report">${reportMarkup(view)}</div>
-    ${others.map((each) => html`<template>${reportMarkup(viewIn(each))}</template>`)}
+    ${others.map((language) => html`<template>${reportMarkup(viewIn(language))}</template>`)}
     <div id="app"></div>`;
   const data: VerificationData = { lang, timelines: [...timelines.pictures].map(([id, picture]) => ({ id, picture })) };
   return htmlDocument({

@@ -26,7 +26,7 @@ export function buildMapRows(
   );
   for (const schedule of schedules) {
     const { input, site } = findPlace(schedule);
-    const row = rows.find((each) => each.input === input && isSameFaultPoint(each.site, site));
+    const row = rows.find((candidate) => candidate.input === input && isSameFaultPoint(candidate.site, site));
     if (row) row.schedules.push(schedule);
     else rows.push({ input, site, number: null, schedules: [schedule] });
   }

@@ -26,7 +26,7 @@ export function mapMarkup(baselineSummary: BaselineSummary, view: PageView): Con
   const { schedules } = view.results.ending;
   if (schedules.length === 0) return [];
   const { map } = view.page;
-  const kinds = scheduleKinds.filter((kind) => schedules.some((each) => each.kind === kind));
+  const kinds = scheduleKinds.filter((kind) => schedules.some((schedule) => schedule.kind === kind));
   const groups = [...buildMapRows(baselineSummary, schedules)].map(([input, rows]) => {
     const heading = input === null ? map.allInputs : inputText(input, view);
     return html`<tbody>
@@ -48,7 +48,7 @@ export function mapMarkup(baselineSummary: BaselineSummary, view: PageView): Con
 }
 
 function toMark(schedule: Schedule, { results: { ending, bugs } }: PageView): Mark {
-  const result = ending.results.find((each) => each.schedule.id === schedule.id);
+  const result = ending.results.find((candidate) => candidate.schedule.id === schedule.id);
   const bug = result && bugs.find(({ shown }) => shown.includes(result));
   return { schedule, result, bug, severity: result ? effectiveSeverity(bugs, result) : 'inconclusive' };
 }
@@ -56,7 +56,7 @@ function toMark(schedule: Schedule, { results: { ending, bugs } }: PageView): Ma
 function legendMarkup(baselineSummary: BaselineSummary, view: PageView): Markup {
   const { ending, bugs } = view.results;
   const { legend, severities } = view.page.map;
-  const marks = ending.schedules.map((each) => toMark(each, view));
+  const marks = ending.schedules.map((schedule) => toMark(schedule, view));
   const plain = (Object.keys(severities) as Severity[])
     .filter((severity) => marks.some((mark) => mark.severity === severity && !mark.bug))
     .map((severity) => html`<li>${signMarkup(severity, view)} ${severities[severity]}</li>`);
@@ -75,9 +75,12 @@ function legendMarkup(baselineSummary: BaselineSummary, view: PageView): Markup 
 
 function rowMarkup({ input, site, number, schedules }: MapRow, kinds: Schedule['kind'][], view: PageView): Markup {
   const { ofFeed, ofInput } = view.page.map;
-  const heading = site ? html`<code>${faultPointText(site, view)}</code>` : input === null ? ofFeed : ofInput;
+  const generalHeading = input === null ? ofFeed : ofInput;
+  const heading = site ? html`<code>${faultPointText(site, view)}</code>` : generalHeading;
   const cells = kinds.map((kind) => {
-    const marks = schedules.filter((each) => each.kind === kind).map((each) => markMarkup(toMark(each, view), view));
+    const marks = schedules
+      .filter((schedule) => schedule.kind === kind)
+      .map((schedule) => markMarkup(toMark(schedule, view), view));
     return marks.length === 0 ? html`<td></td>` : html`<td data-kind="${view.words.kinds[kind].name}">${marks}</td>`;
   });
   return html`<tr><th scope="row"><div><b>${number}</b> <span>${heading}</span></div></th>${cells}</tr>`;
@@ -116,5 +119,5 @@ function outcomeRemark({ outcome, questions }: ScheduleResult, view: PageView): 
   if (outcome.kind === 'finding' || outcome.kind === 'out-of-time') return null;
   if (outcome.kind !== 'same') return explainOutcome(outcome, view);
   if (questions.length === 0) return outcome.bound ? boundText(outcome.bound, view) : story.page.same;
-  return [question.heading, ...questions.map((each) => howToAnswerText(each, view))].join(' ');
+  return [question.heading, ...questions.map((asked) => howToAnswerText(asked, view))].join(' ');
 }

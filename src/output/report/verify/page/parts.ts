@@ -24,7 +24,7 @@ export function timelineLink(id: string, view: PageView, form: 'button' | 'link'
 /** Converts text report lines to HTML. Lines indented by four or more spaces are data or code. */
 export function linesMarkup(lines: readonly string[]): Markup[] {
   const blocks: { readonly isData: boolean; readonly rows: string[] }[] = [];
-  for (const line of lines.filter((each) => each.trim() !== '')) {
+  for (const line of lines.filter((text) => text.trim() !== '')) {
     const isData = line.startsWith('    ');
     const last = blocks.at(-1);
     if (isData && last?.isData) last.rows.push(line.slice(4));

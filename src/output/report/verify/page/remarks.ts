@@ -36,7 +36,7 @@ export function warningsMarkup(view: PageView): Content[] {
   const { ending } = view.results;
   const { baselineSummary } = ending;
   const warnings = [
-    ...(baselineSummary?.warnings ?? []).map((each) => formatBaselineWarning(each, view)),
+    ...(baselineSummary?.warnings ?? []).map((warning) => formatBaselineWarning(warning, view)),
     // Without a baseline, no entry had a chance to match.
     ...lateWarnings(baselineSummary ? ending : { ...ending, unusedEntries: [] }, view),
   ];

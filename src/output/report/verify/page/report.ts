@@ -32,8 +32,9 @@ export function reportMarkup(view: PageView): Markup {
     compared: ignoredItemsMarkup(view),
   };
   const names = (Object.keys(contents) as (keyof typeof contents)[]).filter((name) => contents[name].length > 0);
-  const languages = LANGUAGES.filter((each) => each !== lang).map(
-    (each) => html`<a href="#lang=${each}" lang="${each}" data-language>${pageWordings[each].languageName}</a>`,
+  const languages = LANGUAGES.filter((language) => language !== lang).map(
+    (language) =>
+      html`<a href="#lang=${language}" lang="${language}" data-language>${pageWordings[language].languageName}</a>`,
   );
   const links = names.map((name) => html`<a href="#${name}">${page.headings[name]}</a>`);
   return html`<main class="report" lang="${lang}">
@@ -52,7 +53,8 @@ function verdictMarkup(view: PageView): Markup {
   const { severity, text } = overallVerdict(ending, bugs, view);
   const isStopped = stoppedBy !== null && stoppedBy !== 'interrupt';
   const hasKnown = severity === 'warning' && bugs.some(({ known }) => known);
-  const name = verificationStatus(ending, subject) === 'invalid' ? 'invalid' : hasKnown ? 'known' : severity;
+  const validName = hasKnown ? 'known' : severity;
+  const name = verificationStatus(ending, subject) === 'invalid' ? 'invalid' : validName;
   const limits = [
     isStopped ? setupErrorSentence(stoppedBy, view) : explainIncompleteRun(ending, view),
     subject.part && words.parts[subject.part],

@@ -29,16 +29,16 @@ export function selectTimelines(
   const pictures = new Map<string, Picture>();
   if (!baselineSummary) return { pictures, omitted: 0 };
   const representatives = bugs.map((bug) => bug.representative);
-  const unpassed = results.filter((each) => scheduleSeverity(each) !== 'passed');
+  const unpassed = results.filter((result) => scheduleSeverity(result) !== 'passed');
   const wanted = [...new Set([...representatives, ...bugs.flatMap(({ shown }) => shown), ...unpassed])].filter(
     ({ start, timeline }) => start !== null && timeline.length > 0,
   );
   let size = 0;
-  for (const each of wanted) {
-    const picture = schedulePicture(each, baselineSummary, subject);
+  for (const result of wanted) {
+    const picture = schedulePicture(result, baselineSummary, subject);
     size += JSON.stringify(packJson(picture)).length;
-    if (size > maxTimelinesSize && !representatives.includes(each)) break;
-    pictures.set(each.schedule.id, picture);
+    if (size > maxTimelinesSize && !representatives.includes(result)) break;
+    pictures.set(result.schedule.id, picture);
   }
   return { pictures, omitted: wanted.length - pictures.size };
 }

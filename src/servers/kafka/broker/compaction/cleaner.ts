@@ -54,7 +54,10 @@ function planRounds(log: PartitionLog): CandidateRound[] {
     if (minLag > 0 && largestTimestamp !== null) allowedFrom = Math.max(allowedFrom, largestTimestamp + minLag);
     dirtyBytes += bytes;
     const isDirtyEnough = dirtyBytes / (cleanBytes + dirtyBytes) > log.config['min.cleanable.dirty.ratio'];
-    const dueAt = isDirtyEnough ? allowedFrom : overdueAt === null ? null : Math.max(allowedFrom, overdueAt);
+    let dueAt: number | null;
+    if (isDirtyEnough) dueAt = allowedFrom;
+    else if (overdueAt === null) dueAt = null;
+    else dueAt = Math.max(allowedFrom, overdueAt);
     rounds.push({ end, allowedFrom, dueAt });
   }
   return rounds;

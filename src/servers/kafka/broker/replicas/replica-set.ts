@@ -136,7 +136,11 @@ export class ReplicaSet {
   #pickCandidate(): Replica | undefined {
     const mayBeUnclean = this.log.config['unclean.leader.election.enable'];
     const up = this.all.filter(isUp);
-    return up.find((each) => each.isInSync) ?? up.find((each) => each.isEligible) ?? (mayBeUnclean ? up[0] : undefined);
+    return (
+      up.find((replica) => replica.isInSync) ??
+      up.find((replica) => replica.isEligible) ??
+      (mayBeUnclean ? up[0] : undefined)
+    );
   }
 
   /** Makes `next` the leader and adopts its log. If `next` is undefined, the partition goes offline. */

@@ -9,7 +9,7 @@ export function deleteTopics(
   { body, clientId, now }: Request<'DeleteTopics'>,
 ): Reply<'DeleteTopics'> {
   const deleted = new Set<string>();
-  const responses = distinct(body.topics, (each) => JSON.stringify(each)).map(({ entry, isRepeated }) => {
+  const responses = distinct(body.topics, (reference) => JSON.stringify(reference)).map(({ entry, isRepeated }) => {
     const { name, topicId } = entry;
     const failure = (errorCode: ErrorCode, errorMessage: string) => ({ name, topicId, errorCode, errorMessage });
     if ((name === null) === (topicId === null)) return failure('INVALID_REQUEST', 'give either a name or an id');

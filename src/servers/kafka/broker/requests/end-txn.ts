@@ -60,5 +60,6 @@ function validateV2(
 
 function validateRetry({ state }: TransactionMetadata, committed: boolean): EndTxnDecision {
   if (state === (committed ? 'CompleteCommit' : 'CompleteAbort')) return 'repeat';
-  return state === (committed ? 'PrepareCommit' : 'PrepareAbort') ? 'CONCURRENT_TRANSACTIONS' : 'INVALID_TXN_STATE';
+  const prepareState = committed ? 'PrepareCommit' : 'PrepareAbort';
+  return state === prepareState ? 'CONCURRENT_TRANSACTIONS' : 'INVALID_TXN_STATE';
 }

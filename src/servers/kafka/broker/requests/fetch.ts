@@ -17,7 +17,7 @@ export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respo
     topic,
     sources: partitions.map((asked) => ({ asked, log: state.topics.partition(topic, asked.partition) })),
   }));
-  const sources = topics.flatMap((each) => each.sources);
+  const sources = topics.flatMap((topic) => topic.sources);
   const isCommittedOnly = body.isolationLevel === isolationLevels.read_committed;
   state.replies.wait(
     {

@@ -3,7 +3,8 @@ import type { BrokerState } from '../broker-state.js';
 
 /** Lists the groups that have members or offsets, or had them until recently (rule G12). */
 export function listGroups({ coordinator }: BrokerState, { body }: Request<'ListGroups'>): Reply<'ListGroups'> {
-  const [hasState, hasType] = [createFilter(body.statesFilter), createFilter(body.typesFilter)];
+  const hasState = createFilter(body.statesFilter);
+  const hasType = createFilter(body.typesFilter);
   const groups = coordinator.groups().map(({ id, protocolType, state }) => ({
     groupId: id,
     protocolType: protocolType ?? '',

@@ -22,7 +22,7 @@ const firstVersions = new Map<number, number>([
 export function listOffsets(state: BrokerState, request: Request<'ListOffsets'>): Reply<'ListOffsets'> {
   const { body, apiVersion = Number.MAX_SAFE_INTEGER } = request;
   const keys = body.topics.flatMap(({ name, partitions }) =>
-    partitions.map((each) => `${each.partitionIndex} ${name}`),
+    partitions.map((partition) => `${partition.partitionIndex} ${name}`),
   );
   const repeated = new Set(distinct(keys, (key) => key).flatMap(({ entry, isRepeated }) => (isRepeated ? entry : [])));
   const asked = body.topics.map(({ name, partitions }) => ({

@@ -35,8 +35,8 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
     emit({ kind: 'offset-committed', clientId, group, topic, partition, previous, offset }, now);
     return null;
   };
-  const topics = mapPartitions(body.topics, (topic, each) => {
-    const { partitionIndex, committedOffset, committedLeaderEpoch = -1, committedMetadata } = each;
+  const topics = mapPartitions(body.topics, (topic, partition) => {
+    const { partitionIndex, committedOffset, committedLeaderEpoch = -1, committedMetadata } = partition;
     return { errorCode: commit(topic, partitionIndex, committedOffset, committedLeaderEpoch, committedMetadata ?? '') };
   });
   return { topics };

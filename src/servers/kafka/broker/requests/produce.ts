@@ -20,9 +20,9 @@ export function produce(state: BrokerState, request: Request<'Produce'>, respond
     replies: partitionData.map(({ index, records }) => append(state, request, name, index, records)),
   }));
   const isReady = () =>
-    topics.every(({ replies }) => replies.every((each) => each().errorCode !== 'REQUEST_TIMED_OUT'));
+    topics.every(({ replies }) => replies.every((reply) => reply().errorCode !== 'REQUEST_TIMED_OUT'));
   const responses = () =>
-    topics.map(({ name, replies }) => ({ name, partitionResponses: replies.map((each) => each()) }));
+    topics.map(({ name, replies }) => ({ name, partitionResponses: replies.map((reply) => reply()) }));
   const logs = body.topicData.flatMap(({ name, partitionData }) =>
     partitionData.flatMap(({ index }) => state.topics.partition(name, index) ?? []),
   );
@@ -80,7 +80,8 @@ function append(
     if (stored) emit({ kind: 'batch-appended', clientId, topic, partition: index, batch: stored, ...transaction }, now);
     else emit({ kind: 'batch-repeated', clientId, topic, partition: index, baseOffset }, now);
     const logAppendTimeMs = stored?.timestampType === 'CreateTime' ? -1 : timestamp;
-    const [leaderEpoch, logStartOffset] = [log.epochs.current, log.start];
+    const leaderEpoch = log.epochs.current;
+    const logStartOffset = log.start;
     let errorCode: ErrorCode = acks === -1 ? 'REQUEST_TIMED_OUT' : null;
     return () => {
       if (errorCode === 'REQUEST_TIMED_OUT' && (log.isClosed || log.epochs.current !== leaderEpoch))

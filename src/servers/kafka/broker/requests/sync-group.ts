@@ -25,13 +25,18 @@ export function syncGroup(
   if (group.pendingSync.size === 0) group.syncDeadline = null;
   if (group.state === 'CompletingRebalance' && group.leader === member.memberId) {
     const assignments = new Map(body.assignments.map(({ memberId, assignment }) => [memberId, assignment]));
-    for (const each of group.members.values()) each.assignment = assignments.get(each.memberId) ?? noBytes;
+    for (const groupMember of group.members.values())
+      groupMember.assignment = assignments.get(groupMember.memberId) ?? noBytes;
     rebalancer.transitionTo(group, 'Stable', now);
   }
   if (group.state !== 'Stable') return;
   const { protocolType, protocolName } = group;
-  for (const each of group.members.values())
-    rebalancer.replyToSync(each, { errorCode: null, protocolType, protocolName, assignment: each.assignment }, now);
+  for (const groupMember of group.members.values())
+    rebalancer.replyToSync(
+      groupMember,
+      { errorCode: null, protocolType, protocolName, assignment: groupMember.assignment },
+      now,
+    );
 }
 
 /** Reserves memory for the assignments. If it cannot store them, Kafka also returns UNKNOWN_SERVER_ERROR. */

@@ -21,10 +21,10 @@ export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetC
     ? (verifyWithCoordinator(state, request, body, { group }) ?? groupError(coordinator.group(group), body))
     : null;
   return {
-    topics: mapPartitions(body.topics, (topic, each) => {
-      const { partitionIndex: partition, committedOffset: offset, committedLeaderEpoch: leaderEpoch = -1 } = each;
+    topics: mapPartitions(body.topics, (topic, committed) => {
+      const { partitionIndex: partition, committedOffset: offset, committedLeaderEpoch: leaderEpoch = -1 } = committed;
       if (!topics.partition(topic, partition)) return { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION' };
-      const metadata = each.committedMetadata ?? '';
+      const metadata = committed.committedMetadata ?? '';
       const pending = { group, topic, partition, offset, leaderEpoch, metadata, committedAt: now };
       return { errorCode: senderError ?? add(state, request, pending) };
     }),

@@ -53,7 +53,7 @@ export class PendingOffsets {
   /** Removes the offsets of a transaction, and returns those that become the committed ones. */
   end(transactionalId: string, isCommitted: boolean): PendingOffset[] {
     const all = this.forTransaction(transactionalId);
-    const winners = isCommitted ? all.filter((each) => this.#canWin(transactionalId, each)) : [];
+    const winners = isCommitted ? all.filter((offset) => this.#canWin(transactionalId, offset)) : [];
     for (const pending of winners) this.supersede(pending.group, pending, transactionalId);
     for (const pending of all) this.#delete(transactionalId, pending);
     return winners;
@@ -66,9 +66,9 @@ export class PendingOffsets {
   }
 
   fingerprint(transactionalId: string): unknown {
-    const entries = this.forTransaction(transactionalId).map((each) => [
-      keyOf(each.group, each),
-      [each.offset, each.metadata, [...(this.#sendersOf(each.group, each) ?? [])]],
+    const entries = this.forTransaction(transactionalId).map((offset) => [
+      keyOf(offset.group, offset),
+      [offset.offset, offset.metadata, [...(this.#sendersOf(offset.group, offset) ?? [])]],
     ]);
     return Object.fromEntries(entries);
   }

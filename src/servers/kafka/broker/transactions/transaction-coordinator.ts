@@ -141,8 +141,14 @@ export class TransactionCoordinator {
     const { producerId, epoch: producerEpoch, clientId, name } = producer;
     const outcome = producer.state === 'PrepareCommit' ? 'commit' : 'abort';
     const batch: RecordBatch = {
-      ...{ baseOffset: 0, lastOffsetDelta: 0, timestampType: 'CreateTime', records: [] },
-      ...{ producerId, producerEpoch, baseSequence: -1, isTransactional: true },
+      baseOffset: 0,
+      lastOffsetDelta: 0,
+      timestampType: 'CreateTime',
+      records: [],
+      producerId,
+      producerEpoch,
+      baseSequence: -1,
+      isTransactional: true,
       marker: { outcome, timestamp: now },
     };
     producer.firstTries.delete(log);

@@ -86,7 +86,8 @@ export class TransactionIndex {
 
   /** How many abort markers lie below `offset`. */
   #countBelow(offset: number): number {
-    let [low, high] = [0, this.#aborted.length];
+    let low = 0;
+    let high = this.#aborted.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if ((this.#aborted[middle] as AbortedEntry).markerOffset < offset) low = middle + 1;

@@ -14,7 +14,9 @@ export const cooperativeSticky: Assignor = (members, counts) => {
     const owner = owners.get(partitionName(partition));
     return owner === undefined || owner === memberId;
   };
-  return new Map([...assignment].map(([id, partitions]) => [id, partitions.filter((each) => isFree(each, id))]));
+  return new Map(
+    [...assignment].map(([id, partitions]) => [id, partitions.filter((partition) => isFree(partition, id))]),
+  );
 };
 
 /** The id of each claimed partition's owner, by the partition's name; null if two members have an equal claim. */
@@ -33,7 +35,7 @@ function balance(unordered: readonly Subscriber[], counts: ReadonlyMap<string, n
   const assignment = new Map<string, TopicPartition[]>();
   const byNumber = partitions.toSorted((one, other) => one.partition - other.partition);
   for (const { memberId } of members) {
-    const owned = byNumber.filter((each) => owners.get(partitionName(each)) === memberId);
+    const owned = byNumber.filter((partition) => owners.get(partitionName(partition)) === memberId);
     const keepsExtra = owned.length > share && extras > 0;
     if (keepsExtra) extras--;
     assignment.set(memberId, owned.slice(0, keepsExtra ? share + 1 : share));
@@ -43,7 +45,7 @@ function balance(unordered: readonly Subscriber[], counts: ReadonlyMap<string, n
   const below = ids.filter((id) => partitionsOf(id).length < share);
   const atShare = ids.filter((id) => partitionsOf(id).length === share);
   const kept = new Set([...assignment.values()].flat());
-  for (const partition of partitions.filter((each) => !kept.has(each))) {
+  for (const partition of partitions.filter((assigned) => !kept.has(assigned))) {
     const id = present(below.shift() ?? atShare.shift(), 'member with room');
     const count = partitionsOf(id).push(partition);
     if (count <= share) (count < share ? below : atShare).push(id);

@@ -26,7 +26,7 @@ export class StructReader extends ByteReader {
       const tag = this.unsignedVarint();
       const size = this.unsignedVarint();
       const end = this.at + size;
-      const slot = known.find((each) => each.tag === tag);
+      const slot = known.find((layout) => layout.tag === tag);
       if (slot !== undefined) struct[slot.name] = this.#readField(slot, true);
       this.skip(end - this.at);
     }

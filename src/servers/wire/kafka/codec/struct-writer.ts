@@ -75,5 +75,7 @@ function isDefault(slot: FieldLayout, value: unknown): boolean {
   if (value === undefined || value === slot.default) return true;
   if (value === null || slot.default === null) return false;
   if (slot.isArray) return (value as readonly unknown[]).length === 0;
-  return slot.type === 'struct' && slot.layout.plain.every((each) => isDefault(each, (value as Struct)[each.name]));
+  return (
+    slot.type === 'struct' && slot.layout.plain.every((layout) => isDefault(layout, (value as Struct)[layout.name]))
+  );
 }

@@ -84,7 +84,10 @@ export class Brokers {
   async requestFromAny<A extends InternalApi>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
     const first = this.#anyBroker;
     let failure: unknown;
-    for (const address of [first, ...this.addresses.filter((each) => addressText(each) !== addressText(first))]) {
+    for (const address of [
+      first,
+      ...this.addresses.filter((candidate) => addressText(candidate) !== addressText(first)),
+    ]) {
       try {
         const reply = await this.request(address, api, body);
         this.#anyBroker = address;

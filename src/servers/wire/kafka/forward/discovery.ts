@@ -66,7 +66,8 @@ async function negotiateVersions(brokers: Brokers, address: Address): Promise<vo
     }),
   );
   for (const api of Object.keys(internalVersions) as InternalApi[]) {
-    const [range, needed] = [common.get(api), internalVersions[api]];
+    const range = common.get(api);
+    const needed = internalVersions[api];
     if (optional.includes(api) || (range && range.max >= needed.min && range.min <= needed.max)) continue;
     throw new ClusterUnavailable('too-old', addressText(address), `no ${api} v${needed.min}`);
   }

@@ -48,7 +48,9 @@ export function acceptedOffsets(
 ) {
   const offsets = new Map(
     body.topics.flatMap(({ name, topicId, partitions }) =>
-      partitions.map((each) => [`${name || topicId} ${each.partitionIndex}`, each.committedOffset] as const),
+      partitions.map(
+        (partition) => [`${name || topicId} ${partition.partitionIndex}`, partition.committedOffset] as const,
+      ),
     ),
   );
   return reply.topics.flatMap((answered) => {

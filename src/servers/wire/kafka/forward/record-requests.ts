@@ -101,7 +101,9 @@ async function produce(
   const batches = await decodeProducedBatches(topicData, exchange.host.limits.unpackedBytes);
   const id = body.transactionalId ?? '';
   const inTransaction = [...batches.values()].filter(({ isTransactional }) => isTransactional);
-  const error = inTransaction.map(({ producerId }) => transactions.admit(id, producerId)).find((each) => each !== null);
+  const error = inTransaction
+    .map(({ producerId }) => transactions.admit(id, producerId))
+    .find((error) => error !== null);
   if (error) return errorReply<'Produce'>({ ...request, body: { ...body, topicData: allowed } }, error);
   const transactionalId = inTransaction.length > 0 ? transactions.addPrefix(id) : null;
   const isById = transactionalId === null && exchange.brokers.has('Produce', produceById);

@@ -24,14 +24,14 @@ export const fetch: Converter<'Fetch'> = async (body, exchange) => {
     responses: body.topics.map(({ topic, topicId }, position) => ({
       topic,
       topicId,
-      partitions: present(responses[position], 'topic of a reply').partitions.map((each) => ({
-        ...each,
-        errorCode: errorFor(exchange, topicId, each.errorCode),
+      partitions: present(responses[position], 'topic of a reply').partitions.map((partition) => ({
+        ...partition,
+        errorCode: errorFor(exchange, topicId, partition.errorCode),
         abortedTransactions:
-          isolationLevel === isolationLevels.read_committed || each.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION'
-            ? (each.abortedTransactions ?? [])
+          isolationLevel === isolationLevels.read_committed || partition.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION'
+            ? (partition.abortedTransactions ?? [])
             : null,
-        records: encodeStoredBatches(each.records),
+        records: encodeStoredBatches(partition.records),
       })),
     })),
   };

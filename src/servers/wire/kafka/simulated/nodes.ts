@@ -35,11 +35,11 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
   const known = topics.map((topic) => ({
     ...withErrorNumber(topic),
     topicId: topic.topicId ?? noUuid,
-    partitions: topic.partitions.map((each) => ({
+    partitions: topic.partitions.map((partition) => ({
       leaderId: nodeId,
       replicaNodes: [nodeId],
       isrNodes: [nodeId],
-      ...withErrorNumber({ errorCode: null, ...each }),
+      ...withErrorNumber({ errorCode: null, ...partition }),
     })),
     topicAuthorizedOperations: authorizedOperations('topic', body.includeTopicAuthorizedOperations),
   }));

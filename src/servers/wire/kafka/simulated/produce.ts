@@ -41,9 +41,9 @@ export const produce: Converter<'Produce'> = async ({ transactionalId, acks, tim
   });
   return {
     responses: topics.map(({ name, topicId, broken }, position) => {
-      const answered = present(responses[position], 'topic of a reply').partitionResponses.map((each) => ({
-        ...each,
-        errorCode: errorFor(exchange, topicId, each.errorCode),
+      const answered = present(responses[position], 'topic of a reply').partitionResponses.map((response) => ({
+        ...response,
+        errorCode: errorFor(exchange, topicId, response.errorCode),
       }));
       return { name, topicId, partitionResponses: [...answered, ...broken] };
     }),

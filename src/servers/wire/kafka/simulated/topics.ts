@@ -22,7 +22,9 @@ export const deleteTopics: Converter<'DeleteTopics'> = async ({ topics, topicNam
       ...topics.map(({ name, topicId }) => ({ name, topicId: topicId === noUuid ? null : topicId })),
     ],
   });
-  return { responses: responses.map((each) => ({ ...withErrorNumber(each), topicId: each.topicId ?? noUuid })) };
+  return {
+    responses: responses.map((response) => ({ ...withErrorNumber(response), topicId: response.topicId ?? noUuid })),
+  };
 };
 
 export const createPartitions: Converter<'CreatePartitions'> = async (body, { ask }) => ({

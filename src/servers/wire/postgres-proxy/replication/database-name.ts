@@ -15,10 +15,12 @@ export function chooseShownDatabase(parameters: ReadonlyMap<string, string>): st
 
 export function withDatabaseName(text: string, name: string): string {
   const tokens = [...tokenize(text)];
-  let [replaced, at] = ['', 0];
+  let replaced = '';
+  let at = 0;
   for (const [index, token] of tokens.entries()) {
     const isCall = isWord(token, 'current_database') && isOperator(tokens[index + 1], '(');
-    const last = isCall ? tokens[index + 2] : isWord(token, 'current_catalog') ? token : undefined;
+    const catalogKeyword = isWord(token, 'current_catalog') ? token : undefined;
+    const last = isCall ? tokens[index + 2] : catalogKeyword;
     if (!last || isOperator(tokens[index - 1], '.')) continue;
     replaced += `${text.slice(at, token.start)}${literal(name)}::name`;
     at = last.end;

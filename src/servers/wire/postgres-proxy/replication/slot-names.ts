@@ -39,7 +39,8 @@ const slotCommands = ['create', 'drop', 'read', 'alter'].map((verb) => `${verb}_
 export function parseSlotCommand(text: string, prefix: string): SlotCommand | null {
   const tokens = [...tokenize(text)].filter(({ kind }) => kind !== 'comment');
   const starts = isWord(tokens[0], 'start_replication') && isWord(tokens[1], 'slot');
-  const name = starts ? tokens[2] : isWord(tokens[0], ...slotCommands) ? tokens[1] : undefined;
+  const commandArgument = isWord(tokens[0], ...slotCommands) ? tokens[1] : undefined;
+  const name = starts ? tokens[2] : commandArgument;
   if (!name?.closed || (name.kind !== 'word' && name.kind !== 'identifier')) return null;
   if (name.value.length > maxSlotNameLength)
     throw new ConnectionRejected({ reason: 'slot-name' }, '42622', tooLongName);

@@ -75,7 +75,8 @@ export class SlotSession {
   /** Forwards a confirmation, and returns whether the session is still open. */
   async confirm(message: Buffer, send: () => Promise<void>): Promise<boolean> {
     const { slots } = this.host;
-    const [slot, position] = [this.#streamingSlot, message.readBigUInt64BE(byteOffsets.flushed)];
+    const slot = this.#streamingSlot;
+    const position = message.readBigUInt64BE(byteOffsets.flushed);
     const rule = slot ? await this.#beforeConfirm(slot) : null;
     if (rule === 'ended') return false;
     await send();
@@ -114,7 +115,8 @@ export class SlotSession {
   /** Must also be called when the backend exits. */
   endCommand(): void {
     this.#countStream(-1);
-    [this.#command, this.#streamingSlot] = [null, undefined];
+    this.#command = null;
+    this.#streamingSlot = undefined;
   }
 
   async notice(hex: string): Promise<void> {
@@ -128,7 +130,8 @@ export class SlotSession {
       this.#call = { ticket: notice[3], slot: advanced, rule };
       await gatekeeper.decide(notice[3], 'pass');
     } else if (notice[0] === 'confirmed') {
-      const [call, position] = [this.#endCall(), parseLsn(notice[2] ?? '0/0')];
+      const call = this.#endCall();
+      const position = parseLsn(notice[2] ?? '0/0');
       if (call?.slot) await this.#afterConfirm(call.slot, position, call.rule);
       else if (slot) this.#updateSlot(slot, () => slot.markConfirmed(position));
     } else if (notice[0] === 'read' && notice[2] !== null) {

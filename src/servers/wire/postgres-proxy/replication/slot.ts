@@ -54,7 +54,8 @@ export class Slot {
 
   get state(): SlotState {
     const { id, name, source } = this;
-    const [unsent, tables] = [this.#unsent.length, [...(this.published?.keys() ?? [])]];
+    const unsent = this.#unsent.length;
+    const tables = [...(this.published?.keys() ?? [])];
     return { id, name, source, tables, unconfirmed: unsent + this.#sent.size, unsent, isStreamed: this.streams > 0 };
   }
 
@@ -70,7 +71,7 @@ export class Slot {
    */
   markDecoded(position: bigint): void {
     if (position > this.#decodedUpTo) this.#decodedUpTo = position;
-    this.#unsent = this.#unsent.filter((each) => each > position);
+    this.#unsent = this.#unsent.filter((end) => end > position);
   }
 
   /**
@@ -100,12 +101,12 @@ export class Slot {
 
   /** Whether this position confirms a transaction, rather than only WAL that is irrelevant to the slot. */
   advances(position: bigint): boolean {
-    return [...this.#sent, ...this.#unsent].some((each) => each <= position);
+    return [...this.#sent, ...this.#unsent].some((end) => end <= position);
   }
 
   markConfirmed(position: bigint): void {
     this.#confirmed = position;
     this.markDecoded(position);
-    for (const each of this.#sent) if (each <= position) this.#sent.delete(each);
+    for (const end of this.#sent) if (end <= position) this.#sent.delete(end);
   }
 }

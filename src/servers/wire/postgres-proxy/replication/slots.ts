@@ -49,16 +49,17 @@ export class Slots {
     const publications = parsePublications(options);
     const published = await this.#publishedBy(publications);
     const rows = await this.#listSlots();
-    const [, plugin, position] = rows.find(([each]) => each === name) ?? [];
+    const [, plugin, position] = rows.find(([slotName]) => slotName === name) ?? [];
     // A temporary slot is dropped when its session ends.
-    for (const gone of [...this.#slots.values()].filter((slot) => !rows.some(([each]) => each === slot.name))) {
+    for (const gone of [...this.#slots.values()].filter((slot) => !rows.some(([slotName]) => slotName === slot.name))) {
       this.#slots.delete(gone.name);
       this.emit('gone', gone);
     }
     if (!plugin || !position) return undefined;
     const source = reportedName(this.upstream, publications.join(', ') || plugin);
     const slot = this.#slots.get(name) ?? new Slot(slotPrefix(this.upstream.database) + name, name, source, published);
-    [slot.source, slot.published] = [source, published];
+    slot.source = source;
+    slot.published = published;
     this.#slots.set(name, slot);
     slot.markConfirmed(parseLsn(position));
     this.emit('read', slot);

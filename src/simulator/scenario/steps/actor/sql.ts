@@ -27,7 +27,7 @@ export const sql = defineActorStep({
     if (reportNonSql(source, actor, reader)) return undefined;
     const spec = present(symbols.actor(actor), `actor ${actor}`);
     const { sessions } = spec;
-    const names = Object.keys(sessions).map((each) => sessionName(actor, each));
+    const names = Object.keys(sessions).map((session) => sessionName(actor, session));
     // A scenario may deliberately demonstrate a PostgreSQL syntax error.
     if ((names.length === 0 || !context.expectsError) && reportMistypedStep(source, spec, reader)) return undefined;
     if (names.length === 0) return reader.actorLacks(key.span, { actor, lack: 'database', action: 'SQL' });

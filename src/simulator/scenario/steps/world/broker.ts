@@ -126,7 +126,7 @@ function linkChange(
     const { error } = written.refuse;
     const target = linkTarget(written.refuse, symbols);
     if (!target) return undefined;
-    const code = injectableErrors.produce.find((each) => each === error.value);
+    const code = injectableErrors.produce.find((code) => code === error.value);
     if (!code) return reader.unknownName('broker-error', error, injectableErrors.produce);
     return { kind: 'refuse', ...target, error: code };
   }

@@ -41,7 +41,8 @@ function frameBound(reader: ByteReader): number {
   let bound = 0;
   for (let isLast = false; !isLast; ) {
     const head = reader.littleEndian(3);
-    const [type, size] = [(head >> 1) & 3, head >> 3];
+    const type = (head >> 1) & 3;
+    const size = head >> 3;
     reader.skip(type === blockTypes.repeatedByte ? 1 : size);
     bound += type === blockTypes.compressed ? maxBlockBytes : size;
     isLast = (head & 1) === 1;
