@@ -15,16 +15,16 @@ export function run({ isCompared, repeat }) {
   return repeat(async () => {
     const both = await lessonAndFloor('archive', isCompared);
     return {
-      run: both.map((each) => each.milliseconds),
+      run: both.map((sample) => sample.milliseconds),
       'run-cpu': [both[0].cpuMilliseconds],
-      'run-memory': both.map((each) => each.mebibytes),
+      'run-memory': both.map((sample) => sample.mebibytes),
     };
   });
 }
 
 export function runAndInitdb({ isCompared, repeat }) {
   return repeat(async () => ({
-    'run-initdb': (await lessonAndFloor('initdb', isCompared)).map((each) => each.milliseconds),
+    'run-initdb': (await lessonAndFloor('initdb', isCompared)).map((sample) => sample.milliseconds),
   }));
 }
 

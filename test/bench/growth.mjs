@@ -12,7 +12,7 @@ export function manyScenarios({ isShort, repeat }) {
     const { printed } = await measure(['--max-semi-space-size=2', pathOf('play-lessons.mjs'), String(rounds), ...size]);
     const late = JSON.parse(printed);
     const both = (key) =>
-      [late, late.slice(0, warmUp)].map((each) => median(each.slice(-4).map((round) => round[key])));
+      [late, late.slice(0, warmUp)].map((rounds) => median(rounds.slice(-4).map((round) => round[key])));
     return { scenarios: both('milliseconds'), 'scenarios-memory': both('mebibytes') };
   });
 }

@@ -1,7 +1,7 @@
 // Takes one measurement of figures.mjs and prints its pairs as JSON: `node measurement.mjs RUN OPTIONS_AS_JSON`.
 import { measurements } from './figures.mjs';
 
-const { file, run, seconds } = measurements.find((each) => each.run === process.argv[2]);
+const { file, run, seconds } = measurements.find((measurement) => measurement.run === process.argv[2]);
 const { isShort, isCompared, fewestPairs, isSingle } = JSON.parse(process.argv[3]);
 const mostPairs = isShort || isSingle ? 1 : 15;
 

@@ -61,7 +61,8 @@ async function search(command, most) {
 /** The milliseconds to reset a used database, and to start the program, which exits at the end of its empty input. */
 async function resetAndStart(command, rounds) {
   const setup = setupWithPrograms(base, new Map());
-  const [resets, starts] = [[], []];
+  const resets = [];
+  const starts = [];
   let run = await startRun(setup, server);
   for (let round = 0; round < rounds; round++) {
     await run.take({ actor: 'publisher', action: 'step', fault: null });

@@ -87,6 +87,6 @@ class Recording {
   }
 
   #known(resumed) {
-    return resumed.map((each) => ({ ...each, session: this.#sessions.get(each.session) }));
+    return resumed.map((statement) => ({ ...statement, session: this.#sessions.get(statement.session) }));
   }
 }

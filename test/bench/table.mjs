@@ -50,8 +50,8 @@ export const comparedTable = tableOf(
   ['Figure', 'Here', 'Spread', 'There', 'Its spread', 'Change'],
   ({ unit }, ...results) => {
     const sorted = results.map((pairs) => pairs.map(([measured]) => measured).sort((a, b) => a - b));
-    const spreads = sorted.map((each) =>
-      each.length < 2 ? '' : `±${((50 * (each.at(-1) - each[0])) / median(each)).toFixed(0)} %`,
+    const spreads = sorted.map((samples) =>
+      samples.length < 2 ? '' : `±${((50 * (samples.at(-1) - samples[0])) / median(samples)).toFixed(0)} %`,
     );
     const change = Math.round(100 * (median(sorted[0]) / median(sorted[1]) - 1));
     const cells = results.flatMap((pairs, at) => [amountOf(pairs, 0, unit), spreads[at]]);

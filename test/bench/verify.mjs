@@ -62,7 +62,7 @@ function findWorstEstimate(runs) {
   const pairs = runs.flatMap(({ estimates }) => estimates).map((pair) => [Math.max(...pair), Math.min(...pair)]);
   return pairs
     .filter(([larger]) => larger > shortestEstimate)
-    .reduce((worst, each) => (each[0] / each[1] > worst[0] / worst[1] ? each : worst), [1, 1]);
+    .reduce((worst, pair) => (pair[0] / pair[1] > worst[0] / worst[1] ? pair : worst), [1, 1]);
 }
 
 export function verifyGo({ repeat, isCompared }) {

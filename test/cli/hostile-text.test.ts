@@ -63,14 +63,17 @@ function messagesIn(err: string): string[] {
   return err.split('\n').flatMap((line) => {
     const [, place, code] = /^evil\.yaml:(\d+:\d+) \p{L}+ ([\w-]+): /u.exec(line) ?? [];
     const [, at, said] = /^evil\.yaml:(\d+): .* PostgreSQL .*?((?:nowhere_)?\\u\{.*?\}(?:\[31m)?)/.exec(line) ?? [];
-    return place ? [`${place} ${code}`] : at ? [`${at}: ${said}`] : [];
+    if (place) return [`${place} ${code}`];
+    return at ? [`${at}: ${said}`] : [];
   });
 }
 
 /** Characters that could deceive a terminal or a reader. */
 function deceiving(text: string): string[] {
   return (
-    text.match(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu)?.filter((each) => each !== '\n') ?? []
+    text
+      .match(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu)
+      ?.filter((character) => character !== '\n') ?? []
   );
 }
 

@@ -26,8 +26,11 @@ test.each([
     writeFiles(cwd, files);
     const { code, out, err } = await cli(typed.split(' '), { cwd });
     expect([code, out, ...err.split('\n').slice(1)]).toEqual([
-      ...[2, '', 'Did you mean this command?'],
-      ...[`  inbox-sim ${suggested}`, ''],
+      2,
+      '',
+      'Did you mean this command?',
+      `  inbox-sim ${suggested}`,
+      '',
     ]);
   }),
 );

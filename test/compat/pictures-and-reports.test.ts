@@ -52,7 +52,8 @@ test('the JSON output of check keeps its keys', { tags: 'posix' }, async () => {
     '--reporter',
     'json',
   ]);
-  const [now, then] = [JSON.parse(out), JSON.parse(stored('v0.2.0/check.json'))];
+  const now = JSON.parse(out);
+  const then = JSON.parse(stored('v0.2.0/check.json'));
   expect([code, now.format, now.version, now.endedBy]).toEqual([1, then.format, then.version, then.endedBy]);
   expect(missingPaths(now, then)).toEqual([]);
 });

@@ -11,7 +11,8 @@ test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) =
   );
   // A stub's single response now loads as a catch-all route.
   const stubs = then.stubs.map(({ name, port, ...answer }: Record<string, unknown>) => ({
-    ...{ name, port },
+    name,
+    port,
     routes: [{ method: null, path: '**', ...answer }],
   }));
   expect(loaded).toMatchObject({ kind: 'service', service: { ...then, recoveryTimeout, stubs, file: pathOf(file) } });

@@ -37,7 +37,8 @@ test('the progress file gives the same results file', () =>
 
 test('wins and quiz answers of bundled lessons still count', async () => {
   const { out } = await cli(['results', 'anna.json', '--format', 'json'], { cwd: pathOf('v0.4.0') });
-  const [now, then] = [JSON.parse(out), JSON.parse(stored('v0.4.0/class.json'))];
+  const now = JSON.parse(out);
+  const then = JSON.parse(stored('v0.4.0/class.json'));
   expect(missingPaths(now, then)).toEqual([]);
   // The totals may grow with the course.
   const { read, answered, right, outdated, wins } = then.students[0];

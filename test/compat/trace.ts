@@ -22,10 +22,10 @@ export function printed(document: unknown): string {
 
 function reduced(value: unknown, stored: unknown): unknown {
   if (Array.isArray(value))
-    return value.map((each, index) => reduced(each, Array.isArray(stored) ? stored[index] : null));
+    return value.map((item, index) => reduced(item, Array.isArray(stored) ? stored[index] : null));
   if (!isObject(value) || !isObject(stored)) return value;
   const kept = Object.entries(value).filter(([key]) => Object.hasOwn(stored, key));
-  return Object.fromEntries(kept.map(([key, each]) => [key, reduced(each, stored[key])]));
+  return Object.fromEntries(kept.map(([key, member]) => [key, reduced(member, stored[key])]));
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

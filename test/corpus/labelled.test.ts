@@ -14,7 +14,9 @@ const { names, isBuildOnly, flags } = JSON.parse(process.env.INBOX_SIM_SERVICES!
 const chosen = names.filter((name) => name.startsWith('labelled'));
 const folders = globSync('labelled/*/*', { cwd: import.meta.dirname, onlyDirectories: true }).sort();
 
-for (const folder of isBuildOnly ? [] : folders.filter((each) => chosen.some((name) => each.startsWith(name)))) {
+for (const folder of isBuildOnly
+  ? []
+  : folders.filter((candidate) => chosen.some((name) => candidate.startsWith(name)))) {
   const isRight = folder.includes('/right-');
   test.concurrent(`${folder} ${isRight ? 'does not fail' : 'gets no plain pass'}`, async () => {
     const args = ['verify', 'service.yaml', '--yes', '--patience', '4s', ...(isRight ? [] : ['--strict']), ...flags];

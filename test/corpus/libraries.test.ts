@@ -47,7 +47,7 @@ async function expectVerdict(name: string, round: number): Promise<void> {
 }
 
 for (const name of names.length > 0
-  ? names.filter((each) => !/^(?:labelled|reported)/.test(each))
+  ? names.filter((candidate) => !/^(?:labelled|reported)/.test(candidate))
   : Object.keys(services)) {
   if (isBuildOnly) test(`${name} builds`, () => build(name));
   const verdict = services[name]?.findings.join(', ') || 'passes';

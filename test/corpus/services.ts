@@ -33,7 +33,10 @@ const spring = { source: 'examples/service-spring', files: springFiles, build: '
 const modulith = {
   source: 'test/corpus/modulith',
   files: [
-    ...['pom.xml', 'service.yaml', 'schema.sql', 'src/main/resources/application.yaml'],
+    'pom.xml',
+    'service.yaml',
+    'schema.sql',
+    'src/main/resources/application.yaml',
     ...['Shop', 'Orders'].map((name) => `src/main/java/shop/${name}.java`),
   ],
   build: 'mvn -q -B package',
@@ -70,7 +73,10 @@ export const services: Readonly<Record<string, TestedService>> = {
   debezium: {
     source: 'test/corpus/debezium',
     files: [
-      ...['pom.xml', 'package.json', 'service.yaml', 'database.mjs'],
+      'pom.xml',
+      'package.json',
+      'service.yaml',
+      'database.mjs',
       ...['shop', 'billing'].flatMap((name) => [`${name}.mjs`, `${name}.sql`]),
     ],
     build: 'npm install --silent && mvn -q -B dependency:copy-dependencies -DoutputDirectory=lib',

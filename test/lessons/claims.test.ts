@@ -14,7 +14,7 @@ describe('each claim has a scenario and a step', () => {
   test.each(rows)('%s%s', (_before, claim, command = '', step = '') => {
     expect(claim).toMatch(/[a-z].*\.$/i);
     const [, id, variant] = /^`([a-z0-9-]+)(?: --variant ([a-z-]+))?`$/.exec(command) ?? [];
-    const scenario = scenarios.find((each) => each.id === id);
+    const scenario = scenarios.find((candidate) => candidate.id === id);
     const [, branch = null, number, who] = place.exec(step) ?? [];
     const steps = scenario?.branches.find(({ name }) => name === branch)?.steps;
     const found = steps?.[Number(number) - 1];

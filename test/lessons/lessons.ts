@@ -51,7 +51,8 @@ describe.each(cases)('$name', (suiteCase) => {
     [80, 80],
     [120, 120],
   ] as const;
-  const quickWidths = name === 'duplicate-900' ? [20, 80, 120] : variant === null ? [80] : [];
+  const defaultWidths = variant === null ? [80] : [];
+  const quickWidths = name === 'duplicate-900' ? [20, 80, 120] : defaultWidths;
 
   withSlowRows(test, { except: quickWidths }).each(widths)(
     'on a terminal of %i columns, no line is wider than %i',
@@ -82,7 +83,7 @@ describe.each(cases)('$name', (suiteCase) => {
       );
       const suggested = [...printed.matchAll(/^ {3}inbox-sim (?:run|compare) (\S+)/gm)].map(([, id]) => id);
       expect(suggested).not.toEqual([]);
-      const known = [...cases.map((each) => each.name), ...bundledChallengeIds()];
+      const known = [...cases.map((suiteCase) => suiteCase.name), ...bundledChallengeIds()];
       expect(suggested.filter((id) => !known.includes(id ?? ''))).toEqual([]);
     });
   }

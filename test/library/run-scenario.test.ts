@@ -163,7 +163,7 @@ describe('a scenario', () => {
       const file = join(folder, 'with blank.yaml');
       writeFileSync(file, twice);
       const [first, ...others] = await Promise.all(
-        [file, relative(process.cwd(), file), pathToFileURL(file)].map((each) => runScenario(each)),
+        [file, relative(process.cwd(), file), pathToFileURL(file)].map((target) => runScenario(target)),
       );
       expect(first?.verdict).toBe('as-announced');
       expect(others).toEqual([first, first]);
@@ -189,7 +189,8 @@ describe('a scenario that cannot be run', () => {
     ['changes a protected setting', refused, {}, []],
     ['has a schema that PostgreSQL rejects', own('  - A: SELECT 1', { schema: 'CREATE TABLE t(a itn)' }), {}, []],
     [
-      ...(['has a schema that never ends', own('  - A: SELECT 1', { schema: loop })] as const),
+      'has a schema that never ends',
+      own('  - A: SELECT 1', { schema: loop }),
       { statementTimeout: 1000 },
       ['--statement-timeout', '1s'],
     ],

@@ -87,7 +87,8 @@ test.each([
 );
 
 test('an abort stops a queued call and a running statement, but no other call', async () => {
-  const [first, second] = [new AbortController(), new AbortController()];
+  const first = new AbortController();
+  const second = new AbortController();
   const running = runScenario(endless, { ...noLimits, signal: first.signal });
   const queued = runScenario(lesson, { signal: second.signal });
   const other = runScenario(lesson);

@@ -177,7 +177,7 @@ test("the logs show Kafka's transactions, pauses, compaction and replicas", asyn
       ].map((fact) => `${log.topic} ${fact}`),
     ),
     ...[...paused].flatMap(([name, topics]) =>
-      [...topics].flatMap(([topic, list]) => list.map((each) => `${name} paused ${topic} ${each}`)),
+      [...topics].flatMap(([topic, list]) => list.map((partition) => `${name} paused ${topic} ${partition}`)),
     ),
     ...[...fenced].map((name) => `${name} fenced`),
   ];

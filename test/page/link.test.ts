@@ -22,8 +22,8 @@ it('encodes a run using only URL-safe characters', async () => {
 it('rejects a truncated or mistyped link', async () => {
   const link = packed(run);
   const cut = [0, 1, 40, -6, -2, -1].map((end) => link.slice(0, end));
-  for (const each of [...cut, `${link.slice(0, 60)}AA${link.slice(62)}`, `${link}).`])
-    await expect(unpackRun(each), each).rejects.toThrow('damaged');
+  for (const damaged of [...cut, `${link.slice(0, 60)}AA${link.slice(62)}`, `${link}).`])
+    await expect(unpackRun(damaged), damaged).rejects.toThrow('damaged');
 });
 
 it.each([

@@ -25,7 +25,9 @@ function pictureOf(initial: PictureChange[], ...moments: PictureChange[][]): Pic
 }
 
 function row(before: string | null, after: string | null): PictureChange & PictureRowChange {
-  const change = before ? (after ? 'update' : 'delete') : after ? 'insert' : 'truncate';
+  let change: 'update' | 'delete' | 'insert' | 'truncate' = 'truncate';
+  if (before) change = after ? 'update' : 'delete';
+  else if (after) change = 'insert';
   return {
     kind: 'row',
     database: 'db',
@@ -97,7 +99,7 @@ test('a long log shows the records around the offset pointer that moved', () => 
   const picture = pictureOf(records(20), [{ kind: 'position', ...log, consumer: 'C1', offset: 7 }]);
   const [room] = measureReservedSpace(picture).logs;
   expect(
-    [0, 1].flatMap((at) => sceneAt(picture, at).partitions.map((each) => room && windowStart(each, room, 4))),
+    [0, 1].flatMap((at) => sceneAt(picture, at).partitions.map((partition) => room && windowStart(partition, room, 4))),
   ).toEqual([17, 5]);
 });
 

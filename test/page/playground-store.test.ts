@@ -131,7 +131,8 @@ it('uses the result of the most recent call', async () => {
 it.each([10, 300_000])(
   'preserves a text of %i characters and an invalid edit across a search and Back',
   async (length) => {
-    const [tab, text] = [newTab(), 'a'.repeat(length)];
+    const tab = newTab();
+    const text = 'a'.repeat(length);
     const store = await tab.load();
     await type(store, text);
     expect(await type(store, 'broken')).toBe(false);
@@ -158,7 +159,8 @@ it('runs an edited scenario that no longer has the selected variant', async () =
 
 it('keeps both texts when two tabs change the same one', () => {
   const storage = memory();
-  const [one, other] = [new Drafts('key', storage), new Drafts('key', storage)];
+  const one = new Drafts('key', storage);
+  const other = new Drafts('key', storage);
   const shared = one.save('shared', null);
   one.save('first', shared);
   other.save('second', shared);
@@ -174,7 +176,8 @@ it("keeps another tab's text that was stored while this tab's text did not fit",
       storage().setItem(key, value);
     },
   });
-  const [one, other] = [new Drafts('key', small), new Drafts('key', small)];
+  const one = new Drafts('key', small);
+  const other = new Drafts('key', small);
   const huge = one.save('huge', one.save('first', null));
   other.save('second', other.list()[0] ?? null);
   one.save('short', huge);

@@ -37,7 +37,7 @@ it('plays every moment of both runs in order, however long they are', () => {
   const property = fc.property(words, words, (one, other) => {
     const pairs = alignRuns(run(one), run(other));
     const played = [0, 1].map((side) => [...new Set(pairs.map((pair) => pair[side]))].filter(Boolean));
-    expect(played).toEqual([one, other].map((each) => run(each).map((_, index) => index + 1)));
+    expect(played).toEqual([one, other].map((source) => run(source).map((_, index) => index + 1)));
   });
   fc.assert(property, { seed: 1, examples: [['a '.repeat(1100), 'b '.repeat(1000)]] });
 });

@@ -63,7 +63,11 @@ test('CI prints the first lines of each failure before the totals', async () => 
     lines: [
       'quick: FAILED (1 tests, 2 s)',
       '  failed: a.test.ts > one',
-      ...['    Error: 1', '    2', '    3', '    4', '    5'],
+      '    Error: 1',
+      '    2',
+      '    3',
+      '    4',
+      '    5',
       '  failed: b.test.ts',
       '    Cannot find module',
       '0 passed, 2 failed',

@@ -125,7 +125,7 @@ const rows = sample.map((entry) => {
       .filter((run) => run.entry === entry)
       .map(readExitCode)
       .join(' ');
-  return [entry.kind, { service: entry.name, ...Object.fromEntries(chosen.map((each) => [each, codes(each)])) }];
+  return [entry.kind, { service: entry.name, ...Object.fromEntries(chosen.map((name) => [name, codes(name)])) }];
 });
 console.table(Object.fromEntries(rows));
 process.exitCode = chosen.map(printTotals).every(Boolean) ? 0 : 1;

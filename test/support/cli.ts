@@ -41,7 +41,8 @@ let last: Promise<unknown> = Promise.resolve();
  */
 export async function cli(args: readonly string[], { input = '', ...options }: CliOptions = {}): Promise<CliResult> {
   const stdin = input === null ? new Readable({ read: () => {} }) : Readable.from([Buffer.from(input)]);
-  const [stdout, stderr] = [new Collector(), new Collector()];
+  const stdout = new Collector();
+  const stderr = new Collector();
   const code = await runHere(args, { stdin, stdout, stderr }, options);
   return { code, signal: null, out: stdout.text, err: stderr.text };
 }
@@ -69,7 +70,8 @@ async function runNow(
   { cwd = '.', env = plain }: Pick<CliOptions, 'cwd' | 'env'>,
 ): Promise<number> {
   const { runCommand } = (await import(built.href)) as typeof import('../../src/cli/run-command.js');
-  const [folder, environment] = [process.cwd(), process.env];
+  const folder = process.cwd();
+  const environment = process.env;
   const own = Object.getOwnPropertyDescriptors(process);
   process.chdir(cwd instanceof URL ? fileURLToPath(cwd) : cwd);
   process.env = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== undefined));

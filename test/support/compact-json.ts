@@ -8,8 +8,8 @@ export function compactJson(value: unknown, indent = ''): string {
   const isList = Array.isArray(value);
   const lines: string[] = [];
   let isOpen = false;
-  for (const [key, each] of Object.entries(value)) {
-    const member = `${isList ? '' : `${JSON.stringify(key)}: `}${compactJson(each, inner)},`;
+  for (const [key, item] of Object.entries(value)) {
+    const member = `${isList ? '' : `${JSON.stringify(key)}: `}${compactJson(item, inner)},`;
     const last = lines.at(-1) ?? '';
     const fits = !member.includes('\n') && last.length + member.length < columns;
     if (isOpen && fits) lines[lines.length - 1] = `${last} ${member}`;
@@ -24,6 +24,6 @@ function inOneLine(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(inOneLine).join(', ')}]`;
   return `{${Object.entries(value)
-    .map(([key, each]) => `${JSON.stringify(key)}: ${inOneLine(each)}`)
+    .map(([key, member]) => `${JSON.stringify(key)}: ${inOneLine(member)}`)
     .join(', ')}}`;
 }

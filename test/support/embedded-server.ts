@@ -50,7 +50,8 @@ export async function startServer(options: StartOptions = {}): Promise<OwnServer
 
 /** Starts a read-only server that waits for WAL from a primary. */
 export async function startStandby(): Promise<OwnServer> {
-  const [installation, user] = [packagedPostgres(), serverUser()];
+  const installation = packagedPostgres();
+  const user = serverUser();
   const server = await startLocalServer(installation, user);
   writeFileSync(join(server.data, 'standby.signal'), '');
   const bin = installation.needsCopy ? join(server.data, '../native/bin') : installation.bin;

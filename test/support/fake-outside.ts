@@ -25,7 +25,9 @@ export interface OutsideScript {
 
 /** Ports of every kind that record all calls in one list. Generated ids are `id-1`, `id-2`, ... */
 export function fakeOutside(script: OutsideScript): { ports: Ports; calls: string[]; records: NewRecord[] } {
-  const [polls, reads, requests] = [[...(script.polls ?? [])], [...(script.reads ?? [])], [...(script.requests ?? [])]];
+  const polls = [...(script.polls ?? [])];
+  const reads = [...(script.reads ?? [])];
+  const requests = [...(script.requests ?? [])];
   const calls: string[] = [];
   const records: NewRecord[] = [];
   const counts = new Map<string, number>();

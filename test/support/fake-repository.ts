@@ -53,7 +53,9 @@ export class FakeRepository implements HistoryRepository {
   #called<T>(answer: T, name: CallName, ...given: unknown[]): Promise<T> {
     this.calls.push([name, ...given]);
     const occurrence = this.names.filter((other) => other === name).length;
-    const failure = this.script.failures?.find((each) => each.call === name && (each.occurrence ?? 1) === occurrence);
+    const failure = this.script.failures?.find(
+      (candidate) => candidate.call === name && (candidate.occurrence ?? 1) === occurrence,
+    );
     if (!failure) return Promise.resolve(answer);
     if (this.script.throwAtOnce) throw failure.value;
     return Promise.reject(failure.value);

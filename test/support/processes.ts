@@ -21,7 +21,8 @@ export function childrenOf(parent: number): string[] {
 export function stateOf(pid: string): 'running' | 'frozen' | 'gone' {
   if (!/^\d+$/.test(pid)) throw new Error(`not a process id: ${pid}`);
   const letter = readStateLetter(pid);
-  return letter === 'T' ? 'frozen' : 'ZX'.includes(letter) ? 'gone' : 'running';
+  if (letter === 'T') return 'frozen';
+  return 'ZX'.includes(letter) ? 'gone' : 'running';
 }
 
 /** Empty if there is no such process. */

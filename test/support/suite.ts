@@ -37,5 +37,5 @@ function loadCases(folder: URL, prefix: string): SuiteCase[] {
 export function realFailures(): SuiteCase[] {
   const own = casesIn(new URL('../lessons/cases/', import.meta.url));
   const stored = casesIn(new URL('../compat/v0.1.0/scenarios/', import.meta.url), 'case-');
-  return [...own, ...stored.filter(({ name }) => !own.some((each) => `case-${each.name}` === name))];
+  return [...own, ...stored.filter(({ name }) => !own.some((suiteCase) => `case-${suiteCase.name}` === name))];
 }

@@ -19,7 +19,7 @@ export function withTaggedRows<Api extends TableApi>(
   selection: RowSelection,
 ): Pick<Api, 'each'> {
   const values = 'only' in selection ? selection.only : selection.except;
-  const each = (rows: readonly unknown[]) => (name: string, second: TestOptions | Body, third?: Body | number) => {
+  const casesFor = (rows: readonly unknown[]) => (name: string, second: TestOptions | Body, third?: Body | number) => {
     const unused = values.filter((value) => !rows.some((row) => matches(row, value)));
     if (unused.length > 0) throw new Error(`no row has ${unused.join(', ')}`);
     const timeout = typeof third === 'number' ? { timeout: third } : {};
@@ -32,7 +32,7 @@ export function withTaggedRows<Api extends TableApi>(
       (api.each as Each)([row])(name, { ...options, tags }, body);
     }
   };
-  return { each } as Pick<Api, 'each'>;
+  return { each: casesFor } as Pick<Api, 'each'>;
 }
 
 /** Skips on Windows the rows that have one of these values. */

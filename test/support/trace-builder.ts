@@ -44,8 +44,13 @@ export function group(name: string, reset: ResetPolicy = 'earliest'): GroupInfo 
 /** A History consumer whose group and database have the same name as the consumer. */
 export function consumer(name: string, fields: Partial<ParticipantInfo> = {}): ParticipantInfo {
   return {
-    ...{ name, program: 'history', variant: 'inbox', group: name, database: name },
-    ...{ partitions: [0, 1, 2], claims: ['repository-contract'] },
+    name,
+    program: 'history',
+    variant: 'inbox',
+    group: name,
+    database: name,
+    partitions: [0, 1, 2],
+    claims: ['repository-contract'],
     ...fields,
   };
 }
@@ -100,8 +105,14 @@ export class TraceBuilder {
   step(): this {
     this.#step++;
     return this.add({
-      ...{ kind: 'step-began', step: this.#step, line: this.#step, actor: null },
-      ...{ action: 'run', subject: {}, ask: null, say: null },
+      kind: 'step-began',
+      step: this.#step,
+      line: this.#step,
+      actor: null,
+      action: 'run',
+      subject: {},
+      ask: null,
+      say: null,
     });
   }
 
@@ -189,9 +200,18 @@ export class TraceBuilder {
   /** An operation that succeeds unless `fields` say otherwise. */
   call(name: Operation, fields: Partial<OperationDone> = {}): this {
     return this.add({
-      ...{ kind: 'operation', id: fields.arrived ? this.#operation : ++this.#operation, arrived: false },
-      ...{ actor: 'history', unit: this.#unit, name, subject: null, fault: null, client: 'ok', server: 'done' },
-      ...{ result: null, error: null },
+      kind: 'operation',
+      id: fields.arrived ? this.#operation : ++this.#operation,
+      arrived: false,
+      actor: 'history',
+      unit: this.#unit,
+      name,
+      subject: null,
+      fault: null,
+      client: 'ok',
+      server: 'done',
+      result: null,
+      error: null,
       ...fields,
     });
   }
@@ -233,8 +253,13 @@ export class TraceBuilder {
     }: { partition?: number; process?: string | null; group?: string } = {},
   ): this {
     return this.add({
-      ...{ kind: 'offset-committed', topic, partition, previous: null, offset },
-      ...{ group: process ?? group, process },
+      kind: 'offset-committed',
+      topic,
+      partition,
+      previous: null,
+      offset,
+      group: process ?? group,
+      process,
     });
   }
 
@@ -261,7 +286,7 @@ export class TraceBuilder {
 
   #eventAt(partition: number, offset: number): string | null {
     const record = this.#records.findLast(
-      (each) => each.topic === topic && each.partition === partition && each.offset === offset,
+      (candidate) => candidate.topic === topic && candidate.partition === partition && candidate.offset === offset,
     );
     const value: unknown = record?.value?.startsWith('{') ? JSON.parse(record.value) : null;
     return (value as { event_id: string } | null)?.event_id ?? null;

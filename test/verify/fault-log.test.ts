@@ -12,8 +12,13 @@ function following(lines: string[]): FaultLog {
 
 test('a log line that is absent from the baseline is reported once, without its stack trace', () => {
   const lines = [
-    ...['11:30:07 INFO handled e2 in 340ms', '11:30:07 WARN the cache is off', '11:30:08 retrying e2'],
-    ...['11:30:08 ERROR saving e2', '\tat Error.java:1', 'api:     at failed.js:2', '11:30:09 ERROR saving e2'],
+    '11:30:07 INFO handled e2 in 340ms',
+    '11:30:07 WARN the cache is off',
+    '11:30:08 retrying e2',
+    '11:30:08 ERROR saving e2',
+    '\tat Error.java:1',
+    'api:     at failed.js:2',
+    '11:30:09 ERROR saving e2',
   ];
   expect([lines, lines.slice(0, 3)].map((some) => following(some).linesNotIn(usual))).toEqual([
     ['11:30:08 ERROR saving e2'],

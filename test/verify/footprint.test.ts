@@ -19,8 +19,8 @@ const executed = (text: string, changesBefore: number) => ({
 
 /** Each request inserts an event, and a poller then applies it in a second transaction. */
 function baselineWith(readBeforeInsert: string): Baseline {
-  const changes = [events, balances].map((each) => {
-    const rows = commit([], [each]);
+  const changes = [events, balances].map((table) => {
+    const rows = commit([], [table]);
     return { change: toCommitEffect(rows), rows };
   });
   const idle = { state: end, changes: [], statements: [executed(poll, 0)] };

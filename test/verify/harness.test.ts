@@ -17,7 +17,7 @@ const timeout = 30_000;
 async function withStarted(run: string, use: (harness: Harness) => Promise<void>): Promise<void> {
   const plain = shop('');
   const postgres = { ...plain.postgres, connects: 'later' } as const;
-  const service = { ...plain, postgres, processes: plain.processes.map((each) => ({ ...each, run })) };
+  const service = { ...plain, postgres, processes: plain.processes.map((process) => ({ ...process, run })) };
   const launcher = await openLauncher();
   const { signal } = new AbortController();
   const resources = { service, launcher, postgres: null, realKafka: null, signal, onRejected() {}, clock: realClock };

@@ -16,7 +16,8 @@ import { request, shop } from './shop.js';
 // Each request fills an outbox whose event has only one of its columns, under another name. A leader renews its lease.
 const service = shop('outbox', { input: [request('anna'), request('boris')] });
 const outbox = (sent: string) => table('pending: customer key, amount int4, sent bool', ['anna', 30, sent]);
-const [insert, mark] = [commit([], [outbox('f')]), commit([outbox('f')], [outbox('t')])];
+const insert = commit([], [outbox('f')]);
+const mark = commit([outbox('f')], [outbox('t')]);
 const end = state(outbox('t'), event('out', null, { who: 'anna' }));
 const committed = (rows: RowChange[]) => ({ change: toCommitEffect(rows), rows });
 const renewal: RowChange[] = [{ table: 'leader', kind: 'update', before: ['1'], after: ['2'] }];
@@ -82,7 +83,7 @@ test('an outbox whose event has one renamed column gets a backlog', () => {
 });
 
 test('a deadlock in the first write of a transaction is numbered after the other statement faults', () => {
-  const faults = planStatementFaults(planningFor(baseline)).flatMap((each) => each.faults);
+  const faults = planStatementFaults(planningFor(baseline)).flatMap((draft) => draft.faults);
   expect(faults.map(({ shape, trouble }) => `${shape}: ${trouble}`)).toEqual([
     'INSERT INTO pending: read-only',
     'UPDATE pending: deadlock',

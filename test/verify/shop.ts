@@ -89,7 +89,10 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
     ...service,
     setup: [{ kind: 'sql', files: [{ path: 'schema.sql', text: inbox + sql }] }],
     env: hasPeer ? { PEER: '${stubs.payments.url}' } : {},
-    processes: service.processes.map((each) => ({ ...each, run: `exec "${process.execPath}" cases/run.mjs ${name}` })),
+    processes: service.processes.map((original) => ({
+      ...original,
+      run: `exec "${process.execPath}" cases/run.mjs ${name}`,
+    })),
     input: input.map((value) => ({ ...record('', 0, 'in'), key: null, value: JSON.stringify(value) })),
     recoveryTimeout: 3000,
     ...changed,
@@ -114,18 +117,17 @@ export function verdictsOf({ results }: Verification): Record<string, string> {
   const verdicts: Record<string, string> = {};
   for (const { schedule, outcome, questions } of results) {
     const isFinding = outcome.kind === 'finding';
-    const name = isFinding
-      ? Object.values(outcome.finding.diagnosis)
-          .filter((each) => typeof each === 'string')
-          .slice(0, 2)
-          .join(' ')
-      : outcome.kind === 'same' && questions.length > 0
-        ? `question ${questions.map(({ entry }) => entry)}`
-        : outcome.kind === 'poison'
-          ? outcome.fate.name
-          : 'reason' in outcome
-            ? `${outcome.kind} ${outcome.kind === 'not-tested' ? outcome.reason.name : outcome.reason}`
-            : outcome.kind;
+    let name: string;
+    if (isFinding)
+      name = Object.values(outcome.finding.diagnosis)
+        .filter((value) => typeof value === 'string')
+        .slice(0, 2)
+        .join(' ');
+    else if (outcome.kind === 'same' && questions.length > 0) name = `question ${questions.map(({ entry }) => entry)}`;
+    else if (outcome.kind === 'poison') name = outcome.fate.name;
+    else if ('reason' in outcome)
+      name = `${outcome.kind} ${outcome.kind === 'not-tested' ? outcome.reason.name : outcome.reason}`;
+    else name = outcome.kind;
     verdicts[name] = `${verdicts[name] ?? ''} ${schedule.id}`.trim();
   }
   return verdicts;

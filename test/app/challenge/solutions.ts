@@ -74,7 +74,8 @@ export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record
       'a numeric amount': billing(usual, withInbox.replace('integer', 'numeric(10, 2)')),
     },
     wrong: {
-      ...{ ...notOnce, ...ofTransactions },
+      ...notOnce,
+      ...ofTransactions,
       'a marker whose result is ignored': billing(['BEGIN', tryMark, charge, 'COMMIT', 'commit offset']),
       'a duplicate that fails for ever': billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']),
       'no COMMIT': billing(usual.filter((line) => line !== 'COMMIT')),
@@ -230,7 +231,12 @@ export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record
       ]),
       'a look at the amount': billing([
         'SELECT 1 WHERE CAST(:amount AS text) IS NULL',
-        ...['if row', tryKeep, 'commit offset', 'else', ...usual, 'end'],
+        'if row',
+        tryKeep,
+        'commit offset',
+        'else',
+        ...usual,
+        'end',
       ]),
     },
     wrong: {

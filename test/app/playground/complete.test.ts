@@ -64,7 +64,7 @@ describe('completion', () => {
     ['invariants: dr^', 'drained', 'invariants: [drained^]'],
   ])('completes %j with %s', async (marked, label, expected) => {
     const { from, to, suggestions } = await at(marked);
-    const inserted = suggestions.find((each) => each.label === label)?.insert.join('^');
+    const inserted = suggestions.find((suggestion) => suggestion.label === label)?.insert.join('^');
     expect(marked.slice(0, from) + inserted + marked.slice(to + 1)).toBe(expected);
   });
 
@@ -83,7 +83,9 @@ describe('completion', () => {
     ['databases: { d: { roles: { ^', 'effect', 'Таблица, в которую консьюмер пишет результат обработки события.'],
     ['define: { d: { produce: { ^', 'topic', 'Топик записи.'],
   ])('describes what a word means in %j', async (marked, label, description) => {
-    expect((await at(marked, 'ru')).suggestions.find((each) => each.label === label)?.description).toBe(description);
+    expect((await at(marked, 'ru')).suggestions.find((suggestion) => suggestion.label === label)?.description).toBe(
+      description,
+    );
   });
 
   it("offers the steps of Kafka's transactions, and their faults", async () => {
@@ -133,9 +135,10 @@ function keysIn(text: string) {
   visit(parseDocument(text, { schema: 'failsafe', uniqueKeys: false }), {
     Pair(_, { key }, ancestors) {
       if (!isScalar(key) || !key.range) return;
-      const parents = ancestors.flatMap((each) =>
-        isPair(each) ? [(each.key as Scalar).value] : isSeq(each) ? ['-'] : [],
-      );
+      const parents = ancestors.flatMap((ancestor) => {
+        if (isPair(ancestor)) return [(ancestor.key as Scalar).value];
+        return isSeq(ancestor) ? ['-'] : [];
+      });
       const path = [...parents, key.value]
         .join('/')
         .replace(/^(branches|databases|topics|events|groups|processes|actors)\/[^/]+/, '$1/*');

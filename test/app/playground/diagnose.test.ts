@@ -65,7 +65,7 @@ end:
   offsets: { nobody: { gone: { 0: 1 } } }
   tables: { d.t: [[5]] }`);
     const problems = underlined(text, await diagnose({ source: { text } }));
-    expect(problems.map((each) => each.replace(/(?<=expectation\.).*/s, ''))).toEqual(
+    expect(problems.map((problem) => problem.replace(/(?<=expectation\.).*/s, ''))).toEqual(
       ['d.gone', 'gone', 'nobody', 'gone'].map(
         (name) => `warning «${name}» The run continues without this expectation.`,
       ),

@@ -107,7 +107,7 @@ test.each([
     const read = relativeFileReader(join(cwd, 'a/b/c/s.yaml'));
     for (const [text, folder] of Object.entries({ b: '..', a: '../..', top: '../../..' })) {
       symlinkSync(folder, join(cwd, 'a/b/c', text), 'junction');
-      const expected = readable.some((each) => each === text) ? { text } : { problem: 'outside' };
+      const expected = readable.some((candidate) => candidate === text) ? { text } : { problem: 'outside' };
       expect([read(`${folder}/x.sql`), read(`${text}/x.sql`)]).toEqual([expected, expected]);
       if ('problem' in expected) expect(read.list?.(text)).toEqual(expected);
     }

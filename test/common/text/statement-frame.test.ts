@@ -5,8 +5,23 @@ import { statementFrame } from '../../../src/common/text/statement-frame.js';
 import { cli, inFolder } from '../../support/cli.js';
 
 test.each([
-  ...['\u2028', '\u2029', '\u0085', '\u202a', '\u202e', '\u2066', '\u2069', '\u200e', '\u200f', '\ufeff', '\u061c'],
-  ...['\u001b', '\u009b', '\t', '\r', '\u200b', '\u3164'],
+  '\u2028',
+  '\u2029',
+  '\u0085',
+  '\u202a',
+  '\u202e',
+  '\u2066',
+  '\u2069',
+  '\u200e',
+  '\u200f',
+  '\ufeff',
+  '\u061c',
+  '\u001b',
+  '\u009b',
+  '\t',
+  '\r',
+  '\u200b',
+  '\u3164',
 ])('%j is shown as one space in a code frame, and the caret stays aligned', (character) => {
   expect(statementFrame(`SELECT ${character}x`, 9, 80)).toEqual(['SELECT  x', '        ^']);
 });

@@ -94,16 +94,12 @@ export const compoundWaits: readonly (readonly [what: string, steps: readonly st
   [
     'the row versions of its snapshot are not pruned',
     [
-      ...[
-        '0 BEGIN',
-        '0 SELECT pg_advisory_xact_lock(1)',
-        '1 SELECT (SELECT count(*) FROM totals) FROM pg_advisory_xact_lock(1)',
-      ],
-      ...[
-        `2 DO $$ BEGIN FOR i IN 1..300 LOOP ${add(1)}; END LOOP; END $$`,
-        '0 SELECT 1',
-        '2 SELECT sum(n) FROM totals',
-      ],
+      '0 BEGIN',
+      '0 SELECT pg_advisory_xact_lock(1)',
+      '1 SELECT (SELECT count(*) FROM totals) FROM pg_advisory_xact_lock(1)',
+      `2 DO $$ BEGIN FOR i IN 1..300 LOOP ${add(1)}; END LOOP; END $$`,
+      '0 SELECT 1',
+      '2 SELECT sum(n) FROM totals',
     ],
   ],
   [

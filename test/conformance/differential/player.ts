@@ -64,12 +64,12 @@ export class Player {
       lastSent.set(session, text);
       if (countWaitersBehind(session.name, blocked) > 1) open = Math.min(open, lines.length);
       if (answer.kind === 'blocked') blocked.set(session, answer.by);
-      for (const each of resumed) blocked.delete(each.session);
+      for (const statement of resumed) blocked.delete(statement.session);
       lines.push(
         [
           `${session.name} ${text}`,
           shown({ session, answer, changes, transaction } as ResumedStatement, text),
-          ...resumed.map((each) => shown(each, lastSent.get(each.session) ?? '')),
+          ...resumed.map((statement) => shown(statement, lastSent.get(statement.session) ?? '')),
         ].join(' | '),
       );
     };
@@ -135,14 +135,17 @@ function shown(
   }: ResumedStatement | (Omit<ResumedStatement, 'answer'> & { answer: SessionResult['answer'] }),
   text: string,
 ): string {
-  const what =
-    answer.kind === 'done'
-      ? `${answer.result.tag} ${JSON.stringify(sortedUnlessOrdered(answer.result.rows, text))}`
-      : answer.kind === 'error'
-        ? `${answer.failure.code} ${answer.failure.constraint}`
-        : `blocked by ${answer.by.join(', ')}`;
+  const what = describeAnswer(answer, text);
   const committed = inAnyOrder(changes).map(({ table, kind, before, after }) => `${kind} ${table} ${before} ${after}`);
   return [session.name, what, transaction, ...committed].join(' ; ');
+}
+
+function describeAnswer(answer: ResumedStatement['answer'] | SessionResult['answer'], text: string): string {
+  if (answer.kind === 'done')
+    return `${answer.result.tag} ${JSON.stringify(sortedUnlessOrdered(answer.result.rows, text))}`;
+  return answer.kind === 'error'
+    ? `${answer.failure.code} ${answer.failure.constraint}`
+    : `blocked by ${answer.by.join(', ')}`;
 }
 
 function sortedUnlessOrdered(rows: readonly (readonly (string | null)[])[], text: string): unknown {

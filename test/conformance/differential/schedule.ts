@@ -62,7 +62,7 @@ function workloadsOf(statement: fc.Arbitrary<string>, levels: fc.Arbitrary<reado
     const pick = (texts: readonly string[], index: number) => texts[index % texts.length] ?? '';
     return drawn.map((units) =>
       units.flatMap(({ begin, body, end }) => {
-        const texts = body.map((each) => (typeof each === 'number' ? pick(statements, each) : each));
+        const texts = body.map((item) => (typeof item === 'number' ? pick(statements, item) : item));
         return begin === null ? texts.slice(0, 1) : [pick(begins, begin), ...texts, end];
       }),
     );

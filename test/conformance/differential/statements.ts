@@ -36,7 +36,10 @@ export const markers = [
     3,
     (one: string, two: string, three: string, end: string) =>
       `INSERT INTO inbox VALUES ('${one}'), ('${two}'), ('${three}')${end}`,
-    ...[event, event, event, fc.constantFrom('', ' ON CONFLICT DO NOTHING RETURNING event_id')],
+    event,
+    event,
+    event,
+    fc.constantFrom('', ' ON CONFLICT DO NOTHING RETURNING event_id'),
   ),
   form(
     2,
@@ -100,11 +103,9 @@ export const rows = [
     3,
     (how: string, order: string, count: number) =>
       `${how} WHERE product_id IN (SELECT product_id FROM inventory WHERE reserved < 9 ORDER BY ${order} LIMIT ${count})`,
-    ...[
-      fc.constantFrom('UPDATE inventory SET reserved = reserved + 1', 'DELETE FROM inventory'),
-      fc.constantFrom('reserved, product_id', 'product_id DESC'),
-      number,
-    ],
+    fc.constantFrom('UPDATE inventory SET reserved = reserved + 1', 'DELETE FROM inventory'),
+    fc.constantFrom('reserved, product_id', 'product_id DESC'),
+    number,
   ),
   form(
     1,
@@ -160,7 +161,9 @@ export const relays = [
     2,
     (one: string, two: string, end: string) =>
       `INSERT INTO outbox (event_id, ticket_id, payload) VALUES ('${one}', 't', '{}'), ('${two}', 't', '{}')${end}`,
-    ...[row, row, fc.constantFrom('', ' ON CONFLICT DO NOTHING RETURNING seq')],
+    row,
+    row,
+    fc.constantFrom('', ' ON CONFLICT DO NOTHING RETURNING seq'),
   ),
   form(
     2,

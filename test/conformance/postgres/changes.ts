@@ -205,7 +205,8 @@ export function describeChanges(server: ServerOf): void {
 
     it('of an idle session are empty, even while another session has an open transaction', async () => {
       const database = await server().createDatabase('d', stock);
-      const [writer, idle] = [database.session('writer'), database.session('idle')];
+      const writer = database.session('writer');
+      const idle = database.session('idle');
       await writer.begin();
       await writer.execute('DELETE FROM stock');
       expect(await idle.uncommitted()).toEqual([]);

@@ -26,7 +26,8 @@ export function describeClock(server: ServerOf): void {
 
     it('moves for the next statement, also in an existing session, and also backwards', async () => {
       const database = await server().createDatabase('d', anySchema);
-      const [first, second] = [database.session('first'), database.session('second')];
+      const first = database.session('first');
+      const second = database.session('second');
       await first.execute('SELECT now()');
       server().setClock(instant);
       expect(await first.execute('SELECT now()')).toEqual(shown('2027-01-31 23:59:59.25+00'));

@@ -6,7 +6,8 @@ import type { EngineTraits, ServerOf } from './suite.js';
 
 const begun = Date.UTC(2027, 0, 31, 23, 59, 58, 750);
 const later = begun + 120_000;
-const [atBegin, atStatement] = ['2027-01-31 23:59:58.75+00', '2027-02-01 00:01:58.75+00'];
+const atBegin = '2027-01-31 23:59:58.75+00';
+const atStatement = '2027-02-01 00:01:58.75+00';
 
 /** An expression, the name of its column, and its value in a transaction that began two minutes ago. */
 const clocks: readonly (readonly [string, string, string])[] = [
@@ -71,7 +72,8 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
       'd',
       `${schema}; CREATE TABLE plain(id int PRIMARY KEY, at timestamptz); ${more}`,
     );
-    const [a, b] = [database[kind]('A'), database.session('B')];
+    const a = database[kind]('A');
+    const b = database.session('B');
     server().setClock(begun);
     await a.begin();
     await a.execute('INSERT INTO plain VALUES (1)');
@@ -92,19 +94,17 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
       const [a] = await inTransaction('session', dynamic);
       const read = async (text: string) => brief(await a.execute(text)).split(',');
       expect(await read('INSERT INTO t VALUES (1) RETURNING *')).toEqual([
-        ...[
-          '1',
-          atBegin,
-          atStatement,
-          '2026-10-03 09:00:00+00',
-          '2027-01-31',
-          '2027-01-31 23:59:58.75',
-          'current_date',
-        ],
+        '1',
+        atBegin,
+        atStatement,
+        '2026-10-03 09:00:00+00',
+        '2027-01-31',
+        '2027-01-31 23:59:58.75',
+        'current_date',
       ]);
       expect(
         await read('SELECT "current_date", "localtime", quoted(), own_path(), standard(), dynamic() FROM v'),
-      ).toEqual([...['2027-01-31', '23:59:59', "it's 2027-01-31 2027-01-31", atBegin, '2027-01-31', '2027-02-01']]);
+      ).toEqual(['2027-01-31', '23:59:59', "it's 2027-01-31 2027-01-31", atBegin, '2027-01-31', '2027-02-01']);
     });
 
     it("uses the session's time zone", async () => {
@@ -172,7 +172,8 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
       const database = await server().createDatabase('d', definition);
       const a = database.session('A');
       await a.execute(insert);
-      const [saved, rows] = [await server().save(), await database.tables()];
+      const saved = await server().save();
+      const rows = await database.tables();
       server().setClock(later);
       await a.execute(insert);
       await server().restore(saved);

@@ -194,7 +194,9 @@ function inLine(answer: Answer): string {
 }
 
 function replyLine({ answer, resumed }: SessionResult): string {
-  return [inLine(answer), ...resumed.map((each) => `${each.session.name}: ${inLine(each.answer)}`)].join('; ');
+  return [inLine(answer), ...resumed.map((statement) => `${statement.session.name}: ${inLine(statement.answer)}`)].join(
+    '; ',
+  );
 }
 
 export function describeFacts(server: ServerOf): void {
@@ -221,7 +223,8 @@ export function describeFacts(server: ServerOf): void {
 
     it('pg_xact_status says in progress, committed or aborted (C11)', async () => {
       const session = await sessions();
-      const [a, b] = [session('A'), session('B')];
+      const a = session('A');
+      const b = session('B');
       for (const [end, status] of [
         ['commit', 'committed'],
         ['rollback', 'aborted'],

@@ -11,7 +11,8 @@ CREATE TABLE other(id int PRIMARY KEY)`;
 export function describeIsolation(server: ServerOf): void {
   async function two(level: string): Promise<[Session, Session]> {
     const database = await server().createDatabase('d', schema);
-    const [a, b] = [database.session('A'), database.session('B')];
+    const a = database.session('A');
+    const b = database.session('B');
     for (const session of [a, b]) {
       expect(await session.execute(`BEGIN ISOLATION LEVEL ${level}`)).toEqual(done('BEGIN'));
       expect(await session.uncommitted()).toEqual([]);
@@ -73,7 +74,8 @@ export function describeIsolation(server: ServerOf): void {
 
   it('a transaction that waits for a safe snapshot is blocked by the sessions that could make it unsafe', async () => {
     const database = await server().createDatabase('d', schema);
-    const [a, b] = [database.session('A'), database.session('B')];
+    const a = database.session('A');
+    const b = database.session('B');
     await a.execute('BEGIN ISOLATION LEVEL SERIALIZABLE');
     await a.execute('UPDATE t SET v = 1 WHERE id = 1');
     await b.execute('BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE');
@@ -85,7 +87,8 @@ export function describeIsolation(server: ServerOf): void {
 
   it('it is blocked even if PostgreSQL still tracks an earlier transaction of its session', async () => {
     const database = await server().createDatabase('d', schema);
-    const [a, b] = [database.session('A'), database.session('B')];
+    const a = database.session('A');
+    const b = database.session('B');
     for (const session of [b, a]) {
       await session.execute('BEGIN ISOLATION LEVEL SERIALIZABLE');
       await session.execute('SELECT v FROM t WHERE id = 1');
@@ -98,7 +101,8 @@ export function describeIsolation(server: ServerOf): void {
 
   it('tables cannot be read while a session holds an exclusive lock on one, and the error names the session', async () => {
     const database = await server().createDatabase('d', schema);
-    const [a, b] = [database.session('A'), database.session('B')];
+    const a = database.session('A');
+    const b = database.session('B');
     await b.begin();
     await b.execute('SELECT 1 FROM t');
     await a.begin();

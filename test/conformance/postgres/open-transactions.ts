@@ -18,7 +18,8 @@ const at = '2026-10-03 09:00:00+00';
 export function describeOpenTransactions(server: ServerOf): void {
   async function two(definition = schema): Promise<[a: Session, b: Session, database: Database]> {
     const database = await server().createDatabase('d', definition);
-    const [a, b] = [database.session('A'), database.session('B')];
+    const a = database.session('A');
+    const b = database.session('B');
     await a.begin();
     await b.begin();
     await b.execute('INSERT INTO parent VALUES (99)').catch(() => {});

@@ -99,21 +99,20 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
       const { session } = await two();
       const states: string[] = [];
       for (const statement of [
-        ...[
-          'SELECT 1',
-          'BEGIN ISOLATION LEVEL SERIALIZABLE',
-          'SHOW transaction_isolation',
-          'SAVEPOINT a',
-          'SELECT 1/0',
-        ],
-        ...['ROLLBACK TO a', 'COMMIT AND CHAIN', 'SELEC', 'COMMIT', 'SELECT 1/0'],
+        'SELECT 1',
+        'BEGIN ISOLATION LEVEL SERIALIZABLE',
+        'SHOW transaction_isolation',
+        'SAVEPOINT a',
+        'SELECT 1/0',
+        'ROLLBACK TO a',
+        'COMMIT AND CHAIN',
+        'SELEC',
+        'COMMIT',
+        'SELECT 1/0',
       ]) {
         states.push((await session.execute(statement)).transaction);
       }
-      expect(states).toEqual([
-        ...['none', 'open', 'open', 'open', 'aborted'],
-        ...['open', 'open', 'aborted', 'none', 'none'],
-      ]);
+      expect(states).toEqual(['none', 'open', 'open', 'open', 'aborted', 'open', 'open', 'aborted', 'none', 'none']);
     });
   });
 }

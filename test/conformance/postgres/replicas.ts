@@ -159,7 +159,8 @@ export function describeReplicas(server: ServerOf): void {
       const second = await server().createReplica('second', 'orders');
       await writer.execute("INSERT INTO notes VALUES ('n')");
       await first.replay(1);
-      const [one, other] = [first.session('1'), second.session('2')];
+      const one = first.session('1');
+      const other = second.session('2');
       expect(await rowsOf(one, 'SELECT count(*), pg_last_wal_replay_lsn() FROM notes')).toEqual([['2', '0/2']]);
       expect(await rowsOf(other, 'SELECT count(*), pg_last_wal_replay_lsn() FROM notes')).toEqual([['1', '0/1']]);
       expect(await rowsOf(writer, 'SELECT pg_current_wal_lsn()')).toEqual([['0/2']]);

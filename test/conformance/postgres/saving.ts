@@ -45,7 +45,8 @@ export function describeSaving(server: ServerOf, { saves }: EngineTraits): void 
         expect((await session.execute(statement)).answer.kind).toEqual('done');
       }
       const at = '2026-10-03 09:00:00+00';
-      const [first, second] = ['c4ca4238-a0b9-4382-8dcc-509a6f75849b', 'c81e728d-9d4c-4f63-8f06-7f89cc14862c'];
+      const first = 'c4ca4238-a0b9-4382-8dcc-509a6f75849b';
+      const second = 'c81e728d-9d4c-4f63-8f06-7f89cc14862c';
       const before: TableRows[] = [
         {
           table: 'parent',

@@ -120,8 +120,11 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
       const session = database.session('S');
       await session.begin();
       for (const setting of [
-        ...["timezone = 'Europe/Moscow'", "datestyle = 'German'", "intervalstyle = 'iso_8601'"],
-        ...["bytea_output = 'escape'", 'extra_float_digits = -15'],
+        "timezone = 'Europe/Moscow'",
+        "datestyle = 'German'",
+        "intervalstyle = 'iso_8601'",
+        "bytea_output = 'escape'",
+        'extra_float_digits = -15',
       ]) {
         await session.execute(`SET LOCAL ${setting}`);
       }

@@ -34,7 +34,9 @@ const row = done('SELECT 1', { columns: ['v'], rows: [['0']] });
 export function describeTableLocks(server: ServerOf): void {
   async function three(): Promise<[a: Session, b: Session, c: Session]> {
     const database = await server().createDatabase('d', schema);
-    const [a, b, c] = [database.session('A'), database.session('B'), database.session('C')];
+    const a = database.session('A');
+    const b = database.session('B');
+    const c = database.session('C');
     for (const session of [a, b, c]) await session.begin();
     return [a, b, c];
   }

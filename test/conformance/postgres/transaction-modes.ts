@@ -17,7 +17,8 @@ export function describeTransactionModes(server: ServerOf): void {
   /** Runs `statements` in a transaction of A. `other` stands for a turn of B, which holds a table lock. */
   async function transactionWith(statements: readonly string[]): Promise<Session> {
     const database = await server().createDatabase('d', 'CREATE TABLE t(a int); CREATE TABLE u(a int)');
-    const [a, b] = [database.driverSession('A'), database.session('B')];
+    const a = database.driverSession('A');
+    const b = database.session('B');
     await b.begin();
     await b.execute('LOCK u');
     await a.begin();

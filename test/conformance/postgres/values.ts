@@ -63,7 +63,8 @@ export function describeValues(server: ServerOf): void {
       const database = await server().createDatabase('d', 'CREATE TABLE t(id int PRIMARY KEY, v text, w text)');
       const session = database.session('S');
       for (const [index, value] of awkward.entries()) {
-        const [id, row] = [String(index), [String(index), value, value]];
+        const id = String(index);
+        const row = [String(index), value, value];
         expect(await session.execute('INSERT INTO t VALUES ($1, $2, $2) RETURNING v', [id, value])).toEqual(
           done('INSERT 0 1', { columns: ['v'], rows: [[value]], changes: [inserted('t', ...row)] }),
         );

@@ -39,7 +39,8 @@ export function describeWaitOrder(server: ServerOf, { exactVictims }: EngineTrai
       'd',
       "CREATE TABLE jobs(id int PRIMARY KEY, v int, code char(2)); INSERT INTO jobs VALUES (1, 0, 'aa'), (2, 0, 'ab'), (10, 0, 'ac')",
     );
-    const [a, b] = [database.session('A'), database.session('B')];
+    const a = database.session('A');
+    const b = database.session('B');
     await a.begin();
     await a.execute('UPDATE jobs SET v = 1 WHERE id = 1');
     expect((await b.execute(text)).answer).toEqual(blocked('A').answer);
@@ -91,7 +92,8 @@ export function describeWaitOrder(server: ServerOf, { exactVictims }: EngineTrai
 
     it('take sequence values that a rollback does not return', async () => {
       const database = await server().createDatabase('d', 'CREATE TABLE s(id serial, v text)');
-      const [a, b] = [database.session('A'), database.session('B')];
+      const a = database.session('A');
+      const b = database.session('B');
       await a.begin();
       await b.begin();
       await a.execute("INSERT INTO s(v) VALUES ('a')");
@@ -275,7 +277,8 @@ export function describeWaitOrder(server: ServerOf, { exactVictims }: EngineTrai
         for (const index of [turn(0), turn(1)]) {
           expect(await all[index]?.execute(add(next(index) + 1))).toEqual(blocked(names[next(index)] ?? ''));
         }
-        const [closer, released] = [all[turn(2)] as Session, all[turn(1)] as Session];
+        const closer = all[turn(2)] as Session;
+        const released = all[turn(1)] as Session;
         expect(await closer.execute(add(turn(0) + 1))).toEqual(
           releasing(failed('40P01'), resumedWith(released, inTransaction)),
         );
@@ -299,7 +302,8 @@ export function describeWaitOrder(server: ServerOf, { exactVictims }: EngineTrai
     itWhere(exactVictims)('may be closed by a COMMIT', async () => {
       const late = 'v int UNIQUE DEFERRABLE INITIALLY DEFERRED';
       const database = await server().createDatabase('d', `CREATE TABLE one(${late}); CREATE TABLE two(${late})`);
-      const [a, b] = [database.session('A'), database.session('B')];
+      const a = database.session('A');
+      const b = database.session('B');
       await a.begin();
       await b.begin();
       // The second session to write a key must check it again when it commits.

@@ -44,7 +44,9 @@ const rows: readonly Row[] = [
     waits: 'UPDATE t SET v = v + 10 WHERE id = 1 RETURNING v',
     afterCommit: done('UPDATE 1', { columns: ['v'], rows: [['11']], changes: [updated('t', ['1', '1'], ['1', '11'])] }),
     afterRollback: done('UPDATE 1', {
-      ...{ columns: ['v'], rows: [['10']], changes: [updated('t', ['1', '0'], ['1', '10'])] },
+      columns: ['v'],
+      rows: [['10']],
+      changes: [updated('t', ['1', '0'], ['1', '10'])],
     }),
   },
   {
@@ -54,7 +56,9 @@ const rows: readonly Row[] = [
     parameters: ['10', '5', '1'],
     afterCommit: done('UPDATE 1', { columns: ['v'], rows: [['11']], changes: [updated('t', ['1', '1'], ['1', '11'])] }),
     afterRollback: done('UPDATE 1', {
-      ...{ columns: ['v'], rows: [['10']], changes: [updated('t', ['1', '0'], ['1', '10'])] },
+      columns: ['v'],
+      rows: [['10']],
+      changes: [updated('t', ['1', '0'], ['1', '10'])],
     }),
   },
   {
@@ -132,10 +136,14 @@ const rows: readonly Row[] = [
     holds: 'UPDATE t SET v = 5 WHERE id = 1',
     waits: 'UPDATE t SET v = v + 1 WHERE id = (SELECT id FROM t WHERE v < 5 ORDER BY id LIMIT 1) RETURNING id, v',
     afterCommit: done('UPDATE 1', {
-      ...{ columns: ['id', 'v'], rows: [['1', '6']], changes: [updated('t', ['1', '5'], ['1', '6'])] },
+      columns: ['id', 'v'],
+      rows: [['1', '6']],
+      changes: [updated('t', ['1', '5'], ['1', '6'])],
     }),
     afterRollback: done('UPDATE 1', {
-      ...{ columns: ['id', 'v'], rows: [['1', '1']], changes: [updated('t', ['1', '0'], ['1', '1'])] },
+      columns: ['id', 'v'],
+      rows: [['1', '1']],
+      changes: [updated('t', ['1', '0'], ['1', '1'])],
     }),
   },
   {
@@ -152,10 +160,13 @@ const rows: readonly Row[] = [
     waits: "INSERT INTO inbox VALUES ('e1'), ($1), ('e3') ON CONFLICT DO NOTHING RETURNING event_id",
     parameters: ['e2'],
     afterCommit: done('INSERT 0 2', {
-      ...{ columns: ['event_id'], rows: [['e1'], ['e3']], changes: [inserted('inbox', 'e1'), inserted('inbox', 'e3')] },
+      columns: ['event_id'],
+      rows: [['e1'], ['e3']],
+      changes: [inserted('inbox', 'e1'), inserted('inbox', 'e3')],
     }),
     afterRollback: done('INSERT 0 3', {
-      ...{ columns: ['event_id'], rows: [['e1'], ['e2'], ['e3']] },
+      columns: ['event_id'],
+      rows: [['e1'], ['e2'], ['e3']],
       changes: [inserted('inbox', 'e1'), inserted('inbox', 'e2'), inserted('inbox', 'e3')],
     }),
   },
@@ -295,7 +306,8 @@ export function describeWaiting(server: ServerOf): void {
 
     it('another transaction at its own commit, because of a deferred key', async () => {
       const database = await server().createDatabase('d', 'CREATE TABLE t(v int UNIQUE DEFERRABLE INITIALLY DEFERRED)');
-      const [holder, waiter] = [database.session('holder'), database.session('waiter')];
+      const holder = database.session('holder');
+      const waiter = database.session('waiter');
       await holder.begin();
       await waiter.begin();
       expect(await holder.execute('INSERT INTO t VALUES (1)')).toEqual(done('INSERT 0 1'));

@@ -9,7 +9,8 @@ export function describeWaitsAcrossDatabases(server: ServerOf): void {
   /** Creates a database in which the session `<name> holder` has locked the only row. */
   async function lockRowIn(name: string, statement = update) {
     const database = await server().createDatabase(name, schema);
-    const [holder, waiter] = [database.session(`${name} holder`), database.session(`${name} waiter`)];
+    const holder = database.session(`${name} holder`);
+    const waiter = database.session(`${name} waiter`);
     await holder.begin();
     await holder.execute(statement);
     return { holder, waiter };
@@ -17,7 +18,8 @@ export function describeWaitsAcrossDatabases(server: ServerOf): void {
 
   describe('equal rows in two databases', () => {
     it('have separate queues', async () => {
-      const [one, two] = [await lockRowIn('one'), await lockRowIn('two')];
+      const one = await lockRowIn('one');
+      const two = await lockRowIn('two');
       expect(await one.waiter.execute(update)).toEqual(blocked('one holder'));
       expect(await two.waiter.execute(update)).toEqual(blocked('two holder'));
       expect((await two.holder.commit()).resumed.map(({ session }) => session.name)).toEqual(['two waiter']);

@@ -112,8 +112,8 @@ it("follows the browser's language, unless the link or the reader chooses anothe
   const page = await open(`${address}#lang=en`, { locale: 'ru-RU' });
   await expectLanguage(page, 'en');
   for (const lang of ['ru', 'en']) {
-    for (const each of [lesson, address]) {
-      await page.goto(each);
+    for (const url of [lesson, address]) {
+      await page.goto(url);
       await expectLanguage(page, lang);
     }
     await page.locator('button[lang=en]').click();

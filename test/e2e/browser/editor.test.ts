@@ -58,7 +58,7 @@ describe('Write it', () => {
   it("opens at the steps, and types over a selection within the page's policy", async () => {
     const page = await openEditor();
     await expect
-      .poll(() => page.locator('.cm-scroller').evaluate((each) => each.scrollTop), { timeout: 20_000 })
+      .poll(() => page.locator('.cm-scroller').evaluate((element) => element.scrollTop), { timeout: 20_000 })
       .toBeGreaterThan(0);
     for (const typed of ['привет', '"']) {
       await page.locator('.cm-content').press('Control+a');

@@ -182,7 +182,8 @@ it('gives each tab its own PostgreSQL, which ends with the tab', async () => {
 });
 
 it('denies scenarios access to files, and workers access to storage and other hosts', async () => {
-  const [{ page, host }, other] = [await started(), await serveEngine()];
+  const { page, host } = await started();
+  const other = await serveEngine();
   allowConsoleErrors(page);
   host.requests.length = 0;
   for (const name of ['scenarios/duplicate-900.yaml', '../index.html', other.address]) {

@@ -11,7 +11,8 @@ const lessons = courseIds();
 
 for (const [index, lesson] of lessons.entries()) {
   it(`${index + 1}/${lessons.length} ${lesson}`, { tags: lessonTags(lesson) }, async () => {
-    const [address, trace] = [await writePage([lesson]), await traceOf([lesson])];
+    const address = await writePage([lesson]);
+    const trace = await traceOf([lesson]);
     expect.soft(statSync(new URL(address)).size).toBeLessThanOrEqual(300_000);
     const page = await open(address, { viewport: wide });
     const player = new Player(page);

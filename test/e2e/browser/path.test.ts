@@ -122,11 +122,12 @@ async function win(student: Student, challenge: Challenge, id: string): Promise<
 async function timed({ page }: Student, id: string, work: () => Promise<string | null>): Promise<string | null> {
   const session = await present(page.context().browser(), 'browser').newBrowserCDPSession();
   const used = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo;
-  const [before, began] = [await used(), performance.now()];
+  const before = await used();
+  const began = performance.now();
   const end = await work();
   const seconds = (performance.now() - began) / 1000;
   const processor = (await used()).reduce(
-    (sum, now) => sum + now.cpuTime - (before.find((each) => each.id === now.id)?.cpuTime ?? 0),
+    (sum, now) => sum + now.cpuTime - (before.find((info) => info.id === now.id)?.cpuTime ?? 0),
     0,
   );
   await session.detach();

@@ -60,7 +60,8 @@ it('leads through the fix before the next lesson', async () => {
 
 it('adds each card and lane when it is first used, and moves none', async () => {
   const { page, player } = await openLesson('outbox-keeps-the-order');
-  const [relay, shop] = [page.locator('[data-member=relay]'), page.locator('[data-member=shop]')];
+  const relay = page.locator('[data-member=relay]');
+  const shop = page.locator('[data-member=shop]');
   const lane = page.locator('.time-names b', { hasText: /^relay$/ });
   const left = (await shop.boundingBox())?.x;
   expect([await relay.isVisible(), await lane.isVisible()]).toEqual([false, false]);
@@ -71,6 +72,7 @@ it('adds each card and lane when it is first used, and moves none', async () => 
 
 it('shows all of "What to try next" on a laptop', async () => {
   const { page } = await openLesson('outbox-keeps-the-order', '#lang=ru&at=end');
-  const [list, text] = [await page.locator('.end-next').boundingBox(), await page.locator('.side-text').boundingBox()];
+  const list = await page.locator('.end-next').boundingBox();
+  const text = await page.locator('.side-text').boundingBox();
   expect(list && text && list.y + list.height <= text.y + text.height + 1).toBe(true);
 });

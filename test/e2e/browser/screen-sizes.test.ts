@@ -39,7 +39,9 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
         return [hasMoved && 'the cards have changed places', isFollowed && !isSeen(last) && 'a new row is covered'];
       };
       const found: string[] = [];
-      for (let branch = '', isNew = true; ; ) {
+      let branch = '';
+      let isNew = true;
+      for (;;) {
         // The layout takes a few frames to settle, whereas rendering is immediate.
         if (isNew || (inspect === 'laptop' && onLaptop().length > 0))
           for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
@@ -51,7 +53,10 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
         button.click();
         for (let turn = 0; turn < 5; turn++) await Promise.resolve();
         isNew = screen === 'end';
-        if (isNew) [branch, order] = [one('[name=branch]').getAttribute('value') ?? '', ''];
+        if (isNew) {
+          branch = one('[name=branch]').getAttribute('value') ?? '';
+          order = '';
+        }
       }
     },
     { inspect, maxLanes: MAX_LANES },

@@ -4,20 +4,22 @@ import type { Locator } from 'playwright-core';
 import type { FinalDocument } from '../../../src/output/json-trace/document.js';
 
 export function finalState({ tables, log, groups, ledger }: FinalDocument): string[] {
-  const each = <T>(byName: Readonly<Record<string, T>>, lines: (name: string, value: T) => string[]) =>
+  const renderAll = <T>(byName: Readonly<Record<string, T>>, lines: (name: string, value: T) => string[]) =>
     Object.entries(byName).flatMap(([name, value]) => lines(name, value));
   return [
-    ...each(tables, (database, byName) =>
-      each(byName, (table, rows) =>
+    ...renderAll(tables, (database, byName) =>
+      renderAll(byName, (table, rows) =>
         rows.map((row) => `row ${database} ${table} ${JSON.stringify(Object.values(row))}`),
       ),
     ),
-    ...each(log, (topic, partitions) =>
-      each(partitions, (partition, records) => records.map(({ offset }) => `record ${topic} ${partition} ${offset}`)),
+    ...renderAll(log, (topic, partitions) =>
+      renderAll(partitions, (partition, records) =>
+        records.map(({ offset }) => `record ${topic} ${partition} ${offset}`),
+      ),
     ),
-    ...each(groups, (group, topics) =>
-      each(topics, (topic, partitions) =>
-        each(partitions, (partition, { committed }) =>
+    ...renderAll(groups, (group, topics) =>
+      renderAll(topics, (topic, partitions) =>
+        renderAll(partitions, (partition, { committed }) =>
           committed === null ? [] : [`committed ${topic} ${partition} ${group} ${committed}`],
         ),
       ),

@@ -10,7 +10,7 @@ const openPage = useBrowser();
 
 const program = createCommandLine(() => {});
 const commands = new Set(
-  [...program.commands, ...program.createHelp().visibleCommands(program)].map((each) => each.name()),
+  [...program.commands, ...program.createHelp().visibleCommands(program)].map((command) => command.name()),
 );
 
 test.each([...commands])('the command %s does its job', async (name) => {

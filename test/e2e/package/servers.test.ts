@@ -14,10 +14,8 @@ beforeAll(() => {
 
 /** Saves the page's examples in this language into a new folder. */
 function extractExamples(language: string, names: readonly string[]): User {
-  const [author, blocks] = [
-    user.inFolder(language),
-    codeBlocks(readText('docs/reference/servers/pytest-and-go.md'), language),
-  ];
+  const author = user.inFolder(language);
+  const blocks = codeBlocks(readText('docs/reference/servers/pytest-and-go.md'), language);
   expect(blocks).toHaveLength(names.length);
   for (const [index, name] of names.entries()) author.write(name, blocks[index]!);
   return author;

@@ -140,8 +140,14 @@ describe('in a project', () => {
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'program.mts'), program);
     const compilerOptions = {
-      ...{ module, moduleResolution, target: 'es2022', strict: true, exactOptionalPropertyTypes: true },
-      ...{ skipLibCheck: false, noEmit: true, types: [] },
+      module,
+      moduleResolution,
+      target: 'es2022',
+      strict: true,
+      exactOptionalPropertyTypes: true,
+      skipLibCheck: false,
+      noEmit: true,
+      types: [],
     };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['program.mts'] }));
     const { code, out, err } = await tool('tsc', ['-p', '.'], folder);

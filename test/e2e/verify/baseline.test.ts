@@ -20,7 +20,7 @@ describe('a service', { tags: 'slow' }, () => {
     let compared: ComparisonSummary | undefined;
     const { baselineSummary } = await verify(await caseOf(name, changed), {
       replay: [],
-      onCompared: (each) => (compared = each),
+      onCompared: (summary) => (compared = summary),
     });
     return { ...baselineSummary, ...compared };
   };

@@ -15,7 +15,10 @@ function relay(words: string): Service {
   return {
     ...service,
     setup: [{ kind: 'sql', files: [{ path: 'cdc.sql', text }] }],
-    processes: service.processes.map((each) => ({ ...each, run: `exec "${process.execPath}" cdc.mjs ${words}` })),
+    processes: service.processes.map((original) => ({
+      ...original,
+      run: `exec "${process.execPath}" cdc.mjs ${words}`,
+    })),
   };
 }
 

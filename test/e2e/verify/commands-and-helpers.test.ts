@@ -64,7 +64,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
         '1a 4a 6c backlog-1 backlog-3',
       );
       const fed = results.map(({ schedule, outcome, timeline }) => {
-        const inputs = timeline.flatMap((each) => (each.kind === 'input' ? each.index : []));
+        const inputs = timeline.flatMap((event) => (event.kind === 'input' ? event.index : []));
         return `${schedule.id} ${outcome.kind} ${inputs.join('')}`;
       });
       expect(fed).toEqual(['1a same 0', '4a same 01', '6c same 01', 'backlog-1 same 01', 'backlog-3 same 01']);
@@ -128,15 +128,22 @@ describe('a production-style service', { tags: 'slow' }, () => {
   describe.concurrent('cannot be verified', { timeout: 120_000 }, () => {
     test('if a command fails without faults', { tags: 'slow' }, async () =>
       expect(await setupError(`${api('outbox')}input: [{ run: "echo out; echo no such user >&2; exit 3" }]`)).toEqual({
-        ...{ kind: 'command-failed', input: 0 },
-        ...{ status: 3, body: 'no such user', isCommand: true },
+        kind: 'command-failed',
+        input: 0,
+        status: 3,
+        body: 'no such user',
+        isCommand: true,
       }),
     );
 
     test('if a reply lacks the value to be saved', { tags: 'slow' }, async () =>
       expect(await setupError(`${api('outbox')}input: [{ run: "echo {}", save: { order: json.id } }]`)).toEqual({
-        ...{ kind: 'not-saved', input: 0, from: 'json.id' },
-        ...{ status: 0, body: '{}\n', isCommand: true },
+        kind: 'not-saved',
+        input: 0,
+        from: 'json.id',
+        status: 0,
+        body: '{}\n',
+        isCommand: true,
       }),
     );
 

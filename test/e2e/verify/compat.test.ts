@@ -20,7 +20,8 @@ describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
         const flags = ['--yes', '--patience', '1s', '--replay', schedule, '--reporter', 'json'];
         return program(['verify', command, '--send', 'orders=events.jsonl', ...flags], { cwd });
       });
-      const [now, then] = [JSON.parse(out), JSON.parse(stored(`v0.3.0/verify/${name}.json`))];
+      const now = JSON.parse(out);
+      const then = JSON.parse(stored(`v0.3.0/verify/${name}.json`));
       expect([code, now.format, now.version]).toEqual([exitCode, then.format, then.version]);
       expect(missingPaths(now, then)).toEqual([]);
       expect(out).toContain(`"code": "${name}"`);

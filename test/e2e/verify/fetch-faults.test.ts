@@ -16,7 +16,7 @@ function reader(mode: string, id = 'e2-${n}'): Service {
     mode === 'right' ? patient : {},
   );
   const run = `exec "${process.execPath}" reader.mjs ${mode}`;
-  return { ...service, processes: service.processes.map((each) => ({ ...each, run })) };
+  return { ...service, processes: service.processes.map((process) => ({ ...process, run })) };
 }
 
 describe('a consumer', { tags: 'slow' }, () => {

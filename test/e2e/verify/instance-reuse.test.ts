@@ -62,7 +62,8 @@ describe('on a reused instance', { tags: 'slow' }, () => {
       CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit DEFAULT VALUES; RETURN NULL; END';
       CREATE TRIGGER note AFTER INSERT OR DELETE ON "a b" FOR EACH ROW EXECUTE FUNCTION note();`);
     await database.watch();
-    const [before, kept] = [await database.tables(), await database.snapshotRows()];
+    const before = await database.tables();
+    const kept = await database.snapshotRows();
     await run(`INSERT INTO "a b" (f) VALUES (1); UPDATE child SET t = 3; DELETE FROM "a b" WHERE id = 1`);
     expect([await database.restoreRows(kept!), await database.tables()]).toEqual([true, before]);
     await run('ALTER TABLE audit ADD what text');

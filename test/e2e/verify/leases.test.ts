@@ -30,9 +30,9 @@ describe.concurrent('a claim that lasts an hour', { tags: 'slow', timeout }, () 
     },
   ])('$options', async ({ options, replay, outcome }) => {
     const service = shop(options, { input: [request('anna')] });
-    const processes = service.processes.map((each) => ({
-      ...each,
-      run: each.run.replace('shop.mjs', 'leased-outbox.mjs'),
+    const processes = service.processes.map((process) => ({
+      ...process,
+      run: process.run.replace('shop.mjs', 'leased-outbox.mjs'),
     }));
     const { results } = await verify({ ...service, processes }, { replay });
     const found = results.map(({ outcome, timeline }) => ({

@@ -25,7 +25,7 @@ test('a data risk rejects before anything starts', { tags: 'posix' }, () =>
     // The probes of the default ports get a free port, so that this machine's servers do not matter.
     const { listen } = Server.prototype;
     const spy = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, ...args: unknown[]) {
-      return Reflect.apply(listen, this, [0, '127.0.0.1', ...args.filter((each) => typeof each === 'function')]);
+      return Reflect.apply(listen, this, [0, '127.0.0.1', ...args.filter((arg) => typeof arg === 'function')]);
     });
     onTestFinished(() => spy.mockRestore());
     writeService(cwd, 'touch started', 'tea');

@@ -20,8 +20,8 @@ describe('with PostgreSQL', { tags: 'slow' }, () => {
       { mode: 'checks-triggers', codes: { '1a': [], '1d': ['57P01'] } },
     ])('that $mode passes, and the journal has the codes that were sent', async ({ mode, codes }) => {
       const service = shop('right', { recoveryTimeout: 3000 });
-      const processes = service.processes.map((each) => ({
-        ...each,
+      const processes = service.processes.map((original) => ({
+        ...original,
         run: `exec "${process.execPath}" strict.mjs ${mode}`,
       }));
       const replay = Object.keys(codes);

@@ -11,16 +11,17 @@ export const patient = { recoveryTimeout: 3000 };
 const payments = [
   { id: 'e1', account: 'anna', amount: 70 },
   { id: 'e2', account: 'anna', amount: 50 },
-].map((each) => JSON.stringify(each));
+].map((value) => JSON.stringify(value));
 export const records = payments.map((value): Input => ({ ...record('', 0, 'in'), value }) as Input);
 export const requests = (idempotent = false) => payments.map((body) => ({ ...request(''), body, idempotent }) as Input);
 
 export function pairedService(command: string, input: readonly Input[], changed: Partial<Service> = {}): Service {
   const service = shop('');
   const text = readFileSync(`${service.folder}/pairs/schema.sql`, 'utf8');
-  const processes = command.split(', ').map((each) => ({
+  const processes = command.split(', ').map((mode) => ({
     ...service.processes[0]!,
-    ...{ name: each.includes('-relay') ? 'relay' : 'shop', run: `exec "${process.execPath}" pairs/run.mjs ${each}` },
+    name: mode.includes('-relay') ? 'relay' : 'shop',
+    run: `exec "${process.execPath}" pairs/run.mjs ${mode}`,
   }));
   return { ...service, setup: [{ kind: 'sql', files: [{ path: 'schema.sql', text }] }], processes, input, ...changed };
 }

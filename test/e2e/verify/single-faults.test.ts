@@ -76,7 +76,7 @@ describe.concurrent('a schedule', { timeout }, () => {
       onBaseline: () => writeFileSync(file, ''),
     });
     expect(verdictsOf(verification)).toEqual({ same: '3a' });
-    expect(verification.results[0]?.timeline.flatMap((each) => (each.kind === 'service' ? each.what : []))).toEqual([
+    expect(verification.results[0]?.timeline.flatMap((event) => (event.kind === 'service' ? event.what : []))).toEqual([
       'killed',
       'restarted',
     ]);

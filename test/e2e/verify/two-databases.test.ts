@@ -62,11 +62,13 @@ describe('with one database per service', { tags: 'slow' }, () => {
       let compared: Parameters<VerifyOptions['onCompared']>[0] | undefined;
       let statements: string[] = [];
       const verification = await runTestVerification(service, databases, {
-        ...{ replay: ['1c', '5a', 'statement-2'], workers: 1, reuse: true },
-        onCompared: (each) => (compared = each),
+        replay: ['1c', '5a', 'statement-2'],
+        workers: 1,
+        reuse: true,
+        onCompared: (summary) => (compared = summary),
         onBaseline(_, __, all) {
           const view = new ReportView({ ...ofFile, service }, 'en');
-          statements = all.flatMap((each) => (each.kind === 'statement' ? scheduleText(each, view) : []));
+          statements = all.flatMap((schedule) => (schedule.kind === 'statement' ? scheduleText(schedule, view) : []));
         },
       });
       expect(verdictsOf(verification)).toEqual({ same: '1c 5a statement-2' });
@@ -91,8 +93,8 @@ describe('with one database per service', { tags: 'slow' }, () => {
         sql: 'billing: INSERT INTO payments (order_id, amount) VALUES ($1, $2) RETURNING id',
         accept: '- { is: duplicated, in: [billing/payments, payments], after: kill }',
       });
-      const servers = picture.cast.flatMap((each) =>
-        each.kind === 'database' ? `${each.name}: ${each.tables.map(({ name }) => name).sort()}` : [],
+      const servers = picture.cast.flatMap((node) =>
+        node.kind === 'database' ? `${node.name}: ${node.tables.map(({ name }) => name).sort()}` : [],
       );
       expect(servers).toEqual(['shop: orders,outbox', 'billing: inbox,outbox,payments']);
       const commits = picture.moments.flatMap(({ message }) => (message?.operation === 'commit' ? message.to : []));
@@ -127,7 +129,9 @@ describe('with one database per service', { tags: 'slow' }, () => {
         ['shop.mjs right', 'logs-in.mjs'],
         ['billing.mjs right', 'logs-in.mjs'],
       );
-      const error = await runTestVerification(service, databases, { replay: ['1a'] }).catch((each: unknown) => each);
+      const error = await runTestVerification(service, databases, { replay: ['1a'] }).catch(
+        (thrown: unknown) => thrown,
+      );
       expect(setupErrorSentence(error as CannotVerify, new ReportView({ ...ofFile, service }, 'en'))).toContain(
         sentence,
       );

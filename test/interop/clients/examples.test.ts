@@ -71,7 +71,7 @@ part('check', (language) => {
 });
 
 part('mistakes', (language) => {
-  for (const edit of edits.filter((each) => each.language === language)) {
+  for (const edit of edits.filter((candidate) => candidate.language === language)) {
     test.concurrent(`${language}: ${edit.mistake} is caught and named`, async () => {
       const { cwd, start } = await buildProject(join(folder, `example-${edit.mistake}`), language, edit);
       const { code, out, err } = await inboxSim(cwd, 'check', start, '--bail');

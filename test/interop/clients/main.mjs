@@ -46,10 +46,8 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { dir: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
 });
-const [exampleWords, kafkaWords] = [
-  [...EXAMPLES, ...exampleParts],
-  ['kafka', ...clientNames, ...brokerKinds],
-];
+const exampleWords = [...EXAMPLES, ...exampleParts];
+const kafkaWords = ['kafka', ...clientNames, ...brokerKinds];
 if (values.help || positionals.some((word) => ![...exampleWords, ...kafkaWords].includes(word))) {
   console.error(usage);
   process.exit(values.help ? 0 : 2);

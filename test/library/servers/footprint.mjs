@@ -27,11 +27,12 @@ await setImmediate();
 await setImmediate();
 const handles = process.getActiveResourcesInfo();
 
-const [session, scripts] = [new Session(), []];
+const session = new Session();
+const scripts = [];
 session.connect();
 session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params.url));
 session.post('Debugger.enable');
 session.disconnect();
 const packages = ['pg', 'pglite'].filter((name) => scripts.some((url) => url.includes(`/${name}/`)));
-const added = listeners().filter((each) => !before.includes(each));
+const added = listeners().filter((listener) => !before.includes(listener));
 console.log(JSON.stringify({ handles, signals, listeners: added, packages }));

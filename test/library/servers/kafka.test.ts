@@ -61,7 +61,8 @@ test('an expired member cannot commit, so it gets the record again', async () =>
 
 test('each fault releases only its own requests', async () => {
   const { kafka, client } = await start();
-  const [first, second] = [kafka.inject('produce: delay'), kafka.inject({ operation: 'produce', fault: 'delay' })];
+  const first = kafka.inject('produce: delay');
+  const second = kafka.inject({ operation: 'produce', fault: 'delay' });
   const a = client.produce('orders', 'a');
   await first.fired();
   const b = client.produce('orders', 'b');
@@ -73,7 +74,8 @@ test('each fault releases only its own requests', async () => {
 });
 
 test('an endless fault lasts until it is removed, and affects neither produce() nor another broker', async () => {
-  const [{ kafka, client }, other] = [await start(), await start()];
+  const { kafka, client } = await start();
+  const other = await start();
   const code = 'NOT_ENOUGH_REPLICAS';
   const fault = kafka.inject({ operation: 'produce', topic: 'orders', fault: 'error', code, times: Infinity });
   expect([await client.produce('orders', 'a'), await client.produce('orders', 'b')]).toEqual([code, code]);
@@ -273,14 +275,14 @@ test('close() rejects waits, discards held requests and frees the port', async (
 test('a bad argument is named, with the valid choices', async () => {
   const topics = { orders: { config: { 'cleanup.policy': 'compact' } } };
   const { kafka } = await start({ topics, config: { 'auto.create.topics.enable': false } });
-  const each = (call: (value: never) => unknown, values: unknown[]) =>
+  const rejectAll = (call: (value: never) => unknown, values: unknown[]) =>
     values.map((value) => () => call(value as never));
   const calls = [
-    ...each(startKafka, [null, { topic: {} }, { topics: ['a'] }, { topics: { a: 3 } }, { topics: { 'a b': {} } }]),
-    ...each(startKafka, [{ topics: { a: { partitions: 0 } } }, { config: { 'num.partitions': 0 } }]),
-    ...each(startKafka, [{ topics: { a: { numPartitions: 2 } } }]),
-    ...each(startKafka, [{ port: '9092' }, { waitTimeout: 0 }]),
-    ...each(kafka.inject, [undefined, 'commit: delay', 'produce: lost', { operation: 'join' }]),
+    ...rejectAll(startKafka, [null, { topic: {} }, { topics: ['a'] }, { topics: { a: 3 } }, { topics: { 'a b': {} } }]),
+    ...rejectAll(startKafka, [{ topics: { a: { partitions: 0 } } }, { config: { 'num.partitions': 0 } }]),
+    ...rejectAll(startKafka, [{ topics: { a: { numPartitions: 2 } } }]),
+    ...rejectAll(startKafka, [{ port: '9092' }, { waitTimeout: 0 }]),
+    ...rejectAll(kafka.inject, [undefined, 'commit: delay', 'produce: lost', { operation: 'join' }]),
     () => kafka.inject({ operation: 'join', fault: 'delay', topic: 'a' } as never),
     () => kafka.inject({ operation: 'join', fault: 'lost-reply', duration: 5 } as never),
     () => kafka.inject({ operation: 'join', fault: 'delay', code: 'X' } as never),
@@ -289,7 +291,7 @@ test('a bad argument is named, with the valid choices', async () => {
     () => kafka.inject('join: delay 2 times').fired({ times: 3 }),
     () => kafka.inject('join: delay').release(),
     () => kafka.inject('join: lost-reply').release(),
-    ...each(
+    ...rejectAll(
       (record) => kafka.produce('orders', record),
       ['a', { value: { id: 1 } }, { value: 'a', partition: 1 }, { value: 'a' }],
     ),
@@ -300,8 +302,8 @@ test('a bad argument is named, with the valid choices', async () => {
     () => kafka.expireMembers('billing'),
     () => kafka.inject({ operation: 'produce', fault: 'partition-error', code: 'MESSAGE_TOO_LARGE' }),
     () => kafka.inject({ operation: 'fetch', topic: 'a', fault: 'partition-error', code: 'X' } as never),
-    ...each((records) => kafka.produce('orders', records), [[], [{ value: 'a' }, 'b'], [{ value: 'a', key: 1 }]]),
-    ...each(
+    ...rejectAll((records) => kafka.produce('orders', records), [[], [{ value: 'a' }, 'b'], [{ value: 'a', key: 1 }]]),
+    ...rejectAll(
       (config) => startKafka({ topics: { a: { config } } }),
       [{ 'max.message.bytes': '1MB' }, { 'max.message.bytes': null }, { 'remote.storage.enable': true }],
     ),

@@ -26,7 +26,8 @@ async function start(): Promise<PostgresServer> {
 }
 
 test('faults affect the commits of one database', { tags: 'posix' }, async () => {
-  const [postgres, other] = [await start(), await start()];
+  const postgres = await start();
+  const other = await start();
   const insert = (id: number, server = postgres) => query(server, `INSERT INTO payments VALUES (${id})`);
   const read = (server = postgres) => query(server, 'SELECT id FROM payments ORDER BY id');
   const unfired = postgres.inject('commit to payment: lost-request');

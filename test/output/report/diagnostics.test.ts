@@ -90,8 +90,8 @@ test.each([40, 80])('at %i columns, the code frame is truncated around the caret
     const loaded = loadScenario(text, exampleFiles);
     if (loaded.kind === 'scenario') throw new Error('it has errors');
     const shown = renderDiagnostics('x.yaml', text, loaded.diagnostics, 'en', { columns, wraps: true }).split('\n');
-    for (const each of shown.slice(0, -2)) expect(each.length, each).toBeLessThanOrEqual(columns);
-    expect(shown.some((each) => each.includes('…'))).toBe(true);
+    for (const shownLine of shown.slice(0, -2)) expect(shownLine.length, shownLine).toBeLessThanOrEqual(columns);
+    expect(shown.some((shownLine) => shownLine.includes('…'))).toBe(true);
   }
 });
 
@@ -101,7 +101,7 @@ test('the caret is under its target, even in a line truncated on both sides', ()
   if (loaded.kind === 'scenario') throw new Error('it has errors');
   const at = text.indexOf('nobody');
   const span = { start: at, end: at + 'nobody'.length };
-  const one = loaded.diagnostics.slice(0, 1).map((each) => ({ ...each, span }));
+  const one = loaded.diagnostics.slice(0, 1).map((diagnostic) => ({ ...diagnostic, span }));
   const [, source = '', caret = ''] = renderDiagnostics('x.yaml', text, one, 'en').split('\n');
   expect(source.length).toBeLessThanOrEqual(80);
   expect(source).toMatch(/^ 2 \| ….*…$/);

@@ -94,9 +94,20 @@ describe('a difference', () => {
     expect(lines([...rows.slice(0, 50), 'a', ...rows.slice(50)], rows.with(98, 'b'))).toEqual([
       'line 7: db.notes (- expected, + found):',
       '  ...',
-      ...['  row 47', '  row 48', '  row 49', '- a', '  row 50', '  row 51', '  row 52'],
+      '  row 47',
+      '  row 48',
+      '  row 49',
+      '- a',
+      '  row 50',
+      '  row 51',
+      '  row 52',
       '  ...',
-      ...['  row 95', '  row 96', '  row 97', '- row 98', '+ b', '  row 99'],
+      '  row 95',
+      '  row 96',
+      '  row 97',
+      '- row 98',
+      '+ b',
+      '  row 99',
     ]);
   });
 

@@ -16,7 +16,7 @@ beforeAll(() => {
 afterAll(() => server.close());
 
 function line({ step, kind, actor, subject, options, right }: Question): string {
-  return `${step} ${kind} ${actor} ${subject}: ${options.map((each) => (each === right ? `[${each}]` : each)).join(' ')}`;
+  return `${step} ${kind} ${actor} ${subject}: ${options.map((option) => (option === right ? `[${option}]` : option)).join(' ')}`;
 }
 
 describe('what can be predicted', () => {
@@ -28,7 +28,7 @@ describe('what can be predicted', () => {
       for (const [index, questions] of generateQuestions(runs).entries()) {
         lines.push(
           [scenario.id, runs[index]?.branch.name].filter(Boolean).join(' · '),
-          ...questions.map((each) => `  ${line(each)}`),
+          ...questions.map((question) => `  ${line(question)}`),
         );
         for (const question of questions) {
           kinds.add(question.kind);

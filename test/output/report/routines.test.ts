@@ -91,7 +91,7 @@ test("an ending states a custom invariant's message once", async () => {
       ?.match(/A note exists/g),
   ).toHaveLength(1);
   expect(
-    picture.end.invariants.flatMap((each) => [each.text, ...each.evidence]).map(({ ru }) => ru),
+    picture.end.invariants.flatMap((invariant) => [invariant.text, ...invariant.evidence]).map(({ ru }) => ru),
   ).toMatchInlineSnapshot(`
     [
       "A note exists.",

@@ -42,8 +42,12 @@ test('an expected violation that did not occur, and an invariant that was not ex
 
 test('expectations, faults that never fired, steps that were not taken', async () => {
   const steps = [
-    ...['  - publisher: {produce: e1}', '  - run: p', '    expect: {outcome: unknown}'],
-    ...['    fault: {rollback: lost-reply}', '  - crash: p', '  - run: p'],
+    '  - publisher: {produce: e1}',
+    '  - run: p',
+    '    expect: {outcome: unknown}',
+    '    fault: {rollback: lost-reply}',
+    '  - crash: p',
+    '  - run: p',
   ];
   expect(await textsOf(smallWorld(steps.join('\n'), 'end: {tables: {history.inbox: [[e1], [e2]]}}'))).toEqual([
     'line 16: the fault lost-reply of step 2 never triggered: no rollback number 1 was sent',
@@ -57,8 +61,10 @@ test('each finding names its branch if there are several', async () => {
   const world = smallWorld('  - publisher: {produce: e1}', 'invariants: [marker-with-row]');
   const branches = [
     'branches:',
-    ...['  right:', '    steps: [{run: p}]'],
-    ...['  wrong:', '    steps: [{run: p, expect: {outcome: unknown}}]'],
+    '  right:',
+    '    steps: [{run: p}]',
+    '  wrong:',
+    '    steps: [{run: p, expect: {outcome: unknown}}]',
   ];
   expect(await textsOf(`${world}\n${branches.join('\n')}`)).toEqual([
     'branch wrong: line 18: outcome: expected unknown, found applied',

@@ -21,7 +21,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   });
 
   test.each([80, 120])('fits %i columns', (columns) => {
-    const scripts = [scenario, ...bundledScenarios()].map((each) => renderScript(each, lang, columns));
+    const scripts = [scenario, ...bundledScenarios()].map((rendered) => renderScript(rendered, lang, columns));
     const lines = scripts.flatMap((script) => script.split('\n'));
     expect(lines.filter((line) => isWider(line, columns))).toEqual([]);
     expect(lines.filter((line) => line !== line.trimEnd())).toEqual([]);
@@ -37,19 +37,39 @@ describe.each(LANGUAGES)('in %s', (lang) => {
 test("includes all of the scenario's content", () => {
   const shown = renderScript(scenario, 'en', 120).replace(/\s+/g, ' ');
   const parts = [
-    ...['acks=all', 'group.min.session.timeout.ms=6000', 'retention.ms=1000', 'max.poll.records=10'],
-    ...['pending published_at', 'row of orders', 'subscribes', 'partitions [0]', 'memory {cursor: 0, none: NULL}'],
-    ...['until idle', 'until commit (#2)', 'params [7, null]', 'each batch', 'as batch', 'label at-last', 'async'],
-    ...['commit: delay: later', 'lost-reply, noticed: 5s (#2)', 'concludes applied of ${each}', 'metadata why'],
-    ...[
-      'blocked: [A2.read]',
-      'resumed: [A2.read: 1]',
-      'rows: [[1, NULL]]',
-      'client: no-reply',
-      'constraint: orders_pkey',
-    ],
-    ...['ledger: [[mail, e1]]', 'lag of g in t partition 0: 1', 'assignment of g: {p: [0, 1]}', 'violates, no-inbox:'],
-    ...['headers [trace: abc]', 'timestamp 2026-10-03T08:00:00Z', 'no value (a tombstone)', 'without p'],
+    'acks=all',
+    'group.min.session.timeout.ms=6000',
+    'retention.ms=1000',
+    'max.poll.records=10',
+    'pending published_at',
+    'row of orders',
+    'subscribes',
+    'partitions [0]',
+    'memory {cursor: 0, none: NULL}',
+    'until idle',
+    'until commit (#2)',
+    'params [7, null]',
+    'each batch',
+    'as batch',
+    'label at-last',
+    'async',
+    'commit: delay: later',
+    'lost-reply, noticed: 5s (#2)',
+    'concludes applied of ${each}',
+    'metadata why',
+    'blocked: [A2.read]',
+    'resumed: [A2.read: 1]',
+    'rows: [[1, NULL]]',
+    'client: no-reply',
+    'constraint: orders_pkey',
+    'ledger: [[mail, e1]]',
+    'lag of g in t partition 0: 1',
+    'assignment of g: {p: [0, 1]}',
+    'violates, no-inbox:',
+    'headers [trace: abc]',
+    'timestamp 2026-10-03T08:00:00Z',
+    'no value (a tombstone)',
+    'without p',
   ];
   expect(parts.filter((part) => !shown.includes(part))).toEqual([]);
 });

@@ -13,7 +13,9 @@ function branch(steps: readonly string[], end = '   ✓ drained holds'): string 
 const snapshot = (...parts: string[]) => ['id · title', ...parts, 'As announced.'].join('\n\n').split('\n');
 const diff = (stored: string[], found: string[], maxLines = 40) => snapshotDiff(stored, found, wordings.en, maxLines);
 const labels = (lines: string[]) => lines.filter((line) => line.startsWith('@@'));
-const [begin, insert, commit] = ['A · BEGIN', 'A · INSERT\n     sql INSERT 0 1\n\n   + 1', 'A · COMMIT'];
+const begin = 'A · BEGIN';
+const insert = 'A · INSERT\n     sql INSERT 0 1\n\n   + 1';
+const commit = 'A · COMMIT';
 
 test('an added step is the only hunk, although later steps and references to them are renumbered', () => {
   const stored = snapshot(branch([begin, insert, commit], '     2 rows. (step 3)'));
@@ -37,16 +39,25 @@ test('a changed step that also moved shows its heading and its change', () => {
   const inBranch = (...steps: string[]) => snapshot('branch 1 of 1: only', branch(steps));
   expect(diff(inBranch(long('e')), inBranch('Hello', long('f'))).slice(2)).toEqual([
     '@@ branch 1 (only) · step 2 (was 1) @@',
-    ...['  2  A · SELECT', '  ...', '     b', '     c', '     d', '-    e', '+    f'],
+    '  2  A · SELECT',
+    '  ...',
+    '     b',
+    '     c',
+    '     d',
+    '-    e',
+    '+    f',
   ]);
 });
 
 test('a change in shared steps is shown once, and a new branch does not change the others', () => {
   const stored = snapshot('branch 1 of 2: a', branch([begin, commit]), 'branch 2 of 2: b', branch([begin, insert]));
   const found = snapshot(
-    ...['branch 1 of 3: new', branch(['Other'])],
-    ...['branch 2 of 3: a', branch(['Hello', begin, commit])],
-    ...['branch 3 of 3: c', branch(['Hello', begin, insert])],
+    'branch 1 of 3: new',
+    branch(['Other']),
+    'branch 2 of 3: a',
+    branch(['Hello', begin, commit]),
+    'branch 3 of 3: c',
+    branch(['Hello', begin, insert]),
   );
   expect(labels(diff(stored, found))).toEqual([
     '@@ branch 1 (new) · added @@',
@@ -67,7 +78,8 @@ test('thousands of steps whose headings start with a digit', () => {
 });
 
 test('a long diff says how to see the rest, and does not end with a label', () => {
-  const [stored, found] = [snapshot(branch([])), snapshot(branch(['a', 'b', 'c']))];
+  const stored = snapshot(branch([]));
+  const found = snapshot(branch(['a', 'b', 'c']));
   expect(diff(stored, found, 3)).toEqual([
     '@@ step 1 added @@',
     '+ 1  a',

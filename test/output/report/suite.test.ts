@@ -297,7 +297,7 @@ test('JSON', () => {
     cases: results.map(({ findings, ...rest }) => ({
       durationMs: 0,
       ...rest,
-      findings: findings.map(({ frame: _, ...each }) => each),
+      findings: findings.map(({ frame: _, ...finding }) => finding),
     })),
     notRun: [{ name: 'six', file: 'six.yaml' }],
     obsolete: ['lessons/__snapshots__/gone.txt'],

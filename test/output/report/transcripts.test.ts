@@ -88,7 +88,7 @@ function membersOf(schema: unknown): string[] {
 
 function shownIn(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [String(value)];
-  return Object.entries(value).flatMap(([key, each]) => [key, ...shownIn(each)]);
+  return Object.entries(value).flatMap(([key, member]) => [key, ...shownIn(member)]);
 }
 
 test('the schema covers everything in the traces, and the traces cover the whole schema', {

@@ -120,10 +120,11 @@ interface Entry {
 /** A mapping without a table of its own follows its key, as `replay.commits` follows `replay`. */
 function entriesOf(table: Table): Entry[] {
   const withInner = (key: GrammarKey, label: string): Entry[] => {
-    const childrenAt = (path: string) => keysUnder(path).filter(({ name }) => !LANGUAGES.some((each) => each === name));
+    const childrenAt = (path: string) =>
+      keysUnder(path).filter(({ name }) => !LANGUAGES.some((language) => language === name));
     const children = [pathOf(key), `${pathOf(key)}.<name>`].flatMap(childrenAt);
     const inner = ofKind('keys', languageOf(table)).find(({ subject }) =>
-      keysUnder(subject).some((each) => children.includes(each)),
+      keysUnder(subject).some((child) => children.includes(child)),
     );
     const following = inner ? [] : childrenAt(pathOf(key));
     return [{ label, key, inner }, ...following.flatMap((child) => withInner(child, `${label}.${child.name}`))];

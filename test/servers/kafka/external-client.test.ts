@@ -30,7 +30,9 @@ async function play({ skips, reports }: Behaviour) {
   const observed: Observation[] = reports ? ['positions', 'outcomes'] : [];
   const schema = { kind: 'built-in', name: 'history' } as const;
   const servers = await Servers.start({
-    ...{ recorder, postgres, observed },
+    recorder,
+    postgres,
+    observed,
     databases: [{ name: 'history', line: 0, schema, replica: null, bindings: null, rows: [] }],
     topics: [{ name: 't', partitions: 1, config: {} }],
     groups: [{ name: 'g', topic: 't', reset: 'earliest', committed: [] }],
@@ -57,7 +59,7 @@ async function play({ skips, reports }: Behaviour) {
   if (reports) recorder.emit({ kind: 'position-moved', ...place, offset: 0, cause: 'reset' });
   const session = servers.database('history').session('c');
   for (const fetched of client.fetch(0)[0]?.responses[0]?.partitions[0]?.records ?? []) {
-    for (const record of fetched.records.map((each) => toLogRecord('t', 0, fetched, each))) {
+    for (const record of fetched.records.map((batchRecord) => toLogRecord('t', 0, fetched, batchRecord))) {
       if (record.offset === skips) continue;
       const event = recorder.eventIdOf(record);
       const { changes } = await session.execute(insert, [event]);
@@ -83,8 +85,13 @@ test('the trace gets the appends, the rebalance and the commit from the broker',
     return `${event.state}: ${event.members.map(({ process, partitions }) => `${process} [${partitions}]`)}`;
   });
   expect(facts).toEqual([
-    ...['e1 at 0', 'e2 at 2 4', 'e3 at 4', 'e4 at 5'],
-    ...['PreparingRebalance: c []', 'CompletingRebalance: c []', 'Stable: c [0]'],
+    'e1 at 0',
+    'e2 at 2 4',
+    'e3 at 4',
+    'e4 at 5',
+    'PreparingRebalance: c []',
+    'CompletingRebalance: c []',
+    'Stable: c [0]',
     'c commits 6',
   ]);
 });

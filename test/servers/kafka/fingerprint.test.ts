@@ -21,7 +21,9 @@ function areEqual(acts: readonly Act[], scope: FingerprintScope): boolean {
 
 const withHeader: (key: string) => Act = (key) => (client) => {
   const sent = batch(['a']);
-  client.produce([{ ...sent, records: sent.records.map((each) => ({ ...each, headers: [{ key, value: null }] })) }]);
+  client.produce([
+    { ...sent, records: sent.records.map((record) => ({ ...record, headers: [{ key, value: null }] })) },
+  ]);
 };
 const numbered = (producerId: number, baseSequence: number) =>
   batch(['a'], { producerId, producerEpoch: 0, baseSequence });

@@ -23,7 +23,8 @@ function start(delay = 3000) {
 describe('the coordinator', () => {
   test('passes metadata to the leader and assignments to the members, whatever the bytes mean', () => {
     const { network, client } = start();
-    const [a, b] = [client('a'), client('b')];
+    const a = client('a');
+    const b = client('b');
     const joins = [
       a.join({ x: bytes(255) }, { protocolType: 'connect' }),
       b.join({ x: bytes(1, 2) }, { protocolType: 'connect' }),

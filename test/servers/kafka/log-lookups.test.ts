@@ -12,12 +12,12 @@ test('log lookups match a full scan', () => {
   );
   const property = fc.property(fc.array(change, { maxLength: 20 }), fc.nat(21), (changes, since) => {
     const log = new PartitionLog('t', 0);
-    for (const each of changes) {
-      if (typeof each === 'string') log[each]();
-      else if (typeof each === 'number') log.deleteBefore(each);
+    for (const step of changes) {
+      if (typeof step === 'string') log[step]();
+      else if (typeof step === 'number') log.deleteBefore(step);
       else {
-        const { records, ...rest } = batch(each.map(String));
-        log.append({ ...rest, records: records.map((one, index) => ({ ...one, timestamp: each[index] ?? 0 })) }, 0);
+        const { records, ...rest } = batch(step.map(String));
+        log.append({ ...rest, records: records.map((one, index) => ({ ...one, timestamp: step[index] ?? 0 })) }, 0);
       }
     }
     const readable = log

@@ -175,7 +175,9 @@ test('Metadata lists all topics or the named ones, and CreatePartitions can only
   const grow = (count: number, validateOnly: boolean) =>
     client.send('CreatePartitions', { topics: [{ name: 't', count }], validateOnly })[0]?.results[0]?.errorCode;
   const listed = (topics: { name: string }[] | null) =>
-    client.send('Metadata', { topics })[0]?.topics.map((each) => [each.name, each.errorCode, each.partitions.length]);
+    client
+      .send('Metadata', { topics })[0]
+      ?.topics.map((topic) => [topic.name, topic.errorCode, topic.partitions.length]);
   expect([grow(5, true), grow(2, false), listed(null), listed([{ name: 'x' }])]).toEqual([
     null,
     null,

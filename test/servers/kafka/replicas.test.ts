@@ -76,7 +76,8 @@ function chaos(seed: number, isUnclean: boolean): string[] {
     'unclean.leader.election.enable': isUnclean,
   };
   const { client, setNode, advance, log, broker } = cluster(config, 3);
-  const [user, ...producers] = [client(), client('p'), client('q')];
+  const user = client();
+  const producers = [client('p'), client('q')];
   const problems: string[] = [];
   const puts: { record: string; result: () => string | number }[] = [];
   const inTransactions = new Map<string, { transaction: number; offset: number; isSafe: boolean }>();
@@ -85,11 +86,14 @@ function chaos(seed: number, isUnclean: boolean): string[] {
     for (const event of broker.takeEvents())
       if (event.kind === 'transaction-ended' && event.outcome === 'commit') committed.add(event.transaction);
       else if (event.kind === 'log-truncated')
-        for (const each of inTransactions.values()) if (!each.isSafe && each.offset >= event.to) each.offset = Infinity;
-    for (const each of inTransactions.values()) each.isSafe ||= each.offset < log.highWatermark;
+        for (const transaction of inTransactions.values())
+          if (!transaction.isSafe && transaction.offset >= event.to) transaction.offset = Infinity;
+    for (const transaction of inTransactions.values()) transaction.isSafe ||= transaction.offset < log.highWatermark;
   };
   for (let step = 0; step < 80; step++) {
-    const [producer, record, before] = [producers[pick(2)]!, `${'abc'[pick(3)]}=${step}`, log.highWatermark];
+    const producer = producers[pick(2)]!;
+    const record = `${'abc'[pick(3)]}=${step}`;
+    const before = log.highWatermark;
     const moves = [
       () => setNode(1 + pick(3), (['running', 'running', 'stalled', 'stopped'] as const)[pick(4)]!),
       () => advance(pick(30_000)),
@@ -123,7 +127,9 @@ function chaos(seed: number, isUnclean: boolean): string[] {
   ];
   const replaces = (later: string, record: string) =>
     'segment.ms' in config && later[0] === record[0] && Number(later.slice(2)) > Number(record.slice(2));
-  const lost = promised.filter((record) => !seen.some((each) => each === record || replaces(each, record)));
+  const lost = promised.filter(
+    (record) => !seen.some((seenRecord) => seenRecord === record || replaces(seenRecord, record)),
+  );
   return [...problems, ...lost.map((record) => `${record} is lost`)];
 }
 

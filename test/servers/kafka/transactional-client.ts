@@ -85,7 +85,10 @@ export class TransactionalClient extends WireClient {
   }
 
   #take({ errorCode, ...identity }: { errorCode: string | null; producerId: number; producerEpoch: number }) {
-    if (errorCode === null) [this.identity, this.#sequence] = [identity, 0];
+    if (errorCode === null) {
+      this.identity = identity;
+      this.#sequence = 0;
+    }
     return errorCode;
   }
 }

@@ -54,7 +54,10 @@ export class WireClient {
 
   commit(committedOffset: number, name = 't'): string | null | undefined {
     const [reply] = this.send('OffsetCommit', {
-      ...{ groupId: 'g', generationIdOrMemberEpoch: this.generationId, memberId: this.memberId, groupInstanceId: null },
+      groupId: 'g',
+      generationIdOrMemberEpoch: this.generationId,
+      memberId: this.memberId,
+      groupInstanceId: null,
       topics: [{ name, partitions: [{ partitionIndex: 0, committedOffset, committedMetadata: null }] }],
     });
     return reply?.topics[0]?.partitions[0]?.errorCode;
@@ -63,7 +66,11 @@ export class WireClient {
 
 export function joinRequest(protocols: Readonly<Record<string, Uint8Array>>): JoinGroupRequest {
   return {
-    ...{ groupId: 'g', sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000, memberId: '', groupInstanceId: null },
+    groupId: 'g',
+    sessionTimeoutMs: 45_000,
+    rebalanceTimeoutMs: 300_000,
+    memberId: '',
+    groupInstanceId: null,
     protocolType: 'consumer',
     protocols: Object.entries(protocols).map(([name, metadata]) => ({ name, metadata })),
   };

@@ -30,7 +30,8 @@ test('the next scenario has no extension', async () => {
 
 test('runs on one server share an extension, and the last drops it', async () => {
   const server = await sharedServer();
-  const [one, other] = [await openSharedServer(), await openSharedServer()];
+  const one = await openSharedServer();
+  const other = await openSharedServer();
   await Promise.all([one, other].map((run) => run.createDatabase('d', definition)));
   await one.close();
   const between = await server.ask(installed);
@@ -39,7 +40,8 @@ test('runs on one server share an extension, and the last drops it', async () =>
 });
 
 test("a server's own extension is used and kept, unless that would expose the user's tables", async () => {
-  const [server, run] = [await sharedServer(), await openSharedServer()];
+  const server = await sharedServer();
+  const run = await openSharedServer();
   onTestFinished(async () => {
     await run.close();
     await server.ask('DROP SCHEMA mine CASCADE');

@@ -43,7 +43,7 @@ test("a student's own results show wins and the check result", () => {
 test('a newer file must lose neither a win nor the check', () => {
   const { check: _, ...unchecked } = anna;
   const newer = [{ ...anna, wins: ['gone'] }, unchecked, { ...anna, check: { passed: 1, total: 26 } }];
-  expect(newer.map((each) => supersedes(each, anna))).toEqual([false, false, true]);
+  expect(newer.map((results) => supersedes(results, anna))).toEqual([false, false, true]);
 });
 
 test('the totals count the path, and a chapter once half of the class has begun it', () => {
@@ -51,7 +51,7 @@ test('the totals count the path, and a chapter once half of the class has begun 
   const chapter = course.chapters[0]!.lessons;
   const ahead = { done: [...path, chapter[0]!.id], answers: { [chapter[0]!.questions[0]!.key]: 1 } };
   const summarize = (...all: Partial<Results>[]) => {
-    const submissions = all.map((each, at) => ({ file: `${at}.json`, results: of(`Student ${at}`, each) }));
+    const submissions = all.map((overrides, at) => ({ file: `${at}.json`, results: of(`Student ${at}`, overrides) }));
     const students = scoreClass(course, submissions, []);
     const table = renderClassTable(course, students, [], 'en', display);
     const { read, answered, outdated } = students[0]!;

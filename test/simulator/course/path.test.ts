@@ -89,9 +89,12 @@ test.each([
 ])('invalid case %# produces one diagnostic at the correct position', (text, place, message) => {
   const loaded = load(text);
   const found = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];
-  expect(found.map((each) => [text.slice(each.span.start, each.span.end), diagnosticSentence(each, 'en')])).toEqual([
-    [place, expect.stringContaining(message)],
-  ]);
+  expect(
+    found.map((diagnostic) => [
+      text.slice(diagnostic.span.start, diagnostic.span.end),
+      diagnosticSentence(diagnostic, 'en'),
+    ]),
+  ).toEqual([[place, expect.stringContaining(message)]]);
 });
 
 test.each([

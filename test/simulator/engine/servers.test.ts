@@ -12,7 +12,9 @@ const record = { topic: 't', partition: 0, key: 'k', value: '{"event_id":"e1"}',
 const kafka = {
   topics: [
     {
-      ...{ name: 't', partitions: 1, config: { 'retention.ms': 1000 } },
+      name: 't',
+      partitions: 1,
+      config: { 'retention.ms': 1000 },
       records: [{ ...record, event: null, count: 1, timestamp: null }],
     },
   ],

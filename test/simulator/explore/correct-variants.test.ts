@@ -155,6 +155,6 @@ describe('a correct variant holds in every schedule with one fault of any kind',
     const alone = await explored(server, world(2), { variant, processes: 1, bound: everyFault });
     const together = await explored(server, world(1), { variant, processes: 2, bound: everyFault });
     const found = [alone, together].map(({ complete, fired, ends }) => ({ complete, fired, ends }));
-    expect(found).toEqual(ends.map((each) => ({ complete: true, fired: FAULT_KINDS, ends: each })));
+    expect(found).toEqual(ends.map((end) => ({ complete: true, fired: FAULT_KINDS, ends: end })));
   });
 });

@@ -17,7 +17,8 @@ const write = (values: string) => `W: INSERT INTO items VALUES ${values}`;
 const set = (n: number) => `C: UPDATE items SET n = ${n}`;
 const commit = (offset: number) => `C: { commit-offset: ${offset} }`;
 const charge = (event: string) => `C: { effect: { name: charge, event: ${event} } }`;
-const [e1, e2] = [send('e1', 'id: 1, n: 0.1, v: 10'), send('e2', 'id: 1, n: 0.2, v: 9')];
+const e1 = send('e1', 'id: 1, n: 0.1, v: 10');
+const e2 = send('e2', 'id: 1, n: 0.2, v: 9');
 const waits = (what: string) => ['not-exercised', `The data may still catch up: ${what}.`];
 const unread = waits('group main has yet to process orders-0@0 and commit its offset');
 const miscounted = (found: number) => [

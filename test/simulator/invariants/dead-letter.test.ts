@@ -157,7 +157,8 @@ test('the report, the snapshot and the JSON trace name the dead-lettered record'
     'Group billing dead-lettered bad as record 0 of dlq partition 0.',
   );
   expect((await commandOn('show', text)).out).toContain('auto.offset.reset=earliest, dead-letter dlq');
-  const [scenario, runs] = [loadValidScenario(text), [await play(server, text)]];
+  const scenario = loadValidScenario(text);
+  const runs = [await play(server, text)];
   expect(renderSnapshot(createCase(scenario, null), runs)).toContain(
     'parked by group billing: orders-0@0 (bad) in dlq-0@0',
   );

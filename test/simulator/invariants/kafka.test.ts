@@ -60,8 +60,15 @@ describe('a consumer of transactions', () => {
       'makes phantoms of an aborted record',
       'no-lost-event, no-phantom-event',
       [
-        ...[initP, ...inTransaction(1), ...handle, 'C: { effect: { name: mail, event: e1 } }'],
-        ...[init, begin, 'C: { produce: { topic: out, value: { event_id: e1 } } }', commit, 'P: abort-transaction'],
+        initP,
+        ...inTransaction(1),
+        ...handle,
+        'C: { effect: { name: mail, event: e1 } }',
+        init,
+        begin,
+        'C: { produce: { topic: out, value: { event_id: e1 } } }',
+        commit,
+        'P: abort-transaction',
       ],
       ['not-exercised', 'row-of-aborted,call-of-aborted,record-of-aborted'],
       dirty,
@@ -309,8 +316,13 @@ describe('an unclean election', () => {
       'loses no aborted record whose reply comes in the next transaction',
       'no-lost-event',
       [
-        ...[initP, 'P: begin-transaction', '{ P: { produce: e1 }, fault: { late-reply: 1s } }', 'P: abort-transaction'],
-        ...[...inTransaction(2), 'advance: 1s', 'P: commit-transaction'],
+        initP,
+        'P: begin-transaction',
+        '{ P: { produce: e1 }, fault: { late-reply: 1s } }',
+        'P: abort-transaction',
+        ...inTransaction(2),
+        'advance: 1s',
+        'P: commit-transaction',
       ],
       ['holds'],
       { topic },
@@ -332,7 +344,8 @@ describe('a group with several topics', () => {
   const group = 'topics: [in, retry]';
   const retry =
     'publisher: { produce: { topic: retry, key: k, value: { event_id: e1, ticket_id: k, from_status: a, to_status: b, changed_at: "2026-10-03T08:00:00Z" } } }';
-  const [checkpoint, unresolved] = ['contiguous-checkpoint', 'offset-over-unresolved'];
+  const checkpoint = 'contiguous-checkpoint';
+  const unresolved = 'offset-over-unresolved';
   const pass = (topic: string) => `C: { commit-offset: { topic: ${topic}, partition: 0, offset: 1 } }`;
   test.each<Row>([
     [

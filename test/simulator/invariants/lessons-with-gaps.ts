@@ -19,7 +19,7 @@ function verdictsOf({ trace, branch }: Run, spread: SpreadOffsets | null): unkno
     if (event.kind !== 'step-ended' && event.kind !== 'run-ended') return [];
     return monitor.verdicts().map(({ evidence, reason, ...verdict }) => ({
       ...verdict,
-      evidence: evidence.map((each) => spread?.original(each) ?? each),
+      evidence: evidence.map((piece) => spread?.original(piece) ?? piece),
       reason: (reason && spread?.original(reason)) ?? reason,
     }));
   });

@@ -96,6 +96,8 @@ test.each([
 ])('pending: s with %s; %s warns: %s', (column, more, warning) => {
   const loaded = loadScenario(outbox(column, 's', '', more));
   const found = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
-  const said = found.flatMap((each) => (each.code === 'never-pending' ? `${each.args.why} ${each.args.value}` : []));
+  const said = found.flatMap((diagnostic) =>
+    diagnostic.code === 'never-pending' ? `${diagnostic.args.why} ${diagnostic.args.value}` : [],
+  );
   expect(said).toEqual(warning === null ? [] : [warning]);
 });

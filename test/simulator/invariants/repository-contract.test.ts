@@ -33,7 +33,8 @@ function play(trace: TraceBuilder, { calls, outcome, errorFrom }: Unit): void {
   }
   if (outcome === null) trace.process('crashed').process('started');
   else {
-    const from = errorFrom === 'last' ? trace.operation : errorFrom === undefined ? failed : errorFrom;
+    const given = errorFrom === undefined ? failed : errorFrom;
+    const from = given === 'last' ? trace.operation : given;
     trace.concluded(outcome, 0, { errorFrom: outcome === 'unknown' ? from : null });
   }
   trace.unit();

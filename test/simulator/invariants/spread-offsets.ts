@@ -82,7 +82,7 @@ export class SpreadOffsets {
     const entries = Object.entries(args).map(([name, text]) =>
       ['offset', 'committed', 'position', 'end'].includes(name) && text !== '-'
         ? [name, String(offsetIn(log, text))]
-        : [name, text.replaceAll(/([\w.-]+-\d+)@(\d+)/g, (_, each, offset) => `${each}@${offsetIn(each, offset)}`)],
+        : [name, text.replaceAll(/([\w.-]+-\d+)@(\d+)/g, (_, match, offset) => `${match}@${offsetIn(match, offset)}`)],
     );
     return Object.fromEntries(entries);
   }

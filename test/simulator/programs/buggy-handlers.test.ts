@@ -129,7 +129,10 @@ describe.each(Object.entries(handlers) as [HandlerName, readonly Case[]][])('%s'
     expect(result.outcome).toBe(outcome);
     expect(repository.names).toEqual(calls);
     for (const [call, ...given] of repository.calls) {
-      expect(given).toEqual(call === 'tryInbox' ? ['event-ticket-900'] : call === 'saveHistory' ? [event900] : []);
+      let expected: unknown[] = [];
+      if (call === 'tryInbox') expected = ['event-ticket-900'];
+      else if (call === 'saveHistory') expected = [event900];
+      expect(given).toEqual(expected);
     }
   });
 });

@@ -50,12 +50,7 @@ const at = (offset: number) => `${topic}-1@${offset}`;
 describe('one record', () => {
   test('is fetched, handled in the database, concluded, and only then is its offset committed', async () => {
     expect(await consume({ fetches: [consumed(0)] })).toEqual({
-      calls: [
-        'fetch',
-        ...['begin', 'tryInbox', 'saveHistory', 'commit'],
-        'conclude 0 applied',
-        `commit-offset ${at(1)}`,
-      ],
+      calls: ['fetch', 'begin', 'tryInbox', 'saveHistory', 'commit', 'conclude 0 applied', `commit-offset ${at(1)}`],
       conclusions: [{ offset: 0, outcome: 'applied', error: undefined }],
       ends: ['handled'],
     });
@@ -249,7 +244,10 @@ describe('committing before handling', () => {
     expect(calls).toEqual([
       'fetch',
       `commit-offset ${at(1)}`,
-      ...['begin', 'tryInbox', 'saveHistory', 'commit'],
+      'begin',
+      'tryInbox',
+      'saveHistory',
+      'commit',
       'conclude 0 applied',
     ]);
   });
@@ -260,8 +258,12 @@ describe('committing before handling', () => {
       { design: concluding(['unknown', 'applied'], early) },
     );
     expect(calls).toEqual([
-      ...['fetch', `commit-offset ${at(1)}`, 'conclude 0 unknown'],
-      ...['fetch', `commit-offset ${at(2)}`, 'conclude 1 applied'],
+      'fetch',
+      `commit-offset ${at(1)}`,
+      'conclude 0 unknown',
+      'fetch',
+      `commit-offset ${at(2)}`,
+      'conclude 1 applied',
     ]);
     expect(ends).toEqual(['handled', 'handled']);
   });
@@ -294,8 +296,12 @@ describe('after unknown', () => {
       { design: concluding(['applied', 'already-applied']), onUnknown },
     );
     expect(calls).toEqual([
-      ...['fetch', 'conclude 0 applied', `commit-offset ${at(1)}`],
-      ...['fetch', 'conclude 1 already-applied', `commit-offset ${at(2)}`],
+      'fetch',
+      'conclude 0 applied',
+      `commit-offset ${at(1)}`,
+      'fetch',
+      'conclude 1 already-applied',
+      `commit-offset ${at(2)}`,
     ]);
   });
 

@@ -47,7 +47,9 @@ describe('a variant and its options', () => {
 
   test('a combination of variants has the additions of each', () => {
     const { variant } = resolveVariant(relay, null, { strategy: 'xmin', mark: 'on-enqueue' });
-    const [onEnqueue, xmin] = ['on-enqueue', 'xmin'].map((name) => relay.variants.find((each) => each.name === name));
+    const [onEnqueue, xmin] = ['on-enqueue', 'xmin'].map((name) =>
+      relay.variants.find((candidate) => candidate.name === name),
+    );
     expect(variant.addition).toBe(xmin?.addition);
     expect(variant.summary.en).toBe(`${onEnqueue?.summary.en}; ${xmin?.summary.en}`);
   });

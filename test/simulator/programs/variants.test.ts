@@ -32,7 +32,7 @@ test.each([
   ['wrapped-error', { handle: wrong.wrappedError }, true],
   ['park-unreadable', { unreadable: 'rejected' }, true],
 ])('%s differs from inbox in one thing, and claims the contract or does not', (name, differs, claimsContract) => {
-  const variant = historyVariants.find((each) => each.name === name);
+  const variant = historyVariants.find((candidate) => candidate.name === name);
   expect(differences(name)).toEqual(differs);
   expect(variant?.claims).toEqual(claimsContract ? ['repository-contract'] : []);
   expect(variant?.correct).toBe(name === 'inbox' || name === 'park-unreadable');

@@ -61,7 +61,7 @@ describe('invariants of a branch', () => {
       branches.map(({ name, invariants, customInvariants }) => [
         name,
         invariants,
-        customInvariants.map((each) => each.name),
+        customInvariants.map((invariant) => invariant.name),
       ]),
     ).toEqual([
       ['b', ['drained', 'key-order'], ['no-row']],

@@ -38,55 +38,49 @@ const examples = [...bundledIds().map(bundledText), everyWord, smallWorld('  - r
 /** Scenario keywords, and strings that are easy to misparse. */
 const words = [
   ...new Set(everyWord.match(/[\w.-]+/g)),
-  ...[
-    '',
-    '~',
-    'null',
-    'yes',
-    '0900',
-    '1e3',
-    '.inf',
-    '-',
-    '--',
-    '?',
-    '&a',
-    '*a',
-    '<<',
-    '!!set',
-    '|',
-    '>',
-    '%',
-    '@',
-    '`',
-  ],
-  ...[
-    '__proto__',
-    'constructor',
-    'toString',
-    'hasOwnProperty',
-    '${',
-    '${a.b}',
-    '$${',
-    '"\\u0000"',
-    '"\\ud800"',
-    '\u202e',
-  ],
-  ...[
-    '{}',
-    '[]',
-    '[[]]',
-    '{a: 1}',
-    '{? [a] : b}',
-    "''",
-    '""',
-    '\t',
-    '\u0000',
-    '\u001b[31m',
-    '\ufeff',
-    '---',
-    '...',
-    '# x',
-  ],
+  '',
+  '~',
+  'null',
+  'yes',
+  '0900',
+  '1e3',
+  '.inf',
+  '-',
+  '--',
+  '?',
+  '&a',
+  '*a',
+  '<<',
+  '!!set',
+  '|',
+  '>',
+  '%',
+  '@',
+  '`',
+  '__proto__',
+  'constructor',
+  'toString',
+  'hasOwnProperty',
+  '${',
+  '${a.b}',
+  '$${',
+  '"\\u0000"',
+  '"\\ud800"',
+  '\u202e',
+  '{}',
+  '[]',
+  '[[]]',
+  '{a: 1}',
+  '{? [a] : b}',
+  "''",
+  '""',
+  '\t',
+  '\u0000',
+  '\u001b[31m',
+  '\ufeff',
+  '---',
+  '...',
+  '# x',
 ];
 const word = fc.constantFrom(...words);
 
@@ -100,10 +94,13 @@ const change = fc.tuple(
 
 function changed(text: string, [kind, first, second, put]: [string, number, number, string]): string {
   const lines = text.split('\n');
-  const [one, other] = [first % lines.length, second % lines.length];
-  const [line = '', otherLine = ''] = [lines[one], lines[other]];
+  const one = first % lines.length;
+  const other = second % lines.length;
+  const line = lines[one] ?? '';
+  const otherLine = lines[other] ?? '';
   const found = [...text.matchAll(/[\w.-]+/g)];
-  const [a, b] = [found[first % Math.max(1, found.length)], found[second % Math.max(1, found.length)]];
+  const a = found[first % Math.max(1, found.length)];
+  const b = found[second % Math.max(1, found.length)];
   const at = first % (text.length + 1);
   switch (kind) {
     case 'delete':

@@ -15,10 +15,21 @@ const keyed = 'C: { produce: { topic: out, key: "key-${r.first.key}", value: v }
 
 test('a heading has the values of expressions, or leaves them out, even if nothing reaches the broker', async () => {
   const steps = [
-    ...[produce(1), produce(2), init, '{ C: fetch, as: r }', begin, keyed],
-    ...[`{ ${send}, fault: lost-request }`, `{ ${commit}, fault: crash-before }`],
-    ...[commit, send, keyed, 'C: { seek: { offset: "${r.last.next}" } }'],
-    ...['restart: C', '{ C: fetch, as: r }', '{ C: { commit-offset: "${each.next}" }, each: r, fault: crash-before }'],
+    produce(1),
+    produce(2),
+    init,
+    '{ C: fetch, as: r }',
+    begin,
+    keyed,
+    `{ ${send}, fault: lost-request }`,
+    `{ ${commit}, fault: crash-before }`,
+    commit,
+    send,
+    keyed,
+    'C: { seek: { offset: "${r.last.next}" } }',
+    'restart: C',
+    '{ C: fetch, as: r }',
+    '{ C: { commit-offset: "${each.next}" }, each: r, fault: crash-before }',
   ];
   const { trace } = await play(server, kafkaWorld('drained', steps));
   const headings = eventsOf(trace, 'step-began').flatMap((began) => {

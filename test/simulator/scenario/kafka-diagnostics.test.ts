@@ -105,9 +105,9 @@ test('each invalid case produces one diagnostic, in both languages', async () =>
     const text = `${setup.replace(from, to)}steps:\n  - ${steps}\n`;
     const diagnostics = diagnosticsOf(text);
     expect.soft(diagnostics, String(mistake)).toHaveLength(1);
-    const lines = diagnostics.flatMap((each) => [
-      `${each.code} at ${text.slice(each.span.start, each.span.end)}`,
-      ...LANGUAGES.map((language) => diagnosticSentence(each, language)),
+    const lines = diagnostics.flatMap((diagnostic) => [
+      `${diagnostic.code} at ${text.slice(diagnostic.span.start, diagnostic.span.end)}`,
+      ...LANGUAGES.map((language) => diagnosticSentence(diagnostic, language)),
     ]);
     return [
       typeof mistake === 'string' ? mistake.replaceAll('\n  -', ';') : to.replace('\nend:', '') || steps,

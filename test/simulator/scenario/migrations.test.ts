@@ -20,10 +20,11 @@ steps: [say: over]`;
 function load(schema: string, readFile: ReadFile): string[] {
   const loaded = loadScenario(scenario(schema), readFile);
   const source = loaded.kind === 'scenario' ? loaded.scenario.databases[0]?.schema : undefined;
-  const ran = source?.kind !== 'custom' ? [] : source.from === null ? ['inline'] : source.files.map(({ name }) => name);
-  const said = (loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics).map((each) => {
-    if (each.code === 'skipped-migration') return `${each.args.why} ${each.args.file}`;
-    return each.code === 'schema-file' ? each.args.problem : each.code;
+  let ran: string[] = [];
+  if (source?.kind === 'custom') ran = source.from === null ? ['inline'] : source.files.map(({ name }) => name);
+  const said = (loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics).map((diagnostic) => {
+    if (diagnostic.code === 'skipped-migration') return `${diagnostic.args.why} ${diagnostic.args.file}`;
+    return diagnostic.code === 'schema-file' ? diagnostic.args.problem : diagnostic.code;
   });
   return [...ran, ...said];
 }

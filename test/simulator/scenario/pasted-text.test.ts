@@ -8,7 +8,9 @@ function diagnosticsOf(...lines: readonly string[]): string[] {
   const loaded = loadScenario(text);
   const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
   return diagnostics.flatMap(({ code, args, span }) => {
-    const detail = 'lost' in args ? args.lost : 'character' in args ? `${args.kind} ${args.character}` : null;
+    let detail: unknown = null;
+    if ('lost' in args) detail = args.lost;
+    else if ('character' in args) detail = `${args.kind} ${args.character}`;
     const before = text.slice(0, span.start).split('\n');
     return detail === null ? [] : [`${before.length}:${(before.at(-1) ?? '').length + 1} ${code} ${detail}`];
   });

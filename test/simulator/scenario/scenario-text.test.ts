@@ -23,8 +23,9 @@ describe('a generated scenario keeps the setup of its source', () => {
     const { scenario, loaded } = free(id, branch, 2);
     if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded.diagnostics));
     const world = ({ databases, topics, events }: typeof scenario) => ({
-      ...{ databases: databases.map(({ name, schema }) => [name, schema.kind === 'custom' ? schema.sql : schema]) },
-      ...{ topics, events },
+      databases: databases.map(({ name, schema }) => [name, schema.kind === 'custom' ? schema.sql : schema]),
+      topics,
+      events,
     });
     const databases = scenario.branches.find(({ name }) => name === branch)?.databases ?? scenario.databases;
     expect(world(loaded.scenario)).toEqual(world({ ...scenario, databases }));

@@ -41,7 +41,7 @@ withSlowRows(test, { except: ['lost-reply'] }).each(FAULT_KINDS)(
       if (at === 'end') continue;
       const edited = await withEdit(run, { kind: 'fault', at, fault }, server);
       const hit = present(
-        eventsOf(edited.run.trace, 'operation').find((each) => each.fault),
+        eventsOf(edited.run.trace, 'operation').find((operation) => operation.fault),
         'fault',
       );
       expect([edited.edits[0]?.leftOut, hit.name, hit.fault?.kind]).toEqual([null, operation?.name, fault]);

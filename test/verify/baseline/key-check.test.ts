@@ -13,7 +13,7 @@ function check([first, [secondTable, ...secondEvents]]: [Step, Step], skipped: s
   const { roles } = createChecker({ runs: [run, run] });
   return checkKeys(
     findInputChanges(
-      run.map((each) => ({ state: each })),
+      run.map((checkpoint) => ({ state: checkpoint })),
       roles,
     ),
     roles,
@@ -42,7 +42,8 @@ test.each<[string, string, [Step, Step]]>([
   ['a numeric id', 'id=1', [numbered('new', { orderId: 1 }), numbered('paid', { order: 1 })]],
   ['a natural id', 'order_no=A-7', [numbered('new', { order: 'A-7' }), numbered('paid', { order: 'A-7' })]],
 ])('warns about events with %s', (_, id, steps) => {
-  const [keys, entity] = [steps.map((step) => step[1]?.key), { table: steps[0][0].name, id, inputs: [0, 1] }];
+  const keys = steps.map((step) => step[1]?.key);
+  const entity = { table: steps[0][0].name, id, inputs: [0, 1] };
   expect(check(steps)).toEqual([{ kind: 'partition-key', topic: 'events', keys, entity }]);
   expect(check(steps, ['events'])).toEqual([]);
 });

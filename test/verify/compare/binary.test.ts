@@ -23,7 +23,9 @@ function message(...fields: (readonly [number, number | string | Buffer])[]): Bu
 
 const avro = (...values: (number | string)[]) =>
   Buffer.from(
-    values.flatMap((each) => (typeof each === 'number' ? varint(2 * each) : [2 * each.length, ...Buffer.from(each)])),
+    values.flatMap((value) =>
+      typeof value === 'number' ? varint(2 * value) : [2 * value.length, ...Buffer.from(value)],
+    ),
   );
 const framed = (schema: number, ...rest: Uint8Array[]) => Buffer.concat([Buffer.from([0, 0, 0, 0, schema]), ...rest]);
 const entries = ['colour', 'size'].map((key) => [4, message([1, key], [2, 'x'])] as const);
@@ -120,7 +122,8 @@ it('pairs with a repeated key are a list, so their order is compared', () => {
 });
 
 describe('Avro', () => {
-  const sent = (...values: Buffer[]) => state(...values.map((each) => event('orders', 'anna', bytesToText(each))));
+  const sent = (...values: Buffer[]) =>
+    state(...values.map((payload) => event('orders', 'anna', bytesToText(payload))));
 
   const hintsOf = ({ checker, expected }: ReturnType<typeof trainChecker>) =>
     opaqueTopicHints({ checker, runs: [{ end: expected }, { end: expected }] } as unknown as Baseline);
@@ -147,7 +150,7 @@ describe('Avro', () => {
   it('is compared in full, except for its UUIDs', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount));
     const { checker, expected } = trainChecker((run) => sent(of(run)));
-    expect([sent(of(3)), sent(of(3, 600))].map((each) => checker.compare(expected, each).length > 0)).toEqual([
+    expect([sent(of(3)), sent(of(3, 600))].map((found) => checker.compare(expected, found).length > 0)).toEqual([
       false,
       true,
     ]);

@@ -26,7 +26,7 @@ it('a row that Debezium reads from a snapshot is the same event as its insert', 
 
 it('a different amount or operation in a change event is still detected', () => {
   const { lines } = trainChecker((run) => state(change(run)));
-  expect([change(3, { op: 'r', amount: 140 }), change(3, { op: 'u' })].map((each) => lines(state(each)))).toEqual([
+  expect([change(3, { op: 'r', amount: 140 }), change(3, { op: 'u' })].map((record) => lines(state(record)))).toEqual([
     ['shop.orders value.after.amount 140, not 70'],
     ['shop.orders value.op u, not c'],
   ]);

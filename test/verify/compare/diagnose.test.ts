@@ -209,7 +209,8 @@ it('treats a published failure as a response, not as dead-lettered work', () => 
 
 describe('a request that writes a row and sends two events', () => {
   const runs = (...ids: string[]) => table('runs: id key', ...ids.map((id) => [id]));
-  const [child, done] = [event('children', 'r1', { id: 'r1-child' }), event('done', 'r1', { id: 'r1-done' })];
+  const child = event('children', 'r1', { id: 'r1-child' });
+  const done = event('done', 'r1', { id: 'r1-done' });
   const given = ['{"id":"r1"}'];
 
   it('keeps "lost" as the alias of a phantom', () => {

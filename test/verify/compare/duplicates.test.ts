@@ -6,7 +6,7 @@ describe('a resent event', () => {
   type Send = (order: string, send: number) => ReturnType<typeof event>;
   const again = (send: Send) => {
     const end = (run: number, ...sends: number[]) =>
-      state(table('orders: id uuid key', [uuid(run)]), ...sends.map((each) => send(uuid(run), each)));
+      state(table('orders: id uuid key', [uuid(run)]), ...sends.map((count) => send(uuid(run), count)));
     return trainChecker((run) => end(run, run)).lines(end(3, 4, 5));
   };
   const fresh = (send: number) => uuid(100 + send);
@@ -180,10 +180,8 @@ describe('a retried external call', () => {
     });
 
     it('is treated as a login each time if the next call sends its response in a header', () => {
-      const [login, charge] = [
-        call('POST /vhod', { parol: 'x' }),
-        { ...first, headers: { authorization: 'Bearer abc' } },
-      ];
+      const login = call('POST /vhod', { parol: 'x' });
+      const charge = { ...first, headers: { authorization: 'Bearer abc' } };
       const { lines } = trainChecker(() => state(login, charge), { given, answers: ['{"token":"abc"}'] });
       expect([lines(state(login, login, charge)), lines(state(login, charge, charge))]).toEqual([[], ['bank copy']]);
     });

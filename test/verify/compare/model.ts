@@ -53,16 +53,21 @@ export function shop(seed: number) {
     let clock = run * 60;
     let drawn = 0;
     const next = (sequence: string, style: string): string | number => {
-      const skipped = sometimes() ? (style === 'hibernate' ? 50 : 1 + chance(2)) : 0;
+      let skipped = 0;
+      if (sometimes()) skipped = style === 'hibernate' ? 50 : 1 + chance(2);
       const start = run === 2 ? 1000 * (SEQUENCES.indexOf(sequence) + 1) : 0;
       const value = (counters.get(sequence) ?? start) + 1 + skipped;
       counters.set(sequence, value);
       const fresh = seed * 7919 + run * 1000 + ++drawn;
       if (style === 'token') return `${hex(fresh, 4)}_Q${hex(fresh + 500, 6)}`;
-      return style === 'uuid' ? uuid(fresh) : style === 'epoch' ? `${sequence}_${NOW + run * 60_000 + drawn}` : value;
+      if (style === 'uuid') return uuid(fresh);
+      return style === 'epoch' ? `${sequence}_${NOW + run * 60_000 + drawn}` : value;
     };
     const balances = [100, 100];
-    const [inbox, orders, items, outbox] = [[], [], [], []] as [Cell[][], Cell[][], Cell[][], Cell[][]];
+    const inbox: Cell[][] = [];
+    const orders: Cell[][] = [];
+    const items: Cell[][] = [];
+    const outbox: Cell[][] = [];
     const records: State['records'][number][] = [];
     const calls: State['calls'][number][] = [];
     const send = (eventId: string | number, orderId: string | number, amount: number, createdAt: number) => {
@@ -76,7 +81,9 @@ export function shop(seed: number) {
     };
     const work = ({ id, accountId, amount, items: lines }: (typeof inputs)[number], kind?: Fault) => {
       if (kind === 'phantom') send(next('event', design.eventIds), next('order', design.orderIds), amount, clock);
-      const [orderId, eventId, createdAt] = [next('order', design.orderIds), next('event', design.eventIds), ++clock];
+      const orderId = next('order', design.orderIds);
+      const eventId = next('event', design.eventIds);
+      const createdAt = ++clock;
       balances[accountId - 1]! -= kind === 'debit twice' ? 2 * amount : amount;
       orders.push([orderId, accountId, amount, stamp(createdAt)]);
       for (let line = kind === 'item lost' ? 1 : 0; line < lines; line++)

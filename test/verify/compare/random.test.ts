@@ -49,7 +49,8 @@ withSlowRows(describe, { only: ['more'] }).each([
     const mistakes = shops.flatMap(({ seed, design, checker, runs, play, inputs, random }) => {
       const at = random(inputs.length);
       const count = at + 1 + random(inputs.length - at);
-      const [before, expected] = [runs[0]![at]!, runs[0]![count]!];
+      const before = runs[0]![at]!;
+      const expected = runs[0]![count]!;
       const found = play(5, count, true, { kind, at });
       const lines = checker.compare(expected, found).map(lineOf);
       const name = Object.values(checker.diagnose({ before, expected, found })).slice(0, 2).join(' ');
@@ -81,7 +82,7 @@ describe('a large state', { tags: 'slow' }, () => {
           ...Array.from({ length: count }, (_, n) => [n, n === 7 ? balance : 100]),
         ),
       );
-    const prints = [end(0), end(5000), end(5000), end(5000, 70)].map((each) => checker.fingerprint(each));
+    const prints = [end(0), end(5000), end(5000), end(5000, 70)].map((found) => checker.fingerprint(found));
     expect(prints.map((print) => prints.indexOf(print))).toEqual([0, 1, 1, 3]);
   });
 

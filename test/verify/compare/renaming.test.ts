@@ -313,7 +313,7 @@ describe('a timestamp', () => {
     });
     const { lines } = trainChecker((run) => until(run, 7200));
     const found = [until(9000, 7200), until(9000, 7203), until(9000, 7260), until(9000, 14_400), until(7201, 0)];
-    expect(found.map((each) => lines(each).length)).toEqual([0, 0, 1, 1, 0]);
+    expect(found.map((actual) => lines(actual).length)).toEqual([0, 0, 1, 1, 0]);
   });
 
   it('stored as a date changes only at midnight', () => {

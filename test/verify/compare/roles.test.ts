@@ -246,7 +246,7 @@ describe('a column in a business table', () => {
     const holding = (note: Value, amount = 30) => state(table('t: id key, amount int8, note', ['x1', amount, note]));
     const { checker, expected } = trainChecker(() => holding(null), { given });
     const found = [holding('again'), holding('again', 60), emptied(holding(null))];
-    expect(found.map((each) => checker.suggestIgnoreEntries(expected, each))).toEqual([['t.note'], [], []]);
+    expect(found.map((actual) => checker.suggestIgnoreEntries(expected, actual))).toEqual([['t.note'], [], []]);
   });
 });
 
@@ -297,7 +297,9 @@ describe('a table', () => {
     const plans = (left: number, checks: number) =>
       table('plans: id int4 key, left int4, checks int4', [11, left, checks]);
     const { lines } = trainChecker((run) => state(plans(970, 5 + run)), {
-      ...{ given, start: state(plans(1000, 1)), background: ['plans'] },
+      given,
+      start: state(plans(1000, 1)),
+      background: ['plans'],
       idleCommits: [commit([plans(1000, 0)], [plans(1000, 1)])],
       commits: [commit([plans(1000, 1)], [plans(1000, 2)]), commit([plans(1000, 2)], [plans(970, 2)])],
     });
@@ -448,17 +450,17 @@ describe('data written only after a fault', () => {
 });
 
 describe('the order of events', () => {
-  const sent = (...events: string[]) => state(...events.map((each) => event('out', each[0] ?? null, { id: each })));
+  const sent = (...events: string[]) => state(...events.map((id) => event('out', id[0] ?? null, { id: id })));
   const earlyIn = (found: State, second = sent('a1', 'a2', 'b1')) => {
     const { checker, expected } = trainChecker((run) => (run === 1 ? sent('a1', 'a2', 'b1') : second));
     return checker
       .reorderings(expected, found)
-      .map((each) => each.kind === 'early' && [each.item[1]?.[1], each.before[1]?.[1]]);
+      .map((difference) => difference.kind === 'early' && [difference.item[1]?.[1], difference.before[1]?.[1]]);
   };
 
   it('is the order of first deliveries for each key', () => {
     const found = [sent('b1', 'a1', 'a2', 'a1'), sent('a2', 'a1', 'a2', 'b1')];
-    expect(found.map((each) => earlyIn(each))).toEqual([[], [['{"id":"a2"}', '{"id":"a1"}']]]);
+    expect(found.map((actual) => earlyIn(actual))).toEqual([[], [['{"id":"a2"}', '{"id":"a1"}']]]);
   });
 
   it('is not compared where the baseline runs disagree', () => {
@@ -483,7 +485,7 @@ describe('ignore', () => {
         ...checker
           .compare(expected, end('two'))
           .slice(0, 1)
-          .flatMap((each) => ignoreEntriesFor(each).slice(0, 1)),
+          .flatMap((difference) => ignoreEntriesFor(difference).slice(0, 1)),
       );
     }
     expect(ignore).toEqual([

@@ -8,8 +8,10 @@ import type { Input } from '../../../src/verify/service-file/service.js';
 export const NOW = Date.UTC(2026, 9, 15, 15, 0, 0);
 
 type Value = string | number | object | null;
-const textOf = (value: Value): string | null =>
-  value === null ? null : typeof value === 'object' ? JSON.stringify(value) : String(value);
+const textOf = (value: Value): string | null => {
+  if (value === null) return null;
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+};
 
 /** `orders: id serial key, account int8 ->accounts.id, note`. A column without a type is text. */
 export function table(declaration: string, ...rows: Value[][]): Table {
@@ -42,7 +44,7 @@ export function event(topic: string, key: Value, value: Value, headers: Record<s
     offset: 0,
     key: textOf(key),
     value: textOf(value),
-    headers: Object.entries(headers).map(([name, each]) => [name, textOf(each)]),
+    headers: Object.entries(headers).map(([name, value]) => [name, textOf(value)]),
     timestamp: NOW,
   };
 }
@@ -77,7 +79,7 @@ export const iso = (seconds: number): string => new Date(NOW + seconds * 1000 + 
 /** As PostgreSQL writes it. */
 export const stamp = (seconds: number): string => iso(seconds).replace('T', ' ').replace('Z', '456+00');
 
-export const emptied = ({ tables }: State): State => state(...tables.map((each) => ({ ...each, rows: [] })));
+export const emptied = ({ tables }: State): State => state(...tables.map((original) => ({ ...original, rows: [] })));
 
 export type Options = Partial<StateCheckerOptions> & {
   /** The values of the input's records. */
@@ -97,9 +99,13 @@ export function commit(before: readonly Table[], after: readonly Table[]): RowCh
   return after.flatMap(({ name: table, rows }) => {
     const olds = before.find(({ name }) => name === table)?.rows ?? [];
     return Array.from({ length: Math.max(olds.length, rows.length) }, (_, at): RowChange | [] => {
-      const [old = null, row = null] = [olds[at], rows[at]];
+      const old = olds[at] ?? null;
+      const row = rows[at] ?? null;
       if (JSON.stringify(old) === JSON.stringify(row)) return [];
-      return { table, kind: old === null ? 'insert' : row === null ? 'delete' : 'update', before: old, after: row };
+      let kind: RowChange['kind'] = 'update';
+      if (old === null) kind = 'insert';
+      else if (row === null) kind = 'delete';
+      return { table, kind, before: old, after: row };
     }).flat();
   });
 }
@@ -121,7 +127,8 @@ export function trainChecker(end: (run: number) => State, options: Options & { s
     shifted: options.shift ? { run: runs[1]!, shift: options.shift } : null,
     ...options,
   });
-  const [before, expected] = [runs[0]!.at(-2)!, runs[0]!.at(-1)!];
+  const before = runs[0]!.at(-2)!;
+  const expected = runs[0]!.at(-1)!;
   return {
     checker,
     before,
@@ -134,7 +141,7 @@ export function trainChecker(end: (run: number) => State, options: Options & { s
     name: (found: State) =>
       Object.values(checker.diagnose({ before, expected, found }))
         .slice(0, 2)
-        .map((each) => each.name ?? each)
+        .map((diagnosis) => diagnosis.name ?? diagnosis)
         .join(' '),
     setAside: () =>
       checker.ignoredItems().map(({ place, field, why }) => `${place.name}${field === null ? '' : `.${field}`} ${why}`),

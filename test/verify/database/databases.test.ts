@@ -205,7 +205,8 @@ describe('a run', () => {
   });
 
   it('drops the leftovers of a killed run, and nothing else', async () => {
-    const [left, similar] = [`inbox_sim_${'0'.repeat(24)}_1`, `inbox_sim_${'0'.repeat(24)}_mine`];
+    const left = `inbox_sim_${'0'.repeat(24)}_1`;
+    const similar = `inbox_sim_${'0'.repeat(24)}_mine`;
     for (const name of [left, similar]) await server.ask(`CREATE DATABASE ${name}`);
     await (await openDatabases(server.url)).close();
     expect([await namesLike(left), await namesLike(database.name)]).toEqual([[similar], [database.name]]);

@@ -8,7 +8,8 @@ beforeAll(async () => {
 });
 afterAll(() => databases.close());
 
-const [value, to] = ['2026-10-15 15:00:00.5+00', '2026-10-15 03:00:00.5+00'];
+const value = '2026-10-15 15:00:00.5+00';
+const to = '2026-10-15 03:00:00.5+00';
 const schema = `CREATE TABLE jobs (id int PRIMARY KEY, "lockedAt" timestamptz) PARTITION BY HASH (id);
   CREATE TABLE jobs_0 PARTITION OF jobs FOR VALUES WITH (MODULUS 1, REMAINDER 0);
   INSERT INTO jobs VALUES (1, '${value}'), (2, '${value}');

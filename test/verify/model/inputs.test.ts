@@ -40,5 +40,5 @@ test.each<[string, string, (string | Buffer)[], boolean]>([
   ['30', 'INSERT', [Buffer.from([0, 0, 0, 30])], true],
   ['30', 'INSERT ($30)', ['130', '2026-12-30 10:30:00'], false],
 ])('%s in %s with %j: %s', (value, text, parameters, has) => {
-  expect(containsValue({ text, parameters: parameters.map((each) => Buffer.from(each)) }, value)).toBe(has);
+  expect(containsValue({ text, parameters: parameters.map((parameter) => Buffer.from(parameter)) }, value)).toBe(has);
 });

@@ -19,17 +19,17 @@ function estimate(plan: readonly Run[], concurrency: number): number[] {
   const estimates: number[] = [];
   for (let now = 0; ; now++) {
     const timeLeft = ({ at, actual, wait }: (typeof started)[number]) => at + actual + wait - now;
-    const running = () => started.filter((each) => timeLeft(each) > 0);
-    started.push(...queued.splice(0, concurrency - running().length).map((each) => ({ ...each, at: now })));
+    const running = () => started.filter((run) => timeLeft(run) > 0);
+    started.push(...queued.splice(0, concurrency - running().length).map((run) => ({ ...run, at: now })));
     if (running().length === 0) return estimates;
     const workload = {
       started: started.map(({ predicted }) => 1000 * predicted),
       unstarted: queued.map(({ predicted }) => 1000 * predicted),
       exclusive: [],
-      running: running().map((each) => ({
-        predicted: 1000 * each.predicted,
-        elapsed: 1000 * (now - each.at),
-        waitLeft: timeLeft(each) <= each.wait ? 1000 * timeLeft(each) : 0,
+      running: running().map((run) => ({
+        predicted: 1000 * run.predicted,
+        elapsed: 1000 * (now - run.at),
+        waitLeft: timeLeft(run) <= run.wait ? 1000 * timeLeft(run) : 0,
       })),
     };
     estimates.push(remainingTime.update(workload, 1000) / 1000);
@@ -51,7 +51,7 @@ test.each([
 ])('the estimate is within a factor of two between 10 and 80 percent of the time: %s', (_, plan, concurrency) => {
   const estimates = estimate(plan, concurrency);
   const { length } = estimates;
-  const ratios = estimates.map((each, now) => each / (length - now)).slice(0.1 * length, 0.8 * length);
+  const ratios = estimates.map((seconds, now) => seconds / (length - now)).slice(0.1 * length, 0.8 * length);
   expect(ratios.filter((ratio) => !(ratio >= 0.5 && ratio <= 2))).toEqual([]);
 });
 

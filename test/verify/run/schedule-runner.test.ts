@@ -17,7 +17,8 @@ import { createChecker, state, table } from '../compare/states.js';
 import { shop } from '../shop.js';
 
 const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
-const [start, baselineState] = [stock(0), stock(2)];
+const start = stock(0);
+const baselineState = stock(2);
 const checker = createChecker({ runs: [[start, baselineState]] });
 
 const same: ScheduleRun = {
@@ -98,7 +99,8 @@ async function outcomesOf({
   const outcomes: string[] = [];
   const baseline = {
     resources: { service: shop('right', { known, intended }), signal: new AbortController().signal },
-    ...{ checker, runs: [{ checkpoints: [{ state: start }, { state: baselineState }] }] },
+    checker,
+    runs: [{ checkpoints: [{ state: start }, { state: baselineState }] }],
   } as unknown as Baseline;
   const turns = { limits: { live }, hasRoom: true, withPermit: take } as unknown as RunQueue;
   const runner = new ScheduleRunner(new RunExecutor(baseline, turns, new InstancePool(baseline, false)), {

@@ -11,7 +11,8 @@ const statement = (kind: Statement['kind'], text: string): Statement => ({
   parameters: [],
 });
 const insert = statement('write', 'INSERT INTO orders VALUES ($1)');
-const [failed, other] = [{}, {}];
+const failed = {};
+const other = {};
 const sent = [
   [insert, failed],
   [insert, other],
@@ -34,6 +35,8 @@ test.each([
     shape: insert.text,
     trouble,
   });
-  const answers = await Promise.all(sent.map(([each, session]) => watchers[0]!.statement(each, session)));
+  const answers = await Promise.all(
+    sent.map(([sentStatement, session]) => watchers[0]!.statement(sentStatement, session)),
+  );
   expect(answers.map((answer) => (answer && answer !== 'cut' ? answer.code : answer))).toEqual(expected);
 });

@@ -48,7 +48,7 @@ describe('aliases in a service file', () => {
     ['instances', 'copies', '1'],
   ])('"%s" together with "%s" is an error in either order', async (name, alias, value) => {
     const lines = [`${name}: ${value}`, `${alias}: ${value}`];
-    for (const text of [lines, lines.toReversed()].map((each) => serviceAround(each.join('\n')))) {
+    for (const text of [lines, lines.toReversed()].map((order) => serviceAround(order.join('\n')))) {
       expect(await validate(text)).toEqual(conflict(name, alias));
       expect(matchesSchema(parse(text))).toBe(false);
     }

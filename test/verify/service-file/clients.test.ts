@@ -19,7 +19,11 @@ test('bytes come from Base64 or from a file, and only those that are not UTF-8 a
   });
   expect(input).toEqual([
     {
-      ...{ kind: 'send', topic: 't', partition: null, key: '\\xff00', value: '\\x0a02653110ac02' },
+      kind: 'send',
+      topic: 't',
+      partition: null,
+      key: '\\xff00',
+      value: '\\x0a02653110ac02',
       headers: [
         ['a', '${x}'],
         ['b', '\\xff'],

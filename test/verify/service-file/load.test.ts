@@ -227,7 +227,9 @@ test('any value in any position produces either a service or a diagnostic locate
   );
   const property = fc.property(fc.nat(110), junk, (place, value) => {
     let at = 0;
-    const text = stringify(JSON.parse(JSON.stringify(base, (_, each) => (at++ === place ? value : each)) ?? 'null'));
+    const text = stringify(
+      JSON.parse(JSON.stringify(base, (_, original) => (at++ === place ? value : original)) ?? 'null'),
+    );
     const loaded = loadService('x.yaml', text, exampleSurroundings);
     if (loaded.kind === 'service') return loaded.service.processes.length > 0 && loaded.service.input.length > 0;
     return (

@@ -7,7 +7,8 @@ const id = 'make-boris-pay-twice';
 
 describe.each(['en', 'ru'] as const)('a break challenge on a terminal, in %s', (lang) => {
   const { menu, moves, solution } = challengeWordings[lang];
-  const [crashBefore, crashAfter] = [moves.faults['crash-before']('billing'), moves.faults['crash-after']('billing')];
+  const crashBefore = moves.faults['crash-before']('billing');
+  const crashAfter = moves.faults['crash-after']('billing');
 
   it('can be won after a failed attempt and a hint, and the win is saved', () =>
     inFolder(async (folder) => {

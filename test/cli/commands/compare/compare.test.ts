@@ -40,7 +40,10 @@ describe('compare', () => {
 
   test("prints JSON with the variants, the first difference and each branch's verdicts", async () => {
     const { code, out } = await cli([
-      ...['compare', 'dual-write-four-outcomes', 'outbox', 'dual-broker-first'],
+      'compare',
+      'dual-write-four-outcomes',
+      'outbox',
+      'dual-broker-first',
       ...['--format', 'json'],
     ]);
     const { format, version, scenario, variants, branches } = JSON.parse(out);

@@ -55,7 +55,10 @@ test('the first answer given in the terminal is saved, and an old progress file 
       "
     `);
     expect(jsonAt(cwd, 'a.json')).toEqual({
-      ...{ format: 'inbox-sim/results', version: 1, course: 'spring', name: 'Анна' },
+      format: 'inbox-sim/results',
+      version: 1,
+      course: 'spring',
+      name: 'Анна',
       ...own,
     });
   }));
@@ -173,8 +176,18 @@ test('the CSV has a BOM and a locale-specific separator, and no name is parsed a
     const [heading, ...rows] = await read('--lang ru');
     expect(heading).toMatch(/^\ufeff"имя";"прочитано \(из 2\)";/);
     expect(rows.map((row) => row.replace(';1;1;1;50;0;1;;;1;1;0;', ''))).toEqual([
-      ...[`"'+7"`, `"'-x"`, `"'007"`, `"'12-05"`, '"2024"', `"'=1+1"`, `"'＝A1"`, `"'=cmd"`, `"'@SUM(A1)"`],
-      ...[`"a;'=1,'""@b"`, '"x\\u{1b}[2J y"', ''],
+      `"'+7"`,
+      `"'-x"`,
+      `"'007"`,
+      `"'12-05"`,
+      '"2024"',
+      `"'=1+1"`,
+      `"'＝A1"`,
+      `"'=cmd"`,
+      `"'@SUM(A1)"`,
+      `"a;'=1,'""@b"`,
+      '"x\\u{1b}[2J y"',
+      '',
     ]);
     expect((await read('--lang en'))[1]).toBe(`"'+7",1,1,1,50,0,1,,,1,1,0,`);
     expect((await read('--lang en --separator semicolon'))[1]).toBe(rows[0]);

@@ -34,7 +34,9 @@ describe('explore', () => {
     await inFolder(async (cwd) => {
       const save = ['--save', 'broken.yaml', '--out', 'told.txt'];
       expect(await cli(['explore', 'split-transaction-bug', ...save], { cwd })).toEqual({
-        ...{ code: 0, signal: null, out: '' },
+        code: 0,
+        signal: null,
+        out: '',
         err: 'Saved as broken.yaml. Use it with "inbox-sim run" or "inbox-sim test".\n',
       });
       expect(readFileSync(join(cwd, 'told.txt'), 'utf8')).toContain('Complete. Schedules: 41;');
@@ -79,7 +81,9 @@ describe('explore', () => {
   test('samples the same schedules for the same seed', { tags: 'slow' }, async () => {
     const sample = (seed: string) =>
       cli(['explore', 'two-events-901', '--sample', '20', '--seed', seed, '--format', 'json']);
-    const [first, again, other] = [await sample('5'), await sample('5'), await sample('6')];
+    const first = await sample('5');
+    const again = await sample('5');
+    const other = await sample('6');
     expect(again).toEqual(first);
     expect(other.out).not.toBe(first.out);
     expect(JSON.parse(first.out)).toMatchObject({ complete: false, played: 20 });

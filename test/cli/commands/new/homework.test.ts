@@ -33,7 +33,8 @@ describe.each(EXAMPLES)('homework-%s', (name) => {
   });
 
   test('has every comment in Russian, and the same code', async () => {
-    const [ru, en] = [await handedOut(name, 'ru'), await handedOut(name, 'en')];
+    const ru = await handedOut(name, 'ru');
+    const en = await handedOut(name, 'en');
     const english = ru.all.match(comment)?.filter((text) => !/\p{sc=Cyrillic}|event_id|ticket_id/u.test(text));
     expect(english).toEqual([]);
     const codeOf = (text: string) => text.replace(comment, '').replace(/\/\/|#|\s/g, '');

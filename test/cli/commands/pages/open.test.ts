@@ -28,7 +28,8 @@ test('the server renders each page once, on demand, and serves only its own rout
 test('without an explicit port, a second server picks another port, and only hashed files are cached', async () => {
   const paths = ['index.html', 'assets/lab-1/a.gz'];
   const site = new Map(paths.map((path) => [path, () => new Uint8Array([0xff])]));
-  const [first, second] = [await serveSite(site), await serveSite(site)];
+  const first = await serveSite(site);
+  const second = await serveSite(site);
   for (const { server } of [first, second]) onTestFinished(() => server.close().closeAllConnections());
   expect(second.address).not.toBe(first.address);
   const replies = await Promise.all(paths.map((path) => fetch(second.address + path)));

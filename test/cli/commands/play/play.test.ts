@@ -13,17 +13,19 @@ describe('play', () => {
   test('runs each line after the previous ones, undoes one, and saves the rest', async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(cwd, [
-        ...['help', 'save', 'undo', 'produce event-ticket-1', '{ run: history, fault: { commit: lost-reply } }'],
-        ...[
-          'run histry',
-          'run: [',
-          'undo',
-          'run history',
-          'SELECT event_id FROM inbox',
-          'look',
-          'judge',
-          'save mine.yaml',
-        ],
+        'help',
+        'save',
+        'undo',
+        'produce event-ticket-1',
+        '{ run: history, fault: { commit: lost-reply } }',
+        'run histry',
+        'run: [',
+        'undo',
+        'run history',
+        'SELECT event_id FROM inbox',
+        'look',
+        'judge',
+        'save mine.yaml',
       ]);
       expect([code, err]).toEqual([0, '']);
       await expect(out).toMatchFileSnapshot('play.en.txt');
@@ -67,10 +69,19 @@ describe('play', () => {
       const { code, out, err } = await typed(
         cwd,
         [
-          ...['# a comment', 'SELECT * FROM nope', 'produce event-ticket-1', 'BEGIN'],
-          ...["INSERT INTO inbox VALUES ('event-ticket-1')", 'run history', 'COMMIT'],
-          ...['SELECT count(*) FROM generate_series(1, 1000000000000)', 'run history', 'look', 'judge'],
-          ...['save no-such-folder/a.yaml', 'save mine.yaml'],
+          '# a comment',
+          'SELECT * FROM nope',
+          'produce event-ticket-1',
+          'BEGIN',
+          "INSERT INTO inbox VALUES ('event-ticket-1')",
+          'run history',
+          'COMMIT',
+          'SELECT count(*) FROM generate_series(1, 1000000000000)',
+          'run history',
+          'look',
+          'judge',
+          'save no-such-folder/a.yaml',
+          'save mine.yaml',
         ],
         ...['--statement-timeout', '1s'],
       );

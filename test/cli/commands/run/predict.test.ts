@@ -17,7 +17,10 @@ describe('run --predict', () => {
       expect([code, err]).toEqual([0, '']);
       await expect(out).toMatchFileSnapshot('predict.en.txt');
       expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({
-        ...{ format: 'inbox-sim/answers', version: 1, scenario: { id: 'commit-lost-in-network' }, right: 1 },
+        format: 'inbox-sim/answers',
+        version: 1,
+        scenario: { id: 'commit-lost-in-network' },
+        right: 1,
         answers: [
           { step: 2, given: '3', right: '3' },
           { step: 5, given: '2', right: '1' },

@@ -33,8 +33,11 @@ async function outputOf(command: string): Promise<string> {
 test('run shows the requested branch, and lists the branches that did not run', async () => {
   const out = await outputOf('run right.yaml --branch 3');
   expect(out.match(/^(?:Branch|This branch|The run) .*/gm)).toEqual([
-    ...['Branch 2 of 4: two', 'This branch stopped at step 3 and was not checked.', 'Branch 3 of 4: three'],
-    ...['Branch 4 of 4: four', 'This branch stopped at step 3 and was not checked.'],
+    'Branch 2 of 4: two',
+    'This branch stopped at step 3 and was not checked.',
+    'Branch 3 of 4: three',
+    'Branch 4 of 4: four',
+    'This branch stopped at step 3 and was not checked.',
   ]);
   expect(out.slice(out.indexOf('All branches')).replaceAll(/\s+/g, ' ')).toBe(
     'All branches branch invariants 1 one - 2 two not run 3 three - 4 four not run ',

@@ -6,10 +6,12 @@ import { cli, inFolder } from '../../../support/cli.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 import { writeFiles } from '../../../support/write-files.js';
 
-const [fix, breakIt] = ['save-boris', 'make-boris-pay-twice'];
+const fix = 'save-boris';
+const breakIt = 'make-boris-pay-twice';
 const code = (...lines: string[]) => `code:\n  billing: |\n${lines.map((line) => `    ${line}\n`).join('')}`;
 const move = (fault: string) => `moves: [{ step: 4, operation: commit-offset, fault: ${fault} }]\n`;
-const [winning, losing] = [move('crash-before'), move('crash-after')];
+const winning = move('crash-before');
+const losing = move('crash-after');
 const submissions = {
   'class/anna.yaml': winning,
   'class/boris/answer.yml': losing,

@@ -12,7 +12,8 @@ const code = (...lines: string[]) =>
 const move = (step: number, operation: string, fault: string) =>
   `moves:\n  - { step: ${step}, operation: ${operation}, fault: ${fault} }\n`;
 const winningMove = move(4, 'commit-offset', 'crash-before');
-const [fix, breakIt] = ['save-boris', 'make-boris-pay-twice'];
+const fix = 'save-boris';
+const breakIt = 'make-boris-pay-twice';
 
 /** Standard input stays open, so a prompt would hang the test. */
 const grade = (id: string, content: string | Buffer, ...flags: string[]) =>
@@ -30,9 +31,19 @@ async function gradeAsJson(id: string, content: string | Buffer, ...flags: strin
 
 test('a solution with a savepoint wins, also in UTF-16 with CRLF', { tags: 'slow', timeout: 60_000 }, async () => {
   const text = code(
-    ...['BEGIN', 'INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING', 'if row', '\tSAVEPOINT s', insert],
-    ...['end', 'COMMIT', 'commit offset', 'on bad data', 'ROLLBACK TO SAVEPOINT s'],
-    ...['INSERT INTO bad_orders VALUES (:event_id, :value)', 'COMMIT', 'commit offset'],
+    'BEGIN',
+    'INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING',
+    'if row',
+    '\tSAVEPOINT s',
+    insert,
+    'end',
+    'COMMIT',
+    'commit offset',
+    'on bad data',
+    'ROLLBACK TO SAVEPOINT s',
+    'INSERT INTO bad_orders VALUES (:event_id, :value)',
+    'COMMIT',
+    'commit offset',
   );
   const saved = Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
   expect(await gradeAsJson('get-past-the-bad-order', saved)).toEqual({
@@ -169,7 +180,8 @@ test.each([
 test('winning moves can be saved as a scenario, and count as progress only on a terminal', () =>
   inFolder(async (cwd) => {
     writeFiles(cwd, { 's.yaml': winningMove });
-    const [args, options] = [['run', breakIt, '--solution', 's.yaml'], { cwd, env: { XDG_STATE_HOME: cwd } }];
+    const args = ['run', breakIt, '--solution', 's.yaml'];
+    const options = { cwd, env: { XDG_STATE_HOME: cwd } };
     await cli([...args, '--save', 'run.yaml'], options);
     const replay = await cli(['run', 'run.yaml'], options);
     expect([replay.code, replay.out, winsIn(cwd)]).toEqual([0, expect.stringContaining('boris-pays-once'), []]);

@@ -60,7 +60,8 @@ describe('the human-readable report', () => {
   });
 
   test('does not require the "teaches" key', async () => {
-    const [whole, bare] = [await run([]), await run([], branched.replace('teaches: small\n', ''))];
+    const whole = await run([]);
+    const bare = await run([], branched.replace('teaches: small\n', ''));
     expect(bare).toEqual({ ...whole, out: whole.out.replace('What you saw\n   small\n', 'What you saw\n') });
   });
 

@@ -43,7 +43,7 @@ branches:
 `;
   await project({ 'a.yaml': text, '__snapshots__/a.txt': 'a · a\n' }, async (cwd) => {
     const reporters = ['default', 'github:r/github', 'junit:r/deep/junit', 'json:r/json', 'tap:r/tap'];
-    const { out } = await cli(['test', '.', ...reporters.flatMap((each) => ['--reporter', each])], { cwd });
+    const { out } = await cli(['test', '.', ...reporters.flatMap((reporter) => ['--reporter', reporter])], { cwd });
     const read = (name: string) => readFileSync(join(cwd, 'r', name), 'utf8');
     await expect(`${out}\n${decodeURIComponent(read('github'))}`).toMatchFileSnapshot('test-causes.txt');
     const first = { code: 'postgres', line: 8, text: 'step 3: PostgreSQL says: relation "tt" does not exist' };

@@ -24,7 +24,7 @@ test(
       writeFileSync(join(cwd, 'service.yaml'), serviceFile);
       const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
       const reporters = ['default', 'json:json', 'junit:junit', 'tap:tap', 'github:github'].map(
-        (each) => `--reporter=${each}`,
+        (reporter) => `--reporter=${reporter}`,
       );
       const flags = ['--yes', '--postgres', (await sharedServer()).url, '--format=html', '--out=html', ...reporters];
       const { code, out, err } = await program(['verify', 'service.yaml', ...flags], { cwd });

@@ -10,11 +10,13 @@ test('--failed tracks a schedule after it is renumbered and after its side effec
   inFolder(async (folder) => {
     const { result, baselineSummary } = made(sketches['no-inbox']);
     const at = (id: string, kind: 'kill' | 'error', change: keyof typeof changes): Schedule => ({
-      ...{ id, kind, feed: { way: 'serial' } },
+      id,
+      kind,
+      feed: { way: 'serial' },
       faults: [{ kind, site: sitesOf([changes[change]], 0)[0]! }],
     });
     const open = () => new LastFailures(ofFile, { XDG_STATE_HOME: folder });
-    const picked = (plan: Schedule[]) => plan.filter((each) => open().shouldRun(each)).map(({ id }) => id);
+    const picked = (plan: Schedule[]) => plan.filter((schedule) => open().shouldRun(schedule)).map(({ id }) => id);
     const ran = (plan: Schedule[], ...ended: ScheduleResult[]) =>
       open().remember(
         { ...emptyComparisonSummary, baselineSummary, schedules: [], results: ended, stoppedBy: null },

@@ -91,7 +91,7 @@ test('a value that a command logs is not shown, however long it is', { tags: 'po
 processes: {api: "true"}\ninput: [{http: {get: /}}]\n`,
     });
     const env = { PATH: process.env.PATH, TOKEN: 's3cr3t'.repeat(300) };
-    const reporters = ['default', 'junit:report.xml', 'json:report.json'].map((each) => `--reporter=${each}`);
+    const reporters = ['default', 'junit:report.xml', 'json:report.json'].map((reporter) => `--reporter=${reporter}`);
     const { out, err } = await cli(['verify', 'service.yaml', '--yes', ...reporters], { cwd, env });
     for (const text of [
       out + err,

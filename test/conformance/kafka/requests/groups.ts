@@ -100,7 +100,7 @@ async function offsets(broker: Interview): Promise<void> {
   await broker.ask('long metadata', 'OffsetCommit', commit('simple', topic, { committedMetadata: 'x'.repeat(4097) }));
   await broker.ask('no group id', 'OffsetCommit', commit(''));
   const read = (groupId: string, from: (typeof topic)[] | null) => {
-    const topics = from?.map((each) => ({ ...each, partitionIndexes: [0, 1] })) ?? null;
+    const topics = from?.map((topic) => ({ ...topic, partitionIndexes: [0, 1] })) ?? null;
     return { groupId, topics, groups: [{ groupId, topics }] };
   };
   await broker.askInAll('named topics', 'OffsetFetch', read('simple', [topic, unknown]));

@@ -16,7 +16,8 @@ async function creation(broker: Interview): Promise<void> {
     await broker.note(`CreateTopics, ${what}`, results);
   };
   const assigned = (...indexes: number[]) => ({
-    ...{ numPartitions: -1, replicationFactor: -1 },
+    numPartitions: -1,
+    replicationFactor: -1,
     assignments: indexes.map((partitionIndex) => ({ partitionIndex, brokerIds: [1] })),
   });
   await create('with defaults', topic('a.b', { numPartitions: -1, replicationFactor: -1 }));

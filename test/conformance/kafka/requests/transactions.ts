@@ -140,7 +140,8 @@ async function olderProtocol(broker: Interview): Promise<void> {
 
 async function reading(broker: Interview): Promise<void> {
   const topic = await create(broker, 'mixed');
-  const [one, other] = [await initialized(broker, 'one'), await initialized(broker, 'other')];
+  const one = await initialized(broker, 'one');
+  const other = await initialized(broker, 'other');
   const look = async (what: string) => {
     for (const isolationLevel of [0, 1]) {
       await broker.note(`${what}, isolation ${isolationLevel}`, await readLog(broker, topic, isolationLevel));
@@ -178,7 +179,8 @@ async function reading(broker: Interview): Promise<void> {
 }
 
 async function fencing(broker: Interview): Promise<void> {
-  const [topic, other] = [await create(broker, 'fenced'), await create(broker, 'aside')];
+  const topic = await create(broker, 'fenced');
+  const other = await create(broker, 'aside');
   const zombie = await initialized(broker, 'zombie');
   await broker.send('Produce', writeOf(zombie, topic, 0, 'zombie=1'));
   await broker.ask('during a transaction', 'InitProducerId', { transactionalId: 'zombie', ...timeout });
@@ -261,7 +263,8 @@ async function groupFencing(broker: Interview): Promise<void> {
 
 async function timingOut(broker: Interview): Promise<void> {
   const topic = await create(broker, 'abandoned');
-  const [newer, old] = [await initialized(broker, 'late', 50), await initialized(broker, 'late-older', 50)];
+  const newer = await initialized(broker, 'late', 50);
+  const old = await initialized(broker, 'late-older', 50);
   const endsAt = (offset: number) =>
     vi.waitUntil(async () => (await readLog(broker, topic, 1)).stable === offset, { timeout: 30_000, interval: 10 });
   await broker.send('Produce', writeOf(newer, topic, 0, 'late=1'));

@@ -56,8 +56,9 @@ test.each<[string, (socket: Socket) => void]>([
 
 test('a fixed port exists only inside the namespace, so it does not prevent parallel runs', () => {
   const fixed = { kafka: { port: 21_092 }, processes: [{ ...processOf('one', 'true'), port: 21_080 }] };
-  const [open, isolated] = [serviceWith(fixed), serviceWith({ ...fixed, isolate: true })];
-  expect([open, isolated].flatMap((each) => [schedulesSharePort(each), instancesSharePort(each)])).toEqual([
+  const open = serviceWith(fixed);
+  const isolated = serviceWith({ ...fixed, isolate: true });
+  expect([open, isolated].flatMap((service) => [schedulesSharePort(service), instancesSharePort(service)])).toEqual([
     true,
     true,
     false,
@@ -142,7 +143,8 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
     inFolder(async (folder) => {
       writeFiles(folder, { 'probe.mjs': probe });
       const hangUp = (socket: Socket) => socket.on('error', () => {}).end();
-      const [ours, other] = [addressOf(await listening(hangUp)), addressOf(await listening(hangUp))];
+      const ours = addressOf(await listening(hangUp));
+      const other = addressOf(await listening(hangUp));
       const sockets = ['.s.PGSQL.21432', 'with blank.sock'].map((name) => join(folder, name));
       for (const path of sockets) await listening(hangUp, path);
       const run = `${node} probe.mjs $PGPORT ${other.port} "${sockets.join('" "')}"`;
@@ -240,7 +242,8 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
       const [pid = '', namespace = ''] = (await ask()).body.split(' ');
       return { copy, pid, namespace };
     };
-    const [first, second] = [await started(), await started()];
+    const first = await started();
+    const second = await started();
     first.copy.freeze();
     await eventually(() => expect([stateOf(first.pid), stateOf(second.pid)]).toEqual(['frozen', 'running']));
     await second.copy.kill();
@@ -285,7 +288,7 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
     inFolder(async (cwd) => {
       const user = process.getuid?.() === 0 ? { uid: 21_000, gid: 21_000 } : {};
       const socket = join(cwd, 'own.sock');
-      await listening((each) => each.on('error', () => {}).end(), socket);
+      await listening((accepted) => accepted.on('error', () => {}).end(), socket);
       writeFiles(cwd, {
         'probe.mjs': probe,
         'service.yaml': `postgres: none\nsetup: [{run: '${node} probe.mjs ${socket}; false'}]\nprocesses: {one: "true"}\ninput: [{http: {get: /}}]\n`,

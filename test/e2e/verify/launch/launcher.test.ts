@@ -114,7 +114,8 @@ describe('the processes of a script', () => {
   });
 
   test('of another instance are not affected', async () => {
-    const [first, second] = [await running(script), await running(script)];
+    const first = await running(script);
+    const second = await running(script);
     const pids = await linesOf(second.copy, family.length);
     await first.copy.close();
     first.copy.start('one');
@@ -238,7 +239,9 @@ describe('a setup command', () => {
     const copy = await prepared();
     await copy.runSetup(step('echo $PGPORT > made'), new AbortController().signal);
     expect(readFileSync(join(scratch, 'made'), 'utf8')).toBe('1\n');
-    const error = await copy.runSetup(step('echo no >&2; exit 2'), new AbortController().signal).catch((each) => each);
+    const error = await copy
+      .runSetup(step('echo no >&2; exit 2'), new AbortController().signal)
+      .catch((thrown) => thrown);
     expect(error).toBeInstanceOf(CannotVerify);
     expect([error.setupError, error.log]).toEqual([
       { kind: 'setup-failed', step: 'echo no >&2; exit 2', detail: 'exit 2' },
@@ -247,7 +250,8 @@ describe('a setup command', () => {
   });
 
   test('is killed when the run is aborted', async () => {
-    const [copy, abort] = [await prepared(), new AbortController()];
+    const copy = await prepared();
+    const abort = new AbortController();
     const ended = copy.runSetup(step(worker), abort.signal).catch((reason) => reason);
     const pids = await linesOf(copy, 1);
     abort.abort(130);
@@ -272,11 +276,12 @@ describe('ports', () => {
     const range = { first, last: first + 2 };
     const server = createServer().listen(first, '127.0.0.1');
     await once(server, 'listening');
-    const [one, other] = [new PortPool(range), new PortPool(range)];
+    const one = new PortPool(range);
+    const other = new PortPool(range);
     const reserved = [await one.reserve(), await other.reserve()];
     expect(reserved.map(({ port }) => port).sort()).toEqual([first + 1, first + 2]);
     await expect(one.reserve()).rejects.toBeInstanceOf(CannotVerify);
-    for (const each of reserved) each.release();
+    for (const port of reserved) port.release();
     await once(server.close(), 'close');
   });
 

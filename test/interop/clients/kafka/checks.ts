@@ -123,7 +123,7 @@ export async function compress(stage: Stage, { command, compressions }: Subject)
 export async function administer(stage: Stage, { command }: Subject): Promise<void> {
   const client = stage.start(command, 'admin');
   const topic = `${stage.topic}-new`;
-  const topics = async () => (await client.call('topics')).filter((each) => each.startsWith(stage.topic));
+  const topics = async () => (await client.call('topics')).filter((topic) => topic.startsWith(stage.topic));
   await client.call('create-topic', topic, 2);
   await expect.poll(topics, pollOptions).toEqual([`${topic}:2`, `${stage.topic}:3`]);
   await client.call('add-partitions', topic, 4);
@@ -147,7 +147,8 @@ export async function administer(stage: Stage, { command }: Subject): Promise<vo
 
 export async function loseReplies(stage: Stage, { command, isIdempotent }: Subject): Promise<void> {
   const client = stage.start(command, 'unlucky');
-  const [paid, shipped] = [record(0, 'order-1', 'paid'), record(0, 'order-1', 'shipped', commit)];
+  const paid = record(0, 'order-1', 'paid');
+  const shipped = record(0, 'order-1', 'shipped', commit);
   await stage.order(`produce to ${stage.topic}: lost-reply`, /armed: /);
   await client.call('produce', stage.topic, 'none', paid);
   await stage.serve!.line(/knows nothing/);
@@ -165,7 +166,7 @@ export async function loseReplies(stage: Stage, { command, isIdempotent }: Subje
   await expectCommitted(stage, [stored.length + 2, -1, -1]);
   await expectReceived(
     client,
-    [...stored, shipped, shipped].map((each, offset) => ({ offset, record: each })),
+    [...stored, shipped, shipped].map((record, offset) => ({ offset, record: record })),
   );
 }
 

@@ -97,7 +97,7 @@ export class Stage {
       const batches = await decodeBatches(responses[0]!.partitions[0]!.records!, 2 ** 20);
       if (batches.length === 0) return offsets;
       offsets.push(
-        ...batches.flatMap(({ baseOffset, records }) => records.map((each) => baseOffset + each.offsetDelta)),
+        ...batches.flatMap(({ baseOffset, records }) => records.map((record) => baseOffset + record.offsetDelta)),
       );
     }
   }

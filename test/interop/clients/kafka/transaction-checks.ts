@@ -14,7 +14,8 @@ async function expectState(stage: Stage, ends: readonly number[], ...readers: [C
 
 /** A `read_committed` consumer and a `read_uncommitted` consumer, each in its own group. */
 async function readers(stage: Stage, command: readonly string[]): Promise<[Client, Client]> {
-  const [careful, hasty] = [stage.start(command, 'careful', 'read-committed'), stage.start(command, 'hasty')];
+  const careful = stage.start(command, 'careful', 'read-committed');
+  const hasty = stage.start(command, 'hasty');
   for (const client of [careful, hasty]) await client.call('consume', stage.topic, `${stage.group}-${client.id}`);
   return [careful, hasty];
 }
@@ -26,7 +27,8 @@ export async function commitOnce(stage: Stage, { command }: Subject): Promise<vo
 }
 
 export async function commitAbortAndFence(stage: Stage, { command, fenced }: Subject): Promise<void> {
-  const [zombie, successor] = [stage.start(command, 'zombie'), stage.start(command, 'successor')];
+  const zombie = stage.start(command, 'zombie');
+  const successor = stage.start(command, 'successor');
   const [careful, hasty] = await readers(stage, command);
   const begin = (client: Client, ...records: string[]) =>
     client.call('begin', `${stage.topic}-id`, stage.topic, ...records);
@@ -65,7 +67,9 @@ export async function copyExactlyOnce(stage: Stage, { command }: Subject): Promi
   const source = `${stage.topic}-source`;
   const copier = stage.start(command, 'copier', 'read-committed');
   await copier.call('create-topic', source, 1);
-  const [first, twice, last] = [record(0, 'a', '1'), record(0, 'b', '2', { abort: 'once' }), record(0, 'c', '3')];
+  const first = record(0, 'a', '1');
+  const twice = record(0, 'b', '2', { abort: 'once' });
+  const last = record(0, 'c', '3');
   await copier.call('produce', source, 'none', first, twice, last);
   const [careful, hasty] = await readers(stage, command);
   if (stage.serve)
@@ -112,7 +116,8 @@ export async function readCompacted(stage: Stage, { command, compressions }: Sub
   const client = stage.start(command, 'packer');
   const kept: Delivery[] = [];
   for (const compression of compressions) {
-    const [old, latest] = [record(0, compression, 'old '.repeat(99)), record(0, compression, 'new '.repeat(99))];
+    const old = record(0, compression, 'old '.repeat(99));
+    const latest = record(0, compression, 'new '.repeat(99));
     await client.call('produce', topic, compression, old, latest);
     kept.push(at(2 * kept.length + 1, latest));
   }
@@ -137,7 +142,7 @@ export async function surviveElections(stage: Stage, { command }: Subject): Prom
     await stage.order(order, /: broker \d/);
     const records = partitions.map((number) => record(number, 'after', order));
     await client.call('produce', topic, 'none', ...records);
-    sent.push(...records.map((each) => at(offset, each)));
+    sent.push(...records.map((text) => at(offset, text)));
     await expect.poll(() => client.received, pollOptions).toEqual(byPartition(sent));
   }
 }

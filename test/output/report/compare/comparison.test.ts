@@ -26,7 +26,8 @@ async function compared(text: string, names: readonly [string, string], lang: La
     if (!found) throw new Error(`no program has the variant ${wanted}`);
     return found;
   };
-  const [left, right] = [variant(names[0]), variant(names[1])];
+  const left = variant(names[0]);
+  const right = variant(names[1]);
   const runs = {
     left: await runAllBranches(scenario, server, { variant: left.name }),
     right: await runAllBranches(scenario, server, { variant: right.name }),

@@ -14,11 +14,12 @@ const branches = [
 ];
 
 function row(before: Row | null, after: Row | null): PictureChange {
+  const existingRowChange = after ? 'update' : 'delete';
   return {
     kind: 'row',
     database: 'main',
     table: 't',
-    change: before ? (after ? 'update' : 'delete') : 'insert',
+    change: before ? existingRowChange : 'insert',
     before,
     after,
   };

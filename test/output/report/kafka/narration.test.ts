@@ -39,7 +39,7 @@ describe.each(['transactions', 'groups', 'logs'])('%s', (id) => {
       .flatMap(({ text, notes = [], message }) =>
         LANGUAGES.map((lang) =>
           [text, ...notes, ...(message ? [message.clientKnows, message.serverHas] : [])]
-            .map((each) => each[lang])
+            .map((sentence) => sentence[lang])
             .join(' | '),
         ),
       );

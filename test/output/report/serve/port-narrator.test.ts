@@ -57,7 +57,9 @@ const producer = { clientId: 'app', producerId: 1, producerEpoch: 0 };
 
 function replicas(leader: number | null, inSync: number[], election: 'clean' | 'unclean' | null = null): PortEvent {
   const view = (leads: number | null, nodes: number[]) => ({
-    ...{ leader: leads, leaderEpoch: 0, heldAt: null },
+    leader: leads,
+    leaderEpoch: 0,
+    heldAt: null,
     replicas: [2, 3, 1].map((node) => ({
       node,
       end: null,

@@ -31,7 +31,10 @@ const suspected = (result: ScheduleResult): ScheduleResult => ({
 });
 const knowing = (...known: KnownBug[]): ReportSubject => ({ ...ofFile, service: { ...ofFile.service, known } });
 const endingOf = (results: ScheduleResult[]): VerificationResult => ({
-  ...{ baselineSummary, results, schedules: results.map(({ schedule }) => schedule), stoppedBy: null },
+  baselineSummary,
+  results,
+  schedules: results.map(({ schedule }) => schedule),
+  stoppedBy: null,
   ...emptyComparisonSummary,
 });
 const groupsOf = (results: ScheduleResult[], subject = ofFile, summary = baselineSummary) =>
@@ -39,7 +42,8 @@ const groupsOf = (results: ScheduleResult[], subject = ofFile, summary = baselin
     (bug) => `${bug.severity}: ${bug.shown.map(({ schedule }) => schedule.id).join(' ')}`,
   );
 
-const [doubled, lost] = [shown('1a', 'no-inbox'), shown('1d', 'skipped')];
+const doubled = shown('1a', 'no-inbox');
+const lost = shown('1d', 'skipped');
 const withoutCure = { steps: [does.record()] };
 
 test.each<[string, ScheduleResult[], string[]]>([
@@ -128,14 +132,18 @@ test('live output reports each bug once as suspected and once as found', () => {
   const report = new TextReport(new ReportView(ofFile, 'en'));
   const other = shown('3a', 'no-inbox');
   const pieces = [
-    ...[doubled, other, lost].map((each) => report.suspected(suspected(each), baselineSummary)),
-    ...[other, doubled, { ...lost, outcome: { kind: 'same' } } as const].map((each) =>
-      report.result(each, baselineSummary),
+    ...[doubled, other, lost].map((result) => report.suspected(suspected(result), baselineSummary)),
+    ...[other, doubled, { ...lost, outcome: { kind: 'same' } } as const].map((result) =>
+      report.result(result, baselineSummary),
     ),
   ];
   expect(pieces.map((text) => /^[○✗✓][^:\n]*/m.exec(text)?.[0])).toEqual([
-    ...['○ Suspected (1a)', undefined, '○ Suspected (1d)'],
-    ...['✗ Duplicated (3a)', undefined, '✓ Schedule 1d matched the baseline after all.'],
+    '○ Suspected (1a)',
+    undefined,
+    '○ Suspected (1d)',
+    '✗ Duplicated (3a)',
+    undefined,
+    '✓ Schedule 1d matched the baseline after all.',
   ]);
 });
 
@@ -152,7 +160,7 @@ describe('a dual write that loses an event and publishes a phantom', () => {
       differences: [differs.missing('topic', topic)],
     });
   const both = [loss('order-events'), phantom];
-  const [forLoss, forPhantom] = both.map((each) => toKnownBug([each])!) as [KnownBug, KnownBug];
+  const [forLoss, forPhantom] = both.map((result) => toKnownBug([result])!) as [KnownBug, KnownBug];
   const asLost: KnownBug = { ...forPhantom, is: ['lost'] };
   const summary = made(sketches['dual-write']).baselineSummary;
 
@@ -208,7 +216,7 @@ describe('a known bug', () => {
       text: knownText(offered),
       stuck: groupsOf([stuck], knowing(offered)),
       lost: groupsOf([lost], knowing(offered)),
-      withoutPending: [stuck, lost].flatMap((each) => groupsOf([each], knowing(withoutPending))),
+      withoutPending: [stuck, lost].flatMap((result) => groupsOf([result], knowing(withoutPending))),
     }).toEqual({
       text: '{ is: lost, in: [jobs, stock], pending: jobs, after: error }',
       stuck: ['known: 1d'],
@@ -241,12 +249,12 @@ describe('a known bug', () => {
       const odd = shown('1a', 'no-inbox', {
         differences: ['a, b', 'null', 'счёт: {1}'].map((name) => differs.extra('table', name)),
       });
-      const lines = [odd, ...Object.values(sketches).map((each) => made(each).result)].flatMap(
-        (each) => toKnownBug([each]) ?? [],
+      const lines = [odd, ...Object.values(sketches).map((sketch) => made(sketch).result)].flatMap(
+        (result) => toKnownBug([result]) ?? [],
       );
       const target = join(folder, 'service.yaml');
       const rest = 'processes: { a: ./a }\ninput: [{ send: { topic: t, value: x } }]';
-      writeFileSync(target, `${rest}\nknown:\n${lines.map((each) => `  - ${knownText(each)}\n`).join('')}`);
+      writeFileSync(target, `${rest}\nknown:\n${lines.map((knownBug) => `  - ${knownText(knownBug)}\n`).join('')}`);
       expect((await loadServiceOrFail({ target, send: [], setup: [] }, {})).known).toEqual(lines);
     }));
 });

@@ -29,7 +29,10 @@ const second: Step = { kind: 'input', index: 2, isRepeat: true, toSecond: true }
 export const overlapSketches = {
   'no-reconnect': {
     ...lostEvent,
-    ...{ id: 'restart-postgres', kind: 'restart', usual: [withOutbox, produce, mark], outcome: 'needs-restart' },
+    id: 'restart-postgres',
+    kind: 'restart',
+    usual: [withOutbox, produce, mark],
+    outcome: 'needs-restart',
     faults: () => [{ kind: 'server-restart', server: 'postgres', input: 2 }],
     steps: [
       (['away', 'back'] as const).map((what): Step => ({ kind: 'server', server: 'postgres', what })),
@@ -39,7 +42,11 @@ export const overlapSketches = {
     ],
   },
   'missed-wake-up': {
-    ...{ ...lostRecord, id: 'race-2', kind: 'race', at: 1, outcome: 'needs-restart' },
+    ...lostRecord,
+    id: 'race-2',
+    kind: 'race',
+    at: 1,
+    outcome: 'needs-restart',
     feed: { ...race, inputs: [0, 1], copies: 1 },
     faults: (site) => [{ kind: 'delay', site }],
     steps: [
@@ -49,7 +56,9 @@ export const overlapSketches = {
   },
   'lost-update': {
     ...lostRecord,
-    ...{ id: 'race-1', kind: 'race', differences: [differs.field('reserved', '3', '5')] },
+    id: 'race-1',
+    kind: 'race',
+    differences: [differs.field('reserved', '3', '5')],
     faults: (site) => [{ kind: 'delay', site }],
     steps: [
       waits(),
@@ -61,8 +70,12 @@ export const overlapSketches = {
     ],
   },
   'check-then-act': {
-    ...{ id: 'race-1', kind: 'race', usual: [order], feed: race },
-    ...{ diagnosis: { name: 'doubled' }, differences: [differs.extra('table', 'orders')] },
+    id: 'race-1',
+    kind: 'race',
+    usual: [order],
+    feed: race,
+    diagnosis: { name: 'doubled' },
+    differences: [differs.extra('table', 'orders')],
     faults: (site) => [{ kind: 'delay', site }],
     steps: [
       [does.request, does.fault(order, 'held'), second, does.commit(rows.order), does.response(201)],
@@ -71,7 +84,10 @@ export const overlapSketches = {
   },
   cursor: {
     ...lostEvent,
-    ...{ id: 'race-1', kind: 'race', usual: [withOutbox, produce], feed: { ...race, inputs: [2, 0], copies: 1 } },
+    id: 'race-1',
+    kind: 'race',
+    usual: [withOutbox, produce],
+    feed: { ...race, inputs: [2, 0], copies: 1 },
     faults: (site) => [{ kind: 'delay', site }],
     steps: [
       [does.request, does.fault(withOutbox, 'held'), ...does.record(), does.commit(rows.withOutbox), does.produce()],
@@ -79,19 +95,29 @@ export const overlapSketches = {
     ],
   },
   unordered: {
-    ...{ id: 'backlog-1', kind: 'backlog', usual: [withOutbox, produce, mark], feed: backlog, faults: () => [] },
+    id: 'backlog-1',
+    kind: 'backlog',
+    usual: [withOutbox, produce, mark],
+    feed: backlog,
+    faults: () => [],
     diagnosis: { name: 'reordered', isForbidden: true },
     differences: [
       {
-        ...{ place: { kind: 'topic', name: 'order-events' }, kind: 'early', count: { found: 2, expected: 2 } },
-        ...{ item: [['value', 'paid']], before: [['value', 'created']] },
+        place: { kind: 'topic', name: 'order-events' },
+        kind: 'early',
+        count: { found: 2, expected: 2 },
+        item: [['value', 'paid']],
+        before: [['value', 'created']],
       },
     ],
     steps: [waits(), does.commit(rows.withOutbox), does.commit(rows.withOutbox), does.produce(), does.produce(1)],
   },
   'sends-in-background': {
     ...lostEvent,
-    ...{ id: 'hold-2', kind: 'hold', usual: [work, produce, offset], at: 1 },
+    id: 'hold-2',
+    kind: 'hold',
+    usual: [work, produce, offset],
+    at: 1,
     steps: [
       does.record(),
       does.commit(rows.work),
@@ -101,7 +127,9 @@ export const overlapSketches = {
     ],
   },
   shutdown: {
-    ...{ ...lostRecord, id: 'deploy-1', kind: 'deploy' },
+    ...lostRecord,
+    id: 'deploy-1',
+    kind: 'deploy',
     faults: (site) => [{ kind: 'sigterm', site }],
     steps: [
       [...waits(), does.fault(marked, 'held'), ...does.service('terminated'), does.fault(marked, 'released')],
@@ -109,7 +137,9 @@ export const overlapSketches = {
     ],
   },
   revoked: {
-    ...{ ...lostRecord, id: 'rebalance-1', kind: 'rebalance' },
+    ...lostRecord,
+    id: 'rebalance-1',
+    kind: 'rebalance',
     faults: (site) => [{ kind: 'join', site }],
     steps: [
       [...waits(), does.fault(marked, 'held'), ...does.service('second-copy'), does.fault(marked, 'released')],
@@ -117,7 +147,10 @@ export const overlapSketches = {
     ],
   },
   'dead-letter-write': {
-    ...{ ...lostRecord, id: 'statement-2+1d', kind: 'recovery', feed: { way: 'serial' } },
+    ...lostRecord,
+    id: 'statement-2+1d',
+    kind: 'recovery',
+    feed: { way: 'serial' },
     faults: (site) => [
       { kind: 'statement', input: 0, shape: 'UPDATE stock SET reserved = $1', trouble: 'deadlock' },
       { kind: 'error', site: { ...site, change: dead } },
@@ -130,12 +163,18 @@ export const overlapSketches = {
     ],
   },
   'poison-blocks': {
-    ...{ ...lostRecord, id: 'poison-1', kind: 'poison', fate: { name: 'blocks' } },
+    ...lostRecord,
+    id: 'poison-1',
+    kind: 'poison',
+    fate: { name: 'blocks' },
     faults: () => [{ kind: 'garbage', input: 1 }],
     steps: [waits(garbage), does.commit(rows.marked)],
   },
   'poison-drops': {
-    ...{ ...lostRecord, id: 'poison-2', kind: 'poison', fate: { name: 'drops' } },
+    ...lostRecord,
+    id: 'poison-2',
+    kind: 'poison',
+    fate: { name: 'drops' },
     faults: () => [{ kind: 'refusal', input: 0, shape: 'INSERT INTO inbox VALUES ($1)', value: 'e1' }],
     steps: [
       waits(),
@@ -144,7 +183,9 @@ export const overlapSketches = {
     ],
   },
   'poison-parks-key': {
-    ...{ ...lostRecord, id: 'poison-2', kind: 'poison' },
+    ...lostRecord,
+    id: 'poison-2',
+    kind: 'poison',
     diagnosis: { name: 'parked', place: { kind: 'table', name: 'dead_letters' } },
     faults: () => [{ kind: 'refusal', input: 0, shape: 'UPDATE stock SET reserved = $1', value: 'e1' }],
     steps: [
@@ -154,7 +195,9 @@ export const overlapSketches = {
     ],
   },
   'poison-spreads': {
-    ...{ ...lostRecord, id: 'poison-1', kind: 'poison' },
+    ...lostRecord,
+    id: 'poison-1',
+    kind: 'poison',
     faults: () => [{ kind: 'garbage', input: 1 }],
     steps: [waits(garbage), does.commit(rows.marked), does.offset(3)],
   },

@@ -81,7 +81,7 @@ describe.each(LANGUAGES)('the HTML verification report in %s', (lang) => {
 
 test('a schedule appears in the row for its side effect, its input, or all inputs', () => {
   const rows = [...buildMapRows(wholeRun.baselineSummary, wholeRun.schedules).values()].flat();
-  const rowOf = (id: string) => rows.find(({ schedules }) => schedules.some((each) => each.id === id));
+  const rowOf = (id: string) => rows.find(({ schedules }) => schedules.some((schedule) => schedule.id === id));
   expect(rowOf('4b')).toMatchObject({ input: 2, number: 4 });
   expect(rowOf('1a+1a')).toMatchObject({ input: 0, number: 1 });
   expect(rowOf('backlog-1')).toMatchObject({ input: 1, number: null, site: { input: 1 } });

@@ -33,7 +33,9 @@ describe.each<PolicyWarning>([
   });
 
   test('is one entry in each report, with the line that accepts it', async () => {
-    const [verification, view, line] = [createVerification(false), new ReportView(ofFile, 'en'), policyLine(warning)];
+    const verification = createVerification(false);
+    const view = new ReportView(ofFile, 'en');
+    const line = policyLine(warning);
     expect(new TextReport(view).end(verification).match(/(?<=If intended +)\S.*/g)).toEqual([line]);
     expect(renderVerificationHtml(verification, ofFile, 'en')).toContain(line);
     const skipped = { code: warning.name, text: expect.stringContaining(line) };

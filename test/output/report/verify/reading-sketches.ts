@@ -5,7 +5,9 @@ const sent = does.record(1).slice(0, 2);
 const consumer = { usual: [changes.marked, changes.offset], differences: [differs.missing('table', 'inbox')] };
 const stuck = { ...consumer, diagnosis: { name: 'stuck', how: 'not-resumed', topic: 'orders' } } as const;
 const afterRetention: Sketch = {
-  ...{ ...stuck, id: 'retention-1', kind: 'retention' },
+  ...stuck,
+  id: 'retention-1',
+  kind: 'retention',
   faults: () => [{ kind: 'retention', ...target }],
   steps: [does.service('terminated'), { kind: 'retention', topic: 'orders' }, sent, does.service('restarted')],
 };
@@ -19,7 +21,9 @@ const release = { kind: 'backlog', what: 'is-free' } as const;
 
 export const readingSketches = {
   'fetch-not-retried': {
-    ...{ ...stuck, id: 'fetch-1', kind: 'fetch' },
+    ...stuck,
+    id: 'fetch-1',
+    kind: 'fetch',
     faults: () => [{ kind: 'fetch', ...target, code: 'NOT_LEADER_OR_FOLLOWER' }],
     steps: [sent, { kind: 'fetch-fault', topic: 'orders', code: 'NOT_LEADER_OR_FOLLOWER' }],
   },
@@ -31,7 +35,9 @@ export const readingSketches = {
     steps: [does.service('terminated'), sent, does.service('restarted'), { kind: 'retention', topic: 'snapshots' }],
   },
   'batch-boundary': {
-    ...{ ...long, ...consumer, diagnosis: { name: 'lost' } },
+    ...long,
+    ...consumer,
+    diagnosis: { name: 'lost' },
     steps: [sent, release, does.fetch(50), does.commit(rows.marked), does.offset(51)],
   },
   'batch-order': {

@@ -122,10 +122,16 @@ const everyOutcome = endingOf(
       { server: 'stub', refusal: { reason: 'no-route', stub: 'auth', request: 'GET /keys' } },
     ],
     setAside: [
-      ...[aside('id', 'outbox', 'id'), aside('id', 'outbox', 'payload.id'), aside('sequence', 'orders', 'id')],
-      ...[aside('time', 'orders', 'at'), aside('varies', 'orders', 'code'), aside('bookkeeping', 'outbox', 'attempts')],
-      ...[aside('tooling', 'shedlock', null), aside('tooling', 'goose_db_version', null)],
-      ...[aside('background', 'pulse', null), aside('ignored', 'outbox', 'note')],
+      aside('id', 'outbox', 'id'),
+      aside('id', 'outbox', 'payload.id'),
+      aside('sequence', 'orders', 'id'),
+      aside('time', 'orders', 'at'),
+      aside('varies', 'orders', 'code'),
+      aside('bookkeeping', 'outbox', 'attempts'),
+      aside('tooling', 'shedlock', null),
+      aside('tooling', 'goose_db_version', null),
+      aside('background', 'pulse', null),
+      aside('ignored', 'outbox', 'note'),
     ],
   },
 );
@@ -207,7 +213,7 @@ const endings = {
 function whole(ending: VerificationResult, subject: ReportSubject, lang: Language): string {
   const report = new TextReport(new ReportView(subject, lang));
   const { baselineSummary: run, schedules, results } = ending;
-  const middle = run ? [report.baseline(run, schedules), ...results.map((each) => report.result(each, run))] : [];
+  const middle = run ? [report.baseline(run, schedules), ...results.map((result) => report.result(result, run))] : [];
   return [report.begin(), ...middle, report.end(ending)].join('');
 }
 
@@ -356,7 +362,9 @@ test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
   [
     'the error of a call is swallowed',
     {
-      ...{ kind: 'error', usual: [changes.call, changes.work], diagnosis: { name: 'half-done', event: 'lost' } },
+      kind: 'error',
+      usual: [changes.call, changes.work],
+      diagnosis: { name: 'half-done', event: 'lost' },
       differences: [differs.missing('stub', 'payments')],
       steps: [does.record(), does.error(changes.call, '503'), does.commit(rows.work)],
     },
@@ -421,7 +429,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
           baselineSummary,
           Object.values(sketches)
             .filter((_, at) => at % 6 === 0)
-            .map((each) => made(each).result.schedule),
+            .map((sketch) => made(sketch).result.schedule),
         ),
       ],
       ['a quick pass on running copies', whole(endingOf([same], { reuses: 1 }), { ...ofFile, part: 'quick' }, lang)],
@@ -478,11 +486,9 @@ test('the test reporters count a warning as skipped', async () => {
 
 test('the suggested service file is equivalent to the command line', () =>
   inFolder(async (folder) => {
-    const [records, seed, file] = [
-      join(folder, 'my: events.jsonl'),
-      join(folder, 'seed.sql'),
-      join(folder, 'service.yaml'),
-    ];
+    const records = join(folder, 'my: events.jsonl');
+    const seed = join(folder, 'seed.sql');
+    const file = join(folder, 'service.yaml');
     writeFileSync(records, '{"id":1}\n');
     writeFileSync(seed, 'SELECT 1;');
     const given = { target: `./stock --name "a, b" # 'c'`, send: [`orders=${records}`], setup: [seed] };
@@ -493,10 +499,8 @@ test('the suggested service file is equivalent to the command line', () =>
         .slice(1)
         .join('\n'),
     );
-    const [{ input, processes, ignore, setup }, command] = [
-      loadServiceOrFail({ target: file }),
-      loadServiceOrFail(given),
-    ];
+    const { input, processes, ignore, setup } = loadServiceOrFail({ target: file });
+    const command = loadServiceOrFail(given);
     expect({ input, processes, ignore, setup }).toEqual({
       input: command.input,
       processes: command.processes,

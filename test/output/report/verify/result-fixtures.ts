@@ -53,7 +53,7 @@ export const service: Service = {
 };
 
 function commandOf({ target, setup, send }: Invocation, replay?: string): string {
-  const flags = [...setup.map((path) => `--setup ${path}`), ...send.map((each) => `--send ${each}`)];
+  const flags = [...setup.map((path) => `--setup ${path}`), ...send.map((input) => `--send ${input}`)];
   return [
     'inbox-sim verify',
     /\s/.test(target) ? `'${target}'` : target,
@@ -151,8 +151,15 @@ export const does = {
   abort: {
     kind: 'broker',
     event: {
-      ...{ kind: 'transaction-ended', outcome: 'abort', cause: 'timeout', transactionalId: 'copier', transaction: 1 },
-      ...{ clientId: 'shop', producerId: 1, producerEpoch: 0, at: 0 },
+      kind: 'transaction-ended',
+      outcome: 'abort',
+      cause: 'timeout',
+      transactionalId: 'copier',
+      transaction: 1,
+      clientId: 'shop',
+      producerId: 1,
+      producerEpoch: 0,
+      at: 0,
     },
   } as Step,
   produce: (offset = 0) => appended('order-events', 'shop', offset),
@@ -177,11 +184,16 @@ export const differs = {
     count: { found: 1, expected: 1 },
   }),
   extra: (kind: Difference['place']['kind'], name: string, item: Item = [['id', 'e1']]): Difference => ({
-    ...{ place: { kind, name }, kind: 'extra', item, isCopy: true },
+    place: { kind, name },
+    kind: 'extra',
+    item,
+    isCopy: true,
     count: { found: 2, expected: 1 },
   }),
   missing: (kind: Difference['place']['kind'], name: string): Difference => ({
-    ...{ place: { kind, name }, kind: 'missing', item: [['id', 'e1']] },
+    place: { kind, name },
+    kind: 'missing',
+    item: [['id', 'e1']],
     count: { found: 0, expected: 1 },
   }),
 };
@@ -213,12 +225,14 @@ export interface Sketch {
 export function made(sketch: Sketch) {
   const { id, kind, usual, at = 0, steps, diagnosis, differences, more, outcome, fate } = sketch;
   const timeline = steps.flat().map((step, index): TimelineEvent => ({ ...step, at: 10 * index }));
-  const input = timeline.find((each) => each.kind === 'input')?.index ?? 0;
+  const input = timeline.find((event) => event.kind === 'input')?.index ?? 0;
   const sites = sitesOf(usual, input);
   const site = sites[at] as FaultPoint;
   const single = kind === 'twice' ? [] : [{ kind: kind === 'two-copies' ? 'takeover' : kind, site } as Fault];
   const schedule: Schedule = {
-    ...{ id, kind, faults: sketch.faults?.(site) ?? single },
+    id,
+    kind,
+    faults: sketch.faults?.(site) ?? single,
     feed: sketch.feed ?? { way: kind === 'twice' ? kind : 'serial' },
   };
   const finding: Finding = {

@@ -28,7 +28,9 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
   'inbox-ignored': {
     ...consumer,
     ...doubled,
-    ...{ id: 'twice', kind: 'twice', usual: [marked, offset] },
+    id: 'twice',
+    kind: 'twice',
+    usual: [marked, offset],
     steps: [does.record(), does.commit(rows.marked), does.offset(), does.record(0, true), does.commit(rows.again)],
   },
   'marker-last': {
@@ -265,7 +267,9 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     diagnosis: { name: 'reordered', isForbidden: false },
     differences: [
       {
-        ...{ place: { kind: 'topic', name: 'order-events' }, kind: 'early', count: { found: 2, expected: 2 } },
+        place: { kind: 'topic', name: 'order-events' },
+        kind: 'early',
+        count: { found: 2, expected: 2 },
         item: [
           ['key', 'o1'],
           ['value', 'paid'],
@@ -312,12 +316,20 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
     ],
   },
   'acks-0': {
-    ...{ ...lostEvent, id: '3b', kind: 'lost-request', usual: [withOutbox, produce, mark], at: 1 },
+    ...lostEvent,
+    id: '3b',
+    kind: 'lost-request',
+    usual: [withOutbox, produce, mark],
+    at: 1,
     hints: [{ kind: 'no-acks', topic: 'order-events' }],
     steps: [placed, does.fault(produce, 'lost-request'), does.commit(rows.mark)],
   },
   'unlocked-worker': {
-    ...{ ...doubled, id: 'two-copies-2', kind: 'two-copies', usual: [marker, offset, worker], at: 2 },
+    ...doubled,
+    id: 'two-copies-2',
+    kind: 'two-copies',
+    usual: [marker, offset, worker],
+    at: 2,
     steps: [
       [...does.record(), does.commit(rows.marker), does.offset(), does.fault(worker, 'held')],
       [...does.service('frozen', 'second-copy', 'thawed'), does.fault(worker, 'released')],
@@ -340,7 +352,9 @@ export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
   'marker-outside': {
     ...consumer,
     ...lost,
-    ...{ id: '1b', kind: 'lost-request', hasHelpers: true },
+    id: '1b',
+    kind: 'lost-request',
+    hasHelpers: true,
     steps: [does.record(), does.fault(work, 'lost-request'), does.exit, does.fetch(), does.offset()],
   },
   ...cdcSketches,

@@ -52,7 +52,9 @@ export const stressSummary = {
 const schedules: Schedule[] = [
   ...numbered.flatMap((site, index) =>
     (['kill', 'lost-request', 'lost-reply', 'error'] as const).map((kind, letter) => ({
-      ...{ id: `${index + 1}${'abcd'[letter]}`, kind, feed: serialFeed },
+      id: `${index + 1}${'abcd'[letter]}`,
+      kind,
+      feed: serialFeed,
       faults: [{ kind, site }],
     })),
   ),
@@ -133,13 +135,13 @@ export const hostileText = '</script></template><img src=x onerror=alert(1)>"\''
 
 /** With markup in its table names, SQL, log lines and response bodies. */
 export function hostileRun(): VerificationResult {
-  const results = wholeRun.results.map((each) => ({
-    ...each,
-    timeline: each.timeline.map((one) => (one.kind === 'response' ? { ...one, body: hostileText } : one)),
+  const results = wholeRun.results.map((result) => ({
+    ...result,
+    timeline: result.timeline.map((one) => (one.kind === 'response' ? { ...one, body: hostileText } : one)),
     outcome:
-      each.outcome.kind === 'finding'
-        ? { ...each.outcome, finding: { ...each.outcome.finding, news: [hostileText] } }
-        : each.outcome,
+      result.outcome.kind === 'finding'
+        ? { ...result.outcome, finding: { ...result.outcome.finding, news: [hostileText] } }
+        : result.outcome,
   }));
   const rename = (value: unknown): unknown => {
     if (typeof value === 'string') return value.replace(/stock|order-events/, (name) => name + hostileText);

@@ -26,7 +26,10 @@ export const clientCommitRules: readonly Rule[] = [
       for (const timestamp of [0, 3000, 1000, 4000]) write(lab.partition(topic, 0), newRecord(), timestamp);
       return (['PT7.5S', 'PT7S', 'PT6S', 'PT1S', 'P1D'] as const).map((duration) => {
         const consumer = new Consumer(lab, {
-          ...{ group: 'history', topics: [topic], partitions: [0], reset: `by_duration:${duration}` as const },
+          group: 'history',
+          topics: [topic],
+          partitions: [0],
+          reset: `by_duration:${duration}` as const,
         });
         consumer.start(10 * second);
         return consumer.position(0);
@@ -42,7 +45,10 @@ export const clientCommitRules: readonly Rule[] = [
         const lab = labWith(0);
         append(lab, 0);
         const consumer = new Consumer(lab, {
-          ...{ group: 'history', topics: [topic], partitions: [0], reset: `by_duration:${duration}` as const },
+          group: 'history',
+          topics: [topic],
+          partitions: [0],
+          reset: `by_duration:${duration}` as const,
         });
         consumer.start(0);
         lab.tick(50 * second);
@@ -265,8 +271,15 @@ export const clientCommitRules: readonly Rule[] = [
       [
         { at: 37 * day + 10 * minute, kind: 'offset-expired', group: 'history', topic, partition: 0, offset: 2 },
         {
-          ...{ at: 37 * day + 10 * minute, kind: 'group-changed', group: 'history', state: 'Dead', generation: 2 },
-          ...{ protocolType: 'consumer', protocolName: null, leader: null, members: [] },
+          at: 37 * day + 10 * minute,
+          kind: 'group-changed',
+          group: 'history',
+          state: 'Dead',
+          generation: 2,
+          protocolType: 'consumer',
+          protocolName: null,
+          leader: null,
+          members: [],
         },
       ],
       'unknown',

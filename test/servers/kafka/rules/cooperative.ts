@@ -10,7 +10,7 @@ function settled(): [Lab, Consumer, Consumer] {
   const lab = groupLab(3, 2);
   const [one, two] = pair(lab, cooperative);
   rejoin(two, 0);
-  for (const each of [one, two]) each.takeEvents();
+  for (const consumer of [one, two]) consumer.takeEvents();
   lab.broker.takeEvents();
   return [lab, one, two];
 }
@@ -48,7 +48,8 @@ export const cooperativeRules: readonly Rule[] = [
     says: 'a member that takes records after its SyncGroup can commit again, and takes its assignment at the next poll',
     seen: () => {
       const lab = groupLab(2, 2);
-      const [leader, owner] = [member(lab, 'a', cooperative), member(lab, 'b', cooperative)];
+      const leader = member(lab, 'a', cooperative);
+      const owner = member(lab, 'b', cooperative);
       leader.poll(0);
       owner.poll(0);
       rejoin(leader, 0);

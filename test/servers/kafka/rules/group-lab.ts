@@ -21,7 +21,10 @@ export function member(
   reset: ResetPolicy = 'earliest',
 ): Consumer {
   const consumer = new Consumer(lab, {
-    ...{ group: 'history', topics: [topic], partitions: null, reset },
+    group: 'history',
+    topics: [topic],
+    partitions: null,
+    reset,
     config: { 'client.id': clientId, 'enable.auto.commit': false, ...config },
   });
   consumer.start(0);

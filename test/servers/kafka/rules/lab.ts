@@ -78,7 +78,7 @@ export function write(log: PartitionLog, record: NewRecord, timestamp: number, n
 export function recordsOf(log: PartitionLog): LogRecord[] {
   return log
     .batches()
-    .flatMap((batch) => batch.records.map((each) => toLogRecord(log.topic, log.partition, batch, each)));
+    .flatMap((batch) => batch.records.map((record) => toLogRecord(log.topic, log.partition, batch, record)));
 }
 
 export function newRecord(fields: Partial<NewRecord> = {}): NewRecord {

@@ -18,8 +18,13 @@ class Wire {
   /** Version 3 needs no extra round for the member id. */
   join(memberId = '', groupInstanceId: string | null = null): void {
     const body = {
-      ...{ groupId: 'history', memberId, groupInstanceId, sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000 },
-      ...{ protocolType: 'consumer', protocols: [{ name: 'range', metadata: new Uint8Array() }] },
+      groupId: 'history',
+      memberId,
+      groupInstanceId,
+      sessionTimeoutMs: 45_000,
+      rebalanceTimeoutMs: 300_000,
+      protocolType: 'consumer',
+      protocols: [{ name: 'range', metadata: new Uint8Array() }],
     };
     this.lab.handle({ api: 'JoinGroup', apiVersion: groupInstanceId ? 9 : 3, clientId: 'c', now: 0, body }, (reply) => {
       this.answers.push(reply.errorCode ?? `joined ${reply.generationId}`);

@@ -35,7 +35,8 @@ export const positionRules: readonly Rule[] = [
     says: 'the committed offset is read at the first poll; only another position than at the start is told',
     seen: () => {
       const lab = labAt({ end: 3, committed: 0 });
-      const [one, other] = [reader(lab), reader(lab)];
+      const one = reader(lab);
+      const other = reader(lab);
       for (const consumer of [one, other]) moves(consumer);
       one.poll(0);
       afterReading(one, 2).commit(0, 2, 0);
@@ -49,7 +50,8 @@ export const positionRules: readonly Rule[] = [
     says: 'latest is the end at the first poll, unless the application has set a position before',
     seen: () => {
       const lab = labWith(1);
-      const [one, other] = [reader(lab), reader(lab)];
+      const one = reader(lab);
+      const other = reader(lab);
       other.seek(0, 0);
       append(lab, 0);
       return [one, other].map((consumer) => {

@@ -84,7 +84,8 @@ export const sendingRules: readonly Rule[] = [
     says: 'a new producer knows the partitions that were added; so does one that is asked for one of them by number',
     seen: () => {
       const lab = labWith(0, 0, 0);
-      const [old, asked] = [new Producer(lab), new Producer(lab)];
+      const old = new Producer(lab);
+      const asked = new Producer(lab);
       const place = (producer: Producer, partition: number | null = null) =>
         producer.enqueue(newRecord({ key: 'order-1', partition })).record.partition;
       const before = [place(old), place(asked)];
@@ -99,10 +100,13 @@ export const sendingRules: readonly Rule[] = [
     seen: () =>
       [1, 2].map((max) => {
         const { producer, send } = session({
-          ...{ 'enable.idempotence': false, 'max.in.flight.requests.per.connection': max },
+          'enable.idempotence': false,
+          'max.in.flight.requests.per.connection': max,
         });
-        const [first, second, third] = [send('a'), send('b'), send('c')];
-        const sent = () => [first, second, third].map((each) => answer(() => producer.checkInFlight(each)));
+        const first = send('a');
+        const second = send('b');
+        const third = send('c');
+        const sent = () => [first, second, third].map((record) => answer(() => producer.checkInFlight(record)));
         const before = sent();
         producer.ack(first, 0);
         return [before, sent()];
@@ -255,7 +259,8 @@ export const sendingRules: readonly Rule[] = [
     says: 'without idempotence batch 2 may come before batch 1',
     seen: () => {
       const { producer, send, values } = session(withoutIdempotence);
-      const [one, two] = [send('one'), send('two')];
+      const one = send('one');
+      const two = send('two');
       producer.ack(two, 0);
       producer.ack(one, 0);
       return values();
@@ -268,7 +273,8 @@ export const sendingRules: readonly Rule[] = [
     seen: () => {
       const { producer, send, values } = session();
       producer.ack(send('zero'), 0);
-      const [one, two] = [send('one'), send('two')];
+      const one = send('one');
+      const two = send('two');
       const early = answer(() => producer.ack(two, 0));
       producer.ack(one, 0);
       producer.ack(two, 0);
@@ -281,7 +287,8 @@ export const sendingRules: readonly Rule[] = [
     says: 'a partition that does not know the producer takes any first batch, and then refuses the one before it',
     seen: () => {
       const { producer, send, values } = session();
-      const [one, two] = [send('one'), send('two')];
+      const one = send('one');
+      const two = send('two');
       producer.ack(two, 0);
       return [answer(() => producer.ack(one, 0)), values()];
     },
@@ -304,7 +311,8 @@ export const sendingRules: readonly Rule[] = [
     seen: () => {
       const { producer, send, values } = session();
       producer.ack(send('zero'), 0);
-      const [one, two] = [send('one'), send('two')];
+      const one = send('one');
+      const two = send('two');
       producer.nack(one);
       producer.ack(two, 0);
       producer.ack(send('three'), 0);

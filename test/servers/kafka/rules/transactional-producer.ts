@@ -3,11 +3,9 @@ import { type EnqueuedRecord, Producer } from '../../../../src/servers/kafka/pro
 import type { TransactionCall } from '../../../../src/servers/kafka/producer/transactions.js';
 import { type Lab, labWith, moves, newRecord, type Rule, readAll, reader, refusal, topic } from './lab.js';
 
-const [init, commit, abort] = [
-  { name: 'init-transactions' },
-  { name: 'commit-transaction' },
-  { name: 'abort-transaction' },
-] as const;
+const init = { name: 'init-transactions' } as const;
+const commit = { name: 'commit-transaction' } as const;
+const abort = { name: 'abort-transaction' } as const;
 
 function call({ transactions }: Producer, what: TransactionCall): void {
   transactions.prepare(what).send(0);
@@ -49,7 +47,8 @@ export const transactionalProducerRules: readonly Rule[] = [
     says: 'one fetch drops only the aborted transactions of a producer that has also committed some',
     seen: () => {
       const lab = labWith(0);
-      const [one, other] = [begun(lab), begun(lab, 'q')];
+      const one = begun(lab);
+      const other = begun(lab, 'q');
       send(other, 'long');
       for (const [value, end] of Object.entries({ a: abort, b: commit, c: abort, d: commit })) {
         send(one, value);
@@ -107,7 +106,8 @@ export const transactionalProducerRules: readonly Rule[] = [
     seen: () => {
       const lab = labWith(0);
       const producer = begun(lab);
-      const [acked, queued] = [send(producer, 'a'), queue(producer, 'b')];
+      const acked = send(producer, 'a');
+      const queued = queue(producer, 'b');
       call(producer, commit);
       producer.transactions.begin();
       const dropped = queue(producer, 'c');

@@ -80,7 +80,9 @@ describe('the statement time limit', () => {
     await server.reset();
     const endless = 'DO $$ BEGIN LOOP END LOOP; END $$';
     expect(await late(8001, () => limitOf(server.createDatabase('d', endless)))).toEqual([
-      ...['statement-time', 8000, 'ms'],
+      'statement-time',
+      8000,
+      'ms',
     ]);
     await expectFresh();
   });
@@ -166,7 +168,9 @@ describe('a reply', () => {
   it('of a million rows is rejected, and the session continues', { tags: 'slow' }, async () => {
     const [session] = await sessionWith({});
     expect(await limitOf(session.execute('SELECT * FROM generate_series(1, 1000000)'))).toEqual([
-      ...['answer-rows', 10_000, 'rows'],
+      'answer-rows',
+      10_000,
+      'rows',
     ]);
     expect(await session.execute('SELECT 42 AS answer')).toEqual(answer42);
   });

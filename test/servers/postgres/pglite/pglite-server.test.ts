@@ -84,7 +84,8 @@ describe('concurrent requests', () => {
   it('of several sessions, the database and the server run in order too', async () => {
     const server = await reset();
     const database = await server.createDatabase('d', schema);
-    const [first, second] = [database.session('first'), database.session('second')];
+    const first = database.session('first');
+    const second = database.session('second');
     await first.execute('SELECT 1');
     const settled: string[] = [];
     const note = (name: string, promise: Promise<unknown>) => promise.then(() => settled.push(name));

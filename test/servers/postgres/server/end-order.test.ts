@@ -57,6 +57,8 @@ test('a truncation and a write of one table keep the order in which they ran', (
 test('a statement comes after the one that it waited for, unless their changes say otherwise', () => {
   const b = ended('B', 2);
   expect(names([waiting(ended('A', 1), b), b])).toBe('B A');
-  const [one, two, three] = [ended('A', 1, '3 t c d'), ended('B', 2, '2 t b c'), ended('C', 3, '1 t a b')];
+  const one = ended('A', 1, '3 t c d');
+  const two = ended('B', 2, '2 t b c');
+  const three = ended('C', 3, '1 t a b');
   expect(names([one, waiting(two, one), waiting(three, one, two)])).toBe('C B A');
 });

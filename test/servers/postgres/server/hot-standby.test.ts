@@ -63,7 +63,8 @@ test.each([
   ['SELECT pg_last_wal_replay_lsn() IS NULL, pg_last_wal_receive_lsn(), pg_last_xact_replay_timestamp()'],
   ['SELECT 1 / (pg_is_in_recovery())::int'],
 ])('a replica answers %s as a standby of PostgreSQL does', async (...statements) => {
-  const [ours, theirs]: [string[], string[]] = [[], []];
+  const ours: string[] = [];
+  const theirs: string[] = [];
   for (const statement of statements) {
     ours.push(await byReplica(statement));
     theirs.push(await byStandby(statement));

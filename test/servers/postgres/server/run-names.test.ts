@@ -17,7 +17,8 @@ test("names of schemas and roles include the run id, and fit PostgreSQL's length
 
 test('names are shown without the run id, as on the embedded PostgreSQL', () => {
   const names = new RunNames('0123abcd');
-  const [shop, cut] = [names.schemaOf('shop'), names.schemaOf(long)];
+  const shop = names.schemaOf('shop');
+  const cut = names.schemaOf(long);
   const role = names.roles(1).session;
   expect(names.normalize(`"${shop}".t, ${cut}.t, ${names.shared}.now, ${role}, inbox_sim_ffffffff_shop`)).toBe(
     `"shop".t, ${long}.t, inbox_sim.now, inbox_sim_session_1, inbox_sim_ffffffff_shop`,
@@ -27,14 +28,20 @@ test('names are shown without the run id, as on the embedded PostgreSQL', () => 
 
 test('reply rows show normalized names and ids, and keep the raw values if they differ', () => {
   const shown = new ReplyNormalizer(new RunNames('0123abcd'));
-  const [text, oid] = [25, 26];
+  const text = 25;
+  const oid = 26;
   const rows = [['inbox_sim_0123abcd_d.t', '16411', null]];
   expect(shown.result({ tag: 'SELECT 1', columns: ['a', 'b', 'c'], types: [text, oid, text], rows })).toEqual({
-    ...{ tag: 'SELECT 1', columns: ['a', 'b', 'c'], rows: [['d.t', '1', null]], rawRows: rows },
+    tag: 'SELECT 1',
+    columns: ['a', 'b', 'c'],
+    rows: [['d.t', '1', null]],
+    rawRows: rows,
   });
   const plain = [['x', null]];
   expect(shown.result({ tag: 'SELECT 1', columns: ['a', 'b'], types: [text, text], rows: plain })).toEqual({
-    ...{ tag: 'SELECT 1', columns: ['a', 'b'], rows: plain },
+    tag: 'SELECT 1',
+    columns: ['a', 'b'],
+    rows: plain,
   });
   expect(shown.row(['16411', 'inbox_sim_0123abcd'], [oid, text])).toEqual(['1', 'inbox_sim']);
 });

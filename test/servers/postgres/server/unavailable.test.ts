@@ -227,7 +227,8 @@ describe('a server that goes away during a run', () => {
   test('for only one session is unavailable for this scenario, and available for the next', async () => {
     const server = await open(embedded.url);
     const database = await server.createDatabase('shop', 'CREATE TABLE t(id int)');
-    const [one, other] = [database.session('one'), database.session('other')];
+    const one = database.session('one');
+    const other = database.session('other');
     await one.execute('SELECT 1');
     await other.execute('SELECT 1');
     await embedded.ask(
@@ -264,7 +265,9 @@ test('reports a required privilege that the server denies', async () => {
   );
   const server = await open(url);
   await expect(server.createDatabase('shop', '')).rejects.toMatchObject({
-    ...{ name: 'ServerUnavailable', reason: 'other', detail: 'not here, ***' },
+    name: 'ServerUnavailable',
+    reason: 'other',
+    detail: 'not here, ***',
   });
   await server.close();
   await embedded.ask('DROP DATABASE guarded');

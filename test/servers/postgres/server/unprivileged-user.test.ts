@@ -60,7 +60,8 @@ test('a user who may set the lock logging parameters gets notices of lock waits'
   const server = await open();
   expect(server.facts).toMatchObject({ hasSeparateRoles: false, hasLockNotices: true });
   const database = await server.createDatabase('d', 'CREATE TABLE t(id int PRIMARY KEY)');
-  const [a, b] = [database.session('A'), database.session('B')];
+  const a = database.session('A');
+  const b = database.session('B');
   await a.begin();
   await a.execute('INSERT INTO t VALUES (1)');
   expect(await b.execute('INSERT INTO t VALUES (1)')).toEqual(blocked('A'));

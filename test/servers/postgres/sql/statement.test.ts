@@ -37,10 +37,18 @@ describe('tokenize', () => {
 
   it('gives the value of each token, and whether it is closed', () => {
     expect(tokenize(`SELECT "A""b" 'it''s' $q$x$q$ \${n.m}`).map(({ value }) => value)).toEqual([
-      ...['select', 'A"b', "it's", 'x', 'n.m'],
+      'select',
+      'A"b',
+      "it's",
+      'x',
+      'n.m',
     ]);
     expect(["'a", '"a', '/* /* */', '$$a', "'a'"].map((text) => tokenize(text)[0]?.closed)).toEqual([
-      ...[false, false, false, false, true],
+      false,
+      false,
+      false,
+      false,
+      true,
     ]);
   });
 
@@ -163,7 +171,9 @@ describe('describeStatement', () => {
   ])('rejects %s with a named reason: %s', (text, code, words) => {
     const { refusal } = describeStatement(text, 'invariant');
     expect(refusal).toMatchObject({ code, words });
-    expect(describeStatement(text).refusal).toEqual(SESSION_STATE_CODES.some((each) => each === code) ? null : refusal);
+    expect(describeStatement(text).refusal).toEqual(
+      SESSION_STATE_CODES.some((stateCode) => stateCode === code) ? null : refusal,
+    );
     const last = words.split(' ').at(-1) ?? '';
     expect(text.slice(refusal?.start, refusal?.end).toLowerCase()).toMatch(new RegExp(`${last.toLowerCase()}$`));
   });
@@ -244,9 +254,7 @@ describe('findDefinedTables', () => {
       ['q', null],
       ['heir', null],
     ]);
-    expect(tables.map(({ start, end }) => text.slice(start, end))).toEqual([
-      ...['inbox', '"Own T"', 'Copied', 'q', 'heir'],
-    ]);
+    expect(tables.map(({ start, end }) => text.slice(start, end))).toEqual(['inbox', '"Own T"', 'Copied', 'q', 'heir']);
     expect(complete).toEqual(true);
   });
 
@@ -271,18 +279,14 @@ describe('findDefinedTables', () => {
 
 describe('positions and counts', () => {
   it.each([
-    ...([
-      ['INSERT 0 2', 2],
-      ['SELECT 0', 0],
-      ['UPDATE 13', 13],
-      ['MERGE 1', 1],
-    ] as const),
-    ...([
-      ['COMMIT', null],
-      ['', null],
-      ['CREATE TABLE', null],
-      ['TRUNCATE TABLE', null],
-    ] as const),
+    ['INSERT 0 2', 2],
+    ['SELECT 0', 0],
+    ['UPDATE 13', 13],
+    ['MERGE 1', 1],
+    ['COMMIT', null],
+    ['', null],
+    ['CREATE TABLE', null],
+    ['TRUNCATE TABLE', null],
   ])('the tag %s counts %s', (tag, count) => {
     expect(parseRowCount(tag)).toEqual(count);
   });

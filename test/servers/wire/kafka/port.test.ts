@@ -82,7 +82,8 @@ describe('a connection', () => {
   test('is closed after an internal error, without affecting other connections', async () => {
     const error = new Error('a bug');
     const { client, events } = await scriptedPort(({ api }) => (api === 'Metadata' ? Promise.reject(error) : {}));
-    const [one, other] = [await client(), await client()];
+    const one = await client();
+    const other = await client();
     expect([await one.ask('Metadata', {}), await other.ask('Heartbeat', {})]).toEqual([null, expect.anything()]);
     expect(events).toEqual([{ kind: 'bug', error }]);
   });
@@ -105,7 +106,8 @@ describe('the server rejects', () => {
     ],
   ])('%s, and keeps serving other clients', async (_, bytes, event) => {
     const { client, events, received } = await scriptedPort();
-    const [broken, other] = [await client(), await client()];
+    const broken = await client();
+    const other = await client();
     broken.socket.write(bytes);
     expect([await broken.closed, events, received]).toEqual([Buffer.alloc(0), [event], []]);
     expect(await other.ask('Heartbeat', {})).not.toBeNull();
@@ -132,7 +134,8 @@ describe('the server rejects', () => {
 
   test('a connection over the limit, until another has ended', async () => {
     const { client, events, state } = await scriptedPort(undefined, { connections: 2 });
-    const [first] = [await client(), await client()];
+    const first = await client();
+    await client();
     await (await client()).closed;
     expect(events).toEqual([refused({ reason: 'limit', limit: 'connections' })]);
     first.socket.destroy();
@@ -142,7 +145,8 @@ describe('the server rejects', () => {
 
   test('a request while other connections exhaust the memory limit, until they close', async () => {
     const { client, events, state } = await scriptedPort(undefined, { bufferedBytes: 1000 });
-    const [slow, late] = [await client(), await client()];
+    const slow = await client();
+    const late = await client();
     await slow.ask('Heartbeat', {});
     slow.socket.write(sizeOf(900));
     await late.ask('Heartbeat', {});
@@ -168,7 +172,8 @@ describe('the server rejects', () => {
 
   test('a request that never completes, but not an idle client', async () => {
     const { client, events } = await scriptedPort(undefined, { requestMilliseconds: 20 });
-    const [idle, slow] = [await client(), await client()];
+    const idle = await client();
+    const slow = await client();
     await idle.ask('Heartbeat', {});
     slow.socket.write(heartbeat(1).subarray(0, 9));
     await slow.closed;
@@ -186,7 +191,7 @@ test('each broker gets one listener on loopback, and close frees them all', asyn
     second,
   ]);
   const clients = [await client(), await rawClient(second)];
-  for (const each of clients) each.write('Fetch', {});
+  for (const waiting of clients) waiting.write('Fetch', {});
   await vi.waitFor(() => expect(state.nodes).toEqual([null, 2]));
   const reopen = (number: number) => openKafkaPort({ port: number, cluster, onEvent: () => {} });
   await expect(reopen(second.port)).rejects.toMatchObject({ code: 'EADDRINUSE' });

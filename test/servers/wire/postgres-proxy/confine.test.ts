@@ -77,8 +77,8 @@ it('reports each rewrite without passwords', () => {
   const told: string[] = [];
   const sql = `SELECT 1; CREATE USER anna /* app */\n PASSWORD 'secret'; ALTER TABLE a OWNER TO anna;
     DO 'BEGIN EXECUTE ''ALTER ROLE anna PASSWORD ''''secret''''''; END'`;
-  confineSql(sql, { database: 'ours', ownsServer: false, role: null }, (each) =>
-    told.push(`${each.kind}: ${each.statement}`),
+  confineSql(sql, { database: 'ours', ownsServer: false, role: null }, (rewrite) =>
+    told.push(`${rewrite.kind}: ${rewrite.statement}`),
   );
   expect(told).toEqual([
     "server: CREATE USER anna PASSWORD '...'",

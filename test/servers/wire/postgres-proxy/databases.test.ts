@@ -34,17 +34,18 @@ test('a client gets the database that it names, with its own tables and slots', 
     code: '3D000',
     message: 'database "postgres" does not exist; inbox-sim has shop, billing',
   });
-  const [shop, billing] = [await connect('shop'), await connect('billing')];
+  const shop = await connect('shop');
+  const billing = await connect('billing');
   for (const client of [shop, billing]) {
     await client.query("SELECT pg_create_logical_replication_slot('relay', 'pgoutput')");
     await client.query(peek);
   }
   await billing.query('INSERT INTO outbox VALUES (1)');
   expect([(await shop.query(peek)).rowCount, (await billing.query(peek)).rowCount]).toEqual([0, 4]);
-  expect(events.flatMap((each) => (each.kind === 'committed' ? each.rows : []))).toMatchObject([
+  expect(events.flatMap((event) => (event.kind === 'committed' ? event.rows : []))).toMatchObject([
     { table: 'billing/outbox' },
   ]);
-  const slots = new Map(events.flatMap((each) => (each.kind === 'slot' ? [[each.slot.id, each.slot]] : [])));
+  const slots = new Map(events.flatMap((event) => (event.kind === 'slot' ? [[event.slot.id, event.slot]] : [])));
   expect([...slots.values()]).toMatchObject([
     { source: 'shop/events', tables: ['shop/outbox'], unconfirmed: 0 },
     { source: 'billing/events', tables: ['billing/outbox'], unconfirmed: 1 },

@@ -183,7 +183,8 @@ describe('a rule', () => {
   });
 
   it('reports when the server rejects the commit after its release', async () => {
-    const [first, second] = [await bench.client(), await bench.client()];
+    const first = await bench.client();
+    const second = await bench.client();
     const skewed = 'BEGIN ISOLATION LEVEL SERIALIZABLE; INSERT INTO notes SELECT count(*) FROM notes';
     await first.query(skewed);
     await second.query(skewed);

@@ -24,7 +24,8 @@ describe('a prepared transaction', () => {
   });
 
   it('counts as a commit at COMMIT PREPARED, in any session', async () => {
-    const [first, second] = [await bench.client(), await bench.client()];
+    const first = await bench.client();
+    const second = await bench.client();
     await first.query(`BEGIN; ${insert(3)}; COMMIT; ${prepare('a')}; ${prepare('b', 2)}`);
     await expect(first.query(prepare('b', 4))).rejects.toMatchObject({ code: '42710' });
     expect(bench.commits()).toEqual([['insert payments 3|a']]);
@@ -102,7 +103,8 @@ describe('an abandoned prepared transaction', () => {
   });
 
   it('does not prevent dropping the database of a killed run', async () => {
-    const [server, name] = [await ownServer(), `inbox_sim_${'a'.repeat(24)}_1`];
+    const server = await ownServer();
+    const name = `inbox_sim_${'a'.repeat(24)}_1`;
     await server.ask(`CREATE DATABASE ${name}`);
     await server.ask(left, name);
     await (await openDatabases(server.url)).close();

@@ -123,13 +123,14 @@ export function useProxy(schema: string, reset: string, server = sharedServer, o
   });
   beforeEach(async () => {
     await bench.database.runFiles([{ path: 'reset.sql', text: reset }]);
-    [bench.events, bench.watcher] = [[], {}];
+    bench.events = [];
+    bench.watcher = {};
     bench.proxy = await openPostgresProxy({
       port: 0,
       upstream: bench.database.upstream,
       onEvent: (event) => bench.events.push(event),
       watcher: {
-        statement: (each, session) => bench.watcher.statement?.(each, session) ?? null,
+        statement: (statement, session) => bench.watcher.statement?.(statement, session) ?? null,
         login: () => bench.watcher.login?.() ?? null,
       },
       limits: { connections: 5, messageBytes: 4_000_000 },

@@ -78,7 +78,8 @@ it.each([
 });
 
 it('a standalone UPDATE conflicts with a concurrent update under REPEATABLE READ', async () => {
-  const [client, sent] = [await clientAt('repeatable read'), [execute('UPDATE notes SET id = 2'), sync]];
+  const client = await clientAt('repeatable read');
+  const sent = [execute('UPDATE notes SET id = 2'), sync];
   const real = await provoked(client, 'UPDATE notes SET id = 3', sent, 'COMMIT');
   arm('passing');
   expect(await replyOf(client.send(...sent))).toEqual(real);
@@ -90,7 +91,8 @@ const skewed = 'INSERT INTO notes SELECT count(*) FROM notes';
 /** Bypasses the proxy, whose commit gate would hit the conflict just before the commit does. */
 async function serializationFailure(): Promise<unknown> {
   const { connectionString } = bench.database.upstream.address;
-  const [first, second] = [new pg.Client({ connectionString }), new pg.Client({ connectionString })];
+  const first = new pg.Client({ connectionString });
+  const second = new pg.Client({ connectionString });
   for (const client of [first, second]) {
     await client.connect();
     await client.query(`BEGIN ISOLATION LEVEL SERIALIZABLE; ${skewed}`);
@@ -124,7 +126,8 @@ withSlowRows(describe, { except: ['read committed'] }).each([
     ['at the end of a Query', [sync], 'Z', [query(`BEGIN; ${insert}; END`)], ['C BEGIN', 'T', 'D', 'C INSERT 0 1']],
     ['in a pipeline that has gone on', [sync], 'Z', [execute(insert), execute('SELECT'), sync], ['1', '2']],
   ])('%s', async (_name, before, upTo, commit, earlier) => {
-    const [victim, client] = [await clientAt(isolation), await clientAt(isolation)];
+    const victim = await clientAt(isolation);
+    const client = await clientAt(isolation);
     await (await bench.client()).query(`SELECT pg_terminate_backend(${victim.key.readInt32BE()})`);
     await victim.closed;
     await client.send(...before).take(upTo);

@@ -35,7 +35,9 @@ async function stream(options = '') {
     connection: pg.Connection & { sendCopyFromChunk(chunk: Buffer): void };
   };
   const relay = {
-    ...{ messages: [] as string[], end: 0n, passed: 0n },
+    messages: [] as string[],
+    end: 0n,
+    passed: 0n,
     ended: client.query(`START_REPLICATION SLOT relay LOGICAL 0/0 ${options}`).catch((error) => error.code ?? 'cut'),
     confirm(position: bigint) {
       const update = Buffer.alloc(34);
@@ -85,7 +87,7 @@ describe('a replication slot name', () => {
       expect(rows).toContainEqual({ data: 'table public.outbox: INSERT: id[integer]:7' });
       await proxy.close();
     }
-    for (const each of [template, ...copies]) await each.drop();
+    for (const copy of [template, ...copies]) await copy.drop();
     expect(await (await ownServer()).ask('SELECT slot_name FROM pg_replication_slots')).toEqual([]);
   });
 });
@@ -132,7 +134,7 @@ describe('a stream', () => {
     const relay = await stream(options);
     await ask('INSERT INTO outbox VALUES (1)');
     await expectLag(1);
-    await until(() => expect(relay.messages.map((each) => each.replaceAll(',', ' ')).join()).toMatch(expected));
+    await until(() => expect(relay.messages.map((message) => message.replaceAll(',', ' ')).join()).toMatch(expected));
     const visible = "SELECT DISTINCT schemaname FROM pg_tables WHERE schemaname !~ '^(pg_catalog|information_schema)$'";
     expect(await ask(visible)).toEqual([['public']]);
     expect(relay.messages.join()).not.toMatch(/inbox_sim|commits/);

@@ -72,13 +72,15 @@ describe('a session', () => {
     ['a text without an end', text('Q', 'SELECT 1'), 'E 08P01'],
     ['too many bytes', Buffer.from('Q\x7f\0\0\0', 'latin1'), 'E 54000'],
   ])('is closed after a message with %s, without affecting other sessions', async (_name, bytes, line) => {
-    const [client, other] = [await bench.raw(), await bench.raw()];
+    const client = await bench.raw();
+    const other = await bench.raw();
     await client.send(bytes).closed;
     expect([client.lines, await other.send(query('SELECT')).take()]).toEqual([[line], ['D', 'C SELECT 1', 'Z I']]);
   });
 
   it('forwards notices, notifications and server errors', async () => {
-    const [listener, client] = [await bench.raw(), await bench.raw()];
+    const listener = await bench.raw();
+    const client = await bench.raw();
     await listener.send(query('LISTEN news')).take();
     const sql = "INSERT INTO items VALUES (1); NOTIFY news; DO 'BEGIN RAISE INFO ''a''; END'";
     expect(await client.send(query(sql)).take()).toEqual(['C INSERT 0 1', 'C NOTIFY', 'N 00000', 'C DO', 'Z I']);
@@ -88,7 +90,8 @@ describe('a session', () => {
   });
 
   it('applies backpressure to the server when its client reads slowly', async () => {
-    const [client, other] = [await bench.client(), await bench.client()];
+    const client = await bench.client();
+    const other = await bench.client();
     client.connection.stream.pause();
     const result = client.query("SELECT repeat('a', 100000) FROM generate_series(1, 300)");
     const sql = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'ClientWrite'";
@@ -98,7 +101,8 @@ describe('a session', () => {
   });
 
   it('is canceled only with its cancel key', async () => {
-    const [holder, client] = [await bench.raw(), await bench.raw()];
+    const holder = await bench.raw();
+    const client = await bench.raw();
     await holder.send(query('SELECT pg_advisory_lock(1)')).take();
     client.send(query('SELECT pg_advisory_lock(1)'));
     await waitsForLock(1);
@@ -109,7 +113,8 @@ describe('a session', () => {
   });
 
   it('ends with its client, even while it waits for a lock', async () => {
-    const [holder, client] = [await bench.raw(), await bench.raw()];
+    const holder = await bench.raw();
+    const client = await bench.raw();
     await holder.send(query('SELECT pg_advisory_lock(1)')).take();
     client.send(query('INSERT INTO items VALUES (1); SELECT pg_advisory_lock(1)'));
     await waitsForLock(1);

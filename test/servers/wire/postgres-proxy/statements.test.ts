@@ -46,7 +46,8 @@ withSlowRows(describe, { except: ['a pipeline'] }).each([
   });
 
   it('an injected deadlock matches a real one', async () => {
-    const [client, other] = [await bench.raw(), await bench.client()];
+    const client = await bench.raw();
+    const other = await bench.client();
     await other.query(`BEGIN; ${update(2)}`);
     await client.send(query(`BEGIN; ${update(1)}`)).take();
     const blocked = other.query(update(1));
@@ -80,8 +81,8 @@ it('a text with NUL gets the error that is injected for a text', async () => {
 
 it("the watcher receives each statement's type, position and values", async () => {
   const seen: Statement[] = [];
-  bench.watcher.statement = (each) => {
-    seen.push(each);
+  bench.watcher.statement = (statement) => {
+    seen.push(statement);
     return null;
   };
   const client = await bench.client();

@@ -19,7 +19,7 @@ test.each([
   const statements = ['BEGIN', 'DELETE FROM a', sql, 'DELETE FROM b'].map((text) =>
     tracker.read(encodeMessage('Q', Buffer.from(`${text}\0`)), text),
   );
-  expect(statements.map((each) => each?.writesBefore)).toEqual([null, 0, 1, writes]);
+  expect(statements.map((statement) => statement?.writesBefore)).toEqual([null, 0, 1, writes]);
 });
 
 test.each([

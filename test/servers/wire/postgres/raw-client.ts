@@ -104,7 +104,8 @@ function fieldsOf(type: string, bytes: Buffer): unknown[] {
   if (type === 'v') return [body.int32().toString(16), ...Array.from({ length: body.int32() }, () => body.string())];
   if (type !== 'T') return 'CSZ'.includes(type) ? strings : [bytes.toString('hex')];
   return body.list(() => {
-    const [name, column] = [body.string(), body.bytes(18)];
+    const name = body.string();
+    const column = body.bytes(18);
     // The type, its size and the format.
     return [name, column.readInt32BE(6), column.readInt16BE(10), column.readInt16BE(16)].join(':');
   });

@@ -10,7 +10,8 @@ import { close, flush, int32, message, query, RawClient, run, startup, sync, ter
 
 const embedded = openServer();
 const hints = wireHints.en;
-const [one, two] = ['SELECT 1', 'SELECT 2'];
+const one = 'SELECT 1';
+const two = 'SELECT 2';
 let host: SqlHost;
 let wire: WireServer;
 let calls: string[];
@@ -46,7 +47,8 @@ beforeAll(async () => {
 });
 afterAll(() => embedded.close());
 beforeEach(async () => {
-  [calls, replaced] = [[], {}];
+  calls = [];
+  replaced = {};
   wire = await serveWire({ database: 'wire', connect: recordedSession });
 });
 afterEach(() => wire.close());
@@ -160,7 +162,8 @@ describe('a connection', () => {
   });
 
   it('cancels a waiting statement, only with the right key', async () => {
-    const [holder, waiter] = [await login(), await login()];
+    const holder = await login();
+    const waiter = await login();
     const insert = 'INSERT INTO t VALUES (1)';
     const cancel = (key: Buffer) => open().send(message('', int32(80877102), key));
     await holder.send(query(`BEGIN; ${insert}`)).replies('Z');

@@ -136,7 +136,7 @@ test.each<[string, (context: FakeContext) => Promise<unknown>, string]>([
     await start(context).catch(() => {});
     return { kind: 'exited', code: 1, signal: null };
   });
-  expect(eventsOf(run.trace, 'program-failed').map((each) => programFailureText(each, wordings.en))).toEqual([
+  expect(eventsOf(run.trace, 'program-failed').map((event) => programFailureText(event, wordings.en))).toEqual([
     expect.stringContaining(advice),
   ]);
 });

@@ -78,9 +78,13 @@ describe('a relay that polls', () => {
   test('polls in a new session after the server ends its old one', async () => {
     const run = await play(server, world(', batch: 1', '  - run: r\n  - kill-session: r\n  - run: r\n  - run: r'));
     expect(operationLines(run.trace)).toEqual([
-      ...['poll ok/done', 'produce ok/done', 'mark ok/done'],
+      'poll ok/done',
+      'produce ok/done',
+      'mark ok/done',
       'poll error/refused 57P01',
-      ...['poll ok/done', 'produce ok/done', 'mark ok/done'],
+      'poll ok/done',
+      'produce ok/done',
+      'mark ok/done',
     ]);
   });
 
@@ -145,8 +149,14 @@ describe('a relay that streams', () => {
     ].join('\n');
     const run = await play(server, world(', strategy: cdc, batch: 1', steps, { rows: 0, rest: actors }));
     expect(operationLines(run.trace).filter((line) => !line.startsWith('sql'))).toEqual([
-      ...['read-changes ok/done', 'produce ok/done', 'produce ok/done', 'confirm ok/done'],
-      ...['read-changes ok/done', 'confirm ok/done', 'produce ok/done', 'confirm ok/done'],
+      'read-changes ok/done',
+      'produce ok/done',
+      'produce ok/done',
+      'confirm ok/done',
+      'read-changes ok/done',
+      'confirm ok/done',
+      'produce ok/done',
+      'confirm ok/done',
     ]);
     expect(log(run)).toEqual(['e1', 'e2', 'e3']);
   });

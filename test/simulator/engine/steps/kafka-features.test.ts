@@ -68,7 +68,7 @@ test.each(calls)('every fault hits %s', async (name, before, call, without, done
       views.includes('done') ? done : without,
     );
   }
-  expect(calls.map(([each]) => each)).toEqual(TRANSACTION_OPERATIONS);
+  expect(calls.map(([args]) => args)).toEqual(TRANSACTION_OPERATIONS);
 });
 
 test.each([
@@ -107,8 +107,14 @@ test.each([
 
 test('a record that the producer abandoned cannot leak into the next transaction', async () => {
   const { trace } = await passes([
-    ...[...started, queued, '{T: {ack: q}, fault: {delay: 1s}}', 'T: {nack: q}', 'T: abort-transaction'],
-    ...['T: begin-transaction', 'advance: 1s', 'T: {produce: c}'],
+    ...started,
+    queued,
+    '{T: {ack: q}, fault: {delay: 1s}}',
+    'T: {nack: q}',
+    'T: abort-transaction',
+    'T: begin-transaction',
+    'advance: 1s',
+    'T: {produce: c}',
     '{T: commit-transaction, expect: {log: {out: {0: [c, {marker: commit}]}}}}',
   ]);
   expect(operationLines(trace).at(-3)).toBe('produce error/refused INVALID_PRODUCER_EPOCH late');

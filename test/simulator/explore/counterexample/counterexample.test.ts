@@ -128,7 +128,9 @@ describe('a token', () => {
 test('random schedules depend only on their seed', async () => {
   const sample = async (seed: number) => {
     const found = await explored(server, bundledText('split-transaction-bug'), {
-      ...{ bound: oneCrash, schedules: 12, chooser: createSeededChooser(seed) },
+      bound: oneCrash,
+      schedules: 12,
+      chooser: createSeededChooser(seed),
     });
     return [found.states, found.ends];
   };

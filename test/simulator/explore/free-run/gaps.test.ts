@@ -24,7 +24,8 @@ test.each([
   [4, 10, true],
   [10, 12, false],
 ])('at offset %i, a deletion up to %i excuses a lost event: %s', (committed, logStart, expected) => {
-  const [world, losses] = [new WorldState(), new KafkaLosses(false)];
+  const world = new WorldState();
+  const losses = new KafkaLosses(false);
   for (const event of logWithGaps().commit(committed).logStart(logStart).events) {
     world.apply(event);
     losses.observe(event, world);

@@ -23,7 +23,7 @@ export async function repliesIn(database: Database, schedule: Schedule): Promise
   const lines: string[] = [];
   const note = (session: Session, { answer, transaction, changes, resumed }: SessionResult) => {
     if (answer.kind === 'blocked') blocked.add(session);
-    for (const each of resumed) blocked.delete(each.session);
+    for (const statement of resumed) blocked.delete(statement.session);
     const told = [{ session, answer, transaction, changes }, ...resumed].map(({ session: { name }, ...rest }) => [
       name,
       rest,

@@ -163,7 +163,9 @@ describe('an exploration', () => {
     [
       'a write next to an INSERT that does nothing',
       unseen("WITH took AS (UPDATE stock SET n = n - 1) INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING"),
-      ...([1, noFaults, 4n] as const),
+      1,
+      noFaults,
+      4n,
     ],
     ['one consumer, one fault of every kind', oneEvent, 1, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 }, 41n],
     ['two consumers of one event, no fault', oneEvent, 2, noFaults, 332n],

@@ -70,7 +70,7 @@ describe('a graph of states', () => {
     const byTurns = state(['b', state(['a', goal])]);
     const byMoves = state(['a', state(['a', state(['a', goal])])]);
     const root = state(['a', goal, 'crash-before'], ['a', byTurns], ['a', byMoves]);
-    const [way] = shortestPaths(root, (each) => each === goal);
+    const [way] = shortestPaths(root, (state) => state === goal);
     expect(way?.map(({ actor }) => actor).join('')).toBe('aaaa');
     expect([...shortestPaths(root, () => true)]).toHaveLength(7);
   });

@@ -54,7 +54,8 @@ test('the reduced search exposes a program to every reply sequence that the exha
     );
     ends.add(JSON.stringify(sent.map(({ actor, result, error }) => [actor, result, error])));
   };
-  const [allEnds, reducedEnds] = [new Set<string>(), new Set<string>()];
+  const allEnds = new Set<string>();
+  const reducedEnds = new Set<string>();
   const prefixes: number[][] = [[]];
   for (const prefix of prefixes) {
     const taken: number[] = [];

@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 const keys = new Set();
 
 createServer(({ method, url }, response) => {
-  response.writeHead(keys.has(url) ? 200 : method === 'PUT' ? 201 : 404).end();
+  const statusIfMissing = method === 'PUT' ? 201 : 404;
+  response.writeHead(keys.has(url) ? 200 : statusIfMissing).end();
   if (method === 'PUT') keys.add(url);
 }).listen(process.env.PORT, '127.0.0.1');

@@ -54,11 +54,14 @@ describe('every version of every message', () => {
     const outcomes = new Set<string>();
     for (let round = 0; round < 20_000; round++) {
       const index = random(samples.length);
-      const [sample, frame] = [samples[index]!, mutated(frames[index]!, random)];
+      const sample = samples[index]!;
+      const frame = mutated(frames[index]!, random);
       const error = thrownBy(() => decode(sample, frame));
-      outcomes.add(
-        error === null ? 'read' : error instanceof UnsupportedRequest ? 'unsupported' : (error as Error).name,
-      );
+      let outcome: string;
+      if (error === null) outcome = 'read';
+      else if (error instanceof UnsupportedRequest) outcome = 'unsupported';
+      else outcome = (error as Error).name;
+      outcomes.add(outcome);
       if (error !== null || sample.side === 'reply') continue;
       const request = decodeRequest(frame);
       encodeRequest(request);

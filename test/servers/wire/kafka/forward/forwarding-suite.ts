@@ -88,9 +88,9 @@ function refusedIn(events: readonly PortEvent[]): string[] {
 
 /** Without the times and the random part of member ids. */
 function linesOf(events: readonly PortEvent[]): string[] {
-  return events.flatMap((each) => {
-    if (each.kind !== 'broker') return JSON.stringify(each);
-    const { at: _at, ...event } = each.event;
+  return events.flatMap((portEvent) => {
+    if (portEvent.kind !== 'broker') return JSON.stringify(portEvent);
+    const { at: _at, ...event } = portEvent.event;
     if (event.kind === 'batch-appended') {
       const { topic, partition, batch } = event;
       return `appended ${topic} ${partition} ${batch.baseOffset} ${bytesToText(batch.records[0]!.value!)}`;
@@ -138,7 +138,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     await user.produceIn(await user.initTransactions('copier'), 'out', 'left open', 0);
     expect(cluster.transactions()).toEqual([{ transactionalId: 'copier', clientId: 'app' }]);
     expect(await port.close()).toEqual({ removed: { topics: ['out'], groups: ['copiers'] }, left: nothing });
-    const told = events.flatMap((each) => (each.kind === 'broker' ? each.event : []));
+    const told = events.flatMap((event) => (event.kind === 'broker' ? event.event : []));
     const fields = ['kind', 'transactionalId', 'transaction', 'outcome', 'cause', 'previousClientId', 'offset'];
     expect(
       told.flatMap((event) =>
@@ -150,11 +150,18 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
       ),
     ).toEqual([
       'producer-initialized copier',
-      ...['transaction-began copier 1', 'batch-appended copier 1', 'offset-sent copier 1 1'],
-      ...['transaction-ended copier 1 commit producer', 'offset-committed copier 1 1'],
-      ...['transaction-began copier 2', 'batch-appended copier 2', 'transaction-ended copier 2 abort fenced'],
+      'transaction-began copier 1',
+      'batch-appended copier 1',
+      'offset-sent copier 1 1',
+      'transaction-ended copier 1 commit producer',
+      'offset-committed copier 1 1',
+      'transaction-began copier 2',
+      'batch-appended copier 2',
+      'transaction-ended copier 2 abort fenced',
       'producer-initialized copier app',
-      ...['transaction-began copier 3', 'batch-appended copier 3', 'transaction-ended copier 3 abort timeout'],
+      'transaction-began copier 3',
+      'batch-appended copier 3',
+      'transaction-ended copier 3 abort timeout',
     ]);
     const theirCommit = await other.askAt(await other.coordinatorOf('copier', 1), 'EndTxn', {
       ...theirs,
@@ -187,8 +194,12 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     }
     expect(found).toEqual([]);
     expect(refusedIn(events)).toEqual([
-      ...['foreign topic old.topic', 'foreign group old-idle', 'foreign group old-live'],
-      ...['foreign topic late.topic', 'foreign group late-idle', 'foreign group late-live'],
+      'foreign topic old.topic',
+      'foreign group old-idle',
+      'foreign group old-live',
+      'foreign topic late.topic',
+      'foreign group late-idle',
+      'foreign group late-live',
     ]);
     expect(JSON.stringify(requestsOf?.('app') ?? [])).not.toMatch(new RegExp(`old[.-]|late[.-]|${old.topicId}`));
     const seen = await user.state();
@@ -269,7 +280,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     const [leader, follower] = await Promise.all([user.join('billing', alone.memberId), joining]);
     await user.sync('billing', {
       ...leader,
-      members: [leader, follower].map((each) => ({ ...leader.members[0]!, ...each })),
+      members: [leader, follower].map((member) => ({ ...leader.members[0]!, ...member })),
     });
     expect(cluster.members().map(({ clientId }) => clientId)).toEqual(['app', 'second']);
     await cluster.expire(cluster.members()[0]!);

@@ -44,7 +44,7 @@ export function attached(limits: Partial<PortLimits> = {}, settings: BrokerOverr
         records: entry instanceof Uint8Array ? entry : encodeBatches([entry]),
       }));
       const { responses } = await ask('Produce', 9, { acks: -1, topicData: [{ name, partitionData }] });
-      const parts = responses.flatMap((each) => each.partitionResponses).sort((a, b) => a.index - b.index);
+      const parts = responses.flatMap((response) => response.partitionResponses).sort((a, b) => a.index - b.index);
       return parts.map(({ errorCode, baseOffset }) => errorName(errorCode) ?? baseOffset);
     }
     async function fetch(fetchOffset: number, maxWaitMs: number) {
@@ -61,8 +61,9 @@ export function attached(limits: Partial<PortLimits> = {}, settings: BrokerOverr
 
   /** The events since the last call: only the kind for broker events, and the full event for rejections. */
   const told = (): unknown[] =>
-    events
-      .splice(0)
-      .map((each) => (each.kind === 'broker' ? each.event.kind : each.kind === 'refused' ? each.refusal : each));
+    events.splice(0).map((event) => {
+      if (event.kind === 'broker') return event.event.kind;
+      return event.kind === 'refused' ? event.refusal : event;
+    });
   return { broker, cluster, events, told, connect, client: connect() };
 }

@@ -41,7 +41,8 @@ const create = (name, numPartitions) => [
 
 /** Each of these producers leaves a transaction open, with a partition and twenty offsets. */
 function transactionStep(number, step) {
-  const [transactionalId, producerId] = [`id-${number}`, number + 1];
+  const transactionalId = `id-${number}`;
+  const producerId = number + 1;
   if (step === 0) return ['InitProducerId', 4, { transactionalId, transactionTimeoutMs: 600_000 }];
   if (step === 1) return ['TxnOffsetCommit', 5, { transactionalId, producerId, ...commit(`group-${number}`, 20)[2] }];
   const v3AndBelowTopics = [{ name: 't', partitions: [0] }];

@@ -23,7 +23,7 @@ describe('the events', () => {
     expect([await client.produce('u', twice), await client.produce('u', twice)]).toEqual([[0], [0]]);
     await client.ask('DeleteTopics', 5, { topicNames: ['u'] });
     const common = { clientId: 'app', topic: 'u', at: expect.any(Number) };
-    expect(events.map((each) => each.kind === 'broker' && each.event)).toEqual([
+    expect(events.map((event) => event.kind === 'broker' && event.event)).toEqual([
       { kind: 'topic-created', ...common, partitions: 3 },
       { kind: 'batch-appended', ...common, partition: 0, batch: { ...twice, encoded: expect.anything() } },
       { kind: 'batch-repeated', ...common, partition: 0, baseOffset: 0 },
@@ -34,7 +34,9 @@ describe('the events', () => {
   it('name a setting only if Kafka might accept it', async () => {
     const { client, told } = attached();
     const topic = (name: string, ...pairs: string[][]) => ({
-      ...{ name, numPartitions: 1, replicationFactor: 1 },
+      name,
+      numPartitions: 1,
+      replicationFactor: 1,
       configs: pairs.map(([setting, value]) => ({ name: setting, value })),
     });
     const compact = ['cleanup.policy', 'compact'];
@@ -210,7 +212,10 @@ describe('a full broker', () => {
     };
     const errors = [await commit('a'), await commit('b'), await commit('c'), await commit('a')];
     expect([...errors, errorName((await client.join('d')).errorCode)]).toEqual([
-      ...[null, null, 'INVALID_COMMIT_OFFSET_SIZE', null],
+      null,
+      null,
+      'INVALID_COMMIT_OFFSET_SIZE',
+      null,
       'GROUP_MAX_SIZE_REACHED',
     ]);
     expect(told()).toEqual(['offset-committed', 'offset-committed', full, 'offset-committed', full]);

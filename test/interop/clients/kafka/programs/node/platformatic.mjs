@@ -64,12 +64,12 @@ await answer({
   groups: withAdmin(async (admin) => [...(await admin.listGroups()).keys()]),
   members: withAdmin(async (admin, group) => {
     const { members } = (await admin.describeGroups({ groups: [group] })).get(group);
-    return [...members.values()].map((each) => each.clientId);
+    return [...members.values()].map((groupMember) => groupMember.clientId);
   }),
   offsets: withAdmin(async (admin, groupId, name) => {
     const groups = [{ groupId, topics: [{ name, partitionIndexes: [0, 1, 2] }] }];
     const [{ topics }] = await admin.listConsumerGroupOffsets({ groups });
-    return topics[0].partitions.map((each) => `${each.partitionIndex}:${each.committedOffset}`);
+    return topics[0].partitions.map((partition) => `${partition.partitionIndex}:${partition.committedOffset}`);
   }),
 });
 await consumer?.close(true);
