@@ -34,6 +34,8 @@ const samples: readonly Sample[] = [
   ['app/short-function.ts', functionOf(100), null],
   ['app/long-function.ts', functionOf(101), 'noExcessiveLinesPerFunction'],
   ['page/node.tsx', "import 'node:fs';", 'noRestrictedImports'],
+  ['cli/ternary.ts', 'use(a ? 1 : b ? 2 : 3);', 'noNestedTernary'],
+  ['cli/declarators.ts', 'const a = 1, b = 2; use(a, b);', 'useSingleVarDeclarator'],
   ['cli/log.ts', 'console.log(1);', 'noConsole'],
   ['index.ts', "import 'node:url';", 'noRestrictedImports'],
   ['app/lazy.ts', "await import('node:fs/promises');", 'noRestrictedImports'],

@@ -10,6 +10,7 @@ import {
   nameRule,
   namesRule,
   packageRule,
+  plainCodeRule,
   productRule,
   type Rule,
   scheduleKindRule,
@@ -30,6 +31,7 @@ const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['packages stay in their folders', packageRule],
   ['no file only re-exports', barrelRule],
   ['names are kebab-case', nameRule],
+  ['code is not packed', plainCodeRule],
 ];
 
 /** An import as the formatter writes it, outside a comment. */
@@ -178,6 +180,29 @@ describe('the determinism rule', () => {
   it('allows a fixed instant, strings and comments', () => {
     const text = ['const a = new Date(instant).toISOString();', "const c = 'Date.now()'; // Math.random()"].join('\n');
     expect(found(determinismRule, { 'simulator/engine/a.ts': text })).toEqual([]);
+  });
+});
+
+describe('the plain code rule', () => {
+  it.each([
+    ['const [a, b] = [x[0], { y }];', 'declare each variable on its own'],
+    ['use([...[a, b], c]);', 'write the items without the spread'],
+    ['use({ ...{ a, b }, c });', 'write the items without the spread'],
+    ['rows.map((each) => each.id);', 'use a specific noun instead of "each"'],
+    ['for (const each of rows) use(each);', 'use a specific noun instead of "each"'],
+  ])('finds %s', (text, instead) => {
+    expect(found(plainCodeRule, { 'app/a.ts': text })).toEqual([`src/app/a.ts:1: ${instead}`]);
+  });
+
+  it.each([
+    '[a, b] = [b, a];',
+    'const [first, ...rest] = [...rows, last];',
+    'const [first] = [...rows].sort();',
+    'const [[first] = []] = rows;',
+    'use(...[a, b].map(f));',
+    'const { each } = step;',
+  ])('allows %s', (text) => {
+    expect(found(plainCodeRule, { 'app/a.ts': text })).toEqual([]);
   });
 });
 

@@ -175,6 +175,37 @@ export const scheduleKindRule: Rule = (sources) =>
       ),
   );
 
+/** Whether the bracket at `start` opens a whole expression, as in `[a, b];` but not in `[a, b].map(f)`. */
+function isPlainLiteral(code: string, start: number): boolean {
+  let depth = 0;
+  for (let at = start; at < code.length; at++) {
+    if ('[{'.includes(code.charAt(at))) depth++;
+    else if (']}'.includes(code.charAt(at)) && --depth === 0) return /^\s*[,;)\]}]/.test(code.slice(at + 1));
+  }
+  return false;
+}
+
+/** Each pattern ends at the opening bracket of a literal. */
+const packedLiterals: readonly (readonly [pattern: RegExp, instead: string])[] = [
+  [/\b(?:const|let) \[(?:[^[\].]|\.(?!\.))*\] = \[/g, 'declare each variable on its own'],
+  [/\.\.\.[[{]/g, 'write the items without the spread'],
+];
+
+/** Packing that Biome has no rule for. */
+export const plainCodeRule: Rule = (sources) =>
+  sources.flatMap((source) => {
+    const finding = (offset: number, instead: string) => `${place(source, lineOf(source, offset))}: ${instead}`;
+    const literals = packedLiterals.flatMap(([pattern, instead]) =>
+      [...source.code.matchAll(pattern)]
+        .filter((match) => isPlainLiteral(source.code, match.index + match[0].length - 1))
+        .map((match) => finding(match.index, instead)),
+    );
+    const names = [...source.code.matchAll(/\(each(?:[,:][^()]*)?\) =>|\bconst each\b/g)].map((match) =>
+      finding(match.index, 'use a specific noun instead of "each"'),
+    );
+    return [...literals, ...names];
+  });
+
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],
