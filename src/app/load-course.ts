@@ -19,7 +19,7 @@ import { readScenario, relativeFileReader, type ScenarioFile } from './scenario-
 
 const { files } = platform;
 
-export interface CustomLesson {
+interface CustomLesson {
   readonly file: ScenarioFile;
   /** Null if the lesson has errors. */
   readonly id: string | null;

@@ -5,7 +5,7 @@ import { programs } from '../../src/simulator/programs/registry.js';
 import type { Scenario } from '../../src/simulator/scenario/scenario.js';
 
 /** The violated invariants by place. A place is a scenario, with its branch if it has branches. */
-export type Violations = ReadonlyMap<string, readonly string[]>;
+type Violations = ReadonlyMap<string, readonly string[]>;
 
 /** The places that catch each variant of one program. */
 export interface ProgramMatrix {

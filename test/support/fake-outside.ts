@@ -10,7 +10,7 @@ import {
 } from '../../src/simulator/programs/ports.js';
 
 /** The failures, by call name and call number starting at 1: `produce 2`. */
-export type Failing = readonly string[];
+type Failing = readonly string[];
 
 export interface OutsideScript {
   /** The result of each poll, in order. Later polls find nothing. */

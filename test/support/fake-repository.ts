@@ -6,7 +6,7 @@ export type Call = readonly [name: CallName, ...given: readonly unknown[]];
 /**
  * A call that fails: its name, the value that it throws, and its number among the calls of that name, starting at 1.
  */
-export interface Failure {
+interface Failure {
   readonly call: CallName;
   readonly value: unknown;
   readonly occurrence?: number;

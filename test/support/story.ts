@@ -23,7 +23,7 @@ ${steps}`;
 }
 
 /** An operation with its reply: `sql ok/done INSERT 0 1 [["1"]]`, `fetch ok/done t-0@0 e1`. */
-export function formatOperation(event: OperationDone): string {
+function formatOperation(event: OperationDone): string {
   const answer = event.client === 'ok' ? resultText(event.result) : '';
   return `${event.actor} ${operationLine(event)}${answer === '' ? '' : ` ${answer}`}`;
 }

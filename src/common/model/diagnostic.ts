@@ -16,10 +16,10 @@ export interface Span {
 }
 
 /** For an unknown name: similar names, closest first, and all names that are valid there. */
-export interface NameSuggestions {
+type NameSuggestions = {
   readonly nearest: readonly string[];
   readonly known: readonly string[];
-}
+};
 
 /** A name that differs from the known name `meant` only by look-alike letters of another alphabet. */
 export interface LookAlike {
@@ -64,7 +64,7 @@ export type FileProblem =
 export type SkipReason = 'not-flyway' | 'callback' | 'looks-down' | 'not-sql';
 
 /** A prerequisite of a step that the actor does not have. */
-export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter' | 'transactional-id';
+type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter' | 'transactional-id';
 
 /** The message arguments for each error code. An error makes the scenario invalid. */
 export interface ErrorArgs {

@@ -82,7 +82,7 @@ export type PictureNode = { readonly id: string; readonly name: string } & (
   | { readonly kind: 'outside' }
 );
 
-export interface PictureTable {
+interface PictureTable {
   readonly name: string;
   readonly columns: readonly string[];
   readonly role: TableRole | null;

@@ -32,14 +32,14 @@ export interface SceneTable {
   readonly breaches: Map<number, PictureViolation>;
 }
 
-export interface SceneTransaction {
+interface SceneTransaction {
   readonly database: string;
   readonly session: string;
   readonly rows: readonly PictureRowChange[];
   readonly locks: NonNullable<Message['locks']>[];
 }
 
-export type PartitionsByTopic = Map<string, readonly number[]>;
+type PartitionsByTopic = Map<string, readonly number[]>;
 
 export interface Scene {
   at: number;

@@ -21,7 +21,7 @@ export type TableNote =
   | { readonly kind: 'breach'; readonly breach: PictureViolation }
   | { readonly kind: 'wait'; readonly waiter: string; readonly holders: readonly string[] };
 
-export const maxLines = 6;
+const maxLines = 6;
 
 /** Lists the committed rows, including those deleted at this moment, followed by each session's uncommitted changes. */
 export function buildTableLines(scene: Scene, table: SceneTable): Line[] {

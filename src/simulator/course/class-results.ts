@@ -2,7 +2,7 @@ import { type CatalogEntry, type Course, courseLessons } from './course.js';
 import { type CheckScore, type CourseProgress, computeScore, type Score } from './progress.js';
 import { cleanName, type Results } from './results-file.js';
 
-export interface LessonResult extends Score {
+interface LessonResult extends Score {
   readonly id: string;
   readonly isRead: boolean;
   /** Whether the totals include this lesson. */

@@ -58,7 +58,7 @@ export interface Chapter {
 }
 
 /** A task assigned after a stop on the learning path, or after the last lesson. */
-export interface Homework {
+interface Homework {
   readonly title: LocalText;
   readonly text: LocalText;
   /** Commands for the student to type. They are never run automatically. */

@@ -3,7 +3,7 @@ import { formatDuration } from '../../common/base/time.js';
 import type { LocalText } from '../../common/model/text.js';
 
 /** The values that an option accepts. */
-export type OptionRange =
+type OptionRange =
   | { readonly kind: 'words'; readonly words: Readonly<Record<string, LocalText>> }
   | { readonly kind: 'whole'; readonly least: number; readonly most: number }
   | { readonly kind: 'code' }

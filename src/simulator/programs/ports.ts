@@ -125,14 +125,14 @@ export interface ChangeStream {
 }
 
 /** Calls an external system, such as a payment provider. Rejects with {@link EffectError}. */
-export interface EffectClient {
+interface EffectClient {
   perform(effect: string, event: string): Promise<void>;
 }
 
 /** The fields of a client's request to a service. */
 export type Request = Readonly<Record<string, string>>;
 
-export interface RequestQueue {
+interface RequestQueue {
   /** Takes the next request, or returns null if there is none. */
   next(): Request | null;
 }

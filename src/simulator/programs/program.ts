@@ -19,12 +19,12 @@ export type WorkResult = 'handled' | 'idle' | 'stopped';
 export type OperationCounts = Partial<Record<Operation, number | null>>;
 
 /** A named SQL statement. Programs that use the same name must declare it identically. */
-export interface NamedStatement extends Pick<OperationDescription, 'isFollowUp'> {
+interface NamedStatement extends Pick<OperationDescription, 'isFollowUp'> {
   readonly kind: StatementKind;
 }
 
 /** How a variant changes the database schema of its process. */
-export interface VariantSchema {
+interface VariantSchema {
   /** Replaces the schema that the scenario names. */
   readonly schema?: SchemaDefinition;
   /** Adds tables to the schema or changes its roles. */

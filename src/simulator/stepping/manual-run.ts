@@ -127,7 +127,7 @@ export function stepsUpTo(
 }
 
 /** `at` is the length of the trace when the statement was sent. */
-export interface SentStatement extends Statement {
+interface SentStatement extends Statement {
   readonly at: number;
 }
 

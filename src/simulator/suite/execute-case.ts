@@ -16,7 +16,7 @@ export interface ExecutedCase {
   readonly acceptedFailures?: readonly Run[];
 }
 
-export interface RepeatMismatch {
+interface RepeatMismatch {
   /** The number of the run that differs from the first, from 2. */
   readonly run: number;
   /** The line of the snapshot text, from 1; null if only the traces differ. */

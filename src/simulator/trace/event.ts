@@ -258,7 +258,7 @@ export interface RecordConcluded {
 }
 
 /** A `kill-session` step or a timeout ended a session. A lost connection emits no such event. */
-export interface SessionEnded {
+interface SessionEnded {
   readonly kind: 'session-ended';
   readonly actor: string;
   readonly session: string;

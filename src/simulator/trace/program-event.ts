@@ -31,14 +31,14 @@ export interface ProgramFailed {
 }
 
 /** The last lines that an external handler logged before a crash, a restart or the end of the run. Never empty. */
-export interface ProgramLog {
+interface ProgramLog {
   readonly kind: 'program-log';
   readonly process: string;
   readonly lines: readonly string[];
 }
 
 /** An external handler reported an outcome without ending its transaction or closing the connection. */
-export interface TransactionLeftOpen {
+interface TransactionLeftOpen {
   readonly kind: 'transaction-left-open';
   readonly process: string;
   /** The name of the record that the outcome was for. */

@@ -1,4 +1,4 @@
-export type SkipReason =
+type SkipReason =
   /** The participant is not running. */
   | 'dead'
   /** The participant is waiting for a reply. */

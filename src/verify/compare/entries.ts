@@ -26,7 +26,7 @@ export interface Leaf {
 }
 
 /** An item of a repeated Protobuf field that may be a map. Its leaves share this object. */
-export interface Pair {
+interface Pair {
   readonly field: string;
   /** Identifies the message that has the field. */
   readonly message: object;

@@ -42,7 +42,7 @@ export interface FaultPoint {
  */
 export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed | LongBacklogFeed | StressFeed;
 
-export interface LongBacklogFeed {
+interface LongBacklogFeed {
   readonly way: 'long-backlog';
   /** For each input, how many copies pile up; 0 if it does not repeat. */
   readonly counts: readonly number[];

@@ -148,7 +148,7 @@ export interface ServiceProcess extends Command {
   readonly port: number | null;
 }
 
-export interface Helper extends ServiceProcess {
+interface Helper extends ServiceProcess {
   /**
    * Whether the file refers to the helper's port, in which case the service starts only after the helper is listening.
    */

@@ -14,7 +14,7 @@ import {
 } from './statements.js';
 
 /** One statement of one session. */
-export interface Step {
+interface Step {
   /** Starts at 0. */
   readonly session: number;
   readonly text: string;

@@ -63,7 +63,7 @@ export function findHarm(run: Run, losses: readonly LossMessage[]): Harm {
   return { invariant: '', evidence: undefined, kind: undefined, table, events, key: '', fields: () => undefined };
 }
 
-export function findTable({ world }: Run, name: string) {
+function findTable({ world }: Run, name: string) {
   const [database = '', table = ''] = name.split('.');
   return world.databases.get(database)?.get(table);
 }

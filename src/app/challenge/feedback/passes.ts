@@ -28,7 +28,7 @@ export interface ExecutedLine extends Readonly<TracedOperation> {
 }
 
 /** An `if` or a loop that was reached, and the statement whose result it tested. */
-export interface Decision {
+interface Decision {
   readonly block: Instruction;
   readonly tested: ExecutedLine;
 }

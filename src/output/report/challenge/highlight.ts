@@ -2,7 +2,7 @@
 
 import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
 
-export type SyntaxKind = 'plain' | 'keyword' | 'parameter' | 'literal' | 'comment';
+type SyntaxKind = 'plain' | 'keyword' | 'parameter' | 'literal' | 'comment';
 
 export interface SyntaxSpan {
   readonly kind: SyntaxKind;

@@ -19,7 +19,7 @@ function roleOf({ of }: ChallengePart, { processes }: Scenario): CodeRole {
   return processes.find(({ name }) => name === of)?.program as CodeRole;
 }
 
-export function partTitle(part: ChallengePart, scenario: Scenario, { language }: Formatter): string {
+function partTitle(part: ChallengePart, scenario: Scenario, { language }: Formatter): string {
   const { parts } = challengeWordings[language];
   const title = parts[part.kind === 'schema' ? 'schema' : roleOf(part, scenario)](part.of);
   return scenario.challenge?.kind === 'mend' && part.solution === null ? `${title} (${parts.fixed})` : title;

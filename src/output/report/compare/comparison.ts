@@ -47,7 +47,7 @@ export interface ComparedStep extends Pair<StepEvents> {
   readonly differs: boolean;
 }
 
-export interface ComparedInvariant extends BothSides<CheckedInvariant | null> {
+interface ComparedInvariant extends BothSides<CheckedInvariant | null> {
   readonly name: string;
   readonly differs: boolean;
 }

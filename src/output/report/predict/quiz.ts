@@ -10,7 +10,7 @@ import { toSentence } from './answer.js';
 import { generateQuestions, type Question } from './question.js';
 
 /** A possible answer. `code` selects it when answers come from a file or a pipe. */
-export interface Option {
+interface Option {
   readonly code: string;
   readonly words: string;
 }

@@ -4,7 +4,7 @@
 import type { RunSpec, Source } from '../../../app/playground/run-spec.js';
 import { readEdits } from '../../../simulator/stepping/edit.js';
 
-export const linkLimits = { chars: 32_000, bytes: 256 * 1024 };
+const linkLimits = { chars: 32_000, bytes: 256 * 1024 };
 
 /** The URL placeholder for a run that is too large for a link. */
 export const TOO_LONG = 'too-long';

@@ -7,7 +7,7 @@ export type Origin = 'page' | 'own' | 'search' | 'link';
 /**
  * The state stored in a history entry in addition to its URL. It survives reload and Back, and a link cannot set it.
  */
-export interface EntryState {
+interface EntryState {
   readonly origin?: Origin;
   readonly draft?: number | undefined;
   /** A run that is too long for the URL. */

@@ -1,7 +1,7 @@
 import type { ErrorCode } from '../errors.js';
 
 /** A request gives either the name or the id. */
-export interface TopicReference {
+interface TopicReference {
   readonly name: string | null;
   readonly topicId: string | null;
 }

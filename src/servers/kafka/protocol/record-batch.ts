@@ -28,7 +28,7 @@ export interface EncodedBatch {
 }
 
 /** The control record that ends a producer's transaction in one partition. */
-export interface TransactionMarker {
+interface TransactionMarker {
   readonly outcome: TransactionOutcome;
   readonly timestamp: Instant;
 }

@@ -1,7 +1,7 @@
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord, splitStatements } from './split.js';
 
-export interface DefinedTable extends Span {
+interface DefinedTable extends Span {
   readonly name: string;
   /** In declaration order; null if the text does not list them all, as with LIKE, INHERITS or AS SELECT. */
   readonly columns: readonly string[] | null;

@@ -4,7 +4,7 @@ export interface Span {
   readonly end: number;
 }
 
-export type TokenKind =
+type TokenKind =
   /** A keyword or a name without quotes. */
   | 'word'
   /** A name in double quotes, also `U&"..."`, or a reserved word after a dot. */

@@ -4,7 +4,7 @@ import { codesAllowedIn, findRefusal, type Refusal, refusedCallIn, type SqlConte
 import { isOperator, isWord, splitStatements } from './split.js';
 import { findUnrepeatable } from './unrepeatable.js';
 
-export type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' | 'serializable';
+type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' | 'serializable';
 
 /** The kinds of transaction control statement. Every other non-empty statement is a `query`. */
 export type StatementKind =

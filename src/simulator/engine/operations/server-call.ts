@@ -37,7 +37,7 @@ export interface ServerResult {
 /** Records the result of a request that was blocked. Returns the sender's continuation, which runs later. */
 export type ReleaseHandler = (result: ServerResult) => () => Promise<void>;
 
-export interface LockWait {
+interface LockWait {
   /** The sessions that block the request directly. */
   readonly by: readonly string[];
   whenReleased(handler: ReleaseHandler): void;

@@ -16,7 +16,7 @@ export interface Position {
   readonly readsCommitted: boolean;
 }
 
-export interface LogEnd {
+interface LogEnd {
   /**
    * The offset after the last record. A consumer between here and `end` is caught up; the two differ if the log ends
    * with a gap.

@@ -111,7 +111,7 @@ export interface ConflictReport extends Omit<Conflicts, 'transactions'> {
 }
 
 /** The view of a REPEATABLE READ or SERIALIZABLE transaction. */
-export interface Snapshot {
+interface Snapshot {
   /** The committed rows at its first statement. */
   readonly rowsId: number;
   /** The changes of each commit since then, in order. */
@@ -176,7 +176,7 @@ interface Baseline {
 }
 
 /** `text` is the JSON of a statement and its reply. */
-export interface ExecutedStatement {
+interface ExecutedStatement {
   readonly text: string;
   /** The names (not keys) of the blocking sessions. */
   readonly blockedBy: readonly string[];

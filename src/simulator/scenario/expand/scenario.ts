@@ -8,7 +8,7 @@ import type { Definitions } from './definitions.js';
 import { childOf, mapValues, newMap, textOf } from './nodes.js';
 import { ExpansionBudget, findActorUse, StepExpander } from './steps.js';
 
-export interface ParsedVariant {
+interface ParsedVariant {
   readonly name: Located<string>;
   /** The names of the definitions that the variant replaces. */
   readonly replaces: readonly string[];

@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net';
 import pg from 'pg';
 import { MessageBody } from '../../../../src/servers/wire/postgres/message-body.js';
 
-export const int16 = (value: number) => Buffer.from([value >> 8, value]);
+const int16 = (value: number) => Buffer.from([value >> 8, value]);
 export const int32 = (value: number) => Buffer.from([value >> 24, value >> 16, value >> 8, value]);
 const list = (items: Buffer[]) => Buffer.concat([int16(items.length), ...items]);
 

@@ -8,7 +8,7 @@ export const EXAMPLES = ['go', 'typescript', 'python', 'java'] as const;
 export type ExampleName = (typeof EXAMPLES)[number];
 
 /** An example without the body of its handler. */
-export const HOMEWORK = EXAMPLES.map((name) => `homework-${name}` as const);
+const HOMEWORK = EXAMPLES.map((name) => `homework-${name}` as const);
 export type HomeworkName = (typeof HOMEWORK)[number];
 
 export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES, 'service', 'course', ...HOMEWORK] as const;

@@ -5,7 +5,7 @@ import type { ErrorName } from '../codec/error-codes.js';
 export type PortOperation = KafkaOperation | TransactionOperation;
 
 /** Fails the partitions of a produce that match the rule. The broker gets the others. */
-export interface PartitionError {
+interface PartitionError {
   readonly kind: 'partition-error';
   readonly code: ErrorName;
 }
