@@ -1,7 +1,8 @@
 import { Command, Option } from 'commander';
 import { cliMessages, setLanguage } from '../app/cli-messages.js';
 import { courseMessages } from '../app/course-messages.js';
-import { defaultFaults, exploreBounds } from '../app/explore-defaults.js';
+import { exploreBounds } from '../app/explore-defaults.js';
+import { defaultFaults } from '../common/model/fault.js';
 import { launcher, withLauncher } from '../library/launcher.js';
 import { SUITE_REPORTERS } from '../output/report/reporters/reporter.js';
 import { addAuthoringCommands } from './authoring-commands.js';

@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { defaultFaults } from '../../out/app/explore-defaults.js';
 import { childProgram } from '../../out/cli/external-handler/child-program.js';
+import { defaultFaults } from '../../out/common/model/fault.js';
 import { PgliteServer } from '../../out/servers/postgres/pglite/pglite-server.js';
 import { startRun } from '../../out/simulator/explore/free-run/setup.js';
 import { setupWithPrograms } from '../../out/simulator/explore/stateless/program-setup.js';

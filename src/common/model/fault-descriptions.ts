@@ -8,7 +8,7 @@ interface FaultTexts {
   readonly example: string;
   /** The entry in the menu of `run --step`. */
   readonly choice: LocalText;
-  /** The note next to the operation in a report. Null if the reply already describes the fault. */
+  /** The note next to the operation in a report, unless the operation succeeds. Null if the reply describes the fault. */
   readonly note: LocalText | null;
   /** The sentence in a counterexample of `explore`. */
   sentence(process: string, operation: string): LocalText;

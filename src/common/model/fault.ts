@@ -6,6 +6,8 @@ export interface FaultTraits {
   readonly request: 'unsent' | 'lost' | 'delayed' | 'refused' | 'executed';
   /** What happens to the sender. This also decides which value the fault takes; see {@link Fault}. */
   readonly client: 'crashes' | 'gets-no-reply' | 'gets-error' | 'waits';
+  /** Whether `explore` injects the fault by default, and whether challenges can use it. */
+  readonly isDefault: boolean;
 }
 
 /**
@@ -13,13 +15,13 @@ export interface FaultTraits {
  * order.
  */
 const faultTraits = {
-  'crash-before': { request: 'unsent', client: 'crashes' },
-  'crash-after': { request: 'executed', client: 'crashes' },
-  'lost-request': { request: 'lost', client: 'gets-no-reply' },
-  'lost-reply': { request: 'executed', client: 'gets-no-reply' },
-  error: { request: 'refused', client: 'gets-error' },
-  delay: { request: 'delayed', client: 'waits' },
-  'late-reply': { request: 'executed', client: 'waits' },
+  'crash-before': { request: 'unsent', client: 'crashes', isDefault: true },
+  'crash-after': { request: 'executed', client: 'crashes', isDefault: true },
+  'lost-request': { request: 'lost', client: 'gets-no-reply', isDefault: true },
+  'lost-reply': { request: 'executed', client: 'gets-no-reply', isDefault: true },
+  error: { request: 'refused', client: 'gets-error', isDefault: true },
+  delay: { request: 'delayed', client: 'waits', isDefault: false },
+  'late-reply': { request: 'executed', client: 'waits', isDefault: false },
 } as const satisfies Record<string, FaultTraits>;
 
 export type FaultKind = keyof typeof faultTraits;
@@ -50,6 +52,12 @@ export type Fault =
   | { readonly kind: DelayKind; readonly until: Arrival };
 
 export const FAULT_KINDS = Object.keys(faultTraits) as readonly FaultKind[];
+
+/**
+ * Excludes delays. For a program that awaits each reply, a delay is equivalent to another schedule, and in a challenge the
+ * student would have to choose a duration.
+ */
+export const defaultFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => faultTraits[kind].isDefault);
 
 /** A fault name, any other string, or no value. */
 type Name = string | null | undefined;
@@ -89,6 +97,7 @@ export const DELAY_KINDS: readonly DelayKind[] = FAULT_KINDS.filter(isDelay);
 /** The fault that looks the same to the client, but keeps the server from executing the request now. */
 export function withoutExecution(kind: FaultKind): FaultKind {
   const { request, client } = faultTraits[kind];
-  const isTwin = (other: FaultKind) => faultTraits[other].client === client && effectOnRequest(other) !== 'executed';
-  return request === 'executed' ? (FAULT_KINDS.find(isTwin) ?? kind) : kind;
+  const isUnexecutedForm = (other: FaultKind) =>
+    faultTraits[other].client === client && effectOnRequest(other) !== 'executed';
+  return request === 'executed' ? (FAULT_KINDS.find(isUnexecutedForm) ?? kind) : kind;
 }

@@ -1,11 +1,11 @@
 import { platform } from '#platform';
 import { explainError } from '../../app/error-texts.js';
 import { baseToExplore } from '../../app/explore.js';
-import { defaultFaults, exploreBounds } from '../../app/explore-defaults.js';
+import { exploreBounds } from '../../app/explore-defaults.js';
 import { limitRanges, withoutScenarioTimeout } from '../../app/limits.js';
 import type { LoadedScenario } from '../../app/load.js';
 import { enableYielding } from '../../common/base/event-loop.js';
-import { FAULT_KINDS } from '../../common/model/fault.js';
+import { defaultFaults, FAULT_KINDS } from '../../common/model/fault.js';
 import { escapeMultiline } from '../../common/text/visible.js';
 import { type ExplorationWithToken, explorationDocument } from '../../output/report/explore/json.js';
 import { violatedInvariants } from '../../output/report/explore/summary.js';

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { openEngine } from '../../../src/app/engine.js';
-import { defaultBudget, defaultFaults } from '../../../src/app/explore-defaults.js';
+import { defaultBudget } from '../../../src/app/explore-defaults.js';
 import { type SearchProgress, search } from '../../../src/app/playground/search.js';
+import { defaultFaults } from '../../../src/common/model/fault.js';
 import { cli } from '../../support/cli.js';
 import { historyWorld } from '../../support/explore.js';
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../src/app/explore-defaults.js';
+import { defaultFaults } from '../../../src/common/model/fault.js';
 import { evaluateExploration } from '../../../src/output/report/explore/summary.js';
 import { stepText } from '../../../src/output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';

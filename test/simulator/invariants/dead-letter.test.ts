@@ -1,6 +1,6 @@
 import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../src/app/explore-defaults.js';
+import { defaultFaults } from '../../../src/common/model/fault.js';
 import { traceSchema } from '../../../src/output/json-trace/document-schema.js';
 import { violatedInvariants } from '../../../src/output/report/explore/summary.js';
 import { traceDocument } from '../../../src/output/report/json-trace.js';

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../src/app/explore-defaults.js';
 import { extractEventId } from '../../../src/common/model/event-id.js';
+import { defaultFaults } from '../../../src/common/model/fault.js';
 import { renderDiagnostics } from '../../../src/output/report/errors/diagnostics.js';
 import { violatedInvariants } from '../../../src/output/report/explore/summary.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { defaultFaults } from '../../../src/app/explore-defaults.js';
+import { defaultFaults } from '../../../src/common/model/fault.js';
 import { violatedInvariants } from '../../../src/output/report/explore/summary.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { explored } from '../../support/explore.js';

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../src/app/explore-defaults.js';
+import { defaultFaults } from '../../../src/common/model/fault.js';
 import { violatedInvariants } from '../../../src/output/report/explore/summary.js';
 import { explored } from '../../support/explore.js';
 import { openServer } from '../../support/server.js';

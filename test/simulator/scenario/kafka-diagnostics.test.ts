@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../../../src/common/model/text.js';
 import { diagnosticSentence } from '../../../src/output/report/errors/diagnostics.js';
-import { bareWords } from '../../../src/simulator/scenario/grammar/step.js';
-import { bareOperations } from '../../../src/simulator/scenario/link/not-sql.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { loadValidScenario } from '../../support/play.js';
 
@@ -148,8 +146,4 @@ steps:
     { action: 'sql', actor: 'pause', operation: 'sql' },
     { action: 'sql', actor: 'pause', operation: 'commit' },
   ]);
-});
-
-test('the two lists of bare keywords match', () => {
-  expect(bareOperations.toSorted()).toEqual(bareWords.toSorted());
 });

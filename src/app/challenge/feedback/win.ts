@@ -1,6 +1,6 @@
 // Tells a student what a winning solution was tested with, and what it was not.
 
-import { FAULT_KINDS, type FaultKind, isCrash, isDelay, isError, isLoss } from '../../../common/model/fault.js';
+import { defaultFaults, type FaultKind, isCrash, isError, isLoss } from '../../../common/model/fault.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { localText } from '../../../output/report/picture/local-text.js';
 import { feedbackWordings } from '../../../output/wording/challenge-wordings.js';
@@ -34,7 +34,7 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
   const gaps = pairs.flatMap(({ earlier, later }) => (earlier.id === later.id ? later.clock - earlier.clock : []));
   const timePasses = runs.some(({ branch }) => branch.steps.some(({ action }) => action === 'advance'));
   const consumes = programs.some(({ program }) => program === 'handler');
-  const unused = FAULT_KINDS.filter((kind) => !isDelay(kind) && !faults.includes(kind));
+  const unused = defaultFaults.filter((kind) => !faults.includes(kind));
   return localText(({ language }) => {
     const texts = feedbackWordings[language].win;
     const tried = [

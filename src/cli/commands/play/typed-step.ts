@@ -1,14 +1,8 @@
-import {
-  ACTOR_STEPS,
-  type ActorStep,
-  TRANSACTION_OPERATIONS,
-  WORLD_STEPS,
-  type WorldStep,
-} from '../../../common/model/names.js';
+import { actorStepTraits, canStandAlone } from '../../../common/model/actor-step-traits.js';
+import { ACTOR_STEPS, type ActorStep, WORLD_STEPS, type WorldStep } from '../../../common/model/names.js';
 import { toCurrentName } from '../../../simulator/scenario/former-names.js';
 import { guestName } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { actorStepType } from '../../../simulator/scenario/steps/registry.js';
 import { findOperation, splitModifiers } from './typed-modifiers.js';
 
 export type Verb = WorldStep | ActorStep;
@@ -84,10 +78,11 @@ export const processVerbs: readonly Verb[] = [
   'kill-session',
   'recreate-slot',
 ];
-const consumerVerbs: readonly Verb[] = ['fetch', 'commit-offset', 'seek', 'join', 'leave', 'pause', 'resume'];
-export const transactionVerbs: readonly Verb[] = [...TRANSACTION_OPERATIONS, 'begin-transaction'];
+const consumerVerbs: readonly Verb[] = ACTOR_STEPS.filter((name) => actorStepTraits[name].client === 'consumer');
+export const transactionVerbs: readonly Verb[] = ACTOR_STEPS.filter(
+  (name) => actorStepTraits[name].client === 'transactional-producer',
+);
 const nodeChanges = new Map(Object.entries({ crash: 'stop', restart: 'start', freeze: 'stall', thaw: 'catch-up' }));
-const bareVerbs: readonly Verb[] = ACTOR_STEPS.filter((word) => actorStepType(word).canStandAlone);
 
 /**
  * Translates a typed line, `[actor] verb [object][, modifiers]` or SQL, into a step. The scenario grammar validates the
@@ -113,7 +108,7 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   if (WORLD_STEPS.some((stepName) => stepName === verb))
     return step(worldStepYaml(verb, toCurrentName(`${actor ?? ''} ${object}`.trim(), scenario), scenario));
   const name = actor ?? defaultActor(verb, scenario);
-  if (object === '' && bareVerbs.includes(verb)) return step(`${name}: ${verb}`);
+  if (object === '' && canStandAlone(verb)) return step(`${name}: ${verb}`);
   return step(`${name}: { ${verb}: ${operandYaml(verb, object, scenario, partitionOf(name))} }`);
 }
 

@@ -24,11 +24,51 @@ export function stepHeading(step: StepEvents, wording: Wording, language: Langua
   return actor === null ? text : `${sessionName(actor, subject.session ?? '')} ${text}`;
 }
 
-const brokerSteps = ['broker', 'rebalance', 'add-partitions', 'delete-records'];
+/**
+ * What a step's heading is: the only description of an action of the broker, the only description of another action, or
+ * a title above moments that describe the action themselves.
+ */
+const headingRoles: Readonly<Record<StepBegan['action'], 'broker-action' | 'action' | 'title'>> = {
+  run: 'title',
+  crash: 'title',
+  restart: 'title',
+  freeze: 'action',
+  thaw: 'action',
+  'kill-session': 'title',
+  'recreate-slot': 'action',
+  advance: 'title',
+  replay: 'title',
+  rebalance: 'broker-action',
+  'add-partitions': 'broker-action',
+  'delete-records': 'broker-action',
+  broker: 'broker-action',
+  check: 'title',
+  say: 'title',
+  sql: 'title',
+  produce: 'title',
+  enqueue: 'action',
+  ack: 'title',
+  nack: 'title',
+  fetch: 'title',
+  'commit-offset': 'title',
+  seek: 'title',
+  join: 'title',
+  leave: 'title',
+  effect: 'title',
+  'init-transactions': 'title',
+  'send-offsets': 'title',
+  'commit-transaction': 'title',
+  'abort-transaction': 'title',
+  'begin-transaction': 'title',
+  pause: 'title',
+  resume: 'title',
+  arrivals: 'title',
+  drain: 'title',
+};
 
 /** Whether the heading is the only description of the step's action, and must therefore precede its moments. */
 export function needsHeading({ action }: StepBegan): boolean {
-  return [...brokerSteps, 'freeze', 'thaw', 'recreate-slot', 'enqueue'].includes(action);
+  return headingRoles[action] !== 'title';
 }
 
 /** The heading as a moment, for a view that shows one moment at a time. */
@@ -43,7 +83,7 @@ export function headingMoment({ began, events }: StepEvents, heading: LocalText)
   return {
     kind: 'background',
     event: began,
-    actor: brokerSteps.includes(action) ? brokerId : actor,
+    actor: headingRoles[action] === 'broker-action' ? brokerId : actor,
     label: ({ wording }) =>
       new Map(Object.entries(wording.moments.labels)).get(key) ?? (statement ? statementKeyword(statement) : action),
     sentences: ({ wording, words, language }) => [

@@ -1,6 +1,6 @@
-import { defaultBudget, defaultFaults } from '../../../app/explore-defaults.js';
+import { defaultBudget } from '../../../app/explore-defaults.js';
 import type { SearchOptions } from '../../../app/playground/search.js';
-import { FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
+import { defaultFaults, FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { searchLabels } from './labels.js';
 

@@ -1,11 +1,13 @@
-import { Bug } from '../../../common/base/assert.js';
+import { Bug, unreachable } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
+import { acceptsProcess, type ProcessStep } from '../../../common/model/actor-step-traits.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { ActorAction } from '../../scenario/steps/registry.js';
 import type { ExpectationChecker } from '../expectations/expectation-checker.js';
 import { FaultPlan } from '../operations/fault-plan.js';
 import { Actor } from '../participants/actor.js';
 import { ActorMemory, evaluateNumber, type Scope } from '../participants/memory.js';
+import type { Process } from '../participants/process.js';
 import type { World } from '../world/world.js';
 import { isActorStep } from './actor-steps.js';
 import { runUnits } from './run-process.js';
@@ -56,9 +58,25 @@ export class StepExecutor {
     const state = participant instanceof Actor ? participant.stateFor(step) : participant.state;
     if (state !== 'ready') skipStep(this.world.recorder, { why: state, subject: step.actor });
     else if (participant instanceof Actor) await participant.runStep(step, plan);
-    else if (step.action === 'seek')
-      participant.seek(step.partition, evaluateNumber(step.offset, emptyScope), step.topic);
-    else if (step.action === 'pause' || step.action === 'resume') participant.consumer?.setPaused(step.action, step);
+    else if (isProcessStep(step)) runProcessStep(participant, step);
     else throw new Bug(`process ${step.actor} cannot take the actor step ${step.action}`);
+  }
+}
+
+function isProcessStep(step: ActorAction): step is ActorAction & { readonly action: ProcessStep } {
+  return acceptsProcess(step.action);
+}
+
+function runProcessStep(process: Process, step: ActorAction & { readonly action: ProcessStep }): void {
+  switch (step.action) {
+    case 'seek':
+      process.seek(step.partition, evaluateNumber(step.offset, emptyScope), step.topic);
+      break;
+    case 'pause':
+    case 'resume':
+      process.consumer?.setPaused(step.action, step);
+      break;
+    default:
+      unreachable(step);
   }
 }

@@ -1,4 +1,6 @@
+import type { WorldStep } from '../../../common/model/names.js';
 import { expectsErrors } from '../../engine/expectations/step-expectations.js';
+import { isActorStep } from '../../engine/steps/actor-steps.js';
 import type { Request } from '../../programs/ports.js';
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 
@@ -34,12 +36,27 @@ export interface Script {
   readonly written: readonly Step[];
 }
 
-const lifeCycleSteps = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'] as const;
 /**
- * Step types that are dropped without being reported: they either change nothing or control a process, which the search
- * does itself.
+ * Whether a free run reports a world step as omitted if it belongs to no actor. It does not if the step changes nothing,
+ * or controls a process or the clock, which the search does itself.
  */
-const redundantSteps = ['check', 'say', 'run', ...lifeCycleSteps] as const;
+const isReportedAsOmitted: Readonly<Record<WorldStep, boolean>> = {
+  run: false,
+  crash: false,
+  restart: false,
+  freeze: false,
+  thaw: false,
+  'kill-session': false,
+  'recreate-slot': true,
+  advance: false,
+  replay: true,
+  rebalance: true,
+  'add-partitions': true,
+  'delete-records': true,
+  broker: true,
+  check: false,
+  say: false,
+};
 
 /** Groups a branch's steps by participant. */
 export function buildScript({ actors }: Scenario, { steps }: BranchSpec): Script {
@@ -56,7 +73,7 @@ export function buildScript({ actors }: Scenario, { steps }: BranchSpec): Script
     } else if (step.action === 'advance') advances.push({ index, milliseconds: step.milliseconds });
     else if (step.action === 'run' && step.request) {
       requests.set(step.actor, [...(requests.get(step.actor) ?? []), step.request]);
-    } else if (!redundantSteps.some((action) => action === step.action)) omitted.push(step);
+    } else if (isActorStep(step) || isReportedAsOmitted[step.action]) omitted.push(step);
   }
   return { steps: scripts, requests, advances, omitted, written: steps };
 }

@@ -1,5 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, Pair } from 'yaml';
 import { limits } from '../../../common/base/limits.js';
+import { BARE_STEPS, canStandAlone } from '../../../common/model/actor-step-traits.js';
 import {
   ACTOR_STEPS,
   LOCAL_CALLS,
@@ -18,7 +19,7 @@ import {
   valueNode,
 } from '../../../common/yaml/reader.js';
 import type { Read } from '../../../common/yaml/rules.js';
-import { bareWords, oneWordStatements } from '../grammar/step.js';
+import { oneWordStatements } from '../grammar/step.js';
 import { use as useRule } from '../grammar/use.js';
 import { summarizeSql } from '../sql-summary.js';
 import { applyModifiers, type ExpandedStep, reportUnknownStep } from './modifiers.js';
@@ -163,7 +164,7 @@ export class StepExpander {
     const word = textOf(value);
     // A single word is more likely a misspelled name than SQL.
     if (!action && /^[\p{L}\p{N}._-]+$/u.test(word) && !isOperation(word)) {
-      const known = [...this.definitions.keys(), ...bareWords];
+      const known = [...this.definitions.keys(), ...BARE_STEPS];
       return this.reader.unknownName('definition', { value: word, span: spanOf(value) }, known) ?? [];
     }
     // Only SQL runs in a named session.
@@ -193,7 +194,7 @@ function isOperation(word: string): boolean {
 }
 
 function sqlOf(value: Node): string {
-  return bareWords.some((word) => word === textOf(value)) ? '' : textOf(value);
+  return canStandAlone(textOf(value)) ? '' : textOf(value);
 }
 
 function describeStep(node: Node): ExpandedStep {

@@ -1,5 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
-import { FAULT_KINDS, isDelay } from '../../../common/model/fault.js';
+import { defaultFaults } from '../../../common/model/fault.js';
 import {
   entries,
   list,
@@ -16,11 +16,7 @@ import { described, integer, oneOf, orNothing, type Read, type Rule, text } from
 const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
 
-/** Delays are excluded, because the student would have to choose a duration. */
-const faultKind = oneOf(
-  'fault',
-  FAULT_KINDS.filter((kind) => !isDelay(kind)),
-);
+const faultKind = oneOf('fault', defaultFaults);
 
 const move = mapping({
   step: requiredKey('The number of the step to inject the fault into, starting at 1.', integer(1, limits.steps)),

@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import { present } from '../../../common/base/assert.js';
+import { present, unreachable } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { parseDuration } from '../../../common/base/time.js';
 import type { ImpossibleFault, Span } from '../../../common/model/diagnostic.js';
@@ -11,7 +11,6 @@ import {
   FAULT_KINDS,
   type Fault,
   isCrash,
-  isDelay,
   isLoss,
   takesValue,
 } from '../../../common/model/fault.js';
@@ -237,9 +236,13 @@ function checkPossible(planned: PlannedFault, span: Span, reader: Reader): Plann
   });
 }
 
+interface Impossibility {
+  readonly why: ImpossibleFault;
+  readonly detail: string;
+}
+
 /** Explains why the fault cannot apply to the operation, or returns null if it can. */
-export function whyImpossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
-  const kafka = isKafkaOperation(operation);
+export function whyImpossible(operation: Operation, fault: Fault): Impossibility | null {
   if (operation === 'begin-transaction') return isCrash(fault.kind) ? null : { why: 'no-request', detail: '' };
   if (operation === 'respond') {
     const isPlainLoss = fault.kind === 'lost-reply' && !fault.noticed && !fault.connection;
@@ -251,19 +254,32 @@ export function whyImpossible(operation: Operation, fault: Fault): { why: Imposs
       ? { why: 'effect-error', detail: fault.code }
       : null;
   }
-  if (fault.kind === 'error') {
-    if (kafka) {
-      const known: readonly string[] =
-        (injectableErrors as Partial<Record<Operation, readonly string[]>>)[operation] ?? [];
-      return known.includes(fault.code) ? null : { why: 'broker-error', detail: known.join(', ') };
+  switch (fault.kind) {
+    case 'crash-before':
+    case 'crash-after':
+      return null;
+    case 'lost-request':
+    case 'lost-reply': {
+      const isSlotOperation = (SLOT_OPERATIONS as readonly string[]).includes(operation);
+      return fault.noticed && (isKafkaOperation(operation) || isSlotOperation) ? { why: 'noticed', detail: '' } : null;
     }
-    if (!/^[0-9A-Z]{5}$/.test(fault.code) || /^0[012]/.test(fault.code)) return { why: 'sqlstate', detail: fault.code };
-    if (operation === 'rollback' && !closesSession(fault.code)) return { why: 'rollback-error', detail: fault.code };
+    case 'error':
+      return whyImpossibleError(operation, fault.code);
+    case 'delay':
+    case 'late-reply':
+      if (operation === 'fetch') return { why: 'fetch-delay', detail: '' };
+      return operation === 'join' || operation === 'leave' ? { why: 'member-delay', detail: '' } : null;
+    default:
+      return unreachable(fault);
   }
-  const late = isDelay(fault.kind);
-  if (late && operation === 'fetch') return { why: 'fetch-delay', detail: '' };
-  if (late && (operation === 'join' || operation === 'leave')) return { why: 'member-delay', detail: '' };
-  const slot = (SLOT_OPERATIONS as readonly string[]).includes(operation);
-  if ('noticed' in fault && fault.noticed && (kafka || slot)) return { why: 'noticed', detail: '' };
-  return null;
+}
+
+function whyImpossibleError(operation: Operation, code: string): Impossibility | null {
+  if (isKafkaOperation(operation)) {
+    const known: readonly string[] =
+      (injectableErrors as Partial<Record<Operation, readonly string[]>>)[operation] ?? [];
+    return known.includes(code) ? null : { why: 'broker-error', detail: known.join(', ') };
+  }
+  if (!/^[0-9A-Z]{5}$/.test(code) || /^0[012]/.test(code)) return { why: 'sqlstate', detail: code };
+  return operation === 'rollback' && !closesSession(code) ? { why: 'rollback-error', detail: code } : null;
 }

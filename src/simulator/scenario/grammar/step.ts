@@ -1,4 +1,5 @@
 import { isMap, isScalar, type Node, Pair, Scalar, YAMLMap } from 'yaml';
+import { BARE_STEPS } from '../../../common/model/actor-step-traits.js';
 import type { Span } from '../../../common/model/diagnostic.js';
 import { ACTOR_STEPS, type ActorStep, OUTCOMES, WORLD_STEPS, type WorldStep } from '../../../common/model/names.js';
 import { list, localText, mapping, optional, required, shorthand } from '../../../common/yaml/collections.js';
@@ -75,9 +76,6 @@ const runKeys = ['request', 'until'];
 /** The words that can follow an actor's name. SQL is written as plain text instead. */
 export const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
 
-/** Operations that may be written as a bare word: `C1: fetch`. None of these words alone is SQL. */
-export const bareWords = ACTOR_STEPS.filter((word) => actorStepType(word).canStandAlone);
-
 /** SQL statements of a single word. */
 export const oneWordStatements = [
   'BEGIN',
@@ -93,9 +91,9 @@ export const oneWordStatements = [
 /** For editors: SQL or a bare operation. Any other single word suggests a misspelled key, as in `rum: history`. */
 const sqlSchema: JsonSchema = {
   type: 'string',
-  description: `One SQL statement, or ${bareWords.join(', ')}. If you meant neither, check the spelling of the key.`,
+  description: `One SQL statement, or ${BARE_STEPS.join(', ')}. If you meant neither, check the spelling of the key.`,
   if: { pattern: `[\\s;(/*'"]|^(${oneWordStatements.join('|').toLowerCase()})$` },
-  else: { enum: [...bareWords, ...oneWordStatements] },
+  else: { enum: [...BARE_STEPS, ...oneWordStatements] },
 };
 
 export const step: Rule<ParsedStep> = {
@@ -162,7 +160,7 @@ function readAction(key: Located<string>, node: Node, reader: Reader): ParsedAct
   };
   if (isScalar(node) && node.value !== null) {
     const source = sourceOf(node).trim();
-    const bare = bareWords.find((candidate) => candidate === source);
+    const bare = BARE_STEPS.find((candidate) => candidate === source);
     return bare ? { kind: 'actor', word: bare, key, written: null, span } : readActorWord('sql', node);
   }
   const [pair, ...others] = pairsOf(node);

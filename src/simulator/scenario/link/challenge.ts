@@ -1,5 +1,5 @@
 import type { Span } from '../../../common/model/diagnostic.js';
-import { FAULT_KINDS, type FaultKind, isDelay } from '../../../common/model/fault.js';
+import { defaultFaults } from '../../../common/model/fault.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
@@ -9,7 +9,6 @@ import type { BranchSpec, Scenario } from '../scenario.js';
 import { readCode } from './code.js';
 import { linkMoves, linkTestSolutions } from './solution.js';
 
-const allFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !isDelay(kind));
 /** Kept small because `test` tries every shorter list of moves. */
 const maxMoves = 3;
 
@@ -52,7 +51,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
   const { solution } = parsed;
   const wrong = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
   const heading = (span: Span): Span => ({ start: span.start, end: span.start + 1 });
-  const faults = parsed.faults?.map(({ value }) => value) ?? allFaults;
+  const faults = parsed.faults?.map(({ value }) => value) ?? defaultFaults;
   const parts = linkParts(parsed, scenario, reader);
   const common = {
     goal: toLocalText(parsed.goal),

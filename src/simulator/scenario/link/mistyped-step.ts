@@ -1,9 +1,9 @@
+import { canStandAlone } from '../../../common/model/actor-step-traits.js';
 import { ACTOR_STEPS, type ActorStep } from '../../../common/model/names.js';
 import { whyNotAStep } from '../../../common/model/not-a-step.js';
 import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import type { ActorSpec } from '../setup.js';
-import { bareOperations } from './not-sql.js';
 
 const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
 const participantSteps = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'];
@@ -50,7 +50,7 @@ export function reportMistypedStep({ value, span }: Located<string>, spec: Actor
   const word = toStepSpelling(found);
   const isSql = transactionCommands.has(word) || /^(?:begin|start|commit|abort|rollback) transaction$/i.test(found);
   if (hasDatabase && (isSql || found.includes(' '))) return false;
-  const spelled = (meant: ActorStep) => (bareOperations.includes(meant) ? meant : `{${meant}: ...}`);
+  const spelled = (meant: ActorStep) => (canStandAlone(meant) ? meant : `{${meant}: ...}`);
   const why = participantSteps.includes(word) ? 'world-step' : whyNotAStep(word);
   const meant = findOperationByName(found);
   if (why) reader.report('not-a-step', span, { word, why, actor });

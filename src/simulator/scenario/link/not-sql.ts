@@ -1,3 +1,4 @@
+import { canStandAlone } from '../../../common/model/actor-step-traits.js';
 import type { Span } from '../../../common/model/diagnostic.js';
 import { ACTOR_STEPS } from '../../../common/model/names.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
@@ -9,18 +10,6 @@ interface Correction {
   readonly right: string;
 }
 
-/** The step types that have `canStandAlone`. Duplicated here because their registry imports this module. */
-export const bareOperations: readonly string[] = [
-  'fetch',
-  'join',
-  'leave',
-  'init-transactions',
-  'begin-transaction',
-  'commit-transaction',
-  'abort-transaction',
-  'pause',
-  'resume',
-];
 const takesNumber = ['fetch', 'pause', 'resume'];
 
 /** The keywords that may follow each transaction command. For example, `begin tx` is not valid SQL. */
@@ -51,7 +40,7 @@ function findCorrection(text: string): Correction | null {
   if (word === 'sql' || !(ACTOR_STEPS as readonly string[]).includes(word)) return null;
   // FETCH with a cursor name is real SQL.
   if (word === 'fetch' && !/^\d*$/.test(rest)) return null;
-  if (bareOperations.includes(word) && (rest === '' || !takesNumber.includes(word))) return { found, right: word };
+  if (canStandAlone(word) && (rest === '' || !takesNumber.includes(word))) return { found, right: word };
   return { found, right: `{${word}: ${rest === '' || rest.length > 40 ? '...' : rest}}` };
 }
 

@@ -1,5 +1,6 @@
 import type { Node } from 'yaml';
 import { limits } from '../../../common/base/limits.js';
+import { acceptsProcess } from '../../../common/model/actor-step-traits.js';
 import type { Expected } from '../../../common/model/expected.js';
 import {
   type ActorStep,
@@ -132,7 +133,7 @@ export class StepLinker {
     if (!symbols.isParticipant(actor)) return this.#reportUnknownKey(key);
     // A name clash between a process and an actor was reported earlier. For SQL, assume the actor.
     const isProcess = word === 'sql' ? !symbols.actor(actor) : findByName(symbols.processes, actor) !== undefined;
-    if (isProcess && !actorStepType(word).acceptsProcess) {
+    if (isProcess && !acceptsProcess(word)) {
       return reader.report('process-acts', key.span, { process: actor, action: displayName(word) });
     }
     const variables = this.#variables;
@@ -171,7 +172,7 @@ export class StepLinker {
     const [name = ''] = key.value.split('.');
     if (!symbols.isParticipant(name)) return this.#reportUnknownKey(key);
     const operations: readonly string[] = symbols.processes.some((process) => process.name === name)
-      ? operationWords.filter((word) => actorStepType(word).acceptsProcess)
+      ? operationWords.filter(acceptsProcess)
       : operationWords;
     const [, second] = pairsOf(value);
     if (second && operation && operations.includes(operation.value)) {

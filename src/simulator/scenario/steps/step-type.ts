@@ -98,13 +98,12 @@ export type WorldStepType<Written, Action, Subject extends StepSubject> = StepTy
 >;
 
 /** A step type whose keyword follows an actor's name: `C1: {fetch: 2}`. */
-export interface ActorStepType<Written, Action, Subject extends StepSubject>
-  extends StepType<Written, Action, Subject, ActorContext> {
-  /** Allows the short form `C1: fetch`. `link` then gets null. */
-  readonly canStandAlone?: true;
-  /** Allows a process in place of the actor. */
-  readonly acceptsProcess?: true;
-}
+export type ActorStepType<Written, Action, Subject extends StepSubject> = StepType<
+  Written,
+  Action,
+  Subject,
+  ActorContext
+>;
 
 /** Returns its argument; the call lets TypeScript infer the three types. */
 export function defineWorldStep<Written, Action extends object, Subject extends StepSubject>(

@@ -1,6 +1,6 @@
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { defaultFaults } from '../../../../src/app/explore-defaults.js';
+import { defaultFaults } from '../../../../src/common/model/fault.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../../src/output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../../src/output/report/explore/markdown.js';
 import { renderExploration } from '../../../../src/output/report/explore/text.js';

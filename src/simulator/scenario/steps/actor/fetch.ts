@@ -9,7 +9,6 @@ export const fetch = defineActorStep({
     'Reads records from the current position.',
     orNothing(shorthand('max', mapping({ max: optional(integer(1, limits.recordsPerFetch)), ...selectionFields }))),
   ),
-  canStandAlone: true,
   link(written, context) {
     const selection = linkSelection(written ?? {}, context);
     return selection && { ...selection, max: written?.max?.value ?? null };

@@ -4,7 +4,6 @@ import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const join = defineActorStep({
   grammar: described('Subscribes: the consumer asks to become a member of its group.', emptyValue),
-  canStandAlone: true,
   link: (_, context) => findSubscriber(context) && { actor: context.actor },
   modifiers: ['fault', 'each', 'concludes'],
   expects: REQUEST_KEYS,

@@ -4,7 +4,6 @@ import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const leave = defineActorStep({
   grammar: described('The consumer leaves its group.', emptyValue),
-  canStandAlone: true,
   link: (_, context) => findSubscriber(context) && { actor: context.actor },
   modifiers: ['fault', 'each', 'concludes'],
   expects: REQUEST_KEYS,

@@ -7,8 +7,6 @@ import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 function definePauseStep(word: 'pause' | 'resume', description: string, verb: LocalText) {
   return defineActorStep({
     grammar: described(description, orNothing(shorthand('partition', mapping(selectionFields)))),
-    canStandAlone: true,
-    acceptsProcess: true,
     link: (written, context) => linkSelection(written ?? {}, context),
     modifiers: ['concludes'],
     expects: REQUEST_KEYS,

@@ -12,7 +12,6 @@ export const seek = defineActorStep({
     'Moves the consumer to an offset without committing it.',
     mapping({ ...selectionFields, offset: required(template) }),
   ),
-  acceptsProcess: true,
   link({ topic, partition: given, offset }, context) {
     const { actor, reader } = context;
     const consumer = findConsumer(context);

@@ -15,7 +15,6 @@ function findTransactional({ symbols, reader, key, actor, word }: ActorContext):
 function defineBareStep(word: TransactionOperation | 'begin-transaction', description: string, heading: LocalText) {
   return defineActorStep({
     grammar: described(description, emptyValue),
-    canStandAlone: true,
     link: (_, context) => findTransactional(context),
     modifiers: ['fault', 'concludes'],
     expects: REQUEST_KEYS,
