@@ -158,3 +158,8 @@ export const NAME_KINDS = [
   'transactional-id',
 ] as const;
 export type NameKind = (typeof NAME_KINDS)[number];
+
+/** An expectation with its own text, which follows the word "expected". */
+export function expectedText(text: LocalText): Expected {
+  return { is: 'described', text };
+}

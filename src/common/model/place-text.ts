@@ -16,14 +16,17 @@ export type PhraseForm = 'alone' | 'inside';
  * orders`.
  */
 export function partitionText({ topic, partition }: PartitionRef, language: Language, form: PhraseForm): string {
-  if (language === 'en') return `${topic} partition ${partition}`;
-  return form === 'alone' ? `${topic} (партиция ${partition})` : `партиции ${partition} топика ${topic}`;
+  const text = {
+    en: `${topic} partition ${partition}`,
+    ru: form === 'alone' ? `${topic} (партиция ${partition})` : `партиции ${partition} топика ${topic}`,
+  };
+  return text[language];
 }
 
 /** Formats a record, for example `record 0 of orders partition 1`. The Russian text works in every grammatical case. */
 export function recordText(record: PartitionRef & { readonly offset: number }, language: Language): string {
   const partition = partitionText(record, language, 'inside');
-  return language === 'en' ? `record ${record.offset} of ${partition}` : `offset ${record.offset} в ${partition}`;
+  return { en: `record ${record.offset} of ${partition}`, ru: `offset ${record.offset} в ${partition}` }[language];
 }
 
 /**

@@ -19,7 +19,7 @@ export function courseTerms(language: Language): Term[] {
     // `en` and `ru` are explained with the scenario language.
     if (description === undefined) return [];
     const places = parents.map((path) => [...path, name].join('.'));
-    const text = language === 'ru' ? (courseKeys[places[0] ?? ''] ?? description) : description;
+    const text = { en: description, ru: courseKeys[places[0] ?? ''] ?? description }[language];
     return plainTerm(
       'course-key',
       name,

@@ -10,7 +10,7 @@ export type TraceReadResult = { readonly document: TraceDocument } | { readonly 
 const command = 'inbox-sim run <scenario> --format json --out trace.json';
 const megabytes = limits.traceBytes / 1024 / 1024;
 
-function withAdvice(en: string, ru: string): LocalText {
+function withAdvice({ en, ru }: LocalText): LocalText {
   return { en: `${en} To write a trace, run: ${command}`, ru: `${ru} Записать трейс: ${command}` };
 }
 
@@ -19,14 +19,20 @@ const problems = {
     en: `The trace is larger than ${megabytes} MB. Write a trace of a shorter scenario.`,
     ru: `Трейс больше ${megabytes} МБ. Запишите трейс сценария покороче.`,
   },
-  empty: withAdvice('The file is empty.', 'Файл пуст.'),
-  encoding: withAdvice('The file is not valid UTF-8 or UTF-16.', 'Файл не читается ни как UTF-8, ни как UTF-16.'),
-  notJson: withAdvice('The file is not JSON.', 'В файле не JSON.'),
-  broken: withAdvice(
-    'The JSON is truncated or has a syntax error.',
-    'JSON обрывается или содержит синтаксическую ошибку.',
-  ),
-  foreign: withAdvice('The file is JSON, but not a trace of a run.', 'В файле JSON, но это не трейс прогона.'),
+  empty: withAdvice({ en: 'The file is empty.', ru: 'Файл пуст.' }),
+  encoding: withAdvice({
+    en: 'The file is not valid UTF-8 or UTF-16.',
+    ru: 'Файл не читается ни как UTF-8, ни как UTF-16.',
+  }),
+  notJson: withAdvice({ en: 'The file is not JSON.', ru: 'В файле не JSON.' }),
+  broken: withAdvice({
+    en: 'The JSON is truncated or has a syntax error.',
+    ru: 'JSON обрывается или содержит синтаксическую ошибку.',
+  }),
+  foreign: withAdvice({
+    en: 'The file is JSON, but not a trace of a run.',
+    ru: 'В файле JSON, но это не трейс прогона.',
+  }),
   newer: (version: number): LocalText => ({
     en: `The trace has format version ${version}, but this release reads version 1. Update inbox-sim.`,
     ru: `У трейса формат версии ${version}, а поддерживается только версия 1. Обновите inbox-sim.`,
@@ -34,11 +40,11 @@ const problems = {
   damaged: ({ path, isMissing }: Mismatch) => {
     const key = JSON.stringify(path.slice(1, limits.report.valueChars));
     return isMissing
-      ? withAdvice(`The trace is corrupt: ${key} is missing.`, `Трейс повреждён: нет ключа ${key}.`)
-      : withAdvice(
-          `The trace is corrupt: ${key} has an invalid value.`,
-          `Трейс повреждён: неверное значение в ${key}.`,
-        );
+      ? withAdvice({ en: `The trace is corrupt: ${key} is missing.`, ru: `Трейс повреждён: нет ключа ${key}.` })
+      : withAdvice({
+          en: `The trace is corrupt: ${key} has an invalid value.`,
+          ru: `Трейс повреждён: неверное значение в ${key}.`,
+        });
   },
 };
 

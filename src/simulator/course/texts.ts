@@ -1,72 +1,77 @@
 import type { FileProblem } from '../../common/model/diagnostic.js';
-import type { Expected } from '../../common/model/expected.js';
+import { expectedText } from '../../common/model/expected.js';
 import type { LocalText } from '../../common/model/text.js';
 import { courseLimits } from './limits.js';
 
-const expect = (en: string, ru: string): Expected => ({ is: 'described', text: { en, ru } });
-
 /** Diagnostic fragments that follow the word "expected". */
 export const expected = {
-  course: expect('a course with "title" and "chapters"', 'описание курса с ключами "title" и "chapters"'),
-  lesson: expect(
-    'the id of a bundled lesson, or the path of a file such as lessons/my-lesson.yaml',
-    'id встроенного урока или путь к файлу, например lessons/my-lesson.yaml',
-  ),
+  course: expectedText({
+    en: 'a course with "title" and "chapters"',
+    ru: 'описание курса с ключами "title" и "chapters"',
+  }),
+  lesson: expectedText({
+    en: 'the id of a bundled lesson, or the path of a file such as lessons/my-lesson.yaml',
+    ru: 'id встроенного урока или путь к файлу, например lessons/my-lesson.yaml',
+  }),
   knownLesson: (similar: string | undefined) =>
-    expect(
-      `the id of a bundled lesson (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list --all"'}) or, for your own lesson, the path of its file, such as lessons/my-lesson.yaml`,
-      `id встроенного урока (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list --all"'}), а для своего урока — путь к его файлу, например lessons/my-lesson.yaml`,
-    ),
-  challenge: expect(
-    'the id of a bundled challenge, or the path of a file such as challenges/my-challenge.yaml',
-    'id встроенной задачи или путь к файлу, например challenges/my-challenge.yaml',
-  ),
+    expectedText({
+      en: `the id of a bundled lesson (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list --all"'}) or, for your own lesson, the path of its file, such as lessons/my-lesson.yaml`,
+      ru: `id встроенного урока (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list --all"'}), а для своего урока — путь к его файлу, например lessons/my-lesson.yaml`,
+    }),
+  challenge: expectedText({
+    en: 'the id of a bundled challenge, or the path of a file such as challenges/my-challenge.yaml',
+    ru: 'id встроенной задачи или путь к файлу, например challenges/my-challenge.yaml',
+  }),
   knownChallenge: (similar: string | undefined) =>
-    expect(
-      `the id of a bundled challenge (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list path"'}) or, for your own challenge, the path of its file`,
-      `id встроенной задачи (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list path"'}), а для своей задачи — путь к её файлу`,
-    ),
-  notChallenge: expect(
-    'a lesson (a challenge belongs in "path", under the "challenge" key of an entry)',
-    'урок (задачу указывают в "path", в ключе "challenge" одного из этапов)',
-  ),
-  notLesson: expect(
-    'a challenge, which is a scenario with the key "challenge"',
-    'задача, то есть сценарий с ключом "challenge"',
-  ),
-  notOnPath: expect(
-    'a lesson that is not on the path (the chapters list only the other lessons)',
-    'урок не из маршрута (в главах перечисляют только остальные уроки)',
-  ),
-  someStop: expect(
-    'at least one entry with "lesson" and "minutes"',
-    'хотя бы один этап с ключами "lesson" и "minutes"',
-  ),
+    expectedText({
+      en: `the id of a bundled challenge (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list path"'}) or, for your own challenge, the path of its file`,
+      ru: `id встроенной задачи (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list path"'}), а для своей задачи — путь к её файлу`,
+    }),
+  notChallenge: expectedText({
+    en: 'a lesson (a challenge belongs in "path", under the "challenge" key of an entry)',
+    ru: 'урок (задачу указывают в "path", в ключе "challenge" одного из этапов)',
+  }),
+  notLesson: expectedText({
+    en: 'a challenge, which is a scenario with the key "challenge"',
+    ru: 'задача, то есть сценарий с ключом "challenge"',
+  }),
+  notOnPath: expectedText({
+    en: 'a lesson that is not on the path (the chapters list only the other lessons)',
+    ru: 'урок не из маршрута (в главах перечисляют только остальные уроки)',
+  }),
+  someStop: expectedText({
+    en: 'at least one entry with "lesson" and "minutes"',
+    ru: 'хотя бы один этап с ключами "lesson" и "minutes"',
+  }),
   besidePath: (key: string) =>
-    expect(
-      `"path" beside "${key}", because "${key}" ends the learning path`,
-      `ключ "path" рядом с "${key}", потому что "${key}" завершает маршрут`,
-    ),
-  someRule: expect('at least one entry with "rule"', 'хотя бы один пункт с ключом "rule"'),
+    expectedText({
+      en: `"path" beside "${key}", because "${key}" ends the learning path`,
+      ru: `ключ "path" рядом с "${key}", потому что "${key}" завершает маршрут`,
+    }),
+  someRule: expectedText({ en: 'at least one entry with "rule"', ru: 'хотя бы один пункт с ключом "rule"' }),
   shorterRecap: (lines: number) =>
-    expect(
-      `a recap that fits on one screen: at most ${courseLimits.recapLines} lines of ${courseLimits.recapColumns} columns, not ${lines}`,
-      `памятка на один экран: не больше ${courseLimits.recapLines} строк по ${courseLimits.recapColumns} символов, а сейчас строк ${lines}`,
-    ),
-  fewerChallenges: expect(
-    `at most ${courseLimits.challenges} challenges`,
-    `не больше ${courseLimits.challenges} задач`,
-  ),
-  someChapter: expect('at least one chapter', 'хотя бы одна глава'),
-  someLesson: expect('at least one lesson', 'хотя бы один урок'),
-  fewerLessons: expect(
-    `a course of at most ${courseLimits.lessons} lessons`,
-    `курс не больше чем из ${courseLimits.lessons} уроков`,
-  ),
-  fewerTasks: expect(`at most ${courseLimits.homework} tasks`, `не больше ${courseLimits.homework} заданий`),
-  pair: expect('the ids of two different lessons', 'пара id двух разных уроков'),
-  command: expect('a command on one line', 'команда в одну строку'),
-  pathOfFile: (path: string) => expect(`the path with its extension: ${path}`, `путь вместе с расширением: ${path}`),
+    expectedText({
+      en: `a recap that fits on one screen: at most ${courseLimits.recapLines} lines of ${courseLimits.recapColumns} columns, not ${lines}`,
+      ru: `памятка на один экран: не больше ${courseLimits.recapLines} строк по ${courseLimits.recapColumns} символов, а сейчас строк ${lines}`,
+    }),
+  fewerChallenges: expectedText({
+    en: `at most ${courseLimits.challenges} challenges`,
+    ru: `не больше ${courseLimits.challenges} задач`,
+  }),
+  someChapter: expectedText({ en: 'at least one chapter', ru: 'хотя бы одна глава' }),
+  someLesson: expectedText({ en: 'at least one lesson', ru: 'хотя бы один урок' }),
+  fewerLessons: expectedText({
+    en: `a course of at most ${courseLimits.lessons} lessons`,
+    ru: `курс не больше чем из ${courseLimits.lessons} уроков`,
+  }),
+  fewerTasks: expectedText({
+    en: `at most ${courseLimits.homework} tasks`,
+    ru: `не больше ${courseLimits.homework} заданий`,
+  }),
+  pair: expectedText({ en: 'the ids of two different lessons', ru: 'пара id двух разных уроков' }),
+  command: expectedText({ en: 'a command on one line', ru: 'команда в одну строку' }),
+  pathOfFile: (path: string) =>
+    expectedText({ en: `the path with its extension: ${path}`, ru: `путь вместе с расширением: ${path}` }),
 };
 
 /** Diagnostic fragments that follow "cannot use FILE:". */

@@ -15,6 +15,7 @@ import {
   type Rule,
   scheduleKindRule,
   storedRule,
+  translationRule,
 } from './rules.js';
 import { readSources, sourceOf } from './source.js';
 
@@ -32,6 +33,7 @@ const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['no file only re-exports', barrelRule],
   ['names are kebab-case', nameRule],
   ['code is not packed', plainCodeRule],
+  ['inline translations have one form', translationRule],
 ];
 
 /** An import as the formatter writes it, outside a comment. */
@@ -204,6 +206,14 @@ describe('the plain code rule', () => {
   ])('allows %s', (text) => {
     expect(found(plainCodeRule, { 'app/a.ts': text })).toEqual([]);
   });
+});
+
+it('the translation rule finds languages that are passed by position', () => {
+  const files = {
+    'app/a.ts': 'function f(en: string, ru: string) {}',
+    'app/b.ts': 'function f({ en, ru }: LocalText) {}',
+  };
+  expect(found(translationRule, files)).toEqual(['src/app/a.ts:1: take a LocalText, so that callers write { en, ru }']);
 });
 
 describe('the package rule', () => {

@@ -206,6 +206,14 @@ export const plainCodeRule: Rule = (sources) =>
     return [...literals, ...names];
   });
 
+/** A message is either in a catalog, which has one object per language, or inline as `{ en, ru }`. */
+export const translationRule: Rule = (sources) =>
+  sources.flatMap((source) =>
+    [...source.code.matchAll(/[([]\s*en: string,\s*ru: string/g)].map(
+      (match) => `${place(source, lineOf(source, match.index))}: take a LocalText, so that callers write { en, ru }`,
+    ),
+  );
+
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['servers/postgres'],

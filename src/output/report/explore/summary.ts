@@ -138,7 +138,7 @@ export function notFoundText({ stateless }: Exploration, { exploration: wording 
 
 /** Adds thousands separators, regardless of the machine's locale. */
 export function formatCount(number: bigint | number, language: Language): string {
-  return String(number).replaceAll(/\B(?=(?:\d{3})+$)/g, language === 'en' ? ',' : '\u00a0');
+  return String(number).replaceAll(/\B(?=(?:\d{3})+$)/g, { en: ',', ru: '\u00a0' }[language]);
 }
 
 /** `scenario · branch · variant`, without the parts that do not apply. */

@@ -14,11 +14,14 @@ export function refusalReply(refusal: EngineRefusal, language: Language = 'en'):
 function refusalHint({ reason, sessions: [, detail] }: EngineRefusal): LocalText {
   switch (reason) {
     case 'refused-sql':
-      return anyServerHint(`does not support ${detail}`, `не поддерживает ${detail}`);
+      return anyServerHint({ en: `does not support ${detail}`, ru: `не поддерживает ${detail}` });
     case 'setting':
-      return anyServerHint(`does not let a program change ${detail}`, `не позволяет менять ${detail}`);
+      return anyServerHint({ en: `does not let a program change ${detail}`, ru: `не позволяет менять ${detail}` });
     case 'own-schema':
-      return anyServerHint(`does not support the schema prefix ${detail}`, `не поддерживает префикс схемы ${detail}`);
+      return anyServerHint({
+        en: `does not support the schema prefix ${detail}`,
+        ru: `не поддерживает префикс схемы ${detail}`,
+      });
     default:
       return {
         en: 'The embedded PostgreSQL has no free backend. Use a real server: --postgres local.',
@@ -27,6 +30,6 @@ function refusalHint({ reason, sessions: [, detail] }: EngineRefusal): LocalText
   }
 }
 
-function anyServerHint(en: string, ru: string): LocalText {
+function anyServerHint({ en, ru }: LocalText): LocalText {
   return { en: `The simulator ${en}, even with --postgres.`, ru: `Симулятор ${ru}, даже с --postgres.` };
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { examples } from '../../../../src/cli/commands/new/examples.js';
 import { splitAtHandler } from '../../../../src/cli/commands/new/templates/homework.js';
-import { russianComments } from '../../../../src/cli/commands/new/templates/homework-texts.js';
+import { exampleComments } from '../../../../src/cli/commands/new/templates/homework-texts.js';
 import { EXAMPLES, type ExampleName } from '../../../../src/cli/commands/new/templates/template.js';
 import { cli, inFolder } from '../../../support/cli.js';
 
@@ -44,7 +44,7 @@ describe.each(EXAMPLES)('homework-%s', (name) => {
 
 test('every translated comment is in an example', () => {
   const all = EXAMPLES.flatMap((name) => examples[name].files.map((file) => sourceOf(name, file))).join('\n');
-  expect(russianComments.filter(([en]) => !all.includes(en))).toEqual([]);
+  expect(exampleComments.filter(({ en }) => !all.includes(en))).toEqual([]);
 });
 
 test('check stops after one lesson, reports the unimplemented handler and points to the task', {

@@ -6,14 +6,14 @@ type Translate = ReturnType<typeof inLanguage>;
 export const challengeTemplate: Template = (id, language) => {
   const t = inLanguage(language);
   return `\
-# ${t('Play: ', 'Решить задачу:    ')}  inbox-sim run ./${id}.yaml
-# ${t('Test: ', 'Проверить задачу: ')}  inbox-sim test ./${id}.yaml
-# ${t('Grade:', 'Проверить решение:')}  inbox-sim run ./${id}.yaml --solution answer.yaml
+# ${t({ en: 'Play: ', ru: 'Решить задачу:    ' })}  inbox-sim run ./${id}.yaml
+# ${t({ en: 'Test: ', ru: 'Проверить задачу: ' })}  inbox-sim test ./${id}.yaml
+# ${t({ en: 'Grade:', ru: 'Проверить решение:' })}  inbox-sim run ./${id}.yaml --solution answer.yaml
 id: ${yamlId(id)}
-# ${t('You can write a text in both languages: {en: ..., ru: ...}', 'Текст можно написать на двух языках: {en: ..., ru: ...}')}
-title: ${t('Bonus points, exactly once', 'Бонусы ровно один раз')}
-# ${t('Shown after any win.', 'Показывается после любого верного решения.')}
-teaches: ${t('Kafka can deliver a record again, so a consumer must be idempotent.', 'Kafka может доставить запись повторно, поэтому консьюмер должен быть идемпотентным.')}
+# ${t({ en: 'You can write a text in both languages: {en: ..., ru: ...}', ru: 'Текст можно написать на двух языках: {en: ..., ru: ...}' })}
+title: ${t({ en: 'Bonus points, exactly once', ru: 'Бонусы ровно один раз' })}
+# ${t({ en: 'Shown after any win.', ru: 'Показывается после любого верного решения.' })}
+teaches: ${t({ en: 'Kafka can deliver a record again, so a consumer must be idempotent.', ru: 'Kafka может доставить запись повторно, поэтому консьюмер должен быть идемпотентным.' })}
 
 ${renderSetup(t)}
 ${renderChecks(t)}
@@ -22,7 +22,7 @@ ${renderTestSolutions(t)}`;
 };
 
 const renderSetup = (t: Translate) => `\
-# ${t('The starter schema and code, with the bug.', 'Исходные схема и код, с багом.')}
+# ${t({ en: 'The starter schema and code, with the bug.', ru: 'Исходные схема и код, с багом.' })}
 databases:
   loyalty:
     schema: |
@@ -44,7 +44,7 @@ processes:
 `;
 
 const renderChecks = (t: Translate) => `\
-# ${t('A solution wins if these invariants hold in every run.', 'Решение верное, если эти инварианты выполняются в каждом прогоне.')}
+# ${t({ en: 'A solution wins if these invariants hold in every run.', ru: 'Решение верное, если эти инварианты выполняются в каждом прогоне.' })}
 invariants:
   - once-per-fact:
       name: one-bonus-per-purchase
@@ -54,7 +54,7 @@ invariants:
   - one-row-per-event
   - drained
 
-# ${t('Each branch is one input. The later ones rule out shortcuts.', 'Каждая ветка — отдельный набор входных данных. Вторая и третья отсекают обходные пути.')}
+# ${t({ en: 'Each branch is one input. The later ones rule out shortcuts.', ru: 'Каждая ветка — отдельный набор входных данных. Вторая и третья отсекают обходные пути.' })}
 events:
   anna: { topic: purchases, value: { event_id: purchase-1, customer: Anna, points: 50 } }
   vera-7: { topic: purchases, value: { event_id: purchase-7, customer: Vera, points: 20 } }
@@ -86,21 +86,21 @@ branches:
 const renderTask = (t: Translate) => `\
 challenge:
   goal: >-
-    ${t('Credit the points for every purchase exactly once, even if loyalty crashes,', 'Начислите бонусы за каждую покупку ровно один раз, даже если loyalty падает,')}
-    ${t('ids arrive out of order, or a duplicate arrives a day later.', 'id приходят не по порядку, а дубль — через сутки.')}
+    ${t({ en: 'Credit the points for every purchase exactly once, even if loyalty crashes,', ru: 'Начислите бонусы за каждую покупку ровно один раз, даже если loyalty падает,' })}
+    ${t({ en: 'ids arrive out of order, or a duplicate arrives a day later.', ru: 'id приходят не по порядку, а дубль — через сутки.' })}
   hints:
-    - ${t('What happens if loyalty crashes right after the INSERT?', 'Что будет, если loyalty упадёт сразу после INSERT?')}
-    - ${t('Store the event id in inbox, in the same transaction as the bonus.', 'Сохраните id события в inbox в одной транзакции с бонусами.')}
+    - ${t({ en: 'What happens if loyalty crashes right after the INSERT?', ru: 'Что будет, если loyalty упадёт сразу после INSERT?' })}
+    - ${t({ en: 'Store the event id in inbox, in the same transaction as the bonus.', ru: 'Сохраните id события в inbox в одной транзакции с бонусами.' })}
   max-faults: 1
   instances: 1
-  # ${t('These branches run once as written, without injected faults.', 'Эти ветки выполняются один раз, как написаны, без перебора сбоев.')}
+  # ${t({ en: 'These branches run once as written, without injected faults.', ru: 'Эти ветки выполняются один раз, как написаны, без перебора сбоев.' })}
   scripted: [late-duplicate]
-  # ${t('The first sentence of a loss. inbox-sim adds the reason.', 'Первая фраза о неверном решении. Причину inbox-sim допишет сам.')}
+  # ${t({ en: 'The first sentence of a loss. inbox-sim adds the reason.', ru: 'Первая фраза о неверном решении. Причину inbox-sim допишет сам.' })}
   losses:
     one-bonus-per-purchase:
-      duplicated: \${customer} ${t('got the points for', 'получает бонусы за')} \${event_id} \${times}.
-      missing: \${customer} ${t('never got the points for', 'остаётся без бонусов за')} \${event_id}.
-  # ${t('Students can edit only the parts listed here. An empty value keeps the starter text.', 'Студент может менять только перечисленные здесь части. Пустое значение оставляет исходный текст.')}
+      duplicated: \${customer} ${t({ en: 'got the points for', ru: 'получает бонусы за' })} \${event_id} \${times}.
+      missing: \${customer} ${t({ en: 'never got the points for', ru: 'остаётся без бонусов за' })} \${event_id}.
+  # ${t({ en: 'Students can edit only the parts listed here. An empty value keeps the starter text.', ru: 'Студент может менять только перечисленные здесь части. Пустое значение оставляет исходный текст.' })}
   solution:
     schema:
       loyalty:
@@ -116,7 +116,7 @@ challenge:
 `;
 
 const renderTestSolutions = (t: Translate) => `\
-  # ${t('"inbox-sim test" grades these too. Sites and links omit them.', 'Эти решения тоже проверяет "inbox-sim test". На сайт и в ссылки они не попадают.')}
+  # ${t({ en: '"inbox-sim test" grades these too. Sites and links omit them.', ru: 'Эти решения тоже проверяет "inbox-sim test". На сайт и в ссылки они не попадают.' })}
   must-win:
     unique-key:
       schema:

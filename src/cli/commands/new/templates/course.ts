@@ -6,31 +6,31 @@ export const firstLesson = 'lost-reply';
 export function courseTemplate(id: string, language: Language): string {
   const t = inLanguage(language);
   return `\
-# ${t('Validate:  inbox-sim validate course.yaml', 'Проверка:   inbox-sim validate course.yaml')}
-# ${t('Preview:   inbox-sim open --course course.yaml', 'Просмотр:   inbox-sim open --course course.yaml')}
+# ${t({ en: 'Validate:  inbox-sim validate course.yaml', ru: 'Проверка:   inbox-sim validate course.yaml' })}
+# ${t({ en: 'Preview:   inbox-sim open --course course.yaml', ru: 'Просмотр:   inbox-sim open --course course.yaml' })}
 
-# ${t('Progress and results are stored under this id. Do not change it after students start.', 'Под этим id хранятся прогресс и результаты. Не меняйте его, когда студенты начнут курс.')}
+# ${t({ en: 'Progress and results are stored under this id. Do not change it after students start.', ru: 'Под этим id хранятся прогресс и результаты. Не меняйте его, когда студенты начнут курс.' })}
 id: ${yamlId(id)}
-# ${t('You can write a text in both languages: {en: ..., ru: ...}', 'Текст можно написать на двух языках: {en: ..., ru: ...}')}
-title: ${t('Reliable messaging', 'Надёжный обмен сообщениями')}
-about: ${t('Why a record can be delivered twice, and what to do about it.', 'Почему запись может прийти дважды и что с этим делать.')}
+# ${t({ en: 'You can write a text in both languages: {en: ..., ru: ...}', ru: 'Текст можно написать на двух языках: {en: ..., ru: ...}' })}
+title: ${t({ en: 'Reliable messaging', ru: 'Надёжный обмен сообщениями' })}
+about: ${t({ en: 'Why a record can be delivered twice, and what to do about it.', ru: 'Почему запись может прийти дважды и что с этим делать.' })}
 
-# ${t('A lesson is the path of your file, or the id of a bundled lesson from "inbox-sim list --all".', 'Урок — это путь к вашему файлу или id встроенного урока из "inbox-sim list --all".')}
+# ${t({ en: 'A lesson is the path of your file, or the id of a bundled lesson from "inbox-sim list --all".', ru: 'Урок — это путь к вашему файлу или id встроенного урока из "inbox-sim list --all".' })}
 chapters:
-  - title: ${t('Duplicates', 'Дубли')}
+  - title: ${t({ en: 'Duplicates', ru: 'Дубли' })}
     lessons:
       - kafka-from-zero
       - duplicate-900
-  - title: ${t('Lost replies', 'Потерянные ответы')}
+  - title: ${t({ en: 'Lost replies', ru: 'Потерянные ответы' })}
     lessons:
       - lessons/${firstLesson}.yaml
 
-# ${t('Tasks that follow the last lesson. The commands are displayed, never run.', 'Задания после последнего урока. Команды только показываются.')}
+# ${t({ en: 'Tasks that follow the last lesson. The commands are displayed, never run.', ru: 'Задания после последнего урока. Команды только показываются.' })}
 homework:
-  - title: ${t('Write the handler yourself', 'Напишите обработчик сами')}
+  - title: ${t({ en: 'Write the handler yourself', ru: 'Напишите обработчик сами' })}
     text: >-
-      ${t('Create the example consumer, delete the body of ProcessHistoryOnce in history/process.go, and write your own.', 'Создайте пример консьюмера, удалите тело ProcessHistoryOnce в history/process.go и напишите своё.')}
-      ${t('You are done when every lesson passes.', 'Задание выполнено, когда проходят все уроки.')}
+      ${t({ en: 'Create the example consumer, delete the body of ProcessHistoryOnce in history/process.go, and write your own.', ru: 'Создайте пример консьюмера, удалите тело ProcessHistoryOnce в history/process.go и напишите своё.' })}
+      ${t({ en: 'You are done when every lesson passes.', ru: 'Задание выполнено, когда проходят все уроки.' })}
     commands:
       - inbox-sim new --template go
       - go build -o /dev/null ./history
@@ -44,15 +44,15 @@ export function packageTemplate(id: string, tarball: string): string {
 
 export function ignoreTemplate(language: Language): string {
   const t = inLanguage(language);
-  return `node_modules/\npublic/\n# ${t("The students' names must not be published.", 'Имена студентов публиковать нельзя.')}\nresults/\n*.csv\n`;
+  return `node_modules/\npublic/\n# ${t({ en: "The students' names must not be published.", ru: 'Имена студентов публиковать нельзя.' })}\nresults/\n*.csv\n`;
 }
 
 export function workflowTemplate(language: Language): string {
   const t = inLanguage(language);
   const flags = `--course course.yaml --lang ${language}`;
   return `\
-# ${t('Tests every push, and publishes the default branch on GitHub Pages.', 'Проверяет каждый push и публикует основную ветку на GitHub Pages.')}
-# ${t('One-time repository setup: Settings > Pages > Source > GitHub Actions.', 'Один раз выберите в репозитории: Settings > Pages > Source > GitHub Actions.')}
+# ${t({ en: 'Tests every push, and publishes the default branch on GitHub Pages.', ru: 'Проверяет каждый push и публикует основную ветку на GitHub Pages.' })}
+# ${t({ en: 'One-time repository setup: Settings > Pages > Source > GitHub Actions.', ru: 'Один раз выберите в репозитории: Settings > Pages > Source > GitHub Actions.' })}
 name: course
 on: [push, pull_request, workflow_dispatch]
 permissions:
@@ -66,7 +66,7 @@ jobs:
         with:
           node-version: 22
       - run: npm install
-      # ${t('To compare whole runs too, commit lessons/__snapshots__ and remove --no-snapshots.', 'Чтобы сверять прогоны целиком, закоммитьте lessons/__snapshots__ и уберите --no-snapshots.')}
+      # ${t({ en: 'To compare whole runs too, commit lessons/__snapshots__ and remove --no-snapshots.', ru: 'Чтобы сверять прогоны целиком, закоммитьте lessons/__snapshots__ и уберите --no-snapshots.' })}
       - run: npx inbox-sim test ${flags} --no-snapshots --reporter default --reporter github
       - run: npx inbox-sim site public ${flags}
       - uses: actions/upload-pages-artifact@v5

@@ -5,7 +5,7 @@ import { Bug } from '../../../../common/base/assert.js';
 import type { Language } from '../../../../common/model/text.js';
 import { notWrittenPrefix } from '../../check/unwritten-handler.js';
 import { examples } from '../examples.js';
-import { russianComments, taskLines } from './homework-texts.js';
+import { exampleComments, taskLines } from './homework-texts.js';
 import type { ExampleName } from './template.js';
 
 interface HandlerStub {
@@ -45,7 +45,7 @@ export function homeworkFile(name: ExampleName, file: string, source: string, la
   // Declare the error in main.go. In the handler's file, the `errors` import would become unused and break the build
   // once the student writes a solution.
   if (name === 'go' && file === 'main.go') text += `\nvar errNotWritten = errors.New("${reason}")\n`;
-  return language === 'ru' ? russianComments.reduce((result, [en, ru]) => result.replaceAll(en, ru), text) : text;
+  return exampleComments.reduce((result, comment) => result.replaceAll(comment.en, comment[language]), text);
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Language } from '../../../../common/model/text.js';
+import type { Language, LocalText } from '../../../../common/model/text.js';
 
 export const SCENARIO_TEMPLATES = ['operations', 'program', 'challenge'] as const;
 /** `operations` scripts actors step by step; `program` runs a program with a fault; `challenge` is an exercise. */
@@ -26,18 +26,18 @@ export function exampleOf(template: ExampleName | HomeworkName): ExampleName {
 export type Template = (id: string, language: Language) => string;
 
 /** Lets a template keep both translations of a text side by side. */
-export function inLanguage(language: Language): (en: string, ru: string) => string {
-  return (en, ru) => ({ en, ru })[language];
+export function inLanguage(language: Language): (text: LocalText) => string {
+  return (text) => text[language];
 }
 
 /** The first lines of every template: usage hints and the id. */
 export function header(id: string, language: Language): string {
   const t = inLanguage(language);
   return `\
-# ${t('Run:       inbox-sim run', 'Запуск:     inbox-sim run')} ./${id}.yaml
-# ${t('Validate:  inbox-sim validate', 'Проверка:   inbox-sim validate')} ./${id}.yaml
+# ${t({ en: 'Run:       inbox-sim run', ru: 'Запуск:     inbox-sim run' })} ./${id}.yaml
+# ${t({ en: 'Validate:  inbox-sim validate', ru: 'Проверка:   inbox-sim validate' })} ./${id}.yaml
 id: ${yamlId(id)}
-# ${t('You can write a text in both languages: {en: ..., ru: ...}', 'Текст можно написать на двух языках: {en: ..., ru: ...}')}
+# ${t({ en: 'You can write a text in both languages: {en: ..., ru: ...}', ru: 'Текст можно написать на двух языках: {en: ..., ru: ...}' })}
 `;
 }
 

@@ -1,6 +1,7 @@
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
 import { IMPLICIT_COMMIT, type Operation } from '../../../../common/model/names.js';
+import type { LocalText } from '../../../../common/model/text.js';
 import { type Entry, entries, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../../common/yaml/reader.js';
 import { described, integer, type Read, text } from '../../../../common/yaml/rules.js';
@@ -55,23 +56,24 @@ export const run = defineWorldStep({
   heading({ until, text: request }, step) {
     if (until === 'idle') return { en: 'runs until idle', ru: 'обрабатывает всё, что есть' };
     const missed = eventsOf(step.events, 'step-skipped').some(({ why, of }) => why === 'never-came' && !of);
-    const withPause = (en: string, ru: string) =>
+    const withPause = ({ en, ru }: LocalText) =>
       until === undefined || missed
         ? { en, ru }
         : { en: `${en}, pauses before ${until}`, ru: `${ru}, пауза перед ${until}` };
-    if (request !== undefined) return withPause(`handles a request (${request})`, `принимает запрос (${request})`);
+    if (request !== undefined)
+      return withPause({ en: `handles a request (${request})`, ru: `принимает запрос (${request})` });
     const fetch = headingFetch(step);
     if (!fetch) {
       const [first] = operationsSentByStep(step);
       const continues = first && describeOperation(first.name).isFollowUp;
-      return continues ? withPause('continues', 'продолжает') : withPause('runs', 'работает');
+      return continues ? withPause({ en: 'continues', ru: 'продолжает' }) : withPause({ en: 'runs', ru: 'работает' });
     }
     const [record] = fetchedRecords(fetch);
     if (!record) return { en: 'finds nothing to read', ru: 'не находит новых записей' };
     const { event, offset } = record;
     return event === null
-      ? withPause(`reads offset ${offset}`, `читает offset ${offset}`)
-      : withPause(`reads ${event} at offset ${offset}`, `читает ${event}, offset ${offset}`);
+      ? withPause({ en: `reads offset ${offset}`, ru: `читает offset ${offset}` })
+      : withPause({ en: `reads ${event} at offset ${offset}`, ru: `читает ${event}, offset ${offset}` });
   },
 });
 
