@@ -17,9 +17,9 @@ import { StepRefused } from '../simulator/engine/step-runner.js';
 import type { ManualRunFailure } from '../simulator/stepping/manual-run.js';
 import { BranchesRefused } from '../simulator/suite/run-all-branches.js';
 import { serverErrorText } from './cli-messages.js';
-import { NothingPlayed, UsageError } from './errors.js';
+import { SetupAborted, UsageError } from './errors.js';
 
-/** Converts an error of a run to a {@link UsageError} or {@link NothingPlayed}. Returns any other error unchanged. */
+/** Converts an error of a run to a {@link UsageError} or {@link SetupAborted}. Returns any other error unchanged. */
 export function explainError(error: unknown, file: string, lang: Language, included?: FileLine): unknown {
   const wording = wordings[lang];
   if (error instanceof StepRefused) {
@@ -28,11 +28,11 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
   }
   if (error instanceof ScenarioFailed)
     return new UsageError(scenarioFailedText(error, file, wording, included), { cause: error });
-  if (error instanceof SetupStopped) return new NothingPlayed(setupStoppedText(error, file, wording));
+  if (error instanceof SetupStopped) return new SetupAborted(setupStoppedText(error, file, wording));
   // No database exists yet, so there is no scenario line to point at.
-  if (error instanceof LimitExceeded) return new NothingPlayed(limitText(error, wording));
+  if (error instanceof LimitExceeded) return new SetupAborted(limitText(error, wording));
   // The server became unavailable before the first step.
-  if (error instanceof ServerUnavailable) return new NothingPlayed(serverErrorText(error));
+  if (error instanceof ServerUnavailable) return new SetupAborted(serverErrorText(error));
   return error;
 }
 

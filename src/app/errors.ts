@@ -4,6 +4,6 @@ export class UsageError extends Error {
 }
 
 /** Setup exceeded a limit or lost the server, so the scenario has no verdict. The CLI exits with code 3. */
-export class NothingPlayed extends Error {
-  override readonly name = 'NothingPlayed';
+export class SetupAborted extends Error {
+  override readonly name = 'SetupAborted';
 }

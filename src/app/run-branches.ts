@@ -11,7 +11,7 @@ import type { LoadedScenario } from './load.js';
 
 /**
  * Runs every branch.
- * @throws UsageError or NothingPlayed if the scenario cannot run.
+ * @throws UsageError or SetupAborted if the scenario cannot run.
  */
 export async function runLoadedScenario(
   { scenario, file, lang }: LoadedScenario,

@@ -12,7 +12,7 @@ export function declaredVariants(scenario: Scenario): (string | null)[] {
 
 /**
  * Runs each variant once. Null selects the scenario as written.
- * @throws UsageError or NothingPlayed
+ * @throws UsageError or SetupAborted
  */
 export async function runVariants(
   loaded: LoadedScenario,

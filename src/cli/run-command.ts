@@ -1,6 +1,6 @@
 import { CommanderError } from 'commander';
 import { setLanguage } from '../app/cli-messages.js';
-import { NothingPlayed, UsageError } from '../app/errors.js';
+import { SetupAborted, UsageError } from '../app/errors.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { setCustomCourse } from '../simulator/course/current-course.js';
 import { exitCodes } from './exit-codes.js';
@@ -60,7 +60,7 @@ function menuOptionCount(args: readonly string[]): number {
 /** Returns the exit code. Commander has already printed its own errors. */
 function reportError(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.success : exitCodes.usage;
-  if (error instanceof UsageError || error instanceof NothingPlayed) {
+  if (error instanceof UsageError || error instanceof SetupAborted) {
     writeStderr(`inbox-sim: ${error.message}\n`);
     return error instanceof UsageError ? exitCodes.usage : exitCodes.inconclusive;
   }

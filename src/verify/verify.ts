@@ -4,7 +4,7 @@ import type { Databases } from './database/databases.js';
 import type { SharedResources } from './harness/servers.js';
 import { openLauncher } from './launch/launcher.js';
 import { realClock } from './model/clock.js';
-import type { BaselineSummary, ScheduleResult, Verification, VerifyOptions } from './model/result.js';
+import type { BaselineSummary, PipelineOptions, ScheduleResult, Verification } from './model/result.js';
 import type { Schedule } from './model/schedule.js';
 import type { RejectedRequest } from './model/setup-error.js';
 import { planSchedules } from './plan/plan.js';
@@ -43,7 +43,7 @@ interface VerificationState {
 export async function verify(
   service: Service,
   databases: Databases | null,
-  options: VerifyOptions,
+  options: PipelineOptions,
 ): Promise<Verification> {
   const ended = new AbortController();
   const signal = AbortSignal.any([options.signal, ended.signal]);
@@ -81,7 +81,7 @@ export async function verify(
     clearTimeout(budget);
     const checker = baseline?.checker;
     options.onCompared({
-      setAside: checker?.ignoredItems() ?? [],
+      ignoredItems: checker?.ignoredItems() ?? [],
       unusedEntries: checker?.roles.unusedEntries() ?? [],
       refused: [...refused.values()],
       reuses: run.copies?.reuses ?? 0,
@@ -104,7 +104,7 @@ async function runPlan(
   plan: ReturnType<typeof planSchedules>,
   baseline: Baseline,
   run: VerificationState,
-  options: VerifyOptions,
+  options: PipelineOptions,
   end: (reason: unknown) => void,
 ): Promise<void> {
   const { service, signal } = baseline.resources;
@@ -184,6 +184,6 @@ async function runPlan(
 }
 
 /** Schedules cannot run in parallel if they would share a fixed port or the topics of a real cluster. */
-function runsInParallel(service: Service, options: VerifyOptions): boolean {
+function runsInParallel(service: Service, options: PipelineOptions): boolean {
   return service.parallel && !schedulesSharePort(service) && options.kafka === null && options.workers !== 1;
 }

@@ -5,9 +5,9 @@ import type { ServiceInstance } from '../../src/verify/launch/service-instance.j
 const usual = ['10:00:01 INFO handled e1 in 12ms', '10:00:02 WARN the cache is off'];
 
 function following(lines: string[]): FaultLog {
-  const news = new FaultLog();
-  news.begin({ followLog: () => () => [...lines] } as ServiceInstance);
-  return news;
+  const newLogLines = new FaultLog();
+  newLogLines.begin({ followLog: () => () => [...lines] } as ServiceInstance);
+  return newLogLines;
 }
 
 test('a log line that is absent from the baseline is reported once, without its stack trace', () => {
@@ -28,9 +28,9 @@ test('a log line that is absent from the baseline is reported once, without its 
 
 test("ignores startup logs after a kill, and all logs after verify's own restart", () => {
   const lines = ['the schema is up to date'];
-  const news = following(lines);
-  news.onRestart();
-  news.end();
+  const newLogLines = following(lines);
+  newLogLines.onRestart();
+  newLogLines.end();
   lines.push('ERROR context canceled');
-  expect(news.linesNotIn(usual)).toEqual([]);
+  expect(newLogLines.linesNotIn(usual)).toEqual([]);
 });

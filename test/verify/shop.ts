@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { Databases } from '../../src/verify/database/databases.js';
-import type { Verification, VerifyOptions } from '../../src/verify/model/result.js';
+import type { PipelineOptions, Verification } from '../../src/verify/model/result.js';
 import type { Input, Route, Service } from '../../src/verify/service-file/service.js';
 import { verify } from '../../src/verify/verify.js';
 
@@ -99,7 +99,7 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
   };
 }
 
-export function runTestVerification(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
+export function runTestVerification(service: Service, databases: Databases, changed: Partial<PipelineOptions> = {}) {
   const quiet = {
     onProgress() {},
     onBaseline() {},
@@ -124,7 +124,7 @@ export function verdictsOf({ results }: Verification): Record<string, string> {
         .slice(0, 2)
         .join(' ');
     else if (outcome.kind === 'same' && questions.length > 0) name = `question ${questions.map(({ entry }) => entry)}`;
-    else if (outcome.kind === 'poison') name = outcome.fate.name;
+    else if (outcome.kind === 'poison') name = outcome.poisonHandling.name;
     else if ('reason' in outcome)
       name = `${outcome.kind} ${outcome.kind === 'not-tested' ? outcome.reason.name : outcome.reason}`;
     else name = outcome.kind;

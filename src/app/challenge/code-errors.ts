@@ -98,8 +98,9 @@ export function explainStuckRun({ trace, invariants }: Run, messages: Messages, 
   // An `on` section does not catch errors raised inside it.
   const isCaught =
     code && findErrorSection(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
-  const mistake = failsAgain && !isCaught ? codeErrorAt(failed, messages, scenario) : null;
-  if (failed && mistake?.line) return challengeTexts.failsAgain(mistake.line, failed.actor, asSentence(mistake.why));
+  const codeError = failsAgain && !isCaught ? codeErrorAt(failed, messages, scenario) : null;
+  if (failed && codeError?.line)
+    return challengeTexts.failsAgain(codeError.line, failed.actor, asSentence(codeError.why));
   const last = statements.findLast(({ actor }) => findProcessCode(actor, scenario)?.role === 'handler');
   const hasCommitted = operations.some(({ name, id }) => name === 'commit-offset' && id > (last?.id ?? 0));
   return last && !hasCommitted ? challengeTexts.noOffsetCommit(last.actor) : null;

@@ -5,7 +5,7 @@ import { type LoadedScenario, parseFile } from '../load.js';
  * Prepares a failing run's YAML for saving. Removes the empty lines that pad a solution file's texts, the other
  * branches, and their events, which would cause warnings.
  */
-export function tidySavedRun(
+export function formatSavedRun(
   source: string,
   branch: string | null,
   { file: challenge, scenario }: LoadedScenario,

@@ -31,7 +31,7 @@ export interface BreakAttemptResult {
 
 /**
  * Evaluates the moves of a break challenge.
- * @throws UsageError or NothingPlayed
+ * @throws UsageError or SetupAborted
  */
 export async function playMoves(
   { source, moves }: { readonly source: Source; readonly moves: readonly PageMove[] },
@@ -62,7 +62,7 @@ export interface FixAttemptResult {
 
 /**
  * Evaluates the code of a fix challenge. Reports the number of schedules run as progress.
- * @throws UsageError or NothingPlayed
+ * @throws UsageError or SetupAborted
  */
 export async function attackCode(
   { source, texts, concurrencyLesson = null }: FixAttempt,

@@ -29,7 +29,7 @@ export interface SpecResult {
 /** Caches the run after each edit of the latest spec, so that a new edit costs one run and an undo costs none. */
 let cache: { readonly key: string; readonly runs: readonly Run[]; readonly chain: readonly EditedRun[] } | null = null;
 
-/** @throws UsageError or NothingPlayed */
+/** @throws UsageError or SetupAborted */
 export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Promise<SpecResult> {
   const { source, variant } = spec;
   const { lang, signal } = context;

@@ -12,7 +12,7 @@ import type { RunSpec } from './run-spec.js';
 /**
  * Exports the edited run as a scenario whose expectations match what happened. Skipped steps are kept only if removing
  * them would change the run.
- * @throws UsageError or NothingPlayed
+ * @throws UsageError or SetupAborted
  */
 export async function keep(spec: RunSpec, context: PlaygroundContext): Promise<string> {
   const { loaded, edited, server } = await executeSpec(spec, context);

@@ -29,7 +29,7 @@ export interface PlaygroundRunResult {
   readonly publicText?: string;
 }
 
-/** @throws UsageError or NothingPlayed */
+/** @throws UsageError or SetupAborted */
 export async function play(spec: RunSpec, context: PlaygroundContext): Promise<PlaygroundRunResult> {
   const executed = await executeSpec(spec, context);
   const { loaded, edited } = executed;

@@ -37,7 +37,7 @@ const maxShownChars = 1000;
 
 /**
  * Runs one statement in a separate session, which sees only committed rows. The run is not affected.
- * @throws UsageError with PostgreSQL's message, or NothingPlayed
+ * @throws UsageError with PostgreSQL's message, or SetupAborted
  */
 export async function query({ spec, at, database, sql }: Query, context: PlaygroundContext): Promise<QueryResult> {
   const { lang } = context;

@@ -10,7 +10,7 @@ interface ReportRequest extends Pick<RunSpec, 'source' | 'variant'> {
   readonly allBranches?: boolean;
 }
 
-/** What `inbox-sim run` writes to a file or a pipe. @throws UsageError or NothingPlayed */
+/** What `inbox-sim run` writes to a file or a pipe. @throws UsageError or SetupAborted */
 export async function report(
   { source, variant, allBranches }: ReportRequest,
   context: PlaygroundContext,

@@ -41,7 +41,7 @@ export interface SearchResult {
   /** The shortest counterexample, as the scenario that `explore --save` writes. */
   readonly counterexample: string | null;
   /** A buggy variant to suggest next if no violation was found. */
-  readonly wrongVariant: Pick<VariantInfo, 'name' | 'summary'> | null;
+  readonly buggyVariant: Pick<VariantInfo, 'name' | 'summary'> | null;
 }
 
 /** The interval between progress reports. Stop requests are checked after each report. */
@@ -52,7 +52,7 @@ const variantFailingWithoutFaults = 'no-inbox';
 
 /**
  * Runs `explore` for the page. If aborted, returns the partial result.
- * @throws UsageError or NothingPlayed if the scenario cannot be explored.
+ * @throws UsageError or SetupAborted if the scenario cannot be explored.
  */
 export async function search(
   { source, variant, branch, processes, budget, faults, maxFaults }: SearchTarget & SearchOptions,
@@ -92,7 +92,7 @@ export async function search(
     endedBy,
     report: { en: explorationView(name, shown, 'en'), ru: explorationView(name, shown, 'ru') },
     counterexample: counterexample?.text ?? null,
-    wrongVariant: verdict === 'holds' ? findBuggyVariant(exploration) : null,
+    buggyVariant: verdict === 'holds' ? findBuggyVariant(exploration) : null,
   };
 }
 
@@ -110,7 +110,7 @@ function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
 /**
  * Picks a buggy variant to suggest. Prefers one that the branch expects to fail, unless it fails even without faults.
  */
-function findBuggyVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['wrongVariant'] {
+function findBuggyVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['buggyVariant'] {
   const wrong = [
     ...scenarioVariants(scenario),
     ...scenario.processes.flatMap((spec) => programOf(spec).variants),

@@ -35,7 +35,7 @@ export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Lan
   if (!(stdin.isTTY && stdout.isTTY && stdout.rows > 0) || isInCi(env) || env.TERM === 'dumb') return null;
   const { color, columns } = detectDisplay(stdout, env, false);
   // A prompt that wraps could not be erased.
-  return createPalette(color).prompt(wordings[lang].story.pager.keys.slice(0, columns - 1));
+  return createPalette(color).prompt(wordings[lang].runReport.pager.keys.slice(0, columns - 1));
 }
 
 /** Pages through a complete text, paragraph by paragraph. @throws PromptCancelled on Ctrl-C. */

@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 import { cliMessages } from '../../app/cli-messages.js';
-import { NothingPlayed, UsageError } from '../../app/errors.js';
+import { SetupAborted, UsageError } from '../../app/errors.js';
 import { type LoadedScenario, loadFile } from '../../app/load.js';
 import { readScenario, type ScenarioFile } from '../../app/scenario-files.js';
 import { limits } from '../../common/base/limits.js';
@@ -53,7 +53,7 @@ export async function withScenario<T>(
   try {
     return await work(loadFile(read(), 'en'));
   } catch (error) {
-    if (!(error instanceof UsageError || error instanceof NothingPlayed)) throw error;
+    if (!(error instanceof UsageError || error instanceof SetupAborted)) throw error;
     throw new ScenarioError(escapeMultiline(error.message));
   }
 }

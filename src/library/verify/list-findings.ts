@@ -3,7 +3,7 @@ import { escapeControlChars } from '../../common/text/visible.js';
 import { buildBugEntry } from '../../output/report/verify/bug-entry.js';
 import { groupIntoBugs } from '../../output/report/verify/bugs.js';
 import { toSuiteSummary } from '../../output/report/verify/cases.js';
-import type { VerificationResult as Verification } from '../../output/report/verify/verdict.js';
+import type { ReportedVerification } from '../../output/report/verify/verdict.js';
 import type { ReportView } from '../../output/report/verify/view.js';
 import { replayId } from '../../verify/model/schedule.js';
 import { impactName } from '../../verify/verdict/symptoms.js';
@@ -11,7 +11,7 @@ import type { VerificationResult } from '../types/verification.js';
 
 /** Copies each property by name, so that an internal one never becomes public by accident. */
 export function listFindings(
-  verification: Verification,
+  verification: ReportedVerification,
   view: ReportView,
 ): Pick<VerificationResult, 'bugs' | 'cases' | 'skipped'> {
   const { baselineSummary, results } = verification;

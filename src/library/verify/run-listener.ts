@@ -1,12 +1,12 @@
 import { present } from '../../common/base/assert.js';
 import type { TextReport } from '../../output/report/verify/text-report.js';
-import type { VerificationResult } from '../../output/report/verify/verdict.js';
+import type { ReportedVerification } from '../../output/report/verify/verdict.js';
 import {
   type ComparisonSummary,
   emptyComparisonSummary,
+  type PipelineOptions,
   type Progress,
   type ScheduleResult,
-  type VerifyOptions,
 } from '../../verify/model/result.js';
 import type { Schedule } from '../../verify/model/schedule.js';
 import { outOfTimeResult } from '../../verify/run/schedule-runner.js';
@@ -26,7 +26,7 @@ export interface VerificationObserver {
 export class RunListener {
   isOver = false;
   plan: readonly Schedule[] = [];
-  #baselineSummary: VerificationResult['baselineSummary'] = null;
+  #baselineSummary: ReportedVerification['baselineSummary'] = null;
   #schedules: readonly Schedule[] = [];
   #compared: ComparisonSummary = emptyComparisonSummary;
   readonly #results = new Map<string, ScheduleResult>();
@@ -37,7 +37,7 @@ export class RunListener {
     private readonly onlyLists: boolean,
   ) {}
 
-  readonly callbacks: Pick<VerifyOptions, keyof VerifyOptions & `on${Capitalize<string>}`> = {
+  readonly callbacks: Pick<PipelineOptions, keyof PipelineOptions & `on${Capitalize<string>}`> = {
     onProgress: (progress) => {
       if (this.isOver) return;
       if (this.interrupt.aborted) this.observer.onCleanup?.();
@@ -66,7 +66,7 @@ export class RunListener {
     },
   };
 
-  partialResult(stoppedBy: VerificationResult['stoppedBy']): VerificationResult {
+  partialResult(stoppedBy: ReportedVerification['stoppedBy']): ReportedVerification {
     const rest = (schedule: Schedule) => (stoppedBy === null ? outOfTimeResult(schedule) : []);
     const results = this.#schedules.flatMap((schedule) => this.#results.get(schedule.id) ?? rest(schedule));
     return {

@@ -1,8 +1,8 @@
-import type { VerificationResult } from '../../output/report/verify/verdict.js';
+import type { ReportedVerification } from '../../output/report/verify/verdict.js';
 import type { ReportSubject } from '../../output/report/verify/view.js';
 import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
 import type { Databases } from '../../verify/database/databases.js';
-import type { VerifyOptions } from '../../verify/model/result.js';
+import type { PipelineOptions } from '../../verify/model/result.js';
 import type { Schedule } from '../../verify/model/schedule.js';
 import { CannotVerify } from '../../verify/model/setup-error.js';
 import { verify } from '../../verify/verify.js';
@@ -20,7 +20,7 @@ const shutdownMilliseconds = 2500;
 /** How long to wait for each step of a full cleanup. The next run drops any databases that remain on the user's server. */
 const cleanupMilliseconds = 120_000;
 
-export interface RunControl extends Pick<VerifyOptions, 'budget' | 'signal' | 'picks'> {
+export interface RunControl extends Pick<PipelineOptions, 'budget' | 'signal' | 'picks'> {
   /** Set if the process exits after the run, so that slow cleanup can be left to the process reaper. */
   readonly exitsAfterwards?: boolean;
   /** Receives the cleanup to attempt if the process has to exit during the run. */
@@ -28,7 +28,7 @@ export interface RunControl extends Pick<VerifyOptions, 'budget' | 'signal' | 'p
 }
 
 export interface VerificationRun {
-  readonly ending: VerificationResult;
+  readonly ending: ReportedVerification;
   /** All planned schedules, including those that were not requested. */
   readonly plan: readonly Schedule[];
   readonly rewrites: readonly Rewrite[];

@@ -17,7 +17,7 @@ export function programTerms(language: Language): readonly Term[] {
         [
           sentence(summary[language]),
           ...variants.map(({ name: variant, correct, summary: text }) => {
-            const wrong = correct ? '' : ` (${wordings[language].wrongOnPurpose})`;
+            const wrong = correct ? '' : ` (${wordings[language].deliberateBug})`;
             return `${variant}: ${text[language]}${wrong}.`;
           }),
         ],
@@ -43,7 +43,7 @@ function describeOption({ name, summary, range }: ProgramOption, language: Langu
 export function programValueTerms(language: Language): readonly Term[] {
   return programs.flatMap((program) => [
     ...program.variants.map(({ name, correct, summary }) => {
-      const text = `${program.name}: ${summary[language]}${correct ? '' : ` (${wordings[language].wrongOnPurpose})`}.`;
+      const text = `${program.name}: ${summary[language]}${correct ? '' : ` (${wordings[language].deliberateBug})`}.`;
       return plainTerm('variant', name, [text], [`processes.<name>.variant: ${name}`]);
     }),
     ...program.programOptions.flatMap(({ name, summary, range }) =>

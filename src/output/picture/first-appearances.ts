@@ -9,15 +9,15 @@ import type { Moment, Picture, PictureChange, PictureNode } from './picture.js';
 export function findFirstAppearances(picture: Picture): Map<string, number> {
   const { cast, moments } = picture;
   if (!moments.some(({ say }) => say)) return new Map();
-  const entrances = cast.flatMap((member): [string, number][] => {
+  const firstAppearances = cast.flatMap((member): [string, number][] => {
     const index = moments.findIndex((moment) => isNeeded(picture, moment, member));
     if (index < 0) return [];
     // A question is shown before its moment.
     return [[member.id, moments[index]?.question ? index : index + 1]];
   });
   // Always show at least one node.
-  const first = Math.min(...entrances.map(([, at]) => at));
-  return new Map(entrances.filter(([, at]) => at > first));
+  const first = Math.min(...firstAppearances.map(([, at]) => at));
+  return new Map(firstAppearances.filter(([, at]) => at > first));
 }
 
 function changedServerIds(change: PictureChange): string[] {

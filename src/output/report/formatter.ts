@@ -6,7 +6,7 @@ import { packItems, wrapHanging, wrapParagraph } from '../../common/text/layout.
 import { type ColorLevel, createPalette, type Palette } from '../../common/text/paint.js';
 import { type GridRow, renderTextTable } from '../../common/text/table.js';
 import { escapeControlChars } from '../../common/text/visible.js';
-import type { StoryWording } from '../wording/en/story.js';
+import type { RunReportWording } from '../wording/en/run-report.js';
 import { type Wording, wordings } from '../wording/wordings.js';
 
 /** Which tables the report shows after each step. */
@@ -40,8 +40,8 @@ const beforeClause = / (?=(?:SELECT|INSERT|FROM|WHERE|VALUES|SET|ON CONFLICT|ORD
 /** Formats text with the width, colors and language of one report. */
 export class Formatter {
   readonly wording: Wording;
-  /** Short for `wording.story`. */
-  readonly words: StoryWording;
+  /** Short for `wording.runReport`. */
+  readonly words: RunReportWording;
   readonly paint: Palette;
   readonly columns: number;
 
@@ -50,7 +50,7 @@ export class Formatter {
     readonly options: TextOptions,
   ) {
     this.wording = wordings[language];
-    this.words = this.wording.story;
+    this.words = this.wording.runReport;
     this.paint = createPalette(options.color);
     this.columns = Math.max(limits.minimumColumns, options.columns);
   }

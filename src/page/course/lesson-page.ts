@@ -61,9 +61,12 @@ export function saveAnswer(
  * Returns the suggested next steps. The simulator in the browser knows only the bundled course, so other lessons are
  * taken from the page's course.
  */
-export function courseSuggestions(course: PageCourse | undefined, ofRun: PictureEnd['next']): PictureEnd['next'] {
-  if (!course) return ofRun;
-  const here = ofRun.filter((next) => !leavesLesson(next));
+export function courseSuggestions(
+  course: PageCourse | undefined,
+  runSuggestions: PictureEnd['next'],
+): PictureEnd['next'] {
+  if (!course) return runSuggestions;
+  const here = runSuggestions.filter((next) => !leavesLesson(next));
   return course.isOnPath ? [...course.next, ...here] : [...here, ...course.next];
 }
 

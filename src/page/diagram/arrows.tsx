@@ -94,13 +94,13 @@ interface ArrowProps {
 
 function Arrow({ kind, leg, was, route, isHeld }: ArrowProps) {
   const maxLength = isHeld ? 8 : Infinity;
-  const travelled = leg === 'arrived' ? route : firstHalf(route, maxLength);
-  const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = travelled.slice(-2);
+  const drawnRoute = leg === 'arrived' ? route : firstHalf(route, maxLength);
+  const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = drawnRoute.slice(-2);
   const angle = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
   return (
     <g data-arrow={kind} data-leg={leg} data-moves={leg !== was} data-was={was}>
       {leg !== 'arrived' && <polyline class="place-ahead" points={route.join(' ')} />}
-      {leg !== 'none' && <polyline class="place-shaft" points={travelled.join(' ')} pathLength={1} />}
+      {leg !== 'none' && <polyline class="place-shaft" points={drawnRoute.join(' ')} pathLength={1} />}
       {leg !== 'none' && <path class="place-tip" d={tips[leg]} transform={`translate(${x} ${y}) rotate(${angle})`} />}
     </g>
   );

@@ -116,12 +116,12 @@ function Note({ text, isOpen }: { text: string; isOpen?: boolean }) {
  */
 function Result({ view, member: { id } }: CardProps) {
   const { picture, scene, moment, words } = view;
-  const isHere = ({ message }: Moment) => message?.to === id;
-  const facts = picture.moments.filter(isHere).map((serverMoment) => serverStatus(view, serverMoment));
+  const isAddressedHere = ({ message }: Moment) => message?.to === id;
+  const facts = picture.moments.filter(isAddressedHere).map((serverMoment) => serverStatus(view, serverMoment));
   if (facts.length === 0) return null;
   // A request that the client never sent must not hide the server's last result.
   const isShown = (candidate: Moment) =>
-    isHere(candidate) && (candidate === moment || candidate.message?.client !== 'not-sent');
+    isAddressedHere(candidate) && (candidate === moment || candidate.message?.client !== 'not-sent');
   const source = picture.moments.slice(0, scene.at).findLast(isShown);
   const serverLabel = source && source !== moment ? words.earlier : words.has;
   const label = id === clientId ? words.knows : serverLabel;

@@ -26,11 +26,11 @@ export function createValueSummarizer(values: Iterable<string | null>): (record:
     if (value === null) return 'tombstone';
     const fields = parseFields(value ?? '');
     if (!fields) return value ?? '';
-    const informative = Object.entries(fields)
+    const distinctiveFields = Object.entries(fields)
       .filter(([, field]) => field !== null && ![event, key].includes(String(field)) && !timestamp.test(String(field)))
       .sort(([one], [other]) => Number(differs(other)) - Number(differs(one)));
     // A word such as "paid" explains itself, but a number does not.
-    const texts = informative.map(([name, field]) =>
+    const texts = distinctiveFields.map(([name, field]) =>
       typeof field === 'string' ? field : `${name} ${JSON.stringify(field)}`,
     );
     return shortenIds(texts.join(', '));

@@ -57,8 +57,8 @@ export function firstHalf(route: readonly Point[], limit = Infinity): Point[] {
   let rest = Math.min(limit, segments.reduce((sum, { length }) => sum + length, 0) / 2);
   for (const [index, { from, to, length }] of segments.entries()) {
     if (length > rest) {
-      const along = (axis: 0 | 1) => from[axis] + ((to[axis] - from[axis]) * rest) / length;
-      return [...route.slice(0, index), [along(0), along(1)]];
+      const coordinateOn = (axis: 0 | 1) => from[axis] + ((to[axis] - from[axis]) * rest) / length;
+      return [...route.slice(0, index), [coordinateOn(0), coordinateOn(1)]];
     }
     rest -= length;
   }

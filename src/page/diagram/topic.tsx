@@ -28,11 +28,11 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const emptyNow = empty.flatMap(({ log }) => log?.partition ?? []).join(', ');
   // The consumers and groups of other branches appear only on request.
   const cast = view.picture.cast.filter((member) => member.kind === 'participant');
-  const isCast = (consumer: string) => cast.some(({ id }) => id === consumer);
+  const isInDiagram = (consumer: string) => cast.some(({ id }) => id === consumer);
   const activeGroups = cast.flatMap(({ group }) => group ?? []);
   const isActive = (group: string) => activeGroups.length === 0 || activeGroups.includes(group);
   const hasMore =
-    empty.length > 0 || !groups.every(isActive) || logs.some((log) => ![...log.room.consumers].every(isCast));
+    empty.length > 0 || !groups.every(isActive) || logs.some((log) => ![...log.room.consumers].every(isInDiagram));
   const needed = Math.max(2, ...shown.map((log) => log.room.cells.length));
   const isList = logs.some((log) => logWidth(log.room) > width);
   const [only] = logs.length === 1 ? logs : [];
@@ -60,7 +60,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
       <div class="place-logs" {...(isOpen && scrollableProps(name))}>
         {shown.map(({ room, log }) => {
           const owners = [...new Set([...groups, ...room.groups])].filter((group) => isOpen || isActive(group));
-          const consumers = [...room.consumers].filter((consumer) => isOpen || isCast(consumer));
+          const consumers = [...room.consumers].filter((consumer) => isOpen || isInDiagram(consumer));
           const size = isList ? Math.min(limit, room.cells.length) : needed;
           const style = {
             '--cells': String(size),

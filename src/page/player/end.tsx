@@ -95,7 +95,7 @@ function Verdicts({
   const violated = invariants.filter(({ verdict }) => verdict === 'violated');
   // One note covers all violations, unless it has to tell the intended ones from the others.
   const intended = violated.filter(({ expected }) => expected).map(({ name }) => name);
-  const noted = intended.length === violated.length ? intended.slice(0, 1) : intended;
+  const explained = intended.length === violated.length ? intended.slice(0, 1) : intended;
   return (
     <ul class="end-verdicts">
       {invariants.map(({ name, verdict, text, evidence }) => (
@@ -104,7 +104,7 @@ function Verdicts({
             {signs[verdict]}
           </span>
           <div>
-            <Prose text={text} /> {noted.includes(name) && <small>{words.expected}</small>}
+            <Prose text={text} /> {explained.includes(name) && <small>{words.expected}</small>}
             {evidence.map((fact) => (
               <p>{fact[lang]}</p>
             ))}

@@ -56,10 +56,10 @@ function Controls({ playback }: { playback: Playback }) {
   const lesson = isFinished && nextLesson(playback);
   const afterCourse = isFinished && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
   const address = afterCourse?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
-  const onward = lesson ? 'lesson' : index === last && !isFinished && 'branch';
+  const continueTo = lesson ? 'lesson' : index === last && !isFinished && 'branch';
   let nextLabel: string = words.next[screen.kind];
   if (afterCourse) nextLabel = afterCourse.label;
-  else if (onward) nextLabel = words.onward[onward];
+  else if (continueTo) nextLabel = words.continueTo[continueTo];
   return (
     <nav class="controls" aria-label={words.controls}>
       <button type="button" data-action="back" aria-disabled={index === 0} onClick={() => go(index - 1)}>
@@ -78,7 +78,7 @@ function Controls({ playback }: { playback: Playback }) {
         ref={next}
         data-action="next"
         data-minor={Boolean(playback.question?.quiz)}
-        aria-disabled={index === last && !onward && !address}
+        aria-disabled={index === last && !continueTo && !address}
         onClick={address ? () => location.assign(address) : playback.next}
       >
         {nextLabel} <span aria-hidden="true">→</span>

@@ -35,8 +35,8 @@ function Content({ playback, run, side, moment, children }: Props) {
   if (screen.kind === 'end') return <End playback={playback} run={run} side={side} />;
   if (screen.routine) return <Routine playback={playback} run={run} side={side} routine={screen.routine} />;
   if (question?.side === side) return <Question playback={playback} question={question} />;
-  if (question) return <p class="narration-note">{screen.acts[side] ? words.asksBoth : words.asksOther}</p>;
-  if (!moment || !screen.acts[side])
+  if (question) return <p class="narration-note">{screen.isActing[side] ? words.asksBoth : words.asksOther}</p>;
+  if (!moment || !screen.isActing[side])
     return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
   // The heading summarizes the whole step, so it could give away the answer to a later question.
   const asksLater = moments.slice(at).some((later) => later.step === moment.step && later.question);
@@ -115,15 +115,15 @@ function Violation({ playback: { lang, words }, breach }: { playback: Playback; 
   );
 }
 
-function Start({ playback: { words, other, invitation }, run: { picture } }: Props) {
+function Start({ playback: { words, other, startPrompt }, run: { picture } }: Props) {
   // An open panel leaves little room, so its instruction replaces the intro.
-  const intro = invitation === words.invitation && picture.intro;
+  const intro = startPrompt === words.startPrompt && picture.intro;
   return (
     <>
       <div>
         <p class="narration-caption">{words.start}</p>
-        {!other && <h2>{intro ? <Prose text={intro} /> : invitation}</h2>}
-        {!other && intro && <p>{invitation}</p>}
+        {!other && <h2>{intro ? <Prose text={intro} /> : startPrompt}</h2>}
+        {!other && intro && <p>{startPrompt}</p>}
         {!other && <p class="narration-note narration-keys">{words.keys}</p>}
         {!other && picture.terms && <p class="narration-note">{words.touchTerms}</p>}
       </div>

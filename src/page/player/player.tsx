@@ -88,13 +88,13 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
   const { lang, words, runs, other, screen, screens, reached, jump, expand } = playback;
   const at = screen.at[side] ?? 0;
   const seen = reached[side] ?? 0;
-  const hindsight = useMemo(() => revealDeferredViolations(run.picture), [run]);
-  const told = lastDeferredViolation(run.picture);
+  const revealedPicture = useMemo(() => revealDeferredViolations(run.picture), [run]);
+  const lastDeferred = lastDeferredViolation(run.picture);
   // Once the user is past the question, the loss can be shown at the moment that caused it.
-  const known = seen >= told ? hindsight : run.picture;
-  const view = useView({ picture: at < told ? known : run.picture, at, first: screen.routine?.first, lang });
-  const entrances = useMemo(() => findFirstAppearances(run.picture), [run]);
-  const later = [...entrances].flatMap(([id, from]) => (from > seen && !run.original ? id : []));
+  const known = seen >= lastDeferred ? revealedPicture : run.picture;
+  const view = useView({ picture: at < lastDeferred ? known : run.picture, at, first: screen.routine?.first, lang });
+  const firstAppearances = useMemo(() => findFirstAppearances(run.picture), [run]);
+  const later = [...firstAppearances].flatMap(([id, from]) => (from > seen && !run.original ? id : []));
   const name = words.side('AB'.charAt(side));
   const onSelect = (target: number) => {
     const index = screens.findIndex((candidate) => candidate.at[side] === target);

@@ -17,7 +17,7 @@ export function Question({ playback: { lang, words, answer }, question: { text, 
         <h2 id="question">
           <Prose text={text} />
         </h2>
-        {!quiz && <p class="narration-note">{words.think}</p>}
+        {!quiz && <p class="narration-note">{words.thinkPrompt}</p>}
       </div>
       {quiz && (
         <fieldset class="quiz-choices" aria-labelledby="question">

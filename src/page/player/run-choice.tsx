@@ -18,9 +18,9 @@ export function RunChoice({ playback }: { playback: Playback }) {
   const partner = [...runs.filter(({ id }) => id === run.original?.id), ...siblingVariants(runs, run), ...runs].find(
     (candidate) => candidate !== run,
   );
-  const unplayed = variantChoices(playback).find((choice) => !choice.run);
+  const choiceWithoutRun = variantChoices(playback).find((choice) => !choice.run);
   const compare = async () => {
-    const second = partner ?? (unplayed && (await variants?.load(unplayed.value)));
+    const second = partner ?? (choiceWithoutRun && (await variants?.load(choiceWithoutRun.value)));
     if (second) show(run, second);
   };
   const branches = siblingBranches(runs, run).map((sibling) => ({
@@ -38,7 +38,7 @@ export function RunChoice({ playback }: { playback: Playback }) {
           <Choices playback={playback} kind="variant" choices={variantChoices(playback)} />
         </>
       )}
-      {(partner || unplayed) && (
+      {(partner || choiceWithoutRun) && (
         <button
           type="button"
           class="link"
@@ -53,13 +53,13 @@ export function RunChoice({ playback }: { playback: Playback }) {
 }
 
 function variantChoices({ runs, run, variants }: Playback): Choice[] {
-  const played = siblingVariants(runs, run);
-  const names = new Set([...(variants?.names ?? []), ...played.map(({ variant }) => variant)]);
+  const siblingRuns = siblingVariants(runs, run);
+  const names = new Set([...(variants?.names ?? []), ...siblingRuns.map(({ variant }) => variant)]);
   return [...names].map((name) => ({
     value: name,
     label: name,
     variant: name,
-    run: played.find(({ variant }) => variant === name),
+    run: siblingRuns.find(({ variant }) => variant === name),
   }));
 }
 
@@ -72,26 +72,26 @@ function Choices({ playback, kind, choices }: { playback: Playback; kind: 'branc
   return <RunList playback={playback} label={label} choices={choices} name={kind} value={run[kind]} onChoose={show} />;
 }
 
-function DivergenceLink({ playback: { words, index, parting, jump } }: { playback: Playback }) {
-  const state = divergenceState(index, parting);
+function DivergenceLink({ playback: { words, index, firstDifference, jump } }: { playback: Playback }) {
+  const state = divergenceState(index, firstDifference);
   return (
     <>
-      <p class="runs-parting" role="status" data-parting={state}>
+      <p class="runs-divergence" role="status" data-divergence={state}>
         {words[state]}
       </p>
-      {parting >= 0 && (
-        <button type="button" class="link" data-action="parting" onClick={() => jump(parting)}>
-          {words.toParting}
+      {firstDifference >= 0 && (
+        <button type="button" class="link" data-action="first-difference" onClick={() => jump(firstDifference)}>
+          {words.toFirstDifference}
         </button>
       )}
     </>
   );
 }
 
-function divergenceState(index: number, parting: number): 'identical' | 'same' | 'parting' | 'parted' {
-  if (parting < 0) return 'identical';
-  if (index < parting) return 'same';
-  return index === parting ? 'parting' : 'parted';
+function divergenceState(index: number, firstDifference: number): 'identical' | 'same' | 'atDivergence' | 'diverged' {
+  if (firstDifference < 0) return 'identical';
+  if (index < firstDifference) return 'same';
+  return index === firstDifference ? 'atDivergence' : 'diverged';
 }
 
 /** The run selector for one side of a comparison. Choosing the other side's run swaps the sides. */
@@ -165,7 +165,7 @@ function RunList({
               autofocus={choice.value === value}
               onClick={onClick}
             >
-              <b>{choice.label}</b> {about && !about.correct && <small>{words.wrongVariant}</small>}
+              <b>{choice.label}</b> {about && !about.correct && <small>{words.buggyVariant}</small>}
               {about && <span>{about.summary[lang]}</span>}
             </button>
           </li>

@@ -9,7 +9,7 @@ export interface Screen {
   /** The number of moments played. */
   readonly at: readonly number[];
   /** Whether the side plays a moment, or asks the question. */
-  readonly acts: readonly boolean[];
+  readonly isActing: readonly boolean[];
   /** The collapsed routine that ends at this moment. */
   readonly routine?: PictureRoutine;
 }
@@ -25,9 +25,9 @@ export function questionKey(question: PictureQuestion, at: number): string {
 export function buildScreens(sides: readonly (readonly Moment[])[]): Screen[] {
   const [one = [], other] = sides;
   const rows = other ? alignRuns(one, other) : one.map((_, index) => [index + 1]);
-  const acts = sides.map(() => true);
+  const isActing = sides.map(() => true);
   let before = sides.map(() => 0);
-  const screens: Screen[] = [{ id: '0', kind: 'start', at: before, acts }];
+  const screens: Screen[] = [{ id: '0', kind: 'start', at: before, isActing }];
   for (const [index, at] of rows.entries()) {
     const moves = at.map((count, side) => count !== before[side]);
     const keys = at.map((count, side) => {
@@ -40,13 +40,13 @@ export function buildScreens(sides: readonly (readonly Moment[])[]): Screen[] {
         id: `${index + 1}${'ab'[side]}`,
         kind: 'question',
         at: before,
-        acts: keys.map((otherKey) => otherKey === key),
+        isActing: keys.map((otherKey) => otherKey === key),
       });
     }
-    screens.push({ id: String(index + 1), kind: 'moment', at, acts: moves });
+    screens.push({ id: String(index + 1), kind: 'moment', at, isActing: moves });
     before = at;
   }
-  return [...screens, { id: 'end', kind: 'end', at: before, acts }];
+  return [...screens, { id: 'end', kind: 'end', at: before, isActing }];
 }
 
 /** Replaces the screens of each routine with one. A routine stays expanded while `shownId` names one of its moments. */

@@ -25,7 +25,7 @@ interface RunSource {
   readonly address: UrlState;
   update(change: UrlState): void;
   /** Replaces the heading before the first step. */
-  readonly invitation?: string | undefined;
+  readonly startPrompt?: string | undefined;
   /** Actions offered at the end of a run instead of terminal commands. */
   readonly offers?: readonly { readonly label: string; readonly text: string; open(): void }[];
   /** The course of a challenge that the user has won. Next continues in it from the end of a run. */
@@ -52,7 +52,7 @@ export function resolveLanguage(address: UrlState, page: PageData): Language {
 
 /** The player's state and the actions that change it. */
 export function usePlayback(page: PageData, source: RunSource) {
-  const { runs, address, update, variants, offers, invitation, wonCourse } = source;
+  const { runs, address, update, variants, offers, startPrompt, wonCourse } = source;
   const [answers, setAnswers] = useState<Readonly<Record<string, GivenAnswer>>>({});
   const lang = resolveLanguage(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
@@ -61,7 +61,10 @@ export function usePlayback(page: PageData, source: RunSource) {
   const screens = useScreens(sides, address);
   const index = findScreen(screens, address.at);
   const screen = screens[index] as Screen;
-  const parting = useMemo(() => firstDifferenceScreen(run.picture.moments, other?.picture.moments), [run, other]);
+  const firstDifference = useMemo(
+    () => firstDifferenceScreen(run.picture.moments, other?.picture.moments),
+    [run, other],
+  );
   const reached = useFurthestMoments(sides, screen);
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);
@@ -105,9 +108,9 @@ export function usePlayback(page: PageData, source: RunSource) {
     /** The branch that Next leads into from the end of this one. A course skips the optional branches. */
     continuation,
     next: () => (screen.kind === 'end' && continuation ? show(continuation) : forward()),
-    invitation: invitation ?? labels[lang].invitation,
+    startPrompt: startPrompt ?? labels[lang].startPrompt,
     /** The screen of the first difference between the sides; -1 if there is none. */
-    parting: screens.findIndex(({ id }) => id === parting),
+    firstDifference: screens.findIndex(({ id }) => id === firstDifference),
     jump(target: number) {
       const isSeen = reached.every((count, side) => count >= (screens[target]?.at[side] ?? 0));
       go(jumpTarget(screens, target, index, isSeen));
@@ -162,7 +165,7 @@ function useShownAnswers(sides: readonly Run[], screen: Screen): ReadonlySet<str
 }
 
 function questionOf(sides: readonly Run[], screen: Screen) {
-  const side = screen.acts.indexOf(true);
+  const side = screen.isActing.indexOf(true);
   const at = screen.at[side] ?? 0;
   const question = screen.kind === 'question' && sides[side]?.picture.moments[at]?.question;
   return question ? { ...question, side, key: questionKey(question, at + 1) } : null;

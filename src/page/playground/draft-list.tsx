@@ -10,7 +10,7 @@ export function DraftList({ playground: { store, words } }: { playground: Playgr
     store.onChange();
   };
   return (
-    <details class="lab-drafts">
+    <details class="playground-drafts">
       <summary>{words.drafts(others.length)}</summary>
       <ul>
         {others.map(({ id, text }) => (

@@ -8,15 +8,15 @@ export function Notices({ playground }: { playground: Playground }) {
   const { store, words, panel } = playground;
   const { address, set } = store.state;
   const isUnknown = [address.run, address.vs].some((id) => id && !set.runs.some((run) => run.id === id));
-  const notices = playground.played?.notices.map((notice) => notice[playground.lang]) ?? [];
+  const notices = playground.runResult?.notices.map((notice) => notice[playground.lang]) ?? [];
   const warnings = [...notices, isUnknown && words.unknownRun, !store.drafts.isStored && words.notStored].filter(
     Boolean,
   );
   return (
-    <div class="lab-notices">
+    <div class="playground-notices">
       <ChangeMark playground={playground} />
       {warnings.map((text) => (
-        <p class="lab-notice" data-kind="warning" role="alert">
+        <p class="playground-notice" data-kind="warning" role="alert">
           {text}
         </p>
       ))}
@@ -52,7 +52,7 @@ function ChangeMark({
   const lastDraft = origin === 'search' && draft === null && store.drafts.list()[0];
   return (
     <div
-      class="lab-notice lab-mark"
+      class="playground-notice playground-mark"
       data-origin={origin}
       data-kind={origin === 'link' || isOutdated ? 'warning' : undefined}
     >
@@ -79,7 +79,7 @@ export function RunError({ playground: { error, words, store, client } }: { play
   // The status line already shows this message.
   if (!error || (status.kind === 'ended' && status.reason === error.kind)) return null;
   return (
-    <p class="lab-notice lab-error" data-kind="error" role="alert">
+    <p class="playground-notice playground-error" data-kind="error" role="alert">
       {error.message}{' '}
       <button type="button" class="link" onClick={() => store.dismissError()}>
         {words.close}

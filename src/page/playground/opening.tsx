@@ -14,12 +14,12 @@ export function OpeningScreen({
   const text = draft ?? (isSameSource(source, lesson) ? null : textOf(source));
   const isLinkError = error instanceof LinkError;
   return (
-    <main class="lab-opening lab-stack" lang={lang}>
+    <main class="playground-opening playground-stack" lang={lang}>
       <h1>{error ? words.notOpened : words.opening}</h1>
       {text !== null && draft === null && error && <p>{words.origins.link}</p>}
       {error ? (
-        <p class="lab-notice" data-kind="error" role="alert">
-          {isLinkError ? words.linkErrors[error.reason] : <samp class="lab-code">{error.message}</samp>}
+        <p class="playground-notice" data-kind="error" role="alert">
+          {isLinkError ? words.linkErrors[error.reason] : <samp class="playground-code">{error.message}</samp>}
         </p>
       ) : (
         <>
@@ -27,17 +27,17 @@ export function OpeningScreen({
           <EngineStatus client={client} lang={lang} />
         </>
       )}
-      <div class="lab-row">
-        <button type="button" class="lab-button" data-action="lesson" onClick={reset}>
+      <div class="playground-row">
+        <button type="button" class="playground-button" data-action="lesson" onClick={reset}>
           {words.openLesson}
         </button>
         {error && text !== null && (
-          <button type="button" class="lab-button" onClick={() => store.edit(text, source)}>
+          <button type="button" class="playground-button" onClick={() => store.edit(text, source)}>
             {words.openText}
           </button>
         )}
         {error && !isLinkError && (
-          <button type="button" class="lab-button" onClick={() => store.open()}>
+          <button type="button" class="playground-button" onClick={() => store.open()}>
             {words.retry}
           </button>
         )}

@@ -11,7 +11,7 @@ const icons: Record<PanelName, string> = {
 /** The buttons that open and close the panels. */
 export function PanelButtons({ playground: { words, panel, openPanel } }: { playground: Playground }) {
   return (
-    <nav class="lab-entries" aria-label={words.playground}>
+    <nav class="playground-entries" aria-label={words.playground}>
       {PANELS.map((name) => (
         <button
           key={name}
@@ -19,7 +19,7 @@ export function PanelButtons({ playground: { words, panel, openPanel } }: { play
           data-panel={name}
           title={words.purposes[name]}
           aria-expanded={name === panel}
-          aria-controls="lab-panel"
+          aria-controls="playground-panel"
           onClick={() => openPanel(name === panel ? null : name)}
         >
           <svg viewBox="0 0 16 16" aria-hidden="true">

@@ -15,7 +15,7 @@ export function PanelSlot({ playground }: { playground: Playground }) {
     if (panel && top > 0 && matchMedia('(width < 760px)').matches) scrollBy(0, top);
   }, [panel]);
   const close = () => {
-    document.querySelector<HTMLElement>('.lab-entries [aria-expanded=true]')?.focus({ preventScroll: true });
+    document.querySelector<HTMLElement>('.playground-entries [aria-expanded=true]')?.focus({ preventScroll: true });
     playground.openPanel(null);
   };
   // In the editor, Escape closes the autocomplete list and releases the Tab key.
@@ -24,15 +24,15 @@ export function PanelSlot({ playground }: { playground: Playground }) {
   };
   return (
     <section
-      id="lab-panel"
-      class="lab-panel"
+      id="playground-panel"
+      class="playground-panel"
       hidden={!panel}
-      aria-labelledby="lab-title"
+      aria-labelledby="playground-title"
       data-large={isLarge}
       onKeyDown={onKeyDown}
     >
-      <div class="lab-panel-head">
-        <h2 id="lab-title">{panel && words.panels[panel]}</h2>
+      <div class="playground-panel-head">
+        <h2 id="playground-title">{panel && words.panels[panel]}</h2>
         <button
           type="button"
           data-action="enlarge"
@@ -53,7 +53,7 @@ export function PanelSlot({ playground }: { playground: Playground }) {
       {panel && <EngineStatus client={playground.client} lang={playground.lang} />}
       {panel === 'write' ? <DraftList playground={playground} /> : panel && <RunError playground={playground} />}
       {PANELS.map((name) => (
-        <div key={name} class="lab-panel-body" hidden={name !== panel}>
+        <div key={name} class="playground-panel-body" hidden={name !== panel}>
           <LoadedPanel playground={playground} name={name} />
         </div>
       ))}
@@ -71,11 +71,11 @@ function LoadedPanel({ playground, name }: { playground: Playground; name: Panel
       () => setLoaded('failed'),
     );
   }, [isOpen, name]);
-  if (loaded === null) return isOpen ? <p class="lab-hint">{playground.words.loading}</p> : null;
+  if (loaded === null) return isOpen ? <p class="playground-hint">{playground.words.loading}</p> : null;
   if (loaded !== 'failed') return <loaded.Panel playground={playground} />;
   // A browser remembers a failed import until the page is reloaded.
   return (
-    <p class="lab-notice" data-kind="error" role="alert">
+    <p class="playground-notice" data-kind="error" role="alert">
       {playground.words.notLoaded}{' '}
       <button type="button" class="link" onClick={() => location.reload()}>
         {playground.words.reload}

@@ -16,7 +16,7 @@ export function PlaygroundPage(data: PlaygroundData) {
   if (opening) return <OpeningScreen playground={playground} />;
   return (
     <div
-      class="lab"
+      class="playground"
       data-open={playground.panel}
       data-embedded={playground.isEmbedded}
       data-outdated={isOutdated}

@@ -21,7 +21,7 @@ export function usePlayground(data: PlaygroundData) {
   const [isPanelLarge, setPanelLarge] = useState(false);
   const offered = (['break', 'search'] as const).filter((name) => name !== address.panel);
   const playback = usePlayback(data, {
-    invitation: address.panel === 'break' ? words.chooseFault : undefined,
+    startPrompt: address.panel === 'break' ? words.chooseFault : undefined,
     offers: offered.map((name) => ({
       label: words.panels[name],
       text: `${words.purposes[name]}.`,
@@ -37,8 +37,8 @@ export function usePlayground(data: PlaygroundData) {
     },
   });
   const panel = PANELS.find((name) => name === address.panel) ?? null;
-  const played = store.played.get(store.run) ?? null;
-  const needsReplay = panel !== null && panel !== 'share' && !played && !opening && !isPlaying && !error;
+  const runResult = store.runResults.get(store.run) ?? null;
+  const needsReplay = panel !== null && panel !== 'share' && !runResult && !opening && !isPlaying && !error;
   useEffect(() => {
     if (needsReplay && !store.state.isPlaying) void store.replay();
   });
@@ -63,7 +63,7 @@ export function usePlayground(data: PlaygroundData) {
     lesson: data.lab.source,
     spec: store.run.spec,
     /** The result for `spec`; null until the simulator has run it. */
-    played,
+    runResult,
     error: opening ? null : (error as PlaygroundError | null),
     /** The editor's text, if the user has changed it. */
     draft: draft?.text ?? null,

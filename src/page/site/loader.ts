@@ -17,7 +17,7 @@ const withoutPlayground = {
   },
 };
 
-const { lab = '', style = '', script = '' } = document.currentScript?.dataset ?? {};
+const { lab: assetFolder = '', style = '', script = '' } = document.currentScript?.dataset ?? {};
 const domReady = new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
 
 // A page opened from `file://` or in a sandboxed frame has no origin, so it can load neither modules nor workers.
@@ -25,13 +25,13 @@ if (origin.startsWith('http')) void startPlayground();
 else void startPlayer(location.protocol === 'file:' ? 'file' : 'unsupported');
 
 async function startPlayground(): Promise<void> {
-  const sheet = append('link', { rel: 'stylesheet', href: `${lab}lab.css` });
-  for (const name of ['lab.js', ...FIRST_CHUNKS]) append('link', { rel: 'modulepreload', href: lab + name });
+  const stylesheet = append('link', { rel: 'stylesheet', href: `${assetFolder}lab.css` });
+  for (const name of ['lab.js', ...FIRST_CHUNKS]) append('link', { rel: 'modulepreload', href: assetFolder + name });
   try {
-    await Promise.all([waitForLoad(sheet), domReady]);
-    await waitForLoad(append('script', { type: 'module', src: `${lab}lab.js` }));
+    await Promise.all([waitForLoad(stylesheet), domReady]);
+    await waitForLoad(append('script', { type: 'module', src: `${assetFolder}lab.js` }));
   } catch {
-    sheet.remove();
+    stylesheet.remove();
     return startPlayer('download');
   }
   // Most users of an embedded page only watch, and should not download the whole site for that.
@@ -55,12 +55,12 @@ async function startPlayer(reason: keyof typeof withoutPlayground): Promise<void
 
 async function storeForOffline(): Promise<void> {
   const workers = navigator.serviceWorker;
-  const newestOf = (registration?: ServiceWorkerRegistration) =>
+  const newestWorker = (registration?: ServiceWorkerRegistration) =>
     registration?.installing ?? registration?.waiting ?? registration?.active;
-  const existing = newestOf(await workers.getRegistration());
+  const existing = newestWorker(await workers.getRegistration());
   // Registering would take over this scope from the host website's service worker.
   if (existing && !existing.scriptURL.endsWith(`/${serviceWorkerAddress}`)) return;
-  workers.onmessage = ({ data }) => document.documentElement.toggleAttribute('data-stored', data === lab);
+  workers.onmessage = ({ data }) => document.documentElement.toggleAttribute('data-stored', data === assetFolder);
   workers.oncontrollerchange = () => workers.controller?.postMessage(location.href);
   (await workers.register(serviceWorkerAddress)).active?.postMessage(location.href);
 }

@@ -107,8 +107,8 @@ function store(address: string, download: Promise<Response>): Promise<boolean> {
     .then(async (response) => {
       const body = await response.blob();
       // Some hosts return their home page for every unknown URL.
-      const isOurs = pages.includes(address) ? await isOwnPage(body) : !body.type.startsWith('text/html');
-      if (response.status !== 200 || !isOurs || isRetired) return false;
+      const isOwnResponse = pages.includes(address) ? await isOwnPage(body) : !body.type.startsWith('text/html');
+      if (response.status !== 200 || !isOwnResponse || isRetired) return false;
       const headers = new Headers(response.headers);
       headers.delete('Vary');
       await (await caches.open(cacheName)).put(address, new Response(body, { headers }));

@@ -16,9 +16,11 @@ export function Verification({ data, report }: { data: VerificationData; report:
   const chosen = useRef(data.lang);
   const lang = resolveLanguage(address, { traces: [], lang: chosen.current });
   chosen.current = lang;
-  const story = data.timelines.find(({ id }) => id === address.run);
-  useLayoutEffect(() => (story ? report.hide() : report.show(lang)), [story, lang]);
-  return story ? <TimelinePlayer key={story.id} {...story} lang={lang} address={address} update={update} /> : null;
+  const timeline = data.timelines.find(({ id }) => id === address.run);
+  useLayoutEffect(() => (timeline ? report.hide() : report.show(lang)), [timeline, lang]);
+  return timeline ? (
+    <TimelinePlayer key={timeline.id} {...timeline} lang={lang} address={address} update={update} />
+  ) : null;
 }
 
 interface TimelinePlayerProps {

@@ -123,9 +123,9 @@ export async function runBranch(
   }
   const expected = expectedViolationsFor(branch.end.violates, variant);
   const isNamed = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
-  const isWrongVariant = isNamed && variant !== defaultVariant && expected.length > 0;
+  const isBuggyVariant = isNamed && variant !== defaultVariant && expected.length > 0;
   // The starter code of a challenge may do almost nothing. Grading requires a solution to exercise every invariant.
-  const isIncomplete = isWrongVariant || scenario.challenge?.kind === 'mend';
+  const isIncomplete = isBuggyVariant || scenario.challenge?.kind === 'mend';
   const invariants = recorder.monitor
     .verdicts()
     .map((invariant) => (complete ? invariant : partialVerdict(invariant)))
@@ -201,7 +201,7 @@ export function hasChecks(trace: readonly TraceEvent[], invariants: readonly Che
 }
 
 function leavesRunIncomplete(event: TraceEvent): boolean {
-  if (event.kind === 'fault-unfired' || event.kind === 'step-skipped') return !event.ofOwnProgram;
+  if (event.kind === 'fault-unfired' || event.kind === 'step-skipped') return !event.byExternalHandler;
   return event.kind === 'run-stopped';
 }
 

@@ -158,7 +158,7 @@ export class StepRunner {
     const { recorder } = this.world;
     for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
       const isOwn = 'actor' in step && this.world.processes.get(step.actor)?.spec.externalHandler;
-      const own = isOwn && ({ ofOwnProgram: true } as const);
+      const own = isOwn && ({ byExternalHandler: true } as const);
       for (const { line, operation, fault, occurrence } of plan.unfiredFaults()) {
         recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence, ...own });
       }

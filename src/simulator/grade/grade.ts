@@ -50,7 +50,7 @@ export interface Failure {
   readonly run: Run;
   readonly violated: readonly CheckedInvariant[];
   /** Set if a second run did not fail in the same way. */
-  readonly parting?: RunDivergence | null;
+  readonly divergence?: RunDivergence | null;
 }
 
 export interface GradeOptions {
@@ -97,8 +97,8 @@ export async function gradeLesson(
       return { failure: { ...failure, kind: 'no-start' }, mistakes: [], schedules };
     if (failure) {
       const again = await runVariation(own, variation, server);
-      const parting = summarizeResult(again) === summarizeResult(run) ? null : findRunDivergence(run, again);
-      return { failure: { ...failure, parting }, mistakes, ...summary() };
+      const divergence = summarizeResult(again) === summarizeResult(run) ? null : findRunDivergence(run, again);
+      return { failure: { ...failure, divergence }, mistakes, ...summary() };
     }
     for (const bug of mistakes) if (!seen.has(bug)) seen.set(bug, variation);
     if (kind === 'trial') queue.push(...retryVariations(variation, run));

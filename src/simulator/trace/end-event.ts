@@ -11,7 +11,7 @@ export interface FaultUnfired {
   readonly fault: FaultKind;
   readonly occurrence: number;
   /** Set for an external handler, which is not required to send the operation. The run then remains conclusive. */
-  readonly ofOwnProgram?: true;
+  readonly byExternalHandler?: true;
 }
 
 /** Why the run abandoned PostgreSQL: a limit was exceeded, it stopped replying (`broken`), or the server is gone. */

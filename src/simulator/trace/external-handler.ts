@@ -8,5 +8,5 @@ export function runsExternalHandler(process: string, world: WorldState): boolean
 
 /** Whether the event only says that an external handler did not send an operation that the scenario mentions. */
 export function isOptionalOperation(event: TraceEvent): boolean {
-  return 'ofOwnProgram' in event;
+  return 'byExternalHandler' in event;
 }

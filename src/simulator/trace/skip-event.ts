@@ -37,7 +37,7 @@ export interface StepSkipped {
    * For `never-came`: set for an external handler, which is not required to send the operation. The run then remains
    * conclusive.
    */
-  readonly ofOwnProgram?: true;
+  readonly byExternalHandler?: true;
   /** For `no-value`: the shape of the saved result that the expression tried to read from. */
   readonly holds?: ValueShape;
 }

@@ -71,11 +71,11 @@ export function findBaselineWarnings(
 ): BaselineWarning[] {
   const unpublished = service.elsewhere.relay ? [] : checker.roles.evidence.messageTables.findUnpublished();
   const outboxes = checker.roles.tablesWithRole('unsent-outbox').filter((table) => unpublished.includes(table));
-  const behind = service.elsewhere.offsets
+  const uncommittedLags = service.elsewhere.offsets
     ? []
     : // A relay may confirm each transaction only with the next, as Debezium does.
       lags.filter((lag) => laggingInputs(lag, checkpoints, service).length > (lag.isSlot ? 1 : 0));
-  const readers = new Map(behind.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
+  const readers = new Map(uncommittedLags.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
   return [
     ...outboxes.map((table) => ({ kind: 'unsent-outbox', table }) as const),
     ...findRepublishedEvents(service, checkpoints[0]?.state ?? end, end),

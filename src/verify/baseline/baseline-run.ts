@@ -31,7 +31,7 @@ export interface BaselineRunOptions {
   /**
    * Set for the second baseline run, which delays its input and ends with a restart to detect writes made at startup.
    */
-  readonly isSecond: boolean;
+  readonly isSecondRun: boolean;
   /** Whether to start sequences and offsets at higher values, which reveals the values derived from them. */
   readonly shifts: boolean;
   onInput(index: number): void;
@@ -71,7 +71,7 @@ async function runInputs(
   options: BaselineRunOptions,
   checkpoints: Checkpoint[],
 ): Promise<BaselineRun> {
-  const { coldQuietTime, tail, isSecond, onInput } = options;
+  const { coldQuietTime, tail, isSecondRun, onInput } = options;
   const { journal, resources } = harness;
   const startMilliseconds = await startWithRelay(harness);
   await harness.watchTables();
@@ -87,15 +87,15 @@ async function runInputs(
     const sentAt = harness.now;
     const response = await sendInputOrFail(harness, index);
     const latency = harness.now - sentAt;
-    const isCold = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
-    const silence = isCold ? Math.max(quietTime, coldQuietTime) : quietTime;
+    const isFirstWork = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
+    const silence = isFirstWork ? Math.max(quietTime, coldQuietTime) : quietTime;
     const checkpoint = await waitForCheckpoint(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
     checkpoints.push({ ...checkpoint, ...response, milliseconds: latency + checkpoint.milliseconds });
   }
   onInput(resources.service.input.length);
   const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));
   const longestPause = Math.max(
-    isSecond ? 0 : await awaitLastRecords(harness, checkpoints),
+    isSecondRun ? 0 : await awaitLastRecords(harness, checkpoints),
     await watchTail(harness, tail, tablesWrittenByInputs(checkpoints)),
   );
   if (resources.service.processes.length > 1 && tail > 0 && mayLackRelay(journal.kafka)) await awaitRelay(harness);
@@ -130,9 +130,9 @@ async function runInputs(
     streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,
     log: harness.log(),
     fullLog: harness.first.instance.log(Number.POSITIVE_INFINITY),
-    unmetExpectations: isSecond ? [] : await checkExpectations(resources.service, end, harness.servers.database),
+    unmetExpectations: isSecondRun ? [] : await checkExpectations(resources.service, end, harness.servers.database),
   };
-  return { ...baselineRun, startWrites: isSecond ? await findStartupWrites(harness, checkpoints, quietTime) : [] };
+  return { ...baselineRun, startWrites: isSecondRun ? await findStartupWrites(harness, checkpoints, quietTime) : [] };
 }
 
 /**
@@ -178,7 +178,7 @@ async function startWithRelay(harness: Harness): Promise<number> {
 /** Records the first checkpoint. Returns the quiet time, extended to cover any polling interval seen meanwhile. */
 async function watchIdle(
   harness: Harness,
-  { quietTime, watch, isSecond }: BaselineRunOptions,
+  { quietTime, watch, isSecondRun }: BaselineRunOptions,
   checkpoints: Checkpoint[],
 ) {
   const { journal } = harness;
@@ -187,13 +187,13 @@ async function watchIdle(
   const start = await waitForCheckpoint(
     harness,
     -1,
-    Math.max(quietTime, watch) + (isSecond ? timing.secondRunDelay : 0),
+    Math.max(quietTime, watch) + (isSecondRun ? timing.secondRunDelay : 0),
     [],
   );
   checkpoints.push(start);
   const pauses = journal.statementTimesFor(start.state.tables).map(({ longestPause }) => longestPause);
   const [first, second] = timing.firstQuietTimes;
-  return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + (isSecond ? second - first : 0));
+  return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + (isSecondRun ? second - first : 0));
 }
 
 /** Returns a quiet time that exceeds the pause, with a margin for jitter. */
@@ -211,8 +211,8 @@ async function applyShift({ servers: { database } }: Harness): Promise<Shift> {
 async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoint[]): Promise<number> {
   const { journal, service } = harness;
   const unhandled = findUnhandledRecord(checkpoints, service);
-  const hasWorked = checkpoints.slice(1).some(({ changes }) => changes.length > 0);
-  if (!unhandled || !hasWorked) return 0;
+  const hasSideEffects = checkpoints.slice(1).some(({ changes }) => changes.length > 0);
+  if (!unhandled || !hasSideEffects) return 0;
   const { lag, input } = unhandled;
   // A group that stores its offsets outside Kafka may have handled the record and found nothing to do.
   if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < retryLoopErrors) return 0;

@@ -108,13 +108,13 @@ class BaselineRecorder {
       quietTime: slower,
       coldQuietTime,
       tail: secondTail,
-      isSecond: true,
+      isSecondRun: true,
       shifts,
       onInput() {},
     });
     try {
       const [one, other] = await runBoth(
-        runWith({ quietTime, coldQuietTime: quietTime, tail, isSecond: false, shifts: false, onInput }),
+        runWith({ quietTime, coldQuietTime: quietTime, tail, isSecondRun: false, shifts: false, onInput }),
         (signal) =>
           second(signal).catch((error: unknown) =>
             shifts && error instanceof CannotVerify ? null : Promise.reject(error),

@@ -34,8 +34,8 @@ function compareResult(index: number, expected: QueryExpectation, result: QueryR
   const rows = expected.rows ?? [];
   const unknown = rows.flat().find(({ column }) => column !== undefined && !columns.includes(column))?.column;
   if (unknown !== undefined) return { index, kind: 'unknown-column', column: unknown, columns };
-  const misfit = rows.find((row) => row[0]?.column === undefined && row.length !== columns.length);
-  if (misfit) return { index, kind: 'column-count', count: misfit.length, columns };
+  const rowOfWrongLength = rows.find((row) => row[0]?.column === undefined && row.length !== columns.length);
+  if (rowOfWrongLength) return { index, kind: 'column-count', count: rowOfWrongLength.length, columns };
   const differs = (row: ExpectedRow, rowIndex: number) =>
     row.some(
       ({ column, value }, at) => value !== result.rows[rowIndex]?.[column === undefined ? at : columns.indexOf(column)],

@@ -27,15 +27,15 @@ function rowKey(entry: Entry): string | Entry {
 }
 
 /**
- * Compares states, applying the roles that `trusts` accepts. Anything with another role is compared as business data.
+ * Compares states, applying the roles that `isTrustedRole` accepts. Anything with another role is compared as business data.
  */
 export class StateComparator {
   constructor(
     private readonly roles: Roles,
     private readonly seed: Seed,
-    private readonly trusts: RoleFilter,
+    private readonly isTrustedRole: RoleFilter,
     /** Called for each table, topic, stub or field that is normalized or ignored based on evidence. */
-    private readonly onIgnored: (setAside: IgnoredItem) => void = () => {},
+    private readonly onIgnored: (item: IgnoredItem) => void = () => {},
   ) {}
 
   compare(expectedState: State, foundState: State): Comparison {
@@ -65,17 +65,17 @@ export class StateComparator {
       entry.table !== null &&
       this.roles.placeRole(entry.place, entry.table).kind === 'inbox' &&
       this.isIgnoredEntry(entry);
-    const noted = new Set(entries[1]?.filter(isNote).map(rowKey));
+    const noteKeys = new Set(entries[1]?.filter(isNote).map(rowKey));
     // A deleted row may stand in for an expected one, but is never reported: the database does not hold it.
     const isDeleted = deletedRowFilter(foundState);
     const extra = matching.extra.filter((fact) => !mergedFound?.harmless.has(fact) && !isDeleted(fact.entry));
     const failed = extra.length > 0 ? this.groupFailedRows(found) : new Map<string, Role[]>();
     const isFailedAttempt = (fact: Fact) => {
       const role = failed.get(normalizeFact(fact))?.pop();
-      return role !== undefined && this.trusts(role);
+      return role !== undefined && this.isTrustedRole(role);
     };
     const mismatches = findMismatches({ ...matching, extra }, expected).filter(({ kind, fact }) =>
-      kind === 'missing' ? !noted.has(rowKey(fact.entry)) : kind !== 'extra' || !isFailedAttempt(fact),
+      kind === 'missing' ? !noteKeys.has(rowKey(fact.entry)) : kind !== 'extra' || !isFailedAttempt(fact),
     );
     return { expected, found, matching, mismatches };
   }
@@ -84,7 +84,7 @@ export class StateComparator {
     return mergeDuplicates(facts, this.roles, (role) => {
       if (role.kind === 'login' || role.kind === 'read')
         this.appliesRole(role, { kind: 'stub', name: role.entry.replace('copies of ', '') }, null, role.kind);
-      return this.trusts(role);
+      return this.isTrustedRole(role);
     });
   }
 
@@ -95,7 +95,7 @@ export class StateComparator {
       if (this.isIgnoredPlace(entry.place, entry.table) || this.isIgnoredEntry(entry)) return [];
       const isMap = (field: string) => {
         const role = this.roles.mapRole(entry.place, field);
-        return role !== null && this.trusts(role);
+        return role !== null && this.isTrustedRole(role);
       };
       const cells = entry.leaves.flatMap((leaf) => this.toCell(entry, leaf) ?? []);
       return [{ entry, cells: sortMaps(cells, isMap), copies: 1 }];
@@ -134,13 +134,13 @@ export class StateComparator {
     const role = this.roles.fieldRole(entry, leaf);
     if (isIgnoredRole(role) && this.appliesRole(role, place, leaf.field, role.kind)) return null;
     const mark = isIgnoredRole(role) ? null : this.roles.faultMarkRole(entry, leaf);
-    if (mark && this.trusts(mark)) return this.toCell(entry, mark.baselineValue);
+    if (mark && this.isTrustedRole(mark)) return this.toCell(entry, mark.baselineValue);
     // A null counts as a missing field, so an object whose fields are all ignored equals null or an empty object.
     if (leaf.text === null || leaf.text === '{}') return null;
     if (role.kind === 'stamp' && this.appliesRole(role, place, leaf.field, 'time'))
       return { leaf, parts: [wildcardPart(leaf.text)] };
     const parts = this.roles.splitValue(entry, leaf);
-    if (role.kind === 'number-id' && parts.every(({ kind }) => kind === 'text') && this.trusts(role))
+    if (role.kind === 'number-id' && parts.every(({ kind }) => kind === 'text') && this.isTrustedRole(role))
       return { leaf, parts: [idPart('sequence', leaf.text, `${fieldKey(entry, leaf)} ${leaf.text}`)] };
     for (const { kind } of parts) if (kind !== 'text') this.onIgnored({ place, field: leaf.field, why: kind });
     // In a row, an offset only identifies the delivery that wrote it, so any value is accepted. In an event, it may be
@@ -163,6 +163,6 @@ export class StateComparator {
 
   private appliesRole(role: Role, place: Place, field: string | null, why: IgnoredItem['why'] | 'note'): boolean {
     if (!isHeuristic(role) && why !== 'note') this.onIgnored({ place, field, why });
-    return this.trusts(role);
+    return this.isTrustedRole(role);
   }
 }

@@ -47,10 +47,10 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   );
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(phantomEventFilter(evidence)));
-  const lacking = groupBy(missing, placeOf);
+  const missingByPlace = groupBy(missing, placeOf);
   const surplus = groupBy(extra, placeOf);
   const isSurplus = (mismatch: Mismatch) =>
-    (surplus.get(placeOf(mismatch))?.length ?? 0) > (lacking.get(placeOf(mismatch))?.length ?? 0);
+    (surplus.get(placeOf(mismatch))?.length ?? 0) > (missingByPlace.get(placeOf(mismatch))?.length ?? 0);
   const duplicates = extra.filter(
     (mismatch) => mismatch.kind === 'extra' && mismatch.isCopy && !phantoms.has(mismatch) && isSurplus(mismatch),
   );
@@ -81,14 +81,14 @@ interface MismatchCounts {
 /** Classifies a difference by which places have too little or too much. */
 function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, has, isSurplus }: MismatchCounts): Diagnosis {
   const { mismatches, touched } = evidence;
-  const lacking = new Set(missing.map(placeOf));
+  const missingByPlace = new Set(missing.map(placeOf));
   const touchedKeys = new Set(touched.map(placeKey));
   const isTouched = (mismatch: Mismatch) => touchedKeys.has(placeOf(mismatch));
   const lacksWork =
     missing.some((mismatch) => isRow(mismatch) && !isOutbox(mismatch.fact.entry.place, evidence)) || has('short', true);
   if (missing.some((mismatch) => !isRow(mismatch))) {
     const outboxes = touched.filter((place) => isOutbox(place, evidence));
-    const isInOutbox = outboxes.some(({ name }) => !lacking.has(`table ${name}`));
+    const isInOutbox = outboxes.some(({ name }) => !missingByPlace.has(`table ${name}`));
     const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !has('short', false);
     return isInOutbox || hasRows ? { name: 'half-done', event: 'lost' } : { name: 'lost' };
   }
@@ -148,12 +148,12 @@ function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => b
         entry.table === null || evidence.roles.holdsOnlyMessages(entry.place) ? [] : cells.flatMap(cellIds),
       ),
     );
-  const ours = stored(expected);
-  const theirs = stored(found);
+  const expectedStored = stored(expected);
+  const foundStored = stored(found);
   const pointers = new Set(
     expected.flatMap(({ entry, cells }) =>
       cells
-        .filter((cell) => cellIds(cell).some((id) => ours.has(id)))
+        .filter((cell) => cellIds(cell).some((id) => expectedStored.has(id)))
         .map(({ leaf }) => `${placeKey(entry.place)} ${leaf.field}`),
     ),
   );
@@ -163,7 +163,7 @@ function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => b
       (cell) =>
         pointers.has(`${placeKey(entry.place)} ${cell.leaf.field}`) &&
         cellIds(cell).length > 0 &&
-        !cellIds(cell).some((id) => theirs.has(id)),
+        !cellIds(cell).some((id) => foundStored.has(id)),
     );
 }
 
@@ -236,18 +236,18 @@ function deviationDirection(
   next: string | null | undefined,
 ): ValueDeviation['direction'] | null {
   if (expected === undefined) return path.includes('[') ? 'further' : null;
-  const ours = expected.leaf.text;
-  const theirs = found?.leaf.text ?? null;
-  if (theirs === null || theirs === old) return 'short';
-  if (ours === null || cellIds(expected).length > 0 || expected.leaf.column?.references) return null;
+  const expectedStored = expected.leaf.text;
+  const foundStored = found?.leaf.text ?? null;
+  if (foundStored === null || foundStored === old) return 'short';
+  if (expectedStored === null || cellIds(expected).length > 0 || expected.leaf.column?.references) return null;
   const start = old === undefined || old === null ? 0 : numericValue(old);
   // Later inputs may move the value the other way, so take the direction from the change made by the faulted input.
-  const step = (typeof next === 'string' && numericValue(next) - start) || numericValue(ours) - start;
-  const error = (numericValue(theirs) - numericValue(ours)) * step;
+  const step = (typeof next === 'string' && numericValue(next) - start) || numericValue(expectedStored) - start;
+  const error = (numericValue(foundStored) - numericValue(expectedStored)) * step;
   if (error > 0 || error < 0) return error > 0 ? 'further' : 'short';
   // Handle strings and arrays that grow by appending.
-  const grown = theirs.replace(/\}$/, '');
-  const full = ours.replace(/\}$/, '');
+  const grown = foundStored.replace(/\}$/, '');
+  const full = expectedStored.replace(/\}$/, '');
   if (typeof old !== 'string' || grown === full) return null;
   if (grown.startsWith(full)) return 'further';
   return full.startsWith(grown) ? 'short' : null;

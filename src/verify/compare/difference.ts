@@ -44,8 +44,8 @@ export type Diagnosis =
   | { readonly name: 'lost' | 'doubled' | 'different' | 'interleaved' }
   /** `alias` is another name under which a `known` entry accepts the finding. */
   | { readonly name: 'half-done'; readonly event: 'lost' | 'phantom'; readonly alias?: Diagnosis['name'] }
-  /** With `ofInputs`, the state is the result of the inputs in another order than they were acknowledged in. */
-  | { readonly name: 'reordered'; readonly isForbidden: boolean; readonly ofInputs?: true }
+  /** With `isInputOrder`, the state is the result of the inputs in another order than they were acknowledged in. */
+  | { readonly name: 'reordered'; readonly isForbidden: boolean; readonly isInputOrder?: true }
   | { readonly name: 'parked'; readonly place: Place };
 
 /**

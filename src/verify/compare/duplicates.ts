@@ -33,10 +33,10 @@ export interface MergedFacts {
 }
 
 /** Merges the duplicates of rows, events and calls that their roles allow. */
-export function mergeDuplicates(all: readonly Fact[], roles: Roles, trusts: RoleFilter): MergedFacts {
+export function mergeDuplicates(all: readonly Fact[], roles: Roles, isTrustedRole: RoleFilter): MergedFacts {
   const kinds = groupBy(all, (fact): DuplicatesRole['kind'] => {
     const role = roles.duplicatesRole(fact);
-    return role.kind === 'each' || trusts(role) ? role.kind : 'each';
+    return role.kind === 'each' || isTrustedRole(role) ? role.kind : 'each';
   });
   const withRole = (...names: DuplicatesRole['kind'][]) => names.flatMap((name) => kinds.get(name) ?? []);
   const harmless = lastPerKey(

@@ -96,8 +96,8 @@ function refineColors(graphs: readonly Graph[]): number {
       const uses = new Map<string, string[]>();
       for (const { ids, colors } of nodes)
         for (const [index, id] of ids.entries()) addTo(uses, id, `${colors.at(-1)}.${index}`);
-      const ofId = new Map([...uses].map(([id, idUses]) => [id, colorFor(`id ${idUses.sort()}`)]));
-      return ({ ids, colors }) => `${colors.at(-1)} ${ids.map((id) => ofId.get(id))}`;
+      const colorById = new Map([...uses].map(([id, idUses]) => [id, colorFor(`id ${idUses.sort()}`)]));
+      return ({ ids, colors }) => `${colors.at(-1)} ${ids.map((id) => colorById.get(id))}`;
     });
   }
   // Two events with swapped ids look correct locally, but they merge two connected components into one.
@@ -157,23 +157,23 @@ class Matcher {
         nodes.filter(({ partner }) => partner === null),
         ({ colors }) => colors[level],
       );
-    const theirs = groupByColor(right);
-    if (theirs.size === 0) return;
+    const rightByColor = groupByColor(right);
+    if (rightByColor.size === 0) return;
     const candidateCount = (nodes: readonly Node[]) =>
-      nodes.length + (theirs.get(nodes[0]?.colors[level])?.length ?? 0);
+      nodes.length + (rightByColor.get(nodes[0]?.colors[level])?.length ?? 0);
     // Pair parent rows first, because child rows often have too little data to be distinguished on their own.
     const pairingRank = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.dependence ?? 0) : 0);
     const classes = [...groupByColor(left).values()].sort(
       (one, other) => pairingRank(one) - pairingRank(other) || candidateCount(one) - candidateCount(other),
     );
     for (const nodes of classes) {
-      const candidates = theirs.get(nodes[0]?.colors[level]) ?? [];
-      const isSure = follow !== null || candidateCount(nodes) === 2;
+      const candidates = rightByColor.get(nodes[0]?.colors[level]) ?? [];
+      const isUnambiguous = follow !== null || candidateCount(nodes) === 2;
       let first = 0;
       if (level === 0 && follow !== null && nodes.length * candidates.length <= MAX_TRIES)
         this.pairClosest(nodes, candidates, follow);
       for (const node of nodes) {
-        if (node.partner !== null || !(isSure || node.ids.every((id) => this.forward.has(id)))) continue;
+        if (node.partner !== null || !(isUnambiguous || node.ids.every((id) => this.forward.has(id)))) continue;
         while (candidates[first]?.partner) first++;
         const other =
           this.findByMappedId(node, level) ??
@@ -221,12 +221,12 @@ class Matcher {
     const there = new Map<string, string>();
     const back = new Map<string, string>();
     return node.ids.every((id, index) => {
-      const theirs = other.ids[index] ?? '';
+      const rightByColor = other.ids[index] ?? '';
       const isFree =
-        (this.forward.get(id) ?? there.get(id) ?? theirs) === theirs &&
-        (this.backward.get(theirs) ?? back.get(theirs) ?? id) === id;
-      there.set(id, theirs);
-      back.set(theirs, id);
+        (this.forward.get(id) ?? there.get(id) ?? rightByColor) === rightByColor &&
+        (this.backward.get(rightByColor) ?? back.get(rightByColor) ?? id) === id;
+      there.set(id, rightByColor);
+      back.set(rightByColor, id);
       return isFree;
     });
   }

@@ -17,7 +17,7 @@ const FORMATS = {
   uuid: '[\\da-fA-F]{8}(?:-[\\da-fA-F]{4}){3}-[\\da-fA-F]{12}',
   iso: String.raw`(?<!\d)\d{4}[-/.]\d\d[-/.]\d\d(?:[T _]${CLOCK}${ZONE}|(?!\d))`,
   local: String.raw`(?<!\d)\d\d?[-/.]\d\d?[-/.]20\d\d(?:,? ${CLOCK}${ZONE}|(?!\d))`,
-  spelt: String.raw`\b${WEEKDAY}(?:\d\d? ${MONTH} \d{4}|${MONTH} {1,2}\d\d?,? \d{4}),? ${CLOCK}${ZONE}|\b${WEEKDAY}${MONTH} {1,2}\d\d? ${CLOCK}${ZONE} \d{4}`,
+  spelledOut: String.raw`\b${WEEKDAY}(?:\d\d? ${MONTH} \d{4}|${MONTH} {1,2}\d\d?,? \d{4}),? ${CLOCK}${ZONE}|\b${WEEKDAY}${MONTH} {1,2}\d\d? ${CLOCK}${ZONE} \d{4}`,
   compact: String.raw`(?<![\da-fA-F])20\d\d[01]\d[0-3]\d[T_-][0-2]\d[0-5]\d[0-5]\d(?![\da-fA-F])`,
   clock: String.raw`(?<![\d:])\d\d:\d\d:\d\d(?:\.\d{1,9})?(?![\d:])`,
   hex: wholeWord('(?:0x)?(?=\\d*[a-fA-F])[\\da-fA-F]{16,}'),

@@ -223,8 +223,8 @@ export class StateChecker {
     return this.comparator(() => true).compare(expected, found);
   }
 
-  private comparator(trusts: RoleFilter): StateComparator {
-    return new StateComparator(this.roles, this.seed, trusts, (item) => {
+  private comparator(isTrustedRole: RoleFilter): StateComparator {
+    return new StateComparator(this.roles, this.seed, isTrustedRole, (item) => {
       this.ignoredByKey.set(`${placeKey(item.place)} ${item.field} ${item.why}`, item);
     });
   }
@@ -233,9 +233,9 @@ export class StateChecker {
 function toDifferences({ mismatches, matching, expected }: Comparison, state: State): Difference[] {
   if (mismatches.length === 0) return [];
   const counterparts = mapIdsToFound(matching);
-  const ofPlace = ({ entry }: Fact) => placeKey(entry.place);
-  const facts = groupBy(expected, ofPlace);
-  return [...groupBy(mismatches, ({ fact }) => ofPlace(fact))]
+  const placeKeyOf = ({ entry }: Fact) => placeKey(entry.place);
+  const facts = groupBy(expected, placeKeyOf);
+  return [...groupBy(mismatches, ({ fact }) => placeKeyOf(fact))]
     .flatMap(([key, group]) => {
       const table = state.tables.find(({ name }) => key === `table ${name}`);
       const count = table?.rows.length ?? (facts.get(key) ?? []).reduce((sum, { copies }) => sum + copies, 0);

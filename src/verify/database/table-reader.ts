@@ -46,15 +46,15 @@ interface TableSchema {
 /** Reads all tables in one round trip, by assuming that the schema has not changed since the last read. */
 export class TableReader {
   #schemas: readonly TableSchema[] = [];
-  #preparedOn: ServerConnection | null = null;
+  #preparedConnection: ServerConnection | null = null;
 
   /**
    * Reads all tables. Returns null if a table was locked or the schema changed, in which case the caller retries.
    * @throws CannotVerify 'too-many-rows'
    */
   async read(connection: ServerConnection, address: ServerAddress): Promise<Table[] | null> {
-    if (this.#preparedOn !== connection) await connection.runInternal(`PREPARE shapes AS ${schemasQuery}`);
-    this.#preparedOn = connection;
+    if (this.#preparedConnection !== connection) await connection.runInternal(`PREPARE shapes AS ${schemasQuery}`);
+    this.#preparedConnection = connection;
     const cachedSchemas = this.#schemas;
     // Lock before taking the snapshot. Otherwise a table truncated after the snapshot would look empty.
     const lock =

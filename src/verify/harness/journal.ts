@@ -14,7 +14,7 @@ import { KafkaView, type Lag } from './kafka-view.js';
 import { SlotView } from './slot-view.js';
 import type { Exit } from './supervisor.js';
 
-type WithoutTimestamp<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
+type WithoutTimestamp<Event> = Event extends unknown ? Omit<Event, 'at'> : never;
 
 /** These limits bound memory use if a service never becomes idle. */
 const journalLimits = { timeline: 10_000, statements: 1000, statementLength: 20_000, parameterBytes: 10_000 };

@@ -160,13 +160,13 @@ export class KafkaView {
     return this.#logs(topic).some(({ committed }) => committed.has(group));
   }
 
-  /** Mirrors a broker reset: drops all records, and the committed offsets for which `keeps` returns false. */
-  reset(keeps: (group: string, topic: string) => boolean): void {
+  /** Mirrors a broker reset: drops all records, and the committed offsets for which `shouldKeepOffsets` returns false. */
+  reset(shouldKeepOffsets: (group: string, topic: string) => boolean): void {
     this.records.length = 0;
     this.#hasSkipped = false;
     for (const [topic, logs] of this.#topics)
       for (const log of logs) {
-        for (const group of log.committed.keys()) if (!keeps(group, topic)) log.committed.delete(group);
+        for (const group of log.committed.keys()) if (!shouldKeepOffsets(group, topic)) log.committed.delete(group);
         log.asked &&= { lowest: log.end, highest: log.asked.highest };
         // A consumer that keeps running across the reset has not skipped any records.
         log.resumed = new Set(this.readers().map(({ group }) => group));

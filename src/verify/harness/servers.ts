@@ -153,13 +153,13 @@ export class Servers {
     this.watchers.length = 0;
   }
 
-  /** Removes all faults, added gates and records, and the committed offsets for which `keeps` returns false. */
-  reset(keeps: (group: string, topic: string) => boolean): void {
+  /** Removes all faults, added gates and records, and the committed offsets for which `shouldKeepOffsets` returns false. */
+  reset(shouldKeepOffsets: (group: string, topic: string) => boolean): void {
     this.disarmFaults();
     this.beforeFetch.clear();
     for (const gate of this.gates.splice(2)) gate.open();
-    present(this.#broker, 'simulated broker').purge(keeps);
-    this.journal.kafka.reset(keeps);
+    present(this.#broker, 'simulated broker').purge(shouldKeepOffsets);
+    this.journal.kafka.reset(shouldKeepOffsets);
   }
 
   get members(): number {

@@ -30,9 +30,9 @@ function matchesPattern(pattern: string, path: string): boolean {
   for (const token of pattern.match(/\*\*|./gs) ?? []) {
     const next: boolean[] = [];
     for (const [at, wasReached] of reached.entries()) {
-      const isStar = token.startsWith('*');
-      const extendsMatch = isStar && next[at - 1] === true && (token === '**' || path[at - 1] !== '/');
-      next.push(isStar ? wasReached || extendsMatch : reached[at - 1] === true && path[at - 1] === token);
+      const isWildcard = token.startsWith('*');
+      const extendsMatch = isWildcard && next[at - 1] === true && (token === '**' || path[at - 1] !== '/');
+      next.push(isWildcard ? wasReached || extendsMatch : reached[at - 1] === true && path[at - 1] === token);
     }
     reached = next;
   }

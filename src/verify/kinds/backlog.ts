@@ -13,6 +13,6 @@ export const backlogKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => assignIds('backlog', planBacklogs(planning).backlog),
   inject: (fault, context) => (fault.kind === 'kill' ? killKind : errorKind).inject(fault, context),
   checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? tested,
-  isPromising: ({ change, input }, _, { feed }) =>
+  isLikelyToExposeBug: ({ change, input }, _, { feed }) =>
     isBusinessEffect(change) && isOverlapFeed(feed) && input === feed.inputs[0],
 };

@@ -14,5 +14,5 @@ export const deployKind: KindDefinition<SideEffectFault> = {
   },
   inject: (fault, context) => holdDuringShutdown(fault, context, () => context.harness.instances.restart('terminated')),
   checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? tested,
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
 };

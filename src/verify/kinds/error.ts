@@ -10,6 +10,6 @@ export const errorKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => planAtEveryFaultPoint(planning, 'error', 'd'),
   inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'error' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
-  isPromising: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
+  isLikelyToExposeBug: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
   getsSecondFault: true,
 };

@@ -23,7 +23,7 @@ export const fetchKind: KindDefinition<FetchFault> = {
     const failedAt = timeline.findIndex(({ kind }) => kind === 'fetch-fault');
     return requireFaults(run) ?? requireDelivery(run, failedAt) ?? tested;
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
 };
 
 /** Targets a topic's second record if it has one, so that the consumer has a committed offset to resume from. */

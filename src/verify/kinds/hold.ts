@@ -43,7 +43,7 @@ export const holdKind: KindDefinition<SideEffectFault> = {
       ? tested
       : { kind: 'tested', bound: { name: 'hold', milliseconds: hold.milliseconds } };
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   estimateWait: () => timing.hold,
 };
 

@@ -14,5 +14,5 @@ export const killKind: KindDefinition<SideEffectFault> = {
       afterHit: () => context.harness.instances.restart('killed'),
     }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
-  isPromising: ({ change, next }) => change.kind === 'commit' && next !== null,
+  isLikelyToExposeBug: ({ change, next }) => change.kind === 'commit' && next !== null,
 };

@@ -23,7 +23,7 @@ export const longBacklogKind: KindDefinition = {
     if (backlog === 'synchronous') return cannotApply('synchronous');
     return backlog === 'built' ? tested : notTested({ name: 'no-backlog' });
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   estimateWait: (_, { resources }) =>
     resources.service.input.reduce((sum, input) => sum + repeatCount(input), 0) * usualCopyTime,
   hasOwnControl: true,

@@ -10,5 +10,5 @@ export const lostReplyKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => planAtEveryFaultPoint(planning, 'lost-reply', 'c'),
   inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'lost-reply' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
-  isPromising: ({ change }, isRequest) => change.kind === 'commit' && isRequest,
+  isLikelyToExposeBug: ({ change }, isRequest) => change.kind === 'commit' && isRequest,
 };

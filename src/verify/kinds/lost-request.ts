@@ -10,5 +10,5 @@ export const lostRequestKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => planAtEveryFaultPoint(planning, 'lost-request', 'b'),
   inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'lost-request' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
-  isPromising: ({ change }) => change.kind === 'produce' || change.kind === 'call',
+  isLikelyToExposeBug: ({ change }) => change.kind === 'produce' || change.kind === 'call',
 };

@@ -35,7 +35,7 @@ export const outageKind: KindDefinition<SideEffectFault> = {
     // A correct service may retry forever.
     return { kind: 'tested', bound: { name: 'outage', milliseconds, attempts } };
   },
-  isPromising: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
+  isLikelyToExposeBug: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
   estimateWait(schedule, { checker, quietTime }) {
     const change = firstFaultPoint(schedule)?.change;
     const queues = checker.roles.tablesWithRole('outbox', 'inbox');
@@ -80,7 +80,7 @@ class OutageInjection extends SideEffectInjection {
   #hasEnded = false;
 
   constructor(fault: SideEffectFault, context: InjectionContext) {
-    super(fault, context, { wire: 'error', isLasting: true });
+    super(fault, context, { wire: 'error', isPersistent: true });
   }
 
   /** Once a database outage has begun, every commit fails, except background commits. */

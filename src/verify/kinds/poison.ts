@@ -18,7 +18,7 @@ export const poisonKind: KindDefinition<PoisonFault> = {
     const releasedAt = run.timeline.findLastIndex(({ kind }) => kind === 'backlog');
     return requireFeed(run) ?? requireDelivery(run, releasedAt) ?? requireAvoidableFaults(run) ?? tested;
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   getsSecondFault: true,
   mayBlock: true,
   hasOwnControl: true,

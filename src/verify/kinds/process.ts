@@ -18,7 +18,7 @@ export const processKind: KindDefinition<SideEffectFault> = {
   },
   inject: (fault, context) => new ProcessKillInjection(fault, context),
   checkEvidence: (run) => requireFaults(run) ?? tested,
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   waitsBeforeRestart: true,
 };
 

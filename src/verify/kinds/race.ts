@@ -21,7 +21,7 @@ export const raceKind: KindDefinition<SideEffectFault> = {
     if (run.observations.race === 'overlapped') return tested;
     return run.observations.race === 'serialized' ? cannotApply('serialized') : notTested({ name: 'no-overlap' });
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
 };
 
 async function overlapInputs(context: InjectionContext, release: () => void): Promise<void> {

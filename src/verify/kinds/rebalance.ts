@@ -15,5 +15,5 @@ export const rebalanceKind: KindDefinition<SideEffectFault> = {
       ? holdSideEffect(fault, context, (release) => addSecondInstance(context, 'has-asked').then(release))
       : holdDuringShutdown(fault, context, () => context.harness.instances.stopSecond()),
   checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? requireSecondInstance(run) ?? tested,
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
 };

@@ -29,5 +29,5 @@ export const recoveryKind: KindDefinition = {
     // The parent's run had the targeted side effect, so one run without it is not enough.
     return firedFaults > 0 && run.isExtended ? cannotApply('not-needed') : notTested({ name: 'not-fired' });
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
 };

@@ -66,7 +66,7 @@ export function requireDelivery({ timeline }: RunRecord, sentAt: number): Untest
   return isDelivered ? null : notTested({ name: 'not-delivered' });
 }
 
-const excuses: Partial<Record<NotTestedReason['name'], CannotApplyReason>> = {
+const inapplicableReasons: Partial<Record<NotTestedReason['name'], CannotApplyReason>> = {
   'not-fired': 'not-held',
   'no-backlog': 'not-held',
   'no-second-instance': 'single-instance',
@@ -76,6 +76,6 @@ const excuses: Partial<Record<NotTestedReason['name'], CannotApplyReason>> = {
 export function excuseIfOptional({ isOptional }: Schedule, outcome: Outcome): Outcome {
   if (!isOptional) return outcome;
   if (outcome.kind === 'impossible') return cannotApply(outcome.why);
-  const reason = outcome.kind === 'not-tested' ? excuses[outcome.reason.name] : undefined;
+  const reason = outcome.kind === 'not-tested' ? inapplicableReasons[outcome.reason.name] : undefined;
   return reason ? cannotApply(reason) : outcome;
 }

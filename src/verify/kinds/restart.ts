@@ -22,7 +22,7 @@ export const restartKind: KindDefinition<ServerRestart> = {
     if (restart) return restart === 'noticed' ? tested : notTested({ name: 'restart-unnoticed' });
     return hasReconnected(run) ? tested : cannotApply('not-needed');
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   waitsBeforeRestart: true,
   retriesFailedRequest: true,
   dropsConnections: true,

@@ -25,7 +25,7 @@ export const retentionKind: KindDefinition<RetentionFault> = {
     if (consumerStop) return { kind: 'tested', warning: { name: 'stops-after-retention', ...consumerStop } };
     return requireDelivery(run, deletedAt) ?? tested;
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
 };
 
 function planRetention(planning: PlanningContext): RetentionFault[] {

@@ -28,7 +28,7 @@ export const slowKind: KindDefinition<SideEffectFault> = {
       : { kind: 'tested', bound: { name: 'hold', milliseconds } };
   },
   estimateWait: () => timing.inputGap + timing.stall,
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   mayDropRecords: true,
 };
 

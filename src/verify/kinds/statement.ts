@@ -11,7 +11,7 @@ export const statementKind: KindDefinition<StatementFault> = {
   plan: (planning) => assignIds('statement', planStatementFaults(planning)),
   inject: (fault, context) => new StatementInjection(context, fault),
   checkEvidence: (run) => requireAvoidableFaults(run) ?? tested,
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   getsSecondFault: true,
   retriesFailedRequest: true,
 };

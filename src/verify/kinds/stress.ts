@@ -14,7 +14,7 @@ export const stressKind: KindDefinition = {
   plan: () => [],
   inject: runsElsewhere,
   checkEvidence: runsElsewhere,
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   estimateWait: () => usualTime,
   whenOutOfTime: cannotApply('stress-out-of-time'),
 };

@@ -12,5 +12,5 @@ export const twiceKind: KindDefinition<never> = {
     const repeatedAt = run.timeline.findLastIndex((event) => event.kind === 'input' && event.isRepeat);
     return requireDelivery(run, repeatedAt) ?? tested;
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
 };

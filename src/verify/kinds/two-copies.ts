@@ -35,7 +35,7 @@ export const twoCopiesKind: KindDefinition<SideEffectFault> = {
     if (takeover) return { kind: 'tested', bound: { name: 'hold', milliseconds: takeover.milliseconds } };
     return requireFaults(run) ?? requireSecondInstance(run) ?? notTested({ name: 'no-second-instance' });
   },
-  isPromising: () => false,
+  isLikelyToExposeBug: () => false,
   checkService: (service) => (instancesSharePort(service) ? { kind: 'impossible', why: 'fixed-port' } : null),
 };
 

@@ -47,7 +47,7 @@ export interface Finding {
   /** The last lines of the service's output. */
   readonly log: readonly string[];
   /** The first log lines after the fault that never appear in the baseline. */
-  readonly news: readonly string[];
+  readonly newLogLines: readonly string[];
 }
 
 /** What the service did with a poison record, provided that no other record was lost or duplicated. */
@@ -55,9 +55,9 @@ export type PoisonHandling = { readonly name: 'blocks' | 'drops' } | { readonly 
 
 export type Outcome =
   | { readonly kind: 'same'; readonly bound?: Bound }
-  /** `isMeant` is true if the service kept the record, or behaved as the service file declares. */
-  | { readonly kind: 'poison'; readonly fate: PoisonHandling; readonly isMeant: boolean }
-  | { readonly kind: 'policy'; readonly warning: PolicyWarning; readonly isMeant: boolean }
+  /** `isAccepted` is true if the service kept the record, or behaved as the service file declares. */
+  | { readonly kind: 'poison'; readonly poisonHandling: PoisonHandling; readonly isAccepted: boolean }
+  | { readonly kind: 'policy'; readonly warning: PolicyWarning; readonly isAccepted: boolean }
   /**
    * The difference was reproduced, in this schedule or a similar one. `parked` and `interleaved` are warnings, as is
    * `reordered` unless order is required. The others are failures.
@@ -149,7 +149,7 @@ export type Progress =
       readonly left: number;
     };
 
-export interface VerifyOptions {
+export interface PipelineOptions {
   /** The ids or kinds of the schedules to run; null for all. */
   readonly replay: readonly string[] | null;
   /** Whether to stop after the baseline and the plan. */
@@ -202,7 +202,7 @@ export class UnknownSchedule extends Error {
 }
 
 export interface ComparisonSummary {
-  readonly setAside: readonly IgnoredItem[];
+  readonly ignoredItems: readonly IgnoredItem[];
   /** The `ignore` and `compare` entries that matched nothing. */
   readonly unusedEntries: readonly { readonly list: 'ignore' | 'compare'; readonly entry: string }[];
   /** The requests that our servers rejected, one per reason. */
@@ -211,7 +211,12 @@ export interface ComparisonSummary {
   readonly reuses: number;
 }
 
-export const emptyComparisonSummary: ComparisonSummary = { setAside: [], unusedEntries: [], refused: [], reuses: 0 };
+export const emptyComparisonSummary: ComparisonSummary = {
+  ignoredItems: [],
+  unusedEntries: [],
+  refused: [],
+  reuses: 0,
+};
 
 export interface Verification {
   /** Null if the time budget ran out before the baseline finished. */

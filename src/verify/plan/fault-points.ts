@@ -28,8 +28,8 @@ export interface FaultPoints {
 export function findFaultPoints(service: Service, baseline: Baseline): FaultPoints {
   const byInput = service.input.map((_, input) => {
     const [one, other] = baseline.runs.map(({ checkpoints }) => faultPointsIn(checkpoints[input + 1], input, baseline));
-    const inOther = new Set(other?.map(({ site }) => faultPointKey(site)));
-    return (one ?? []).filter(({ site }) => inOther.has(faultPointKey(site)));
+    const otherRunKeys = new Set(other?.map(({ site }) => faultPointKey(site)));
+    return (one ?? []).filter(({ site }) => otherRunKeys.has(faultPointKey(site)));
   });
   const seen = new Map<string, number>();
   const selected = byInput.flatMap((found, index) => {

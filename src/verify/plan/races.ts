@@ -111,8 +111,10 @@ function findConflicts(
 ): RacePair[] {
   const ours = steps[one] ?? [];
   const theirs = steps[other] ?? [];
-  const findOverlap = (mine: 'rows' | 'writes' | 'reads', yours: typeof mine) =>
-    ours.find((step) => theirs.some((transaction) => step[mine].some((name) => transaction[yours].includes(name))));
+  const findOverlap = (ownAccess: 'rows' | 'writes' | 'reads', otherAccess: typeof ownAccess) =>
+    ours.find((step) =>
+      theirs.some((transaction) => step[ownAccess].some((name) => transaction[otherAccess].includes(name))),
+    );
   const outboxes = planning.baseline.checker.roles.tablesWithRole('outbox');
   const addsRow = ({ change }: FaultPoint) =>
     change.kind === 'commit' && change.writes.some(({ table, kind }) => kind === 'insert' && outboxes.includes(table));

@@ -2,7 +2,7 @@
 
 import { kindDefinitions } from '../kinds/kinds.js';
 import { isRequest } from '../model/inputs.js';
-import { type BaselineSummary, UnknownSchedule, type VerifyOptions } from '../model/result.js';
+import { type BaselineSummary, type PipelineOptions, UnknownSchedule } from '../model/result.js';
 import { firstFaultPoint, type Schedule } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
@@ -10,7 +10,7 @@ import { createStressSchedule } from '../stress/selection.js';
 import { isBusinessEffect } from './fault-points.js';
 import { mayRecover, parentScheduleId } from './recoveries.js';
 
-export type ScheduleSelection = Pick<VerifyOptions, 'replay' | 'shard' | 'isQuick' | 'picks'>;
+export type ScheduleSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'picks'>;
 
 /**
  * Orders the schedules round-robin by kind. Within a kind, the side effect with the fewest faults so far goes first.
@@ -30,7 +30,7 @@ export function prioritizeSchedules(
   const computeCosts = (schedule: Schedule) => {
     const site = firstFaultPoint(schedule);
     const [kind, change] = keysOf(schedule);
-    const isPreferred = site && kindDefinitions[kind].isPromising(site, isRequest(input[site.input]), schedule);
+    const isPreferred = site && kindDefinitions[kind].isLikelyToExposeBug(site, isRequest(input[site.input]), schedule);
     const isFirst = !counts.has(kind);
     return [
       counts.get(kind) ?? 0,

@@ -98,7 +98,7 @@ export class ConsumerFaultDriver extends ScheduleDriver {
       timeline,
       isAtEnd: journal.kafka.isReadToEnd(fault.topic),
       hasLag: goal.lags().some(({ topic }) => topic === fault.topic),
-      news: journal.faultLog.linesNotIn(
+      newLogLines: journal.faultLog.linesNotIn(
         goal.baseline.runs.flatMap(({ fullLog }) => fullLog),
         Number.POSITIVE_INFINITY,
       ),

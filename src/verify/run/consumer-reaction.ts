@@ -12,7 +12,7 @@ export interface StalledConsumer {
   /** Whether the topic has an uncommitted record that the baseline commits. */
   readonly hasLag: boolean;
   /** The log lines since the fault that the baseline does not have. */
-  readonly news: readonly string[];
+  readonly newLogLines: readonly string[];
 }
 
 export type ConsumerReaction =
@@ -24,7 +24,7 @@ export type ConsumerReaction =
 /** How the Java client, librdkafka, kafkajs and the Go clients describe OFFSET_OUT_OF_RANGE. */
 const outOfRangePattern = /out.?of.?range|(?:outside|not within) the range/i;
 
-export function classifyReaction({ fault, timeline, isAtEnd, hasLag, news }: StalledConsumer): ConsumerReaction {
+export function classifyReaction({ fault, timeline, isAtEnd, hasLag, newLogLines }: StalledConsumer): ConsumerReaction {
   const events = eventsAfterConsumerFault(timeline);
   const isDelivered = hasResumed(timeline, fault.topic);
   if (isDelivered && !hasLag) return { name: 'continues' };
@@ -34,7 +34,7 @@ export function classifyReaction({ fault, timeline, isAtEnd, hasLag, news }: Sta
   if (fault.kind === 'fetch') return { name: exit ? 'continues' : 'hangs' };
   if (exit) return { name: 'stops', process: exit.process };
   // At startup, the same line comes from a client that resets its position and reads on.
-  const isLogged = fault.startupTopic === undefined && news.some((line) => outOfRangePattern.test(line));
+  const isLogged = fault.startupTopic === undefined && newLogLines.some((line) => outOfRangePattern.test(line));
   if (isLogged && !isDelivered) return { name: 'stops', process: null };
   return { name: isDelivered ? 'continues' : 'hangs' };
 }

@@ -16,7 +16,7 @@ const maxStates = 200;
 export function runIdleControl(pool: InstancePool, permit: RunPermit, input: number, milliseconds: number) {
   const { baseline } = pool;
   const { checker } = baseline;
-  return pool.useOnce(permit, async (harness): Promise<State[]> => {
+  return pool.runOnce(permit, async (harness): Promise<State[]> => {
     await feedInOrder(harness, baseline, [...Array(input + 1).keys()]);
     permit.markWaiting();
     const states = new Map<string, State>();
@@ -37,7 +37,7 @@ export interface InputOrder {
 /** Returns the fault-free final state for a different order or a subset of the inputs. */
 export function runOrderControl(pool: InstancePool, permit: RunPermit, { inputs, backlog }: InputOrder) {
   const { baseline } = pool;
-  return pool.useOnce(permit, async (harness): Promise<State> => {
+  return pool.runOnce(permit, async (harness): Promise<State> => {
     await feedInOrder(harness, baseline, inputs);
     if (backlog) {
       const limits = computeWaitLimits(

@@ -56,7 +56,7 @@ export class ControlRuns {
   async runPaced(priority: Priority): Promise<void> {
     const { queue, pool, baseline } = this;
     this.paced = await this.#runCached('paced', () =>
-      queue.withPermit(priority, (permit) => pool.useOnce(permit, (harness) => runPacedControl(harness, baseline))),
+      queue.withPermit(priority, (permit) => pool.runOnce(permit, (harness) => runPacedControl(harness, baseline))),
     );
   }
 

@@ -4,7 +4,7 @@ import type { Baseline } from '../baseline/baseline.js';
 import type { RowSnapshot } from '../database/row-snapshot.js';
 import { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
-import type { VerifyOptions } from '../model/result.js';
+import type { PipelineOptions } from '../model/result.js';
 import type { State } from '../model/state.js';
 import { timing } from '../model/timing.js';
 import { hasNoExternalState } from '../service-file/external-state.js';
@@ -39,7 +39,7 @@ const maxFailedReuses = 6;
  */
 export function mayReuse(
   { resources, runs, mayShift, subscriptions }: Baseline,
-  reuse: VerifyOptions['reuse'],
+  reuse: PipelineOptions['reuse'],
 ): boolean {
   const isSlow = runs.every(({ startMilliseconds }) => startMilliseconds >= timing.slowStart);
   const isWanted = reuse === undefined ? isSlow : reuse;
@@ -65,25 +65,30 @@ export class InstancePool {
   ) {}
 
   /**
-   * Runs a task on an instance. Passing `fresh` forces a new one. If `fresh` is not the baseline's resources object,
+   * Runs a task on an instance. Passing `freshResources` forces a new one. If `freshResources` is not the baseline's resources object,
    * the instance can be aborted separately and is not kept.
    */
-  async use<Result>(permit: RunPermit, use: InstanceTask<Result>, fresh: SharedResources | null): Promise<Result> {
-    const pooled = fresh ? undefined : this.#idle.shift();
-    const result = pooled && (await this.#runOnReused(pooled, permit, use));
+  async runTask<Result>(
+    permit: RunPermit,
+    task: InstanceTask<Result>,
+    freshResources: SharedResources | null,
+  ): Promise<Result> {
+    const pooled = freshResources ? undefined : this.#idle.shift();
+    const result = pooled && (await this.#runOnReused(pooled, permit, task));
     if (result) return result.value;
     // With fixed ports, only one instance can exist at a time.
     if (permit.isExclusive) await this.close();
     const { resources, checker, subscriptions } = this.baseline;
-    const harness = new Harness(fresh ?? resources, checker, subscriptions);
+    const harness = new Harness(freshResources ?? resources, checker, subscriptions);
     let kept: PooledInstance | null = null;
     try {
       return await harness.run(async () => {
         await harness.open();
         const start = await startInBaselineState(harness, this.baseline, permit);
-        const made = this.isReuseEnabled && harness.resources === resources ? await captureStartState(harness) : null;
-        const value = await use.run(harness, start);
-        if (use.isPlainPass(value)) kept = made;
+        const reusable =
+          this.isReuseEnabled && harness.resources === resources ? await captureStartState(harness) : null;
+        const value = await task.run(harness, start);
+        if (task.isPlainPass(value)) kept = reusable;
         return value;
       });
     } finally {
@@ -92,8 +97,8 @@ export class InstancePool {
   }
 
   /** Runs a task on a fresh instance and then discards it. Used for control runs. */
-  useOnce<Result>(permit: RunPermit, run: InstanceTask<Result>['run']): Promise<Result> {
-    return this.use(permit, { run, isPlainPass: () => false }, this.baseline.resources);
+  runOnce<Result>(permit: RunPermit, run: InstanceTask<Result>['run']): Promise<Result> {
+    return this.runTask(permit, { run, isPlainPass: () => false }, this.baseline.resources);
   }
 
   async close(): Promise<void> {
@@ -112,13 +117,13 @@ export class InstancePool {
   async #runOnReused<Result>(
     pooled: PooledInstance,
     permit: RunPermit,
-    use: InstanceTask<Result>,
+    task: InstanceTask<Result>,
   ): Promise<{ value: Result } | null> {
     await permit.starting(async () => {});
     this.#isResettable ??= this.#checkResettable(pooled).catch(() => false);
-    const run = async () => ({ value: await use.run(pooled.harness, await this.#reset(pooled)) });
+    const run = async () => ({ value: await task.run(pooled.harness, await this.#reset(pooled)) });
     const result = (await this.#isResettable) ? await run().catch(() => null) : null;
-    if (result && use.isPlainPass(result.value)) {
+    if (result && task.isPlainPass(result.value)) {
       this.reuses++;
       await this.#returnToPool(pooled);
       return result;

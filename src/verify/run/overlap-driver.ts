@@ -70,7 +70,7 @@ export class OverlapDriver extends ScheduleDriver {
       );
       if (!this.faults?.firedCount) return goal.lags().length > 0 ? this.#abandon() : 'same';
       if ('finding' in end) return end;
-      this.fate = end;
+      this.poisonHandling = end;
       return 'same';
     }
     for (const input of this.#failed)
@@ -135,7 +135,7 @@ export class OverlapDriver extends ScheduleDriver {
     const differences = checker.compare(goal.after.state, state);
     const matchesOther = goal.alternativeStates.some((other) => checker.compare(other, state).length === 0);
     if (differences.length === 0 || !matchesOther) return null;
-    const diagnosis = { name: 'reordered', isForbidden: false, ofInputs: true } as const;
+    const diagnosis = { name: 'reordered', isForbidden: false, isInputOrder: true } as const;
     const finding = { ...buildFinding(goal, this.#before, state, false), diagnosis, differences };
     return { finding, state, hasWaited: false, mayBeUndone: false };
   }
@@ -144,10 +144,10 @@ export class OverlapDriver extends ScheduleDriver {
     const { harness, feed } = this;
     const [fault] = this.schedule.faults;
     const backlog = new Backlog(harness, this.context.baseline, this.limits);
-    const armsAt = fault?.kind === 'garbage' ? fault.input : feed.inputs[0];
+    const armingInput = fault?.kind === 'garbage' ? fault.input : feed.inputs[0];
     const staysUp = fault?.kind === 'garbage' || fault?.kind === 'error' || fault?.kind === 'refusal';
     await backlog.build(feed.inputs, async (input) => {
-      if (input === armsAt) await this.arm(this.#goal, () => staysUp || backlog.release());
+      if (input === armingInput) await this.arm(this.#goal, () => staysUp || backlog.release());
       if (this.faults?.isBusy) await this.awaitService();
       await this.#feed(input);
     });

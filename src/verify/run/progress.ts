@@ -1,4 +1,4 @@
-import type { VerifyOptions } from '../model/result.js';
+import type { PipelineOptions } from '../model/result.js';
 import type { Schedule } from '../model/schedule.js';
 import { timing } from '../model/timing.js';
 import { estimateDuration } from './durations.js';
@@ -18,7 +18,7 @@ export function reportProgress(
   state: Results,
   /** Returns the time until which new stress seeds are started. */
   getStressEnd: () => number,
-  onProgress: VerifyOptions['onProgress'],
+  onProgress: PipelineOptions['onProgress'],
 ): NodeJS.Timeout {
   const { baseline, queue, runs, startedIds } = executor;
   const { clock } = baseline.resources;

@@ -192,7 +192,7 @@ export function buildFinding(goal: Goal, before: State, found: State, isDown: bo
   const isPhantom = hasReadAborted && (baseDiagnosis.name === 'doubled' || baseDiagnosis.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : baseDiagnosis;
   const mayIgnore = stuck ? [] : baseline.checker.suggestIgnoreEntries(expected, found);
-  const news = harness.journal.faultLog.linesNotIn(baseline.runs.flatMap(({ fullLog }) => fullLog));
+  const newLogLines = harness.journal.faultLog.linesNotIn(baseline.runs.flatMap(({ fullLog }) => fullLog));
   const pending = workQueues(baseline.checker.roles).filter((table) =>
     differences.some(({ place, kind }) => place.kind === 'table' && place.name === table && kind !== 'missing'),
   );
@@ -205,7 +205,7 @@ export function buildFinding(goal: Goal, before: State, found: State, isDown: bo
     hasReadAborted,
     mayIgnore,
     log: harness.log(),
-    news,
+    newLogLines,
   };
   const { attempts = 0, retryMilliseconds = 0 } = harness.journal.observations.outage ?? {};
   if (diagnosis.name === 'parked' && attempts > 1) return { ...finding, outageMilliseconds: retryMilliseconds };

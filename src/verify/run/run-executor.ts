@@ -103,7 +103,7 @@ export class RunExecutor {
     const { priority, signal, waitsBeforeRestart = false, isExtended = false } = options;
     const runResources = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
     const tracked: UnfinishedRun = { schedule, isAlone: priority === 'alone', startedAt: null };
-    const use = async (permit: RunPermit) => {
+    const runWithPermit = async (permit: RunPermit) => {
       const startedAt = resources.clock.now();
       const timed = (run: ScheduleRun) => ({ ...run, milliseconds: resources.clock.now() - startedAt });
       tracked.startedAt = startedAt;
@@ -142,7 +142,7 @@ export class RunExecutor {
       return timed(await runSchedule(schedule, context));
     };
     this.runs.add(tracked);
-    const run = queue.withPermit(priority, use, options).finally(() => this.runs.delete(tracked));
+    const run = queue.withPermit(priority, runWithPermit, options).finally(() => this.runs.delete(tracked));
     this.#startedRuns.push(run.then(() => {}).catch(() => {}));
     return run;
   }

@@ -57,9 +57,9 @@ export class RunQueue {
   }
 
   /** Adjusts concurrency: adds an extra slot while the CPU has spare capacity, and removes one otherwise. */
-  setSpareCapacity(hasSpare: boolean): void {
+  setSpareCapacity(hasSpareCapacity: boolean): void {
     const isFull = this.#counts.working >= this.limits.working + this.#extraSlots;
-    this.#extraSlots = hasSpare ? this.#extraSlots + Number(isFull) : Math.max(0, this.#extraSlots - 1);
+    this.#extraSlots = hasSpareCapacity ? this.#extraSlots + Number(isFull) : Math.max(0, this.#extraSlots - 1);
     this.#admit();
   }
 

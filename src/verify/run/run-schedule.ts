@@ -36,7 +36,7 @@ export interface ScheduleRun {
   readonly faults: number;
   /** A difference that went away only when we restarted the service. */
   readonly fixedByRestart: Finding | null;
-  readonly fate: PoisonHandling | null;
+  readonly poisonHandling: PoisonHandling | null;
   readonly questions: readonly Question[];
   readonly start: State;
   readonly timeline: readonly TimelineEvent[];
@@ -59,19 +59,19 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
       return { ...toScheduleRun(driver, start, 'same'), fixedByRestart: null, evidence: notTested(error.reason) };
     }
   };
-  const isPlainPass = ({ end, evidence, hasFired, faults, fixedByRestart, fate, questions }: ScheduleRun) =>
+  const isPlainPass = ({ end, evidence, hasFired, faults, fixedByRestart, poisonHandling, questions }: ScheduleRun) =>
     end === 'same' &&
     evidence.kind !== 'not-tested' &&
     !(evidence.kind === 'tested' && evidence.warning) &&
     hasFired &&
     faults === schedule.faults.length &&
     !fixedByRestart &&
-    fate?.name !== 'blocks' &&
+    poisonHandling?.name !== 'blocks' &&
     questions.every(({ entry }) => context.knownQuestions.has(entry));
   // A run with a poison record never reaches its goal directly, so it always needs a fresh instance.
   const freshResources = fresh ?? (isPoison(schedule.faults[0]) ? baseline.resources : null);
   try {
-    return await pool.use(permit, { run: play, isPlainPass }, freshResources);
+    return await pool.runTask(permit, { run: play, isPlainPass }, freshResources);
   } catch (error) {
     if (error instanceof FedTooEarly)
       return runSchedule(schedule, { ...context, fresh: freshResources ?? baseline.resources, feedsAhead: false });
@@ -80,7 +80,7 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
 }
 
 function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['end']): ScheduleRun {
-  const { harness, context, hasFired, fixedByRestart, fate } = driver;
+  const { harness, context, hasFired, fixedByRestart, poisonHandling } = driver;
   const { baseline } = context;
   // A difference that exists before the first input has nothing to do with the faults.
   const initialQuestions = baseline.checker
@@ -97,5 +97,5 @@ function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['e
   // A run that differed before its fault did not finish its inputs, even if a control run explains the difference.
   const isCutShort = end !== 'same' && !hasFired;
   const evidence = isCutShort ? notTested({ name: 'not-fired' }) : kindDefinitions[schedule.kind].checkEvidence(record);
-  return { end, evidence, hasFired, faults, fixedByRestart, fate, questions, start, timeline };
+  return { end, evidence, hasFired, faults, fixedByRestart, poisonHandling, questions, start, timeline };
 }

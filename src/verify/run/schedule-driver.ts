@@ -56,7 +56,7 @@ export class FedTooEarly extends Error {}
 /** The base class for drivers, which send a schedule's inputs, arm its faults and check the resulting state. */
 export abstract class ScheduleDriver {
   fixedByRestart: Finding | null = null;
-  fate: PoisonHandling | null = null;
+  poisonHandling: PoisonHandling | null = null;
   readonly questions = new Map<string, Question>();
   faults: FaultSequence | null = null;
   onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};
@@ -131,10 +131,10 @@ export abstract class ScheduleDriver {
    * command among them explains the difference, the result is `undone`.
    */
   protected async attemptRecovery(goal: Goal, before: State, failed: readonly number[]): Promise<RecoveryResult> {
-    const questionsOn = ({ finding }: UnconfirmedFinding) =>
+    const findQuestions = ({ finding }: UnconfirmedFinding) =>
       this.hasFired ? partialCommandQuestions(this.harness, goal.baseline, failed, finding) : null;
-    const end = await this.#restartAndWait(goal, before, (finding) => questionsOn(finding) !== null);
-    const questions = typeof end === 'object' ? questionsOn(end) : null;
+    const end = await this.#restartAndWait(goal, before, (finding) => findQuestions(finding) !== null);
+    const questions = typeof end === 'object' ? findQuestions(end) : null;
     this.addQuestions(questions ?? []);
     return questions ? 'undone' : end;
   }

@@ -209,19 +209,19 @@ export class ScheduleRunner {
     return run;
   }
 
-  #outcomeWithoutDifference({ evidence, fixedByRestart, fate, questions }: ScheduleRun): Outcome {
+  #outcomeWithoutDifference({ evidence, fixedByRestart, poisonHandling, questions }: ScheduleRun): Outcome {
     if (fixedByRestart) return { kind: 'needs-restart', finding: fixedByRestart };
     if (evidence.kind !== 'tested') return evidence;
     const { service } = this.executor.baseline.resources;
     const { warning } = evidence;
     if (warning) {
-      const isMeant = isIntended(service, warning.name);
+      const isAccepted = isIntended(service, warning.name);
       // An accepted warning counts as a pass, which would hide the questions.
-      return isMeant && questions.length > 0 ? { kind: 'same' } : { kind: 'policy', warning, isMeant };
+      return isAccepted && questions.length > 0 ? { kind: 'same' } : { kind: 'policy', warning, isAccepted };
     }
-    if (!fate) return { ...evidence, kind: 'same' };
-    const isMeant = fate.name === 'parks' || fate.name === service.poison;
-    return { kind: 'poison', fate, isMeant };
+    if (!poisonHandling) return { ...evidence, kind: 'same' };
+    const isAccepted = poisonHandling.name === 'parks' || poisonHandling.name === service.poison;
+    return { kind: 'poison', poisonHandling, isAccepted };
   }
 
   /**

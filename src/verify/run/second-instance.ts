@@ -39,11 +39,11 @@ export async function awaitSecondInstance(
   const hasExited = () => journal.exits.length > exits;
   const startTime = 2 * Math.max(...baseline.runs.map(({ startMilliseconds }) => startMilliseconds));
   const end = await harness.waitWhile(async () => !hasExited() && !(await hasJoined()), startTime + limits.evidence);
-  const isIn = end === 'event' && !hasExited();
-  journal.observations.secondInstance = isIn ? 'joined' : await explainAbsence(harness, startedAt);
+  const hasJoinedGroup = end === 'event' && !hasExited();
+  journal.observations.secondInstance = hasJoinedGroup ? 'joined' : await explainAbsence(harness, startedAt);
   if (hasExited()) await harness.instances.stopSecond();
   journal.markActive();
-  return isIn;
+  return hasJoinedGroup;
 }
 
 async function explainAbsence({ second, journal, servers }: Harness, startedAt: number) {

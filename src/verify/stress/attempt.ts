@@ -125,7 +125,7 @@ export class AttemptRunner {
             onEnd({ firedFaults, hadSecondInstance, start, timeline });
           });
         };
-        return pool.use(permit, { run, isPlainPass: () => false }, resources);
+        return pool.runTask(permit, { run, isPlainPass: () => false }, resources);
       },
       { signal: resources.signal },
     );

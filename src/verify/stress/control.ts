@@ -41,7 +41,7 @@ export class StressControls {
     const run =
       this.#runs.get(key) ??
       queue.withPermit('first', (permit) =>
-        pool.useOnce(permit, async (harness) => {
+        pool.runOnce(permit, async (harness) => {
           permit.markWaiting();
           await feedInOrder(harness, baseline, this.inputs.prelude);
           return sendPaced(harness, baseline, order);

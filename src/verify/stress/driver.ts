@@ -93,7 +93,7 @@ export class StressDriver {
     await feedInOrder(harness, context.baseline, context.inputs.prelude);
     const before = await harness.state();
     if (plan.instances === 2) await this.#faults.startSecond();
-    this.hadSecondInstance = this.#faults.hasSecond;
+    this.hadSecondInstance = this.#faults.hasSecondInstance;
     journal.faultLog.begin(harness.first.instance);
     servers.maxFetchBytes = plan.maxFetchBytes;
     for (const step of plan.steps) await this.#feeder.send(step);

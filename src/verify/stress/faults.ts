@@ -19,7 +19,7 @@ export class StressFaults {
   /** The faults that fired, in that order. */
   readonly fired: Fault[] = [];
   /** Whether a second instance runs, or is started again after each restart. */
-  hasSecond = false;
+  hasSecondInstance = false;
   readonly #injections: Injection[] = [];
   #isRestarting = false;
 
@@ -40,7 +40,7 @@ export class StressFaults {
   /** An instance that exits or stays on standby is not started again. */
   async startSecond(): Promise<void> {
     await addSecondInstance(this.context, 'is-in');
-    this.hasSecond = this.context.harness.journal.observations.secondInstance === 'joined';
+    this.hasSecondInstance = this.context.harness.journal.observations.secondInstance === 'joined';
   }
 
   async arm(fault: Fault): Promise<void> {
@@ -69,13 +69,13 @@ export class StressFaults {
     if (kind === 'sigterm')
       return { wire: 'delay', milliseconds: timing.signal, afterHit: () => this.#restart('terminated') };
     if (kind === 'leave') return { wire: 'delay', milliseconds: rebalanceHold, afterHit: () => this.#replaceSecond() };
-    if (kind === 'outage') return { wire: 'error', isLasting: true };
+    if (kind === 'outage') return { wire: 'error', isPersistent: true };
     return { wire: kind === 'lost-reply' || kind === 'lost-request' ? kind : 'error' };
   }
 
   /** The group rebalances twice: when the second instance leaves, and when its successor joins. */
   async #replaceSecond(): Promise<void> {
-    if (this.#isRestarting || !this.hasSecond) return;
+    if (this.#isRestarting || !this.hasSecondInstance) return;
     this.#isRestarting = true;
     await this.context.harness.instances.stopSecond();
     await this.startSecond();
@@ -90,7 +90,7 @@ export class StressFaults {
     await harness.instances.restart(how);
     const isStarting = async () => (await harness.readinessProblem()) !== null && !harness.detectCrashLoop();
     await harness.waitWhile(isStarting, harness.service.startTimeout);
-    if (this.hasSecond) await this.startSecond();
+    if (this.hasSecondInstance) await this.startSecond();
     this.#isRestarting = false;
   }
 }

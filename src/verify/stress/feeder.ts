@@ -68,7 +68,7 @@ export class StressFeeder {
     const { harness, faults } = this;
     const sent = { input, isAcknowledged: false, sentAt: harness.journal.timeline.length };
     this.sent.push(sent);
-    const second = faults.hasSecond && this.#requests++ % 2 === 1 ? harness.second : undefined;
+    const second = faults.hasSecondInstance && this.#requests++ % 2 === 1 ? harness.second : undefined;
     const reply = await harness.feedCopy({ index: input.source, isRepeat, copy: input.round }, input.content, second);
     sent.isAcknowledged = succeeded(reply, new Goal(harness, this.baseline, input.source));
     return sent.isAcknowledged;

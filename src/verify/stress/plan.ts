@@ -38,7 +38,7 @@ const planSize = { inputs: 36, burst: 5 };
 /** The long stall outlasts a lease of a few seconds. */
 const stallTimes = { short: 1000, long: 6000 };
 const fetchSizes = [null, 1, 400];
-const sendings = ['single', 'together', 'transaction'] as const;
+const sendModes = ['single', 'together', 'transaction'] as const;
 
 type Random = ReturnType<typeof seededRandom>;
 type Card =
@@ -92,7 +92,7 @@ export function planStress(seed: number, choices: StressChoices): StressPlan {
   const steps: StressStep[] = [];
   while (inputs.length > 0) {
     const card = cards[steps.length % cards.length];
-    const sending = pick(sendings, random);
+    const sending = pick(sendModes, random);
     // A separate generator keeps the other steps the same if a service gains a side effect.
     const fault = card ? dealFault(card, choices, seededRandom(random(2 ** 31))) : null;
     const burst = inputs.splice(0, 1 + random(maxBurst));

@@ -1,12 +1,12 @@
 // Selects the stress schedules of a verification.
 
-import type { VerifyOptions } from '../model/result.js';
+import type { PipelineOptions } from '../model/result.js';
 import type { Schedule } from '../model/schedule.js';
 import { formatStressId, parseStressId, type StressFeed } from '../model/stress.js';
 
 export type StressSchedule = Schedule & { readonly feed: StressFeed };
 
-type StressSelection = Pick<VerifyOptions, 'replay' | 'shard' | 'isQuick' | 'picks' | 'stress'>;
+type StressSelection = Pick<PipelineOptions, 'replay' | 'shard' | 'isQuick' | 'picks' | 'stress'>;
 
 /** How far to look for the seed that failed last time. */
 const maxPickedSeed = 10_000;

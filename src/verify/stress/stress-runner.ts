@@ -1,5 +1,5 @@
 import { cannotApply } from '../kinds/requirements.js';
-import type { Outcome, ScheduleResult, VerifyOptions } from '../model/result.js';
+import type { Outcome, PipelineOptions, ScheduleResult } from '../model/result.js';
 import { formatStressId, type StressSummary } from '../model/stress.js';
 import type { PlanningContext } from '../plan/planning.js';
 import type { RunExecutor } from '../run/run-executor.js';
@@ -46,7 +46,7 @@ export class StressRunner {
     private readonly planning: PlanningContext,
     private readonly executor: RunExecutor,
     private readonly others: OtherSchedules,
-    private readonly options: VerifyOptions,
+    private readonly options: PipelineOptions,
     private readonly listener: StressListener,
   ) {
     this.#inputs = new InputSource(planning.baseline);

@@ -4,7 +4,7 @@ import type { ScheduleResult } from '../model/result.js';
 import { scheduleTrigger } from '../model/schedule.js';
 import { type KnownBug, knownOutcomes, triggers } from '../service-file/service.js';
 import type { OutcomeName } from './severity.js';
-import { differingPlaces, findingIn, impactName } from './symptoms.js';
+import { differingPlaces, impactName, scheduleFinding } from './symptoms.js';
 
 /** The `is` value that accepts each outcome, or null if `known` does not apply to it. */
 const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | null>> = {
@@ -43,7 +43,9 @@ export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null 
   if (is.length === 0) return null;
   const places = [...new Set(results.flatMap(differingPlaces))].sort();
   // `in` also accepts a subset of its places. So an entry for work that is stuck in a queue would accept its loss too.
-  const pending = places.filter((table) => results.every((result) => findingIn(result)?.pending?.includes(table)));
+  const pending = places.filter((table) =>
+    results.every((result) => scheduleFinding(result)?.pending?.includes(table)),
+  );
   return { is, in: places, ...(pending.length > 0 && { pending }), after };
 }
 
@@ -87,7 +89,7 @@ export function isCoveredBy(line: KnownBug, result: ScheduleResult): boolean {
  */
 export function matchAlone(lines: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
   if (result.schedule.feed.way === 'stress') return lines.find((line) => isCoveredBy(line, result)) ?? null;
-  const diagnosis = findingIn(result)?.diagnosis;
+  const diagnosis = scheduleFinding(result)?.diagnosis;
   if (diagnosis?.name !== 'half-done' || !diagnosis.alias) return null;
   const alias = knownNameByOutcome[diagnosis.alias];
   const accepts = (line: KnownBug) =>

@@ -25,7 +25,7 @@ const poisonOutcomeNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept' 
 
 export function outcomeName({ outcome, questions }: ScheduleResult): OutcomeName {
   if (outcome.kind === 'finding') return outcome.finding.diagnosis.name;
-  if (outcome.kind === 'poison') return poisonOutcomeNames[outcome.fate.name];
+  if (outcome.kind === 'poison') return poisonOutcomeNames[outcome.poisonHandling.name];
   if (outcome.kind === 'policy') return outcome.warning.name;
   if (outcome.kind === 'out-of-time' && outcome.unconfirmed) return 'suspected';
   if (outcome.kind === 'not-tested' && outcome.reason.name === 'not-fired') return 'not-fired';
@@ -64,7 +64,7 @@ export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
 
 export function scheduleSeverity(result: ScheduleResult): Severity {
   const { outcome } = result;
-  if ('isMeant' in outcome && outcome.isMeant) return 'passed';
+  if ('isAccepted' in outcome && outcome.isAccepted) return 'passed';
   return outcome.kind === 'finding' ? findingSeverity(outcome.finding) : severityByOutcome[outcomeName(result)];
 }
 

@@ -4,7 +4,7 @@ import type { Finding, ScheduleResult } from '../model/result.js';
 import { type OutcomeName, outcomeName } from './severity.js';
 
 /** The finding of the schedule, confirmed or not. */
-export function findingIn({ outcome }: ScheduleResult): Finding | null {
+export function scheduleFinding({ outcome }: ScheduleResult): Finding | null {
   if ('finding' in outcome) return outcome.finding;
   return outcome.kind === 'out-of-time' ? (outcome.unconfirmed ?? null) : null;
 }
@@ -19,5 +19,5 @@ export function impactName(result: ScheduleResult): OutcomeName {
 
 /** The names of the tables, topics and stubs that differ. */
 export function differingPlaces(result: ScheduleResult): string[] {
-  return [...new Set(findingIn(result)?.differences.map(({ place }) => place.name))];
+  return [...new Set(scheduleFinding(result)?.differences.map(({ place }) => place.name))];
 }

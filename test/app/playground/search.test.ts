@@ -32,7 +32,7 @@ test('reports the same messages and counts as the CLI', async () => {
   ];
   const { out } = await cli(['explore', lesson, '--faults', 'lost-reply']);
   expect(parts.flat(4).join(' ').match(/\S+/g)).toEqual(out.replace(/^Replay: .*/m, '').match(/\S+/g));
-  expect(result).toMatchObject({ verdict: 'breaks', endedBy: null, wrongVariant: null });
+  expect(result).toMatchObject({ verdict: 'breaks', endedBy: null, buggyVariant: null });
 });
 
 test("describes a lesson's scripted crash as a crash, and omits advice about source lines", async () => {
@@ -43,19 +43,19 @@ test("describes a lesson's scripted crash as a crash, and omits advice about sou
 
 test('suggests a buggy variant if the program passes, and never reports a buggy one as passing', async () => {
   const variant = 'split-inbox-first';
-  expect(await searched({ faults: [] })).toMatchObject({ verdict: 'holds', wrongVariant: { name: variant } });
+  expect(await searched({ faults: [] })).toMatchObject({ verdict: 'holds', buggyVariant: { name: variant } });
   const missed = await searched({
     faults: [],
     variant: 'offset-first',
     source: { text: historyWorld([0]).replace(/invariants: .*/, 'invariants: [one-row-per-event]') },
   });
-  expect(missed).toMatchObject({ verdict: 'open', endedBy: null, wrongVariant: null });
+  expect(missed).toMatchObject({ verdict: 'open', endedBy: null, buggyVariant: null });
   expect(JSON.stringify(missed.report)).not.toContain('--');
 });
 
 test('offers a variant that breaks only under a fault in the first lesson', async () => {
-  const { wrongVariant } = await searched({ faults: [], source: { lesson: 'duplicate-900' } });
-  expect(wrongVariant?.name).toBe('split-inbox-first');
+  const { buggyVariant } = await searched({ faults: [], source: { lesson: 'duplicate-900' } });
+  expect(buggyVariant?.name).toBe('split-inbox-first');
 });
 
 test('says that the budget or Stop ended the search', async () => {

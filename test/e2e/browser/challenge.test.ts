@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { axeFindings, useBrowser } from './browser.js';
 import { readers, Student } from './challenge.js';
-import { serveLab } from './files.js';
+import { servePlayground } from './files.js';
 
 const open = useBrowser();
 const code = 'code:billing';
 
 async function studentAt(target: string, device: keyof typeof readers): Promise<Student> {
-  return new Student(await open(await serveLab(target), readers[device]), device);
+  return new Student(await open(await servePlayground(target), readers[device]), device);
 }
 
 it('a standalone file without the simulator shows the goal and the code, and no lesson UI', async () => {
@@ -17,7 +17,7 @@ it('a standalone file without the simulator shows the goal and the code, and no 
   await page.reload();
   await page.getByText('Loading PostgreSQL').waitFor();
   expect(await student.editor(code).inputValue()).toMatch(/^INSERT INTO payments.*\ncommit offset$/);
-  expect(await page.locator('.lab-entries, .runs').count()).toBe(0);
+  expect(await page.locator('.playground-entries, .runs').count()).toBe(0);
   await student.press(student.action('attack'));
   await student.press(student.action('stop'));
   expect(await student.end()).toBe('undecided');

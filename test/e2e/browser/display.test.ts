@@ -6,7 +6,7 @@ import type { Moment } from '../../../src/output/picture/picture.js';
 import { extractRuns } from '../../../src/page/player/runs.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { axeFindings, phone, useBrowser } from './browser.js';
-import { serveLab, startOpen, traceOf, writePage } from './files.js';
+import { servePlayground, startOpen, traceOf, writePage } from './files.js';
 import { Player } from './player.js';
 
 const open = useBrowser();
@@ -106,7 +106,7 @@ const expectLanguage = (page: Page, lang: string) =>
   page.locator(`button[lang=${lang}][aria-pressed=true]`).waitFor({ state: 'attached' });
 
 it("follows the browser's language, unless the link or the reader chooses another", async () => {
-  const address = await serveLab('index');
+  const address = await servePlayground('index');
   const lesson = new URL('kafka-from-zero.html?embed', address).href;
   await expectLanguage(await open(address, { locale: 'de-DE' }), 'en');
   const page = await open(`${address}#lang=en`, { locale: 'ru-RU' });

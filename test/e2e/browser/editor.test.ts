@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { limits } from '../../../src/common/base/limits.js';
 import { bundledText } from '../../support/bundled.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { serveLab } from './files.js';
+import { servePlayground } from './files.js';
 import { Player } from './player.js';
 
 const open = useBrowser();
@@ -19,7 +19,7 @@ steps:
     Anna: SELECT id FROM t`;
 
 async function openEditor(options?: BrowserContextOptions, address = ''): Promise<Page> {
-  const page = await open(`${await serveLab(lesson)}#panel=write${address}`, options);
+  const page = await open(`${await servePlayground(lesson)}#panel=write${address}`, options);
   await status(page, 'untouched');
   return page;
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { serveLab } from './files.js';
+import { servePlayground } from './files.js';
 import { Player } from './player.js';
 
 const open = useBrowser();
@@ -11,7 +11,11 @@ const press = (page: Page, name: string) => page.locator('.break').getByRole('bu
 const changes = (page: Page) => page.locator('.break-changes li');
 
 it('a new user on a phone can inject a fault and see the verdict in two taps', async () => {
-  const page = await open(await serveLab('duplicate-900'), { viewport: phone, colorScheme: 'dark', hasTouch: true });
+  const page = await open(await servePlayground('duplicate-900'), {
+    viewport: phone,
+    colorScheme: 'dark',
+    hasTouch: true,
+  });
   await page.getByRole('button', { name: 'Break it' }).first().tap();
   await press(page, 'The reply is lost');
   const verdict = await page.locator('[data-result=holds]').boundingBox();
@@ -35,7 +39,7 @@ it('a new user on a phone can inject a fault and see the verdict in two taps', a
 });
 
 it("suggests a program's request, and obscures neither a fault nor the result on a phone", async () => {
-  const page = await open(`${await serveLab('relay-crash-after-ack')}#panel=break`, {
+  const page = await open(`${await servePlayground('relay-crash-after-ack')}#panel=break`, {
     viewport: phone,
     hasTouch: true,
   });
@@ -52,13 +56,13 @@ it("suggests a program's request, and obscures neither a fault nor the result on
   await page.getByLabel('Enlarge the panel').tap();
   await press(page, 'See the result');
   await page.getByText('Invariants with nothing to check: 6').waitFor();
-  expect(await page.locator('.lab-panel').getAttribute('data-large')).toBe('false');
+  expect(await page.locator('.playground-panel').getAttribute('data-large')).toBe('false');
   expect(await page.locator('[name=request] :checked').textContent()).toBe('ticket-service · commit (step 4, fault)');
   expect(await axeFindings(page)).toEqual([]);
 });
 
 it('runs SQL queries, continues past the last step, and saves the run as a scenario', async () => {
-  const page = await open(`${await serveLab('duplicate-900')}#at=end&panel=break`);
+  const page = await open(`${await servePlayground('duplicate-900')}#at=end&panel=break`);
   await page.locator('[data-part=sql] summary').click();
   const statement = page.getByLabel('SQL statement');
   await statement.fill('SELECT * FROM inbx');

@@ -57,7 +57,7 @@ export function courseFiles(): Site {
 }
 
 /** Serves the playground for a lesson or a YAML file, as `open` does, and returns the page's address. */
-export async function serveLab(target: string): Promise<string> {
+export async function servePlayground(target: string): Promise<string> {
   if (target.endsWith('.yaml')) return (await startOpen([target, '--port', '0'])).address;
   const { server, address } = await serveSite(courseFiles(), 0);
   onTestFinished(() => server.close().closeAllConnections());

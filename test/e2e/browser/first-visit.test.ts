@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { useBrowser } from './browser.js';
-import { courseFiles, serveLab } from './files.js';
+import { courseFiles, servePlayground } from './files.js';
 import { loseReply } from './small-site.js';
 
 const open = useBrowser();
@@ -9,7 +9,7 @@ const open = useBrowser();
 it('loads at most 150 KB of code from the index to the first diagram, and can then inject a fault', async ({
   annotate,
 }) => {
-  const page = await open(await serveLab('index'));
+  const page = await open(await servePlayground('index'));
   const code: string[] = [];
   const held: (() => Promise<void>)[] = [];
   let hasPicture = false;
@@ -19,7 +19,7 @@ it('loads at most 150 KB of code from the index to the first diagram, and can th
     return hasPicture || request.resourceType() !== 'fetch' ? route.continue() : held.push(() => route.continue());
   });
   await page.getByRole('link', { name: 'Cause a failure yourself' }).click();
-  await page.locator('.lab .place').waitFor();
+  await page.locator('.playground .place').waitFor();
   await page.getByText('Loading PostgreSQL').first().waitFor();
   hasPicture = true;
   await Promise.all(held.map((resume) => resume()));

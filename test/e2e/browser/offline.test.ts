@@ -39,7 +39,7 @@ it('loads assets from the cache on the next visit, and serves every lesson and p
   await page.locator('[data-panel=write]').click();
   await page.locator('.cm-content').waitFor();
   await page.goto(`${host.address}${lesson}?embed`);
-  await page.locator('.lab .place').waitFor();
+  await page.locator('.playground .place').waitFor();
 });
 
 it('shows a new release immediately, evicts the old one, and does not shadow another app at its address', async () => {

@@ -27,7 +27,7 @@ it('leads past the homework to the final challenge, and after a win to the recap
   expect(await rule.isVisible()).toBe(false);
 
   await page.goto(`${address}kafka-from-zero.html#at=end`);
-  await page.locator('.lab .place').waitFor();
+  await page.locator('.playground .place').waitFor();
   await student.press(student.action('next'));
   await page.getByText('Final challenge').waitFor();
   await student.action('hint').waitFor();

@@ -9,7 +9,7 @@ import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import type { Challenge } from '../../../src/simulator/scenario/challenge.js';
 import { sidewaysScroll, useBrowser } from './browser.js';
 import { readers, Student } from './challenge.js';
-import { serveLab } from './files.js';
+import { servePlayground } from './files.js';
 
 const open = useBrowser();
 const path = present(bundledCourse().path, 'path');
@@ -29,7 +29,7 @@ it.each([
 
 async function playPath(device: keyof typeof readers, lang: Language, stopCount: number): Promise<void> {
   const stops = path.slice(0, stopCount);
-  const page = await open(`${await serveLab('index')}#lang=${lang}`, readers[device]);
+  const page = await open(`${await servePlayground('index')}#lang=${lang}`, readers[device]);
   const student = new Student(page, device);
   await student.press(page.locator('.start'));
   for (const { lesson, challenges } of stops) {
@@ -67,7 +67,7 @@ async function playChallenges(student: Student, challenges: readonly { id: strin
 /** Returns the number of presses. */
 async function read(student: Student): Promise<number> {
   const { page } = student;
-  await page.locator('.lab .place').waitFor();
+  await page.locator('.playground .place').waitFor();
   let presses = 0;
   for (; presses < 100 && (await page.locator('[data-end]').count()) === 0; presses++) {
     const answer = page.locator('[data-answer="0"]');

@@ -5,7 +5,7 @@ import { packRun, unpackRun } from '../../../src/page/playground/state/link.js';
 import { cli } from '../../support/cli.js';
 import { historyWorld } from '../../support/explore.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { serveLab } from './files.js';
+import { servePlayground } from './files.js';
 import { Player } from './player.js';
 
 const open = useBrowser();
@@ -26,7 +26,7 @@ async function startLongSearch(page: Page): Promise<void> {
 }
 
 it('finds the same violation as the CLI, shows it as a run with a link, and navigates back', async () => {
-  const page = await open(`${await serveLab('commit-lost-in-network')}#panel=search`);
+  const page = await open(`${await servePlayground('commit-lost-in-network')}#panel=search`);
   await press(page, 'Find a way to break it');
   await see(page, 'No schedule within the limits');
   await press(page, 'Try a variant with a bug');
@@ -51,7 +51,7 @@ it('finds the same violation as the CLI, shows it as a run with a link, and navi
 });
 
 it('stops with a partial result: on Stop, when the panel closes, and for another run', async () => {
-  const page = await open(`${await serveLab('duplicate-900')}#panel=search`);
+  const page = await open(`${await servePlayground('duplicate-900')}#panel=search`);
   const closeAndOpen = async () => {
     await page.getByRole('button', { name: 'Close' }).click();
     await page.locator('button[data-panel=search]').click();
@@ -77,7 +77,7 @@ steps:
   - A: INSERT INTO t VALUES (1)
   - B: DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM t) LOOP END LOOP; END $$`;
   const own = await packRun({ source: { text }, variant: null, branch: null, edits: [] });
-  const page = await open(`${await serveLab('duplicate-900')}#panel=search&own=${own}`);
+  const page = await open(`${await servePlayground('duplicate-900')}#panel=search&own=${own}`);
   await press(page, 'Find a way to break it');
   await page.locator('[data-status=busy]').waitFor();
   await press(page, 'Stop');
@@ -88,7 +88,7 @@ steps:
 
 it('searches a text from a link, and marks it as such again on the way back', async () => {
   const own = await packRun({ source: { text: historyWorld([0]) }, variant: 'no-inbox', branch: null, edits: [] });
-  const page = await open(`${await serveLab('duplicate-900')}#panel=search&own=${own}`);
+  const page = await open(`${await servePlayground('duplicate-900')}#panel=search&own=${own}`);
   await press(page, 'Find a way to break it');
   await press(page, 'Show it in the diagram');
   await press(page, 'Back to the scenario');
@@ -97,7 +97,7 @@ it('searches a text from a link, and marks it as such again on the way back', as
 });
 
 it('fits a dark phone in Russian', async () => {
-  const address = `${await serveLab('split-transaction-bug')}#panel=search&lang=ru`;
+  const address = `${await servePlayground('split-transaction-bug')}#panel=search&lang=ru`;
   const page = await open(address, { viewport: phone, colorScheme: 'dark' });
   await press(page, 'Найти, как сломать');
   await see(page, 'Кратчайший контрпример');
@@ -106,7 +106,7 @@ it('fits a dark phone in Russian', async () => {
 });
 
 it('says why a scenario cannot be explored', async () => {
-  const page = await open(`${await serveLab('sticky-replica')}#panel=search`);
+  const page = await open(`${await servePlayground('sticky-replica')}#panel=search`);
   await press(page, 'Find a way to break it');
   await see(page, 'cannot be explored');
   expect(await textOf(page)).toContain('its database near is a replica');

@@ -3,7 +3,7 @@ import { deflateSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { axeFindings, useBrowser } from './browser.js';
-import { serveLab, writePage } from './files.js';
+import { servePlayground, writePage } from './files.js';
 
 const open = useBrowser();
 const lessonText = readFileSync(new URL('../../../scenarios/duplicate-900.yaml', import.meta.url), 'utf8');
@@ -21,13 +21,13 @@ async function copy(page: Page, name: string): Promise<string> {
 
 it('copies a link whose first picture has the same text, variant, edits, step and language', async () => {
   const text = lessonText.replace('Одно событие приходит дважды', '<b>Моё</b>');
-  const address = `${await serveLab('duplicate-900')}${own({ source: { text }, variant: 'no-inbox', edits })}`;
+  const address = `${await servePlayground('duplicate-900')}${own({ source: { text }, variant: 'no-inbox', edits })}`;
   const page = await open(`${address}&lang=ru&at=7&panel=share`, clipboard);
   await page.locator('[data-action=next]').click();
   await page.getByText('только на вашем компьютере').waitFor();
   const link = await copy(page, 'Скопировать ссылку');
   expect(await axeFindings(page)).toEqual([]);
-  const parts = 'h1, .lab-mark b, .narration';
+  const parts = 'h1, .playground-mark b, .narration';
   const shown = await page.locator(parts).allTextContents();
   expect(shown.slice(0, 2)).toEqual(['<b>Моё</b>', 'Текст из ссылки, не из курса · Изменений в прогоне: 1']);
   await page.close();
@@ -39,7 +39,7 @@ it('copies a link whose first picture has the same text, variant, edits, step an
 });
 
 it('says what is wrong with a link, and shows no run until the reader asks for the lesson', async () => {
-  const address = await serveLab('duplicate-900');
+  const address = await servePlayground('duplicate-900');
   const page = await open(address);
   for (const [hash, message] of [
     [own({ edits }).slice(0, -3), 'truncated or damaged'],
@@ -63,7 +63,7 @@ it('says what is wrong with a link, and shows no run until the reader asks for t
 });
 
 it('copies a frame that starts PostgreSQL on demand and links to the full page', async () => {
-  const address = await serveLab('duplicate-900');
+  const address = await servePlayground('duplicate-900');
   const page = await open(`${address}#run=no-inbox&at=6&panel=share`, { ...clipboard, serviceWorkers: 'block' });
   const body = (await copy(page, 'Copy iframe code')).replace('<iframe', `<iframe sandbox="${sandbox}"`);
   await page.route('**/host.html', (route) => route.fulfill({ contentType: 'text/html', body }));

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import type { Language } from '../../../src/common/model/text.js';
 import { renderVerificationHtml } from '../../../src/output/report/verify/page/document.js';
-import type { VerificationResult } from '../../../src/output/report/verify/verdict.js';
+import type { ReportedVerification } from '../../../src/output/report/verify/verdict.js';
 import { ofFile } from '../../output/report/verify/result-fixtures.js';
 import { hostileRun, hostileText, wholeRun } from '../../output/report/verify/whole-run.js';
 import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from './browser.js';
@@ -13,7 +13,7 @@ import { Player } from './player.js';
 
 const open = useBrowser();
 
-function write(ending: VerificationResult = wholeRun, lang: Language = 'en'): string {
+function write(ending: ReportedVerification = wholeRun, lang: Language = 'en'): string {
   const file = join(tempFolder(), 'verification.html');
   writeFileSync(file, renderVerificationHtml(ending, ofFile, lang));
   return pathToFileURL(file).href;

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { loadServiceOrFail } from '../../../src/app/load-service.js';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import type { VerifyOptions } from '../../../src/verify/model/result.js';
+import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import { CannotVerify, type RejectedRequest } from '../../../src/verify/model/setup-error.js';
 import { inFolder } from '../../support/cli.js';
 import { startServer } from '../../support/embedded-server.js';
@@ -39,7 +39,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
     databases = await openDatabases(server.url, { ownsServer: true });
     return () => databases.close().finally(() => server.stop());
   });
-  const run = (text: string, ids: string, options: Partial<VerifyOptions> = {}) =>
+  const run = (text: string, ids: string, options: Partial<PipelineOptions> = {}) =>
     inFolder(async (folder) => {
       writeFileSync(join(folder, 'token.mjs'), blockAfter('### A service behind JWT', 'js'));
       if (text.includes('token.mjs')) execFileSync(process.execPath, ['token.mjs'], { cwd: folder });
@@ -48,7 +48,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
       return runTestVerification(service, databases, { replay: ids.split(' '), ...options });
     });
   const verdicts = async (text: string, ids: string) => verdictsOf(await run(text, ids));
-  const setupError = (text: string, options: Partial<VerifyOptions> = {}) =>
+  const setupError = (text: string, options: Partial<PipelineOptions> = {}) =>
     run(text, '1a', options).catch((error: unknown) => (error instanceof CannotVerify ? error.setupError : error));
 
   describe.concurrent('is verified', { timeout: 240_000 }, () => {
@@ -159,7 +159,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
     test('if its stub has no route for the keys, and a warning reports this', { tags: 'slow' }, async () => {
       const refused: RejectedRequest[] = [];
       const text = api('outbox') + blockAfter('### A service behind JWT', 'yaml').replace('GET /keys', 'GET /certs');
-      const onCompared: VerifyOptions['onCompared'] = (compared) => refused.push(...compared.refused);
+      const onCompared: PipelineOptions['onCompared'] = (compared) => refused.push(...compared.refused);
       expect(await setupError(text, { onCompared })).toEqual({ kind: 'exits', process: 'api', status: 'exit 1' });
       expect(refused).toEqual([
         { server: 'stub', refusal: { reason: 'no-route', stub: 'auth', request: 'GET /keys' } },

@@ -1,6 +1,6 @@
 import { beforeAll } from 'vitest';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import type { VerifyOptions } from '../../../src/verify/model/result.js';
+import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { startServer } from '../../support/embedded-server.js';
 import { runTestVerification, verdictsOf } from '../../verify/shop.js';
@@ -15,7 +15,7 @@ export function useOwnServer() {
     databases = await openDatabases(server.url, { ownsServer: true });
     return () => databases.close().finally(() => server.stop());
   });
-  const verify = (service: Service, options: Partial<VerifyOptions>) =>
+  const verify = (service: Service, options: Partial<PipelineOptions>) =>
     runTestVerification(service, databases, options);
   const verdicts = async (service: Service, ids: string) =>
     verdictsOf(await verify(service, { replay: ids.split(' ') }));

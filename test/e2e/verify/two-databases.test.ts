@@ -15,7 +15,7 @@ import { setupErrorSentence } from '../../../src/output/report/verify/setup-erro
 import { ReportView } from '../../../src/output/report/verify/view.js';
 import { DatabaseGroup } from '../../../src/verify/database/database-group.js';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import type { VerifyOptions } from '../../../src/verify/model/result.js';
+import type { PipelineOptions } from '../../../src/verify/model/result.js';
 import type { CannotVerify } from '../../../src/verify/model/setup-error.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { ofFile } from '../../output/report/verify/result-fixtures.js';
@@ -59,7 +59,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
   describe.concurrent('a shop and a billing service', { timeout: 240_000 }, () => {
     test('pass on a reused instance, and each table has its own role', { tags: 'slow' }, async () => {
       const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
-      let compared: Parameters<VerifyOptions['onCompared']>[0] | undefined;
+      let compared: Parameters<PipelineOptions['onCompared']>[0] | undefined;
       let statements: string[] = [];
       const verification = await runTestVerification(service, databases, {
         replay: ['1c', '5a', 'statement-2'],

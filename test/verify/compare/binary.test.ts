@@ -158,14 +158,14 @@ describe('Avro', () => {
 
   it('with a timestamp reveals only lost events and duplicates with a new id, and its value is reported as ignored', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount, NOW + run * 1111));
-    const { lines, setAside } = trainChecker((run) => sent(of(run)));
+    const { lines, ignoredItems } = trainChecker((run) => sent(of(run)));
     expect([sent(of(3, 600)), sent(of(3), of(3)), sent(), sent(of(3), of(4))].map(lines)).toEqual([
       [],
       [],
       ['orders missing'],
       ['orders copy'],
     ]);
-    expect(setAside()).toContain('orders.value varies');
+    expect(ignoredItems()).toContain('orders.value varies');
   });
 
   it.each<[string, (seed: number) => Buffer]>([

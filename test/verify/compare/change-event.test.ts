@@ -18,10 +18,10 @@ function change(run: number, { op = 'c', amount = 70, connector = 'connector' } 
 }
 
 it('a row that Debezium reads from a snapshot is the same event as its insert', () => {
-  const { lines, setAside } = trainChecker((run) => state(change(run)));
+  const { lines, ignoredItems } = trainChecker((run) => state(change(run)));
   const read = change(3, { op: 'r' });
   expect([state(read), state(change(3), read)].map(lines)).toEqual([[], []]);
-  expect(setAside()).toContain('shop.orders.value.source.snapshot tooling');
+  expect(ignoredItems()).toContain('shop.orders.value.source.snapshot tooling');
 });
 
 it('a different amount or operation in a change event is still detected', () => {

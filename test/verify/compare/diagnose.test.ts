@@ -185,11 +185,11 @@ describe('an order that a consumer confirms', () => {
 
 it('a number from the input is not listed as renamed just because it is in an extra row', () => {
   const accounts = (...rows: number[][]) => state(table('accounts: id serial key, user_id int8', ...rows));
-  const { checker, before, expected, lines, setAside } = trainChecker(() => accounts([1, 7]), {
+  const { checker, before, expected, lines, ignoredItems } = trainChecker(() => accounts([1, 7]), {
     given: ['/accounts/7'],
   });
   checker.compare(before, expected);
-  expect([lines(accounts([2, 7])), setAside()]).toEqual([[], ['accounts.id sequence']]);
+  expect([lines(accounts([2, 7])), ignoredItems()]).toEqual([[], ['accounts.id sequence']]);
 });
 
 it('treats a published failure as a response, not as dead-lettered work', () => {

@@ -339,10 +339,14 @@ describe('other data that varies between baseline runs', () => {
     );
 
   it('is ignored word by word, and listed', () => {
-    const { lines, setAside } = trainChecker(end);
+    const { lines, ignoredItems } = trainChecker(end);
     expect(lines(end(3))).toEqual([]);
     expect(lines(end(3, 60))).toEqual(['payments details.amount 60, not 30; note Paid 60 in 3ms, not Paid 30 in 1ms']);
-    expect(setAside()).toEqual(['payments.details.origin id', 'payments.details.score varies', 'payments.note varies']);
+    expect(ignoredItems()).toEqual([
+      'payments.details.origin id',
+      'payments.details.score varies',
+      'payments.note varies',
+    ]);
   });
 
   it.each([

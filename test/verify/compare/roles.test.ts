@@ -91,7 +91,7 @@ describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called
   });
 
   it('may delete a row that it has marked as sent, but no other', () => {
-    const { lines, end, setAside } = judged('x int4', 0, 1);
+    const { lines, end, ignoredItems } = judged('x int4', 0, 1);
     const cleaned = (found: State): State => {
       const [payments, { rows, ...rest }] = found.tables as [Table, Table];
       return {
@@ -102,7 +102,7 @@ describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called
     };
     const found = [cleaned(end(3)), cleaned({ ...end(3), records: [] }), { ...cleaned(end(3)), deleted: [] }];
     expect(found.map(lines)).toEqual([[], ['out missing'], [`${name} missing`]]);
-    expect(setAside()).toContain(`${name} cleanup`);
+    expect(ignoredItems()).toContain(`${name} cleanup`);
   });
 
   it('never has a deleted row reported', () => {
@@ -255,11 +255,11 @@ describe('a table', () => {
     const width = declaration.split(', ').length;
     const rows = (count: number) =>
       table(declaration, ...Array.from({ length: count }, (_, n) => Array(width).fill(`r${n}`)));
-    const { lines, setAside } = trainChecker(() => state(work, rows(1)), {
+    const { lines, ignoredItems } = trainChecker(() => state(work, rows(1)), {
       start: state({ ...work, rows: [] }, rows(1)),
       ...options,
     });
-    return [lines(state(work, rows(2))), setAside()].flat();
+    return [lines(state(work, rows(2))), ignoredItems()].flat();
   };
 
   it.each([

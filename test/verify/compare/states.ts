@@ -143,7 +143,7 @@ export function trainChecker(end: (run: number) => State, options: Options & { s
         .slice(0, 2)
         .map((diagnosis) => diagnosis.name ?? diagnosis)
         .join(' '),
-    setAside: () =>
+    ignoredItems: () =>
       checker.ignoredItems().map(({ place, field, why }) => `${place.name}${field === null ? '' : `.${field}`} ${why}`),
   };
 }

@@ -20,19 +20,19 @@ const fetched: TimelineEvent = { at: 0, kind: 'fetched', topic: 'in', partition:
 const failed: TimelineEvent = { at: 0, kind: 'fetch-fault', topic: 'in', code: null };
 const deleted: TimelineEvent = { at: 0, kind: 'retention', topic: 'in' };
 const exit: TimelineEvent = { at: 0, kind: 'exited', process: 'api', status: 'exit 1' };
-const news = ['ERROR Broker: Offset out of range'];
+const newLogLines = ['ERROR Broker: Offset out of range'];
 
 test.each<[string, Partial<StalledConsumer>, ConsumerReaction]>([
   ['is silent', {}, { name: 'hangs' }],
-  ['logs something else', { news: ['WARN slow query'] }, { name: 'hangs' }],
-  ['logs the cause', { news }, { name: 'stops', process: null }],
-  ['logs the cause and jumps to the end', { news, isAtEnd: true }, { name: 'skips' }],
-  ['logs a reset at startup', { news, fault: { ...retention, startupTopic: 'state' } }, { name: 'hangs' }],
+  ['logs something else', { newLogLines: ['WARN slow query'] }, { name: 'hangs' }],
+  ['logs the cause', { newLogLines }, { name: 'stops', process: null }],
+  ['logs the cause and jumps to the end', { newLogLines, isAtEnd: true }, { name: 'skips' }],
+  ['logs a reset at startup', { newLogLines, fault: { ...retention, startupTopic: 'state' } }, { name: 'hangs' }],
   ['exits', { timeline: [deleted, exit] }, { name: 'stops', process: 'api' }],
   ['commits the survivor', { timeline: [deleted, exit, fetched], hasLag: false }, { name: 'continues' }],
   ['only prefetches after a failed fetch', { fault: fetch, timeline: [failed, fetched] }, { name: 'hangs' }],
 ])('a stalled consumer that %s', (_, changed, expected) => {
-  const stalled = { fault: retention, timeline: [fetched, deleted], isAtEnd: false, hasLag: true, news: [] };
+  const stalled = { fault: retention, timeline: [fetched, deleted], isAtEnd: false, hasLag: true, newLogLines: [] };
   expect(classifyReaction({ ...stalled, ...changed })).toEqual(expected);
 });
 

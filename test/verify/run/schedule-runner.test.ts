@@ -27,7 +27,7 @@ const same: ScheduleRun = {
   hasFired: true,
   faults: 0,
   fixedByRestart: null,
-  fate: null,
+  poisonHandling: null,
   questions: [],
   start,
   timeline: [],
@@ -42,7 +42,7 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = 
     hasReadAborted: false,
     mayIgnore: [],
     log: [],
-    news: [],
+    newLogLines: [],
   };
   return { ...same, end: { finding, state: found, hasWaited: true, mayBeUndone } };
 }

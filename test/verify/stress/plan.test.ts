@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ScheduleResult, VerifyOptions } from '../../../src/verify/model/result.js';
+import type { PipelineOptions, ScheduleResult } from '../../../src/verify/model/result.js';
 import { type FaultPoint, faultTrigger } from '../../../src/verify/model/schedule.js';
 import type { SendInput } from '../../../src/verify/service-file/service.js';
 import { findExposingTriggers } from '../../../src/verify/stress/choices.js';
@@ -110,7 +110,7 @@ test('shrinking stops when its time is over', async () => {
   expect(await shrinkPlan(whole, { width: 4, hasTime: () => false, fails: async (plan) => plan })).toBe(whole);
 });
 
-test.each<[Partial<VerifyOptions>, string[]]>([
+test.each<[Partial<PipelineOptions>, string[]]>([
   [{}, ['stress-1']],
   [{ isQuick: true }, []],
   [{ stress: 0 }, []],

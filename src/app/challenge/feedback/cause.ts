@@ -127,13 +127,13 @@ export function explainWayToStuck(narrator: Narrator): string[] {
     String(pass.lines.map(({ instruction, operation }) => [instruction.line, operation.client]));
   const triedToCommit =
     findFailure(first) || first.lines.some(({ instruction }) => instruction.kind === 'commit-offset');
-  const story =
+  const sentences =
     first.record && triedToCommit && pathOf(first) !== pathOf(last) ? [explainRedelivery(narrator, first, last)] : [];
   const end = last.lines.at(-1);
   if (end?.operation.error) narrator.mention(end);
   const instruction = flatten(last.process.code.main).findLast(({ kind }) => kind === 'commit-offset');
   const guard = instruction && !findFailure(last) && findGuard(last, instruction);
   return guard
-    ? [...story, narrator.texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction }))]
-    : story;
+    ? [...sentences, narrator.texts.skipped(describeResult(narrator, guard), narrator.mention({ instruction }))]
+    : sentences;
 }

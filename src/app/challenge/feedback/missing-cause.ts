@@ -64,12 +64,12 @@ function explainInterruption(narrator: Narrator, failed: Pass, failure: Executed
     (pass) => pass !== failed && (pass.lines.find(isStatement)?.endedAt ?? 0) > failure.endedAt,
   );
   if (retry) return [interruption, ...after, ...explainSkippedWork(narrator, retry, work, texts.onRetry)];
-  const story = [addConsequence(narrator, interruption, failed, failure, work), ...after];
+  const sentences = [addConsequence(narrator, interruption, failed, failure, work), ...after];
   const peer = attempts.find(({ actor }) => actor !== failed.actor);
-  if (!peer) return [...story, texts.noRetry[process.role](event)];
+  if (!peer) return [...sentences, texts.noRetry[process.role](event)];
   const skipped = explainSkippedWork(narrator, peer, work, (clause) => texts.meanwhile(peer.actor, clause));
   return [
-    ...story,
+    ...sentences,
     ...skipped,
     ...continuation(effects(peer, ({ instruction }) => instruction.kind === 'commit-offset')),
   ];

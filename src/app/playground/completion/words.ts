@@ -107,8 +107,8 @@ function programOf(process: OutlineNode) {
 const variants: FindWords = (at) => {
   const program = enclosingProgram(at);
   const used = nodesAt(at.root, 'processes', '*', 'program').map(({ value }) => value);
-  const fitting = program ? [program] : programs.filter(({ name }) => used.includes(name));
-  return fitting.flatMap((candidate) => candidate.variants.map(({ name }) => name));
+  const candidatePrograms = program ? [program] : programs.filter(({ name }) => used.includes(name));
+  return candidatePrograms.flatMap((candidate) => candidate.variants.map(({ name }) => name));
 };
 
 function operations(at: CompletionContext): readonly string[] {

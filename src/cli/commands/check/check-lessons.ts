@@ -65,7 +65,7 @@ export async function checkLessons(
   const signal = interruptSignal();
   const status = new StatusLine();
   const results: LessonResult[] = [];
-  const obstacle = () => findSetupError(results[0]);
+  const setupError = () => findSetupError(results[0]);
   const ended = new AbortController();
   try {
     const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
@@ -89,7 +89,7 @@ export async function checkLessons(
         status.clear();
         results.push(result);
         outputs.caseEnded(result);
-        if (obstacle() || (flags.bail && result.status !== 'passed')) ended.abort();
+        if (setupError() || (flags.bail && result.status !== 'passed')) ended.abort();
         return !ended.signal.aborted;
       },
       signal,
@@ -98,7 +98,7 @@ export async function checkLessons(
     ended.abort();
     status.clear();
     const notRun = loaded.slice(results.length).map(({ scenario, file }) => ({ name: scenario.id, file: file.name }));
-    const cause = obstacle() ?? 'bail';
+    const cause = setupError() ?? 'bail';
     const earlyEnd = notRun.length > 0 ? cause : null;
     const endedBy = signal.aborted ? 'interrupted' : earlyEnd;
     outputs.end({ results, notRun, endedBy, obsolete: [], pruned: false });

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type Serv
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
 import { cliMessages, fileErrorText } from '../../../app/cli-messages.js';
-import { NothingPlayed, UsageError } from '../../../app/errors.js';
+import { SetupAborted, UsageError } from '../../../app/errors.js';
 import { type Content, indexAddress, type Site } from '../../../output/report/html/site.js';
 import { writeStderr } from '../../stderr.js';
 import { bugText } from '../../version.js';
@@ -89,7 +89,7 @@ async function replyTo(
     return { status: 200, body: await content, headers: responseHeaders(path) };
   } catch (error) {
     cache.delete(path);
-    const body = error instanceof UsageError || error instanceof NothingPlayed ? error.message : bugText(error);
+    const body = error instanceof UsageError || error instanceof SetupAborted ? error.message : bugText(error);
     writeStderr(`inbox-sim: ${body}\n`);
     return { status: 500, body };
   }

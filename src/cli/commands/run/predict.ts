@@ -53,10 +53,14 @@ const promptRows = 8;
  * Shows finished runs step by step, with a question before each decisive step. Returns an exit code if the user quits
  * early, otherwise null.
  */
-export async function predict(story: RunReport, runs: readonly Run[], options: PredictOptions): Promise<number | null> {
-  const shown = runs.filter(({ branch }) => story.shows(branch));
-  const questions = buildQuiz(story, shown);
-  const quiz = new QuizSession(story, options);
+export async function predict(
+  report: RunReport,
+  runs: readonly Run[],
+  options: PredictOptions,
+): Promise<number | null> {
+  const shown = runs.filter(({ branch }) => report.shows(branch));
+  const questions = buildQuiz(report, shown);
+  const quiz = new QuizSession(report, options);
   try {
     if (shown[0]) quiz.begin(shown[0].world);
     for (const [index, run] of shown.entries()) await quiz.showRun(run, questions[index] ?? []);
@@ -70,17 +74,17 @@ export async function predict(story: RunReport, runs: readonly Run[], options: P
   } finally {
     quiz.answers.close();
     const { answered } = quiz;
-    const { score, nothingToAsk } = story.format.wording.prediction;
+    const { score, nothingToAsk } = report.format.wording.prediction;
     const right = answered.filter((entry) => entry.given === entry.right).length;
     options.output.write(
-      block(story.format.prose(questions.flat().length === 0 ? nothingToAsk : score(right, answered.length), 0)),
+      block(report.format.prose(questions.flat().length === 0 ? nothingToAsk : score(right, answered.length), 0)),
     );
-    const { id, hash } = story.scenario;
+    const { id, hash } = report.scenario;
     const document: AnswersDocument = {
       format: 'inbox-sim/answers',
       version: 1,
       scenario: { id, hash },
-      variant: story.options.variant,
+      variant: report.options.variant,
       right,
       answers: answered,
     };
@@ -95,7 +99,7 @@ class QuizSession {
   #pager: Pager;
 
   constructor(
-    readonly story: RunReport,
+    readonly report: RunReport,
     readonly options: PredictOptions,
   ) {
     this.answers = openAnswerSource(process.stdin, process.stdout, options.plain);
@@ -103,24 +107,24 @@ class QuizSession {
   }
 
   begin(world: WorldState): void {
-    const { paint, wording } = this.story.format;
-    this.#pager.add(`${[paint.heading(wording.prediction.title), ...this.story.overview(world)].join('\n')}\n`);
+    const { paint, wording } = this.report.format;
+    this.#pager.add(`${[paint.heading(wording.prediction.title), ...this.report.overview(world)].join('\n')}\n`);
   }
 
   async showRun(run: Run, questions: readonly QuizQuestion[]): Promise<void> {
-    const { story } = this;
-    const { format } = story;
-    const { branches } = story.scenario;
+    const { report } = this;
+    const { format } = report;
+    const { branches } = report.scenario;
     // An `ask` without answers is printed too.
     const { questions: askedSteps, ...foresight } = buildLookahead(run);
-    if (story.beginBranch(run.branch) !== '') {
+    if (report.beginBranch(run.branch) !== '') {
       const heading = format.wording.prediction.branch(
         branches.findIndex(({ name }) => name === run.branch.name) + 1,
         branches.length,
       );
       this.#pager.add(block(format.prose(heading, 0).map(format.paint.heading)));
     }
-    story.setLookahead({
+    report.setLookahead({
       ...foresight,
       questions: [...askedSteps, ...questions.map(({ step }) => step)],
       isQuiz: true,
@@ -129,7 +133,7 @@ class QuizSession {
     const world = new WorldState();
     for (const event of run.trace) {
       world.apply(event);
-      const [sharedSteps, questionText, text] = story.addEvent(withoutQuiz(event), world);
+      const [sharedSteps, questionText, text] = report.addEvent(withoutQuiz(event), world);
       if (sharedSteps + text === '') continue;
       const question = byStep.get(world.step);
       this.#pager.add(sharedSteps);
@@ -137,17 +141,17 @@ class QuizSession {
       // A blank line sets the step apart from the feedback.
       this.#pager.add(question ? (questionText + text).replace(/^\n?/, '\n') : questionText + text);
     }
-    this.#pager.add(story.branchEnd(run));
+    this.#pager.add(report.branchEnd(run));
   }
 
   async close(runs: readonly Run[]): Promise<void> {
-    this.#pager.add(this.story.comparison(runs));
-    this.#pager.add(this.story.closing(runs));
+    this.#pager.add(this.report.comparison(runs));
+    this.#pager.add(this.report.closing(runs));
     await this.#pager.finish();
   }
 
   async #ask(question: QuizQuestion, { branch }: Run): Promise<void> {
-    const { format } = this.story;
+    const { format } = this.report;
     const { step, lead, text, options, right } = question;
     const { prediction } = format.wording;
     const listed = this.answers.needsPrintedOptions

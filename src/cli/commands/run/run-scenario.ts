@@ -126,7 +126,7 @@ function resolveBranch({ branches }: Scenario, requested: string, lang: Language
   if (number > 0) return number;
   if (requested === 'all') return requested;
   const known = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
-  throw new UsageError(escapeControlChars(wordings[lang].story.unknownBranch(requested, known.join(', '))));
+  throw new UsageError(escapeControlChars(wordings[lang].runReport.unknownBranch(requested, known.join(', '))));
 }
 
 /** Whether the branch that `--branch` asks for is among `runs`. */
@@ -190,8 +190,8 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
     const { runs, refusal } = await runSupportedBranches(loaded, server, { variant: flags.variant });
     if (refusal && !hasBranch(scenario, runs, textOptions.branch)) throw refusal;
     const { predict } = await import('./predict.js');
-    const story = new RunReport(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
-    const quitCode = await predict(story, runs, {
+    const report = new RunReport(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
+    const quitCode = await predict(report, runs, {
       output,
       answersFile: file,
       plain,
@@ -211,16 +211,16 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
 async function streamReport(context: RunContext): Promise<BranchResults & { readonly wasReadToEnd: boolean }> {
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
-  const story = new RunReport(scenario, options, textOptions);
+  const report = new RunReport(scenario, options, textOptions);
   let playing: { readonly step: number } | undefined;
-  const stepText = () => (playing ? story.format.words.pager.playing(playing.step) : null);
+  const stepText = () => (playing ? report.format.words.pager.playing(playing.step) : null);
   const progress = showStepProgress(stepText, listExternalHandlers(scenario).size > 0);
   const write = (text: string) => {
     progress.clear();
     output.write(text);
   };
   const pager = new Pager(write, pagerPrompt(flags, lang));
-  const held = new StepBuffer(story, (text, isQuestion) => pager.add(text, isQuestion));
+  const held = new StepBuffer(report, (text, isQuestion) => pager.add(text, isQuestion));
   // An interrupted run still prints its completed steps. A file is written completely or not at all.
   onInterrupt(() => {
     progress.end();
@@ -229,7 +229,7 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
   let branch: BranchSpec | undefined;
   const addEnding = (reason: string, othersGoOn: boolean) =>
     pager.add(
-      (branch && !story.shows(branch) ? story.beginBranch(branch) : '') + story.abortedEnding(reason, othersGoOn),
+      (branch && !report.shows(branch) ? report.beginBranch(branch) : '') + report.abortedEnding(reason, othersGoOn),
     );
   const reported = new Set<string>();
   try {
@@ -240,29 +240,29 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
       },
       onEvent: (event, world) => {
         // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
-        if (!playing) pager.add(story.header(world));
+        if (!playing) pager.add(report.header(world));
         playing = world;
         progress.update(stepText);
-        if (!branch || !story.shows(branch)) return story.skipEvent(event);
-        if (event.kind === 'world-began') pager.add(story.beginBranch(branch));
+        if (!branch || !report.shows(branch)) return report.skipEvent(event);
+        if (event.kind === 'world-began') pager.add(report.beginBranch(branch));
         held.add(event);
       },
       onBranchEnd: (run) => {
         held.release(run);
-        if (story.shows(run.branch)) pager.add(story.branchEnd(run));
+        if (report.shows(run.branch)) pager.add(report.branchEnd(run));
       },
       onBranchRefused: (next, refused) => {
         held.release();
         const reason = refusalSentence(refused, wordings[lang]);
         // Several branches may share the rejected step.
         const key = `${refused.line} ${reason}`;
-        if (story.shows(next) || !reported.has(key)) addEnding(reason, scenario.branches.length > 1);
+        if (report.shows(next) || !reported.has(key)) addEnding(reason, scenario.branches.length > 1);
         reported.add(key);
       },
     });
     progress.end();
-    pager.add(story.comparison(runs));
-    pager.add(story.closing(runs));
+    pager.add(report.comparison(runs));
+    pager.add(report.closing(runs));
     return { runs, refusal, wasReadToEnd: await pager.finish() };
   } catch (error) {
     progress.end();

@@ -24,11 +24,11 @@ export class StepBuffer {
   readonly #limit: number;
 
   constructor(
-    readonly story: RunReport,
+    readonly report: RunReport,
     readonly print: (text: string, isQuestion: boolean) => void,
   ) {
     this.#limit =
-      needsLookahead(story.scenario) || collapsesRoutines(story.scenario, story.options) ? maxBufferedSteps : 0;
+      needsLookahead(report.scenario) || collapsesRoutines(report.scenario, report.options) ? maxBufferedSteps : 0;
   }
 
   add(event: TraceEvent): void {
@@ -40,16 +40,16 @@ export class StepBuffer {
   release(run?: Run): void {
     const events = this.#steps.flat();
     this.#steps = [[]];
-    this.story.setLookahead(run && buildLookahead(run));
+    this.report.setLookahead(run && buildLookahead(run));
     this.#print(events);
-    this.story.setLookahead(undefined);
+    this.report.setLookahead(undefined);
   }
 
   #print(events: readonly TraceEvent[]): void {
     for (const event of events) {
       if (event.kind === 'world-began') this.#world = new WorldState();
       this.#world.apply(event);
-      for (const [index, part] of this.story.addEvent(event, this.#world).entries()) this.print(part, index === 1);
+      for (const [index, part] of this.report.addEvent(event, this.#world).entries()) this.print(part, index === 1);
     }
   }
 }

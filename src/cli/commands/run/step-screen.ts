@@ -29,7 +29,7 @@ import { stepNotes, unfiredFaults } from './step-notes.js';
 /** The output of `run --step`. Prints each operation as it happens, and each step when it ends. */
 export class StepScreen {
   readonly lang: Language;
-  #story: RunReport;
+  #report: RunReport;
   #world = new WorldState();
   #shownEvents = 0;
   #previousCounts: readonly StoreCount[] = [];
@@ -48,7 +48,7 @@ export class StepScreen {
     readonly runOriginal: () => Promise<Run>,
   ) {
     this.lang = options.lang;
-    this.#story = new RunReport(scenario, options, textOptions);
+    this.#report = new RunReport(scenario, options, textOptions);
   }
 
   get columns(): number {
@@ -85,11 +85,11 @@ export class StepScreen {
   /** Prints the events from the current position up to index `at`, exclusive. */
   showUpTo(run: Run, at: number): void {
     const { trace } = run;
-    if (this.#shownEvents === 0) this.#story.setLookahead({ ...buildLookahead(run), routines: [] });
+    if (this.#shownEvents === 0) this.#report.setLookahead({ ...buildLookahead(run), routines: [] });
     const isWithinStep = trace.slice(this.#shownEvents, at).every(({ kind }) => kind !== 'step-ended');
     for (const event of trace.slice(this.#shownEvents, at)) {
       this.output.write(this.#applyEvent(event));
-      if (event.kind === 'world-began') this.output.write(this.#story.header(this.#world));
+      if (event.kind === 'world-began') this.output.write(this.#report.header(this.#world));
       // The text of a finished step already includes its operations.
       if (isWithinStep && event.kind === 'operation') this.#print(operationLines(event, this.#world, this.#format));
     }
@@ -108,13 +108,13 @@ export class StepScreen {
   #applyEvent(event: TraceEvent): string {
     this.#world.apply(event);
     // `showQuestion` prints the question before the step.
-    return this.#story.addEvent(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world).join('');
+    return this.#report.addEvent(event.kind === 'step-began' ? { ...event, ask: null } : event, this.#world).join('');
   }
 
   /** Moves to index `at` of a trace without printing anything. */
   seek(run: Run, at: number): void {
-    this.#story = new RunReport(this.scenario, this.options, this.textOptions);
-    this.#story.setLookahead({ ...buildLookahead(run), routines: [] });
+    this.#report = new RunReport(this.scenario, this.options, this.textOptions);
+    this.#report.setLookahead({ ...buildLookahead(run), routines: [] });
     this.#world = new WorldState();
     for (const event of run.trace.slice(0, at)) this.#applyEvent(event);
     this.#moveTo(run, at);
@@ -167,15 +167,15 @@ export class StepScreen {
     if (this.#endedRun === run) return;
     this.#endedRun = run;
     if (isChanged) {
-      this.output.write(this.#story.verdicts(run));
+      this.output.write(this.#report.verdicts(run));
       return;
     }
     const original = await this.runOriginal();
-    this.output.write(this.#story.branchEnd(original) + this.#story.closing([original]));
+    this.output.write(this.#report.branchEnd(original) + this.#report.closing([original]));
   }
 
   get #format() {
-    return this.#story.format;
+    return this.#report.format;
   }
 
   #printNotes(notes: readonly string[]): void {

@@ -65,12 +65,12 @@ export class Stepper {
     readonly server: DatabaseServer,
     readonly screen: StepScreen,
     readonly prompter: Prompter,
-    private played: ManualRun,
+    private manualRun: ManualRun,
     steps: readonly ScheduledStep[],
   ) {
     this.#saver = new ScenarioSaver(screen.lang);
     this.#steps = steps;
-    this.#stops = findStops(played.run.trace);
+    this.#stops = findStops(manualRun.run.trace);
   }
 
   static async begin(
@@ -98,7 +98,7 @@ export class Stepper {
   async run(): Promise<void> {
     for (;;) {
       const stop = this.#stops[this.#stopIndex];
-      const { run } = this.played;
+      const { run } = this.manualRun;
       this.screen.showUpTo(run, stop?.at ?? run.trace.length);
       if (!stop) await this.screen.showVerdict(run, this.isChanged);
       this.screen.showSummary();
@@ -110,14 +110,14 @@ export class Stepper {
 
   #promptText(stop: Stop | undefined): string {
     if (!stop) return cliMessages().stepping.scenarioEnded;
-    const step = present(this.played.run.branch.steps[stop.step], 'step');
+    const step = present(this.manualRun.run.branch.steps[stop.step], 'step');
     return [this.#nextLine(stop, step), ...armedFaults(step, stop).map(escapeControlChars)].join('\n  ');
   }
 
   #nextLine(stop: Stop, step: Step): string {
     const texts = cliMessages().stepping;
     if (stop.done.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
-    const { events } = this.played.scenario;
+    const { events } = this.manualRun.scenario;
     this.screen.showQuestion(step);
     const text = step.action === 'say' ? texts.remark : escapeControlChars(stepText({ ...step, faults: [] }, events));
     // Keep the prompt on one line.
@@ -181,8 +181,8 @@ export class Stepper {
       { value: 'sql', name: views.sql },
       { value: 'query', name: views.query, disabled },
     ] as const);
-    if (view === 'state') this.screen.showState(this.played.run.trace);
-    else if (view === 'sql') this.screen.showSql(this.played, stop);
+    if (view === 'state') this.screen.showState(this.manualRun.run.trace);
+    else if (view === 'sql') this.screen.showSql(this.manualRun, stop);
     else if (view === 'memory') await this.#showMemory(upTo ?? []);
     else await this.#runQuery(upTo ?? []);
   }
@@ -262,7 +262,7 @@ export class Stepper {
 
   #setRun(steps: readonly ScheduledStep[], executed: ManualRun): void {
     this.#steps = steps;
-    this.played = executed;
+    this.manualRun = executed;
     this.#stops = findStops(executed.run.trace);
   }
 
@@ -284,7 +284,7 @@ export class Stepper {
       this.#setRun(undone.before, executed);
     }
     this.#stopIndex = this.#stops.findIndex(({ at }) => at === stop.at);
-    this.screen.goBack(this.played.run, stop.at);
+    this.screen.goBack(this.manualRun.run, stop.at);
   }
 
   async #save(): Promise<undefined> {

@@ -36,8 +36,8 @@ export function openSnapshotFile(
       }
     },
     write: async (text) => {
-      const twin = findDuplicate();
-      if (twin !== null) return cliMessages().duplicateSnapshotId(twin);
+      const duplicate = findDuplicate();
+      if (duplicate !== null) return cliMessages().duplicateSnapshotId(duplicate);
       try {
         if (!force && isReadOnly(target)) return cliMessages().snapshotIsReadOnly;
         mkdirSync(folder, { recursive: true });

@@ -126,8 +126,8 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
   const variantCases = variantCase ? [variantCase] : [];
   const cases = variant === undefined ? declaredCases(scenario) : variantCases;
   const findDuplicate = () => {
-    const twin = ids.findDuplicate(scenario.id, path);
-    return twin === undefined ? null : toDisplayPath(twin);
+    const duplicate = ids.findDuplicate(scenario.id, path);
+    return duplicate === undefined ? null : toDisplayPath(duplicate);
   };
   const source = { file, path, target, lineIndex, findDuplicate };
   const inputs = [...new Set([...scenarioInputPaths({ file: scenarioFile, scenario }), ...named])];

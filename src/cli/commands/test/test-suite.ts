@@ -1,6 +1,6 @@
 import type { PostgresEngine } from '../../../app/engine.js';
 import { explainError } from '../../../app/error-texts.js';
-import { NothingPlayed, UsageError } from '../../../app/errors.js';
+import { SetupAborted, UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../common/model/text.js';
 import { unlessAborted } from '../../../library/abort.js';
 import { flagArguments, pathArgument, suggestCommand } from '../../../library/suggest-command.js';
@@ -155,7 +155,7 @@ export function classifyError(
 ): Pick<Finding, 'code' | 'text'> & Pick<CaseResult, 'status'> {
   const explained = explainError(error, file, lang, included);
   if (explained instanceof UsageError) return { status: 'invalid', code: 'refused', text: explained.message };
-  if (explained instanceof NothingPlayed) return { status: 'inconclusive', code: 'stopped', text: explained.message };
+  if (explained instanceof SetupAborted) return { status: 'inconclusive', code: 'stopped', text: explained.message };
   return { status: 'bug', code: 'bug', text: bugText(error) };
 }
 

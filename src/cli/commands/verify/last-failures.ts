@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { effectiveSeverity, groupIntoBugs } from '../../../output/report/verify/bugs.js';
-import type { VerificationResult } from '../../../output/report/verify/verdict.js';
+import type { ReportedVerification } from '../../../output/report/verify/verdict.js';
 import type { ReportSubject } from '../../../output/report/verify/view.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
 import { parentScheduleId } from '../../../verify/plan/recoveries.js';
@@ -61,7 +61,7 @@ export class LastFailures {
   }
 
   /** Saves the failures. Schedules that did not run this time keep their previous status. */
-  remember({ baselineSummary, schedules, results }: VerificationResult, plan: readonly Schedule[]): void {
+  remember({ baselineSummary, schedules, results }: ReportedVerification, plan: readonly Schedule[]): void {
     if (!baselineSummary || this.#path === null) return;
     const bugs = groupIntoBugs(results, baselineSummary, this.subject);
     const ended = results.filter((result) => outcomeName(result) !== 'out-of-time');

@@ -6,7 +6,7 @@ import { escapeCiCommands } from '../../../common/text/visible.js';
 import { secretMask, withSecretsMasked } from '../../../library/verify/secret-mask.js';
 import { toSuiteSummary } from '../../../output/report/verify/cases.js';
 import { TextReport } from '../../../output/report/verify/text-report.js';
-import type { VerificationResult } from '../../../output/report/verify/verdict.js';
+import type { ReportedVerification } from '../../../output/report/verify/verdict.js';
 import { type ReportSubject, ReportView } from '../../../output/report/verify/view.js';
 import { findCommandPaths } from '../../../verify/launch/command-paths.js';
 import { openNamedOutput } from '../../files/named-output.js';
@@ -22,7 +22,7 @@ export interface VerifyOutputs {
    * Completes and flushes all reports. Pass null for `--list`, which has no summary.
    * @throws UsageError if writing fails.
    */
-  finish(verification: VerificationResult | null): Promise<void>;
+  finish(verification: ReportedVerification | null): Promise<void>;
   abandon(): void;
 }
 
@@ -74,7 +74,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
   const openPage = () =>
     flags.out === undefined ? standardOutput(process.stdout) : openNamedOutput('--out', flags.out, overwritePolicy);
   const page: Output | null = isPage ? openPage() : null;
-  const finishPage = async (verification: VerificationResult) => {
+  const finishPage = async (verification: ReportedVerification) => {
     if (!page) return;
     const { renderVerificationHtml } = await import('../../../output/report/verify/page/document.js');
     page.write(renderVerificationHtml(verification, subject, lang));

@@ -26,7 +26,7 @@ export function finalTableLines({ world }: Run, format: Formatter): string[] {
     ...rows.flatMap((lines) =>
       lines.map((line, at) => (at === 0 ? format.paint.heading(line.trimEnd()) : line.trimEnd())),
     ),
-    ...(empty ? format.item(challengeWordings[format.language].story.empty(empty)) : []),
+    ...(empty ? format.item(challengeWordings[format.language].narration.empty(empty)) : []),
   ];
 }
 
@@ -47,7 +47,7 @@ function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
  * picks the shortest message.
  */
 export function describeImpact({ invariants, trace }: Run, format: Formatter): string | null {
-  const { lacksWork, wrongResponse, nothing } = challengeWordings[format.language].story;
+  const { lacksWork, wrongResponse, nothing } = challengeWordings[format.language].narration;
   const [shortest] = invariants
     .flatMap(({ verdict, evidence: [first] }) =>
       verdict === 'violated' && first ? format.wording.evidence[first.code](first.args, first.shownArgs) : [],
@@ -68,8 +68,9 @@ export function describeMissedGoal(run: Run, baseline: Run, format: Formatter): 
     String([...table.rows()].map(({ values }) => JSON.stringify(values)).sort());
   const usual = namedTables(baseline.world, null);
   for (const table of namedTables(run.world, null)) {
-    const twin = usual.find(({ name }) => name === table.name);
-    if (twin && contentOf(twin) !== contentOf(table)) return otherTable(table.name, table.table.size, twin.table.size);
+    const faultFreeTable = usual.find(({ name }) => name === table.name);
+    if (faultFreeTable && contentOf(faultFreeTable) !== contentOf(table))
+      return otherTable(table.name, table.table.size, faultFreeTable.table.size);
   }
   return sameTables;
 }

@@ -34,7 +34,7 @@ export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' |
   const needed = shown.filter(
     (entry, at) => entry.unit !== '' || interruptsWork(entry, at) || isFollowedByWork(entry, shown.slice(at + 1)),
   );
-  const { again } = challengeWordings[format.language].story;
+  const { again } = challengeWordings[format.language].narration;
   const rest = [
     ...(needed.length > maxMoments ? [format.wording.furtherOperations(needed.length - maxMoments)] : []),
     ...[...repeaters].map(again),

@@ -92,11 +92,11 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
   }
   const isPartial = hasCoverageGaps(exploration);
   if (ends.some((end) => end.violated.length > 0)) {
-    const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsBut;
+    const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsExceptExempt;
     return [text(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])];
   }
   if (!complete) return [expected === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar, outcome.incomplete];
-  if (expected === 'breaks') return [outcome.holdsThoughWrong];
+  if (expected === 'breaks') return [outcome.holdsDespiteBug];
   if (exploration.unavoidable.schedules > 0n) return [outcome.onlyUnavoidable];
   if (isPartial) return [outcome.holdsInPart];
   return [expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds];
@@ -127,7 +127,7 @@ function externalHandlerTexts(
   return [
     ...result,
     texts.notDeterministic,
-    escapeControlChars(texts.parted(process, after.join(', '), first, second)),
+    escapeControlChars(texts.diverged(process, after.join(', '), first, second)),
   ];
 }
 

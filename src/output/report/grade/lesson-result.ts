@@ -162,7 +162,9 @@ function outputLines(failure: Failure, lang: Language): string[] {
   return [...complaint, ...renderList(words.lastLines, log.slice(-violationLogLines))];
 }
 
-function divergenceLines({ parting }: Failure, lang: Language): string[] {
-  const { parted, nothing } = gradeMessages[lang];
-  return parting ? [parted(parting.step), `- ${parting.first ?? nothing}`, `+ ${parting.second ?? nothing}`] : [];
+function divergenceLines({ divergence }: Failure, lang: Language): string[] {
+  const { diverged, nothing } = gradeMessages[lang];
+  return divergence
+    ? [diverged(divergence.step), `- ${divergence.first ?? nothing}`, `+ ${divergence.second ?? nothing}`]
+    : [];
 }

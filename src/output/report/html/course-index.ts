@@ -8,7 +8,7 @@ import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
 const labels = {
   start: { en: 'Start the first lesson', ru: 'Начать с первого урока' },
-  lab: {
+  playground: {
     en: 'Every lesson has a playground: PostgreSQL runs in your browser tab, with nothing to install.',
     ru: 'В каждом уроке можно экспериментировать: PostgreSQL работает прямо во вкладке, ничего устанавливать не нужно.',
   },
@@ -89,7 +89,7 @@ function renderPlaygroundLinks(lesson: string): string {
   const links = Object.entries(playgroundLinkLabels).map(
     ([panel, text]) => `<a data-lesson href="${lessonUrl(lesson)}#panel=${panel}">${renderBilingual(text)}</a>`,
   );
-  return `<div class="invitation"><p>${renderBilingual(labels.lab)}</p>${links.join('\n')}</div>`;
+  return `<div class="invitation"><p>${renderBilingual(labels.playground)}</p>${links.join('\n')}</div>`;
 }
 
 function chapterSection(chapter: Chapter, number: number): string {

@@ -51,7 +51,7 @@ export function courseSite(
   { lang, detectsLanguage = false, assets, storesAllLessons, pack }: CourseOptions,
   play: (lesson: string) => Promise<PlaygroundScenario>,
 ): Site {
-  const lab = buildPlayground(assets);
+  const playground = buildPlayground(assets);
   const index = sharedCode('course');
   const lessons = courseEntries(contents).map(({ id, title, challenge }) => ({
     id,
@@ -59,7 +59,7 @@ export function courseSite(
     address: lessonUrl(id),
     ...(challenge && { challenge }),
   }));
-  const site = new Map([...lab.files, ...index.files]);
+  const site = new Map([...playground.files, ...index.files]);
   for (const { id, questions } of courseEntries(contents)) {
     const course = (): PageCourse => ({
       id: contents.id,
@@ -71,7 +71,7 @@ export function courseSite(
       next: suggestNext(contents, id),
       ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
     });
-    site.set(lessonUrl(id), async () => lab.render(await play(id), { lang, detectsLanguage, course: course() }));
+    site.set(lessonUrl(id), async () => playground.render(await play(id), { lang, detectsLanguage, course: course() }));
   }
   if (pack) site.set(packageAddress, pack);
   site.set(indexAddress, () =>
@@ -81,7 +81,7 @@ export function courseSite(
   return site.set(serviceWorkerAddress, () =>
     serviceWorker({
       release: assets.folder,
-      assets: [index.code.style.address, index.code.script.address, ...lab.addresses],
+      assets: [index.code.style.address, index.code.script.address, ...playground.addresses],
       pages,
       pagesAhead: storesAllLessons ? pages : [indexAddress],
     }),
@@ -135,8 +135,10 @@ function buildPlayground({ folder, files }: PlaygroundAssets) {
   return {
     files: new Map([...player.files, ...inFolder]),
     addresses: [...inFolder.keys()],
-    render: ({ traces, ...lab }: PlaygroundScenario, rest: Pick<PageData, 'lang' | 'detectsLanguage' | 'course'>) =>
-      renderPage({ traces, ...rest, lab: { ...lab, assets: folder } }, code),
+    render: (
+      { traces, ...scenario }: PlaygroundScenario,
+      rest: Pick<PageData, 'lang' | 'detectsLanguage' | 'course'>,
+    ) => renderPage({ traces, ...rest, lab: { ...scenario, assets: folder } }, code),
   };
 }
 

@@ -54,7 +54,7 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
   return used.flatMap(({ name: program, summary: description, variants }) => {
     const heading = used.length > 1 ? wrapParagraph(`${program}: ${description[language]}`, 0, columns) : [];
     const lines = variants.flatMap(({ name, correct, summary }) => {
-      const text = `${summary[language]}${correct ? '' : ` (${wording.wrongOnPurpose})`}`;
+      const text = `${summary[language]}${correct ? '' : ` (${wording.deliberateBug})`}`;
       return labeledLines(`${active.has(name) ? ' * ' : '   '}${name}`, text, columns);
     });
     return [...heading, ...lines];

@@ -183,9 +183,9 @@ function failureSentence(request: Request, format: Formatter): string {
     return `${session}: ${words.refusedByClient(name, clientRefusalText(operation, format))}`;
   if (client === 'not-sent')
     return does.cannotSend(session, name, sql ? words.connectionGone : clientRefusalText(operation, format));
-  const fate = effectOnRequest(fault?.kind);
+  const requestEffect = effectOnRequest(fault?.kind);
   if (arrived) {
-    const isLateReply = isDelay(fault?.kind) && fate === 'executed';
+    const isLateReply = isDelay(fault?.kind) && requestEffect === 'executed';
     const isReply = (request.wasExecuted || isLateReply) && (client === 'ok' || client === 'error');
     const text = isReply
       ? does.getReply(session, name)
@@ -195,10 +195,10 @@ function failureSentence(request: Request, format: Formatter): string {
       : describeCause(operation, format);
     return result === '' ? text : `${text} → ${result}`;
   }
-  if (fate === 'delayed') return does.delay(session, name);
-  const isUnsent = fate === 'unsent' || fate === 'lost';
+  if (requestEffect === 'delayed') return does.delay(session, name);
+  const isUnsent = requestEffect === 'unsent' || requestEffect === 'lost';
   // The messages for the other faults already say that the server executed the request.
-  if (fault && !('connection' in fault) && (isUnsent || (server === 'done' && fate !== 'refused')))
+  if (fault && !('connection' in fault) && (isUnsent || (server === 'done' && requestEffect !== 'refused')))
     return faultTexts[fault.kind].sentence(session, name)[format.language];
   return `${does.send(session, name)}: ${describeCause(operation, format)}`;
 }

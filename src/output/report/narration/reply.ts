@@ -93,7 +93,7 @@ function emptyFetchText(operation: OperationDone, world: WorldState, format: For
 
 function describeEmptyFetch(obstacle: EmptyFetchReason, world: WorldState, format: Formatter): string {
   const { words, wording } = format;
-  const { obstacles } = wording.kafka;
+  const { emptyFetchReasons } = wording.kafka;
   switch (obstacle.kind) {
     case 'rebalance':
       return words.rebalancing(obstacle.group);
@@ -102,12 +102,15 @@ function describeEmptyFetch(obstacle: EmptyFetchReason, world: WorldState, forma
     case 'transaction': {
       // A seek may have moved the consumer past the last stable offset.
       const { lastStableOffset } = world.partition(obstacle.topic, obstacle.partition);
-      return obstacles.transaction(Math.min(lastStableOffset, obstacle.offset), partitionNote(obstacle, world, format));
+      return emptyFetchReasons.transaction(
+        Math.min(lastStableOffset, obstacle.offset),
+        partitionNote(obstacle, world, format),
+      );
     }
     case 'pending-offset':
-      return obstacles[obstacle.kind];
+      return emptyFetchReasons[obstacle.kind];
     default:
-      return obstacles[obstacle.kind](logName(obstacle, world, format, 'inside'));
+      return emptyFetchReasons[obstacle.kind](logName(obstacle, world, format, 'inside'));
   }
 }
 

@@ -33,12 +33,12 @@ export interface QuizQuestion {
  * The questions of each run. Uses the author's quiz if the scenario ran as written, and otherwise generates questions
  * from the trace. A question on a step that several branches share is asked once.
  */
-export function buildQuiz(story: RunReport, runs: readonly Run[]): QuizQuestion[][] {
-  const { scenario, options, format } = story;
+export function buildQuiz(report: RunReport, runs: readonly Run[]): QuizQuestion[][] {
+  const { scenario, options, format } = report;
   const isAsWritten =
     runsAsWritten(scenario, options.variant) && runs.every(({ verdict }) => verdict !== 'not-as-announced');
   const written = runs.map((run) => authoredQuestions(run, format));
-  const all = isAsWritten && written.flat().length > 0 ? written : generatedQuestions(story, runs);
+  const all = isAsWritten && written.flat().length > 0 ? written : generatedQuestions(report, runs);
   const asked = new Set<string>();
   return all.map((questions, index) =>
     questions.filter(({ step, text, right }) => {

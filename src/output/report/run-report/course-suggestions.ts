@@ -39,7 +39,7 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
 
 /** Suggests a lesson's companion lesson and, if the lesson is in a chapter, what comes next. */
 export function nextInChapters(course: Course, id: string, language: Language): Suggestion[] {
-  const { suggestions } = wordings[language].story;
+  const { suggestions } = wordings[language].runReport;
   const lessons = courseLessons({ chapters: course.chapters }).map((lesson) => lesson.id);
   const twin = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
   const offerTwin = (isNext: boolean) => (twin ? [{ command: `run ${twin}`, why: suggestions.twin(isNext) }] : []);
@@ -56,5 +56,5 @@ export function nextInChapters(course: Course, id: string, language: Language): 
 function afterCourse({ homework }: Course, language: Language): Suggestion {
   return homework.length > 0
     ? { command: 'list homework', why: courseWordings[language].homeworkNext }
-    : { command: 'new my-scenario', why: wordings[language].story.suggestions.newScenario };
+    : { command: 'new my-scenario', why: wordings[language].runReport.suggestions.newScenario };
 }

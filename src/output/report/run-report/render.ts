@@ -11,19 +11,19 @@ import { RunReport } from './run-report.js';
 import { allStoreLines } from './stores.js';
 
 export function renderText({ scenario, runs, options }: Report, textOptions: TextOptions): string {
-  const story = new RunReport(scenario, options, textOptions);
+  const report = new RunReport(scenario, options, textOptions);
   let text = '';
-  for (const run of runs.filter(({ branch }) => story.shows(branch))) {
-    text = (text || story.header(run.world)) + story.beginBranch(run.branch);
-    story.setLookahead(buildLookahead(run));
+  for (const run of runs.filter(({ branch }) => report.shows(branch))) {
+    text = (text || report.header(run.world)) + report.beginBranch(run.branch);
+    report.setLookahead(buildLookahead(run));
     const world = new WorldState();
     for (const event of run.trace) {
       world.apply(event);
-      text += story.addEvent(event, world).join('');
+      text += report.addEvent(event, world).join('');
     }
-    text += story.branchEnd(run);
+    text += report.branchEnd(run);
   }
-  return text + story.comparison(runs) + story.closing(runs);
+  return text + report.comparison(runs) + report.closing(runs);
 }
 
 /** The report's text for one step of the first run. */
@@ -33,12 +33,12 @@ export function renderStep(
   number: number,
   foresight?: Lookahead,
 ): string {
-  const story = new RunReport(scenario, options, textOptions);
-  story.setLookahead(foresight);
+  const report = new RunReport(scenario, options, textOptions);
+  report.setLookahead(foresight);
   const world = new WorldState();
   for (const event of runs[0]?.trace ?? []) {
     world.apply(event);
-    const text = world.step === number ? story.addEvent(event, world).join('') : '';
+    const text = world.step === number ? report.addEvent(event, world).join('') : '';
     if (text !== '') return text;
   }
   return '';

@@ -8,7 +8,7 @@ import { faultedInput, isOverlapFeed, replayId } from '../../../verify/model/sch
 import { referencedTables } from '../../../verify/model/statement.js';
 import { toKnownBug } from '../../../verify/verdict/known.js';
 import { isUntested, type OutcomeName } from '../../../verify/verdict/severity.js';
-import { findingIn, impactName } from '../../../verify/verdict/symptoms.js';
+import { impactName, scheduleFinding } from '../../../verify/verdict/symptoms.js';
 import { type FoundBug, wouldFail } from './bugs.js';
 import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
@@ -67,12 +67,12 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const { representative, fix } = bug;
   const { words, subject } = view;
   const { schedule, timeline, outcome } = representative;
-  const finding = findingIn(representative);
+  const finding = scheduleFinding(representative);
   const origin = finding && findDifferenceOrigin(finding, baselineSummary, view.service);
   const differences = finding ? rankDifferences(finding, baselineSummary, view) : [];
   const [place] = differences.map((difference) => difference.place.name);
   const impact = impactName(representative) as BugOutcome;
-  const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.ofInputs;
+  const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.isInputOrder;
   const harm = reordersInputs ? words.bug.inputsReordered : words.bug.harms[impact];
   const when = scheduleText(schedule, view, timeline);
   const fact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
@@ -104,7 +104,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
       ...fact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...fact('harmless', 'code', [finding?.mayIgnore.length ? listLine('ignore', finding.mayIgnore, view) : null]),
       ...fact('meant', 'code', [
-        outcome.kind === 'poison' ? `on-poison: ${outcome.fate.name}` : warning && policyLine(warning),
+        outcome.kind === 'poison' ? `on-poison: ${outcome.poisonHandling.name}` : warning && policyLine(warning),
       ]),
       ...fact('accept', 'code', [suggestKnownEntry(bug, view)]),
     ],
@@ -113,11 +113,11 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
 
 /** Returns the statement or request that the fault hit, with the service's response and log lines. */
 export function collectEvidence(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): BugFact[] {
-  const finding = findingIn(result);
+  const finding = scheduleFinding(result);
   if (!finding) return [];
   const statement = findRelevantStatement(result, finding, baselineSummary, view);
-  const isStuck = finding.diagnosis.name === 'stuck' && finding.news.length === 0;
-  const log = isStuck ? finding.log.slice(-displayLimits.lastLines) : finding.news;
+  const isStuck = finding.diagnosis.name === 'stuck' && finding.newLogLines.length === 0;
+  const log = isStuck ? finding.log.slice(-displayLimits.lastLines) : finding.newLogLines;
   const facts: BugFact[] = [
     { key: 'sql', form: 'data', lines: statement === undefined ? [] : [ellipsize(statement, displayLimits.statement)] },
     { key: 'request', form: 'data', lines: requestTexts(result, finding, baselineSummary, view) },

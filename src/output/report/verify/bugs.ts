@@ -8,7 +8,7 @@ import { referencedTables } from '../../../verify/model/statement.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
 import { matchAlone, matchKnownBugs, matchScore } from '../../../verify/verdict/known.js';
 import { type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
-import { differingPlaces, findingIn, impactName } from '../../../verify/verdict/symptoms.js';
+import { differingPlaces, impactName, scheduleFinding } from '../../../verify/verdict/symptoms.js';
 import { reportedSeverity } from '../../../verify/verdict/verdict.js';
 import { isSameDualWrite } from './dual-writes.js';
 import type { SuggestedFix } from './fix-lessons.js';
@@ -57,14 +57,14 @@ export function groupIntoBugs(
       wouldFail(member) ? 'failed' : impact,
     ).values(),
   ].flatMap(groupSymptoms);
-  const resultsIn = (group: readonly Symptom[]) =>
+  const groupResults = (group: readonly Symptom[]) =>
     results.filter((candidate) => group.some(({ result }) => result === candidate));
   const toBug = (group: readonly Symptom[], known: KnownBug | null): FoundBug => {
-    const shown = resultsIn(group);
+    const shown = groupResults(group);
     const { result: representative, fix } = pickRepresentative(group);
     return { shown, representative, fix, severity: known ? 'known' : worstSeverity(shown), known };
   };
-  const accepted = matchKnownBugs(lines, groups.map(resultsIn));
+  const accepted = matchKnownBugs(lines, groups.map(groupResults));
   const bugs = [
     ...groups.map((group, at) => toBug(group, accepted[at] ?? null)),
     ...[...acceptedAlone].flatMap(([line, group]) => (line ? toBug(group, line) : [])),
@@ -126,8 +126,8 @@ export function wouldFail(result: ScheduleResult): boolean {
 }
 
 function toSymptom(result: ScheduleResult, baselineSummary: BaselineSummary, subject: ReportSubject): Symptom | null {
-  const finding = findingIn(result);
-  if (scheduleSeverity(result) === 'passed' || (!finding && !('isMeant' in result.outcome))) return null;
+  const finding = scheduleFinding(result);
+  if (scheduleSeverity(result) === 'passed' || (!finding && !('isAccepted' in result.outcome))) return null;
   return {
     result,
     impact: impactName(result),

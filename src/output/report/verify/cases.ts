@@ -12,7 +12,7 @@ import { outcomeSentence } from './outcome.js';
 import { outcomeDetails } from './outcome-details.js';
 import { inputContent, scheduleText } from './phrases.js';
 import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
-import { explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
+import { explainIncompleteRun, type ReportedVerification, verificationStatus } from './verdict.js';
 import type { ReportView } from './view.js';
 import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings.js';
 
@@ -30,15 +30,15 @@ const toFinding = (code: FindingCode, text: string, causeKey: string) => ({
  * Creates one case per expectation and schedule, plus one for the whole run if it failed outside any schedule.
  * `view` must have colors disabled.
  */
-export function toSuiteSummary(verification: VerificationResult, view: ReportView): SuiteSummary {
-  const { baselineSummary, schedules, results: played, stoppedBy } = verification;
+export function toSuiteSummary(verification: ReportedVerification, view: ReportView): SuiteSummary {
+  const { baselineSummary, schedules, results: completedResults, stoppedBy } = verification;
   const file = view.subject.invocation.target;
   const toCase = (schedule: Schedule) => ({ name: `${schedule.id}: ${scheduleText(schedule, view)}`, file });
   const results: CaseResult[] = expectationCases(verification, view);
   const skipped: SkippedCase[] = [];
   const { isStrict } = view.subject;
-  const bugs = groupIntoBugs(played, baselineSummary, view.subject);
-  for (const result of played) {
+  const bugs = groupIntoBugs(completedResults, baselineSummary, view.subject);
+  for (const result of completedResults) {
     const { schedule, milliseconds } = result;
     const code = outcomeName(result);
     const severity = effectiveSeverity(bugs, result);
@@ -88,7 +88,7 @@ export function toSuiteSummary(verification: VerificationResult, view: ReportVie
     else if (status === 'failed') code = 'without-fault';
     results.push({ name: view.words.wholeRun, file, status, snapshot: null, findings: [toFinding(code, text, code)] });
   }
-  const ended = new Set(played.map(({ schedule }) => schedule.id));
+  const ended = new Set(completedResults.map(({ schedule }) => schedule.id));
   const notRun = schedules.filter(({ id }) => !ended.has(id)).map(toCase);
   const earlyEnd = notRun.length > 0 ? 'obstacle' : null;
   const endedBy = stoppedBy === 'interrupt' ? 'interrupted' : earlyEnd;

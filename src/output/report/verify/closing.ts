@@ -17,18 +17,23 @@ import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
 import { coverageLines, exitLines } from './coverage.js';
 import { limitLines, untestedText } from './evidence.js';
 import { severityStyle } from './outcome.js';
-import { countGeneralWarnings, explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
+import {
+  countGeneralWarnings,
+  explainIncompleteRun,
+  type ReportedVerification,
+  verificationStatus,
+} from './verdict.js';
 import type { ReportView } from './view.js';
 import { lateWarnings, questionLines, warningLines } from './warnings.js';
 
 const normalizationReasons: readonly IgnoredItem['why'][] = ['id', 'sequence', 'time'];
 const shownIds = 24;
 
-export function closingLines(verification: VerificationResult, view: ReportView): string[] {
-  const { baselineSummary, schedules, results, setAside } = verification;
+export function closingLines(verification: ReportedVerification, view: ReportView): string[] {
+  const { baselineSummary, schedules, results, ignoredItems } = verification;
   const { words, subject, paint } = view;
   const bugs = groupIntoBugs(results, baselineSummary, subject);
-  const shortfall = explainIncompleteRun(verification, view);
+  const incompleteReason = explainIncompleteRun(verification, view);
   const isReplay = subject.replay !== null;
   const hasTotal = schedules.length > (isReplay ? 1 : 0);
   // A pass needs the lists of what was tried and compared. After a failure they would push the bugs off the screen.
@@ -42,8 +47,8 @@ export function closingLines(verification: VerificationResult, view: ReportView)
     ...(showsAll ? [] : [words.bug.more]),
   ];
   const paragraphs = [
-    showsAll || isReplay ? ignoredItemLines(setAside, view).map(paint.quiet) : [],
-    !isReplay && results.some(hasFired) && (showsAll || shortfall)
+    showsAll || isReplay ? ignoredItemLines(ignoredItems, view).map(paint.quiet) : [],
+    !isReplay && results.some(hasFired) && (showsAll || incompleteReason)
       ? coverageLines(verification, view, subject.isVerbose).map(paint.quiet)
       : [],
     showsAll ? exitLines(results, view) : [],
@@ -54,7 +59,7 @@ export function closingLines(verification: VerificationResult, view: ReportView)
     ...(baselineSummary ? bugParagraphs(reportedBugs, baselineSummary, view) : []),
     [
       ...(isReplay || advice.length === 0 ? [] : view.prose(advice.join(' '), 0).map(paint.quiet)),
-      ...(shortfall === null ? [] : view.prose(shortfall, 0).map(paint.warning)),
+      ...(incompleteReason === null ? [] : view.prose(incompleteReason, 0).map(paint.warning)),
       ...(hasTotal && subject.part ? view.prose(words.parts[subject.part], 0).map(paint.warning) : []),
       ...(hasTotal ? totalLines(verification, bugs, view) : []),
     ],
@@ -62,7 +67,7 @@ export function closingLines(verification: VerificationResult, view: ReportView)
   return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []));
 }
 
-function totalLines(verification: VerificationResult, bugs: readonly FoundBug[], view: ReportView): string[] {
+function totalLines(verification: ReportedVerification, bugs: readonly FoundBug[], view: ReportView): string[] {
   const { severity, text } = overallVerdict(verification, bugs, view);
   const { sign, color } = severityStyle(severity, view);
   return view.item(`${sign} ${text}`, 0).map(color);
@@ -70,7 +75,7 @@ function totalLines(verification: VerificationResult, bugs: readonly FoundBug[],
 
 /** Returns the verdict of the whole run with labeled counts. */
 export function overallVerdict(
-  verification: VerificationResult,
+  verification: ReportedVerification,
   bugs: readonly FoundBug[],
   view: ReportView,
 ): { severity: Exclude<Severity, 'inapplicable'>; text: string } {
@@ -113,11 +118,11 @@ export function overallVerdict(
  * Lists everything that was ignored or normalized, because any of it could hide a bug. Fields are grouped by table,
  * topic or stub.
  */
-export function ignoredItemLines(setAside: readonly IgnoredItem[], view: ReportView): string[] {
+export function ignoredItemLines(ignoredItems: readonly IgnoredItem[], view: ReportView): string[] {
   const { words } = view;
   const section = (heading: string, isRenamed: boolean) => {
     const lines = Object.entries(words.whys).flatMap(([why, label]) => {
-      const entries = setAside.filter(
+      const entries = ignoredItems.filter(
         (item) => item.why === why && normalizationReasons.includes(item.why) === isRenamed,
       );
       const places = [...groupBy(entries, ({ place }) => place.name)].map(([name, group]) => {

@@ -7,13 +7,13 @@ import { repeatCount } from '../../../verify/service-file/counter.js';
 import { instancesSharePort } from '../../../verify/service-file/fixed-ports.js';
 import { hasFired, isUntested, outcomeName, scheduleSeverity } from '../../../verify/verdict/severity.js';
 import { limitLines } from './evidence.js';
-import type { VerificationResult } from './verdict.js';
+import type { ReportedVerification } from './verdict.js';
 import type { ReportView } from './view.js';
 
 const shownIds = 6;
 
 /** With `showsLimits`, also states the general limits, which are the same for most services. */
-export function coverageLines(verification: VerificationResult, view: ReportView, showsLimits: boolean): string[] {
+export function coverageLines(verification: ReportedVerification, view: ReportView, showsLimits: boolean): string[] {
   const { results } = verification;
   const { words, subject } = view;
   const fired = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
@@ -48,7 +48,7 @@ function stressTexts(results: readonly ScheduleResult[], { words: { stress } }: 
 }
 
 function adviceTexts(
-  { results, reuses, baselineSummary }: VerificationResult,
+  { results, reuses, baselineSummary }: ReportedVerification,
   { words, service }: ReportView,
 ): string[] {
   const texts: string[] = [];

@@ -1,11 +1,11 @@
 // One dual write can both lose an event and publish a phantom, although the two findings differ in different places.
 
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
-import { findingIn } from '../../../verify/verdict/symptoms.js';
+import { scheduleFinding } from '../../../verify/verdict/symptoms.js';
 
 const halfDone = (results: readonly ScheduleResult[], event: 'lost' | 'phantom'): Finding[] =>
   results
-    .flatMap((result) => findingIn(result) ?? [])
+    .flatMap((result) => scheduleFinding(result) ?? [])
     .filter(({ diagnosis }) => diagnosis.name === 'half-done' && diagnosis.event === event);
 
 const lacksEvent = ({ differences }: Finding, topic: string): boolean =>

@@ -9,7 +9,7 @@ import { watchTimes } from '../../../verify/model/timing.js';
 import { serviceLimits } from '../../../verify/service-file/limits.js';
 import type { Expectation, ExpectedRow, QueryExpectation } from '../../../verify/service-file/service.js';
 import type { CaseResult } from '../reporters/result.js';
-import type { VerificationResult } from './verdict.js';
+import type { ReportedVerification } from './verdict.js';
 import { ellipsize, type ReportView } from './view.js';
 
 const displayLimits = { sql: 200, row: 300 };
@@ -30,7 +30,7 @@ export function explainUnmetExpectations(unmet: readonly UnmetExpectation[], vie
 }
 
 /** Creates one test case per item, or none if the baseline ended before they were checked. */
-export function expectationCases({ baselineSummary, stoppedBy }: VerificationResult, view: ReportView): CaseResult[] {
+export function expectationCases({ baselineSummary, stoppedBy }: ReportedVerification, view: ReportView): CaseResult[] {
   const error = stoppedBy === 'interrupt' ? null : stoppedBy?.setupError;
   const unmet = error?.kind === 'unmet-expectations' ? error.unmet : [];
   if (!baselineSummary && unmet.length === 0) return [];

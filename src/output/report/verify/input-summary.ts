@@ -4,7 +4,7 @@ import { groupBy } from '../../../verify/compare/groups.js';
 import type { InputEffects } from '../../../verify/model/input-effects.js';
 import { inputKindKey } from '../../../verify/model/inputs.js';
 import { inputContent } from './phrases.js';
-import type { VerificationResult } from './verdict.js';
+import type { ReportedVerification } from './verdict.js';
 import type { ReportView } from './view.js';
 
 /** Similar inputs with the same effects. */
@@ -17,7 +17,7 @@ interface InputGroup {
 const displayLimits = { groups: 6, tables: 3, names: 3, ranges: 4 };
 
 /** Returns an empty list if the baseline did not finish. */
-export function findInputEffects({ baselineSummary, stoppedBy }: VerificationResult): readonly InputEffects[] {
+export function findInputEffects({ baselineSummary, stoppedBy }: ReportedVerification): readonly InputEffects[] {
   const error = stoppedBy === 'interrupt' ? null : stoppedBy?.setupError;
   return error?.kind === 'unmet-expectations' ? error.effects : (baselineSummary?.effects ?? []);
 }

@@ -44,7 +44,7 @@ export function buildMoments(result: ScheduleResult, views: Readonly<Record<Lang
     if (builder.moments.length < pictureLimits.moments || left === 0) continue;
     builder.addNote(
       builder.moments.length - 1,
-      builder.local(({ words }) => sentence(words.story.leftOut(left))),
+      builder.local(({ words }) => sentence(words.narration.leftOut(left))),
     );
     break;
   }
@@ -114,8 +114,8 @@ class MomentBuilder {
   }
 
   #draw(timelineEvent: TimelineEvent): MomentDraft | null {
-    const labelOf = (name: keyof ReportView['words']['story']['page']['labels']) =>
-      this.local(({ words }) => words.story.page.labels[name]);
+    const labelOf = (name: keyof ReportView['words']['narration']['page']['labels']) =>
+      this.local(({ words }) => words.narration.page.labels[name]);
     switch (timelineEvent.kind) {
       case 'input': {
         // The diagram draws arrows only to servers, so a request and its response are marks on the service's lane.
@@ -244,14 +244,15 @@ class MomentBuilder {
     const actor = what === 'second-copy' || what === 'second-leaves' ? actors.second : actors.first;
     this.#service =
       what === 'second-copy' && presentationOf(this.result.schedule).secondTakesOver ? actor : actors.first;
-    const hasSecond = what === 'stopped' && this.moments.some((moment) => moment.actor === actors.second);
-    const names: string[] = [actor, ...(hasSecond ? [actors.second] : [])];
+    const hasSecondInstance = what === 'stopped' && this.moments.some((moment) => moment.actor === actors.second);
+    const names: string[] = [actor, ...(hasSecondInstance ? [actors.second] : [])];
     const changes: PictureChange[] = names.map((name) => ({ kind: 'participant', name, state }));
     if (what === 'killed' || what === 'stopped' || what === 'terminated')
       changes.push(...this.#positions.splice(0).map((position) => ({ ...position, offset: null })));
-    if (what === 'thawed') return { actor, changes, notes: [this.local(({ words }) => words.story.page.bothCopies)] };
+    if (what === 'thawed')
+      return { actor, changes, notes: [this.local(({ words }) => words.narration.page.bothCopies)] };
     if (what === 'second-copy' && this.#service === actors.first)
-      return { actor, changes, notes: [this.local(({ words }) => words.story.page.whichCopy)] };
+      return { actor, changes, notes: [this.local(({ words }) => words.narration.page.whichCopy)] };
     const held = what === 'killed' ? this.#held?.message : undefined;
     if (!held) return { actor, changes };
     this.#held = null;
@@ -272,8 +273,8 @@ class MomentBuilder {
     return {
       client,
       server,
-      clientKnows: this.local(({ words }) => words.story.page.knows[client]),
-      serverHas: this.local(({ words }) => words.story.page.has[server]),
+      clientKnows: this.local(({ words }) => words.narration.page.knows[client]),
+      serverHas: this.local(({ words }) => words.narration.page.has[server]),
       differs: client === 'no-reply' || (client === 'crashed' && server === 'done'),
     };
   }

@@ -89,7 +89,7 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
       inputs.map((index) => String(index + 1)),
       displayLimits.numbers,
     );
-    return words.story.input(numbers.join(', '), inputs.length, inputContent(inputs[0] ?? 0, view, false));
+    return words.narration.input(numbers.join(', '), inputs.length, inputContent(inputs[0] ?? 0, view, false));
   };
   const changes = new Set(sites.map(({ input }) => input));
   const others = groupBy(

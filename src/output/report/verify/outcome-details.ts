@@ -34,15 +34,15 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   ];
   if (outcome.kind === 'poison') {
     const fix = suggestPoisonFix(result);
-    const fate = view.prose(poisonHandlingText(outcome.fate, view));
-    if (!fix) return fate;
-    const line = suggestionLines({ lines: [`on-poison: ${outcome.fate.name}`] }, view);
-    return [...fate, ...view.prose(`${words.fixes[fix]} ${words.ifMeant}`), ...line, ...commandsFor(fix)];
+    const poisonHandling = view.prose(poisonHandlingText(outcome.poisonHandling, view));
+    if (!fix) return poisonHandling;
+    const line = suggestionLines({ lines: [`on-poison: ${outcome.poisonHandling.name}`] }, view);
+    return [...poisonHandling, ...view.prose(`${words.fixes[fix]} ${words.ifMeant}`), ...line, ...commandsFor(fix)];
   }
   if (outcome.kind === 'policy') {
-    const { warning, isMeant } = outcome;
+    const { warning, isAccepted } = outcome;
     const observed = view.prose(words.policies.observed(warning));
-    if (isMeant) return observed;
+    if (isAccepted) return observed;
     const advice = view.prose(`${words.policies.fixes[warning.name]} ${words.ifMeant}`);
     return [...observed, ...advice, ...suggestionLines({ lines: [policyLine(warning)] }, view), ...commandsFor(null)];
   }
@@ -50,14 +50,14 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   if (!finding) return [];
   const { diagnosis, differences } = finding;
   const fix = suggestFix(result, finding, baselineSummary, subject);
-  const story = summarizeTimeline(result, finding.input, view);
+  const timelineSummary = summarizeTimeline(result, finding.input, view);
   const meaning = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
   const compared = comparisonHeading(schedule.feed, finding.input, view);
   const evidence = collectEvidence(result, baselineSummary, view).filter(
-    ({ key }) => key !== 'log' || finding.news.length > 0,
+    ({ key }) => key !== 'log' || finding.newLogLines.length > 0,
   );
   return [
-    ...(subject.replay === null ? view.prose(story) : []),
+    ...(subject.replay === null ? view.prose(timelineSummary) : []),
     ...(meaning === null ? [] : view.prose(meaning)),
     ...(differences.length > 0 ? [...view.prose(compared), ...differenceLines(differences, view)] : []),
     ...factLines(evidence, view),

@@ -20,7 +20,7 @@ export function outcomeSentence(result: ScheduleResult, view: ReportView, sameAs
   const { schedule, timeline } = result;
   const { words } = view;
   const name = outcomeName(result);
-  if (name === 'same') return words.story.page.same;
+  if (name === 'same') return words.narration.page.same;
   const id = sameAsId === undefined ? schedule.id : `${schedule.id}, ${words.like(sameAsId)}`;
   return `${words.names[name]} (${id}): ${scheduleText(schedule, view, sameAsId === undefined ? timeline : [])}`;
 }
@@ -30,13 +30,15 @@ export function outcomeHeading(result: ScheduleResult, view: ReportView, sameAsI
   return view.item(`${sign} ${outcomeSentence(result, view, sameAsId)}`, 0).map(color);
 }
 
-export function poisonHandlingText(fate: PoisonHandling, { words }: ReportView): string {
-  return fate.name === 'parks' ? words.fates.parks(words.place(fate.place)) : words.fates[fate.name];
+export function poisonHandlingText(poisonHandling: PoisonHandling, { words }: ReportView): string {
+  return poisonHandling.name === 'parks'
+    ? words.fates.parks(words.place(poisonHandling.place))
+    : words.fates[poisonHandling.name];
 }
 
 /** Explains an outcome that is neither a plain pass nor a confirmed difference. */
 export function explainOutcome(outcome: Exclude<Outcome, { kind: 'same' | 'finding' }>, view: ReportView): string {
-  if (outcome.kind === 'poison') return poisonHandlingText(outcome.fate, view);
+  if (outcome.kind === 'poison') return poisonHandlingText(outcome.poisonHandling, view);
   if (outcome.kind === 'policy') return view.words.policies.observed(outcome.warning);
   return isUntested(outcome) ? untestedText(outcome, view) : view.words.warnings[outcome.kind];
 }
@@ -57,7 +59,7 @@ export function explainDiagnosis(
     if (outageMilliseconds === undefined) return parked;
     return `${parked} ${meanings.parkedByOutage(Math.max(1, Math.ceil(outageMilliseconds / 1000)))}`;
   }
-  if (diagnosis.name === 'reordered' && diagnosis.ofInputs) return meanings.inputsReordered;
+  if (diagnosis.name === 'reordered' && diagnosis.isInputOrder) return meanings.inputsReordered;
   if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? meanings.orderDemanded : meanings.reordered;
   if (diagnosis.name === 'interleaved') return meanings.interleaved;
   if (diagnosis.name !== 'stuck') return null;

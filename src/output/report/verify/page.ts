@@ -71,7 +71,7 @@ export function schedulePicture(
   return {
     title: local((view) => view.words.replays(schedule.id, scheduleText(schedule, view, timeline))),
     branchTitle: null,
-    variantSummary: local(({ words }) => words.story.page.summary),
+    variantSummary: local(({ words }) => words.narration.page.summary),
     cast: buildParticipants(moments, tables, baselineSummary, subject),
     initial: [
       ...[...topics].map((topic): PictureChange => ({ kind: 'partitions', topic, count: counts.get(topic) ?? 1 })),
@@ -160,7 +160,7 @@ function buildPictureEnd(
   const { outcome, schedule } = result;
   const summary = local((view) => outcomeSentence(result, view));
   const again = {
-    text: local(({ words }) => words.story.page.again),
+    text: local(({ words }) => words.narration.page.again),
     command: subject.verifyCommand(subject.invocation, replayId(schedule)),
   };
   const warnings =
@@ -188,7 +188,7 @@ function buildPictureEnd(
     problems,
     invariants,
     next: [
-      { text: local(({ words }) => words.story.page.lesson), command: subject.lessonCommand(lesson), lesson },
+      { text: local(({ words }) => words.narration.page.lesson), command: subject.lessonCommand(lesson), lesson },
       again,
     ],
   };

@@ -23,12 +23,12 @@ import { ellipsize, type ReportView } from './view.js';
 const displayLimits = { tables: 4, name: 60, key: 24, statement: 70, faults: 3 };
 
 export function sideEffectText(change: SideEffect, view: ReportView): string {
-  const { story } = view.words;
-  if (change.kind === 'produce') return story.produce(change.topic);
-  if (change.kind === 'offset-commit') return story.offsetCommit(change.topic);
-  if (change.kind === 'send-offsets' || change.kind === 'commit-transaction') return story[change.kind];
-  if (change.kind === 'confirm') return story.confirm(ellipsize(change.source, displayLimits.name));
-  if (change.kind === 'call') return story.call(ellipsize(change.method, displayLimits.key), change.stub);
+  const { narration } = view.words;
+  if (change.kind === 'produce') return narration.produce(change.topic);
+  if (change.kind === 'offset-commit') return narration.offsetCommit(change.topic);
+  if (change.kind === 'send-offsets' || change.kind === 'commit-transaction') return narration[change.kind];
+  if (change.kind === 'confirm') return narration.confirm(ellipsize(change.source, displayLimits.name));
+  if (change.kind === 'call') return narration.call(ellipsize(change.method, displayLimits.key), change.stub);
   const writes = (['insert', 'update', 'delete', 'truncate'] as const).flatMap((kind) => {
     const tables = change.writes.flatMap((write) => (write.kind === kind ? write.table : []));
     return tables.length > 0
@@ -50,14 +50,14 @@ export function inputContent(index: number, view: ReportView, withKey = true): s
   const input = present(view.service.input[index], 'input');
   if (input.kind === 'run') return ellipsize(input.run.replace(/\s+/g, ' ').trim(), displayLimits.name);
   if (input.kind === 'http') return `${input.method} ${ellipsize(input.path, displayLimits.name)}`;
-  return view.words.story.record(
+  return view.words.narration.record(
     input.topic,
     withKey && input.key !== null ? ellipsize(input.key, displayLimits.key) : null,
   );
 }
 
 export function inputText(index: number, view: ReportView): string {
-  return view.words.story.input(String(index + 1), 1, inputContent(index, view));
+  return view.words.narration.input(String(index + 1), 1, inputContent(index, view));
 }
 
 export function isSameSideEffect(one: SideEffect | null, other: SideEffect | null): boolean {
@@ -65,7 +65,7 @@ export function isSameSideEffect(one: SideEffect | null, other: SideEffect | nul
 }
 
 export function statementText(shape: string | null, view: ReportView): string {
-  return shape === null ? view.words.story.login : ellipsize(shape, displayLimits.statement);
+  return shape === null ? view.words.narration.login : ellipsize(shape, displayLimits.statement);
 }
 
 function isFault(event: TimelineEvent): boolean {
@@ -133,17 +133,17 @@ export function commitsOffsetInHold(after: readonly TimelineEvent[]): boolean {
 
 /** Describes a schedule. If no timeline is passed, the text is the same in every run. */
 export function scheduleText(schedule: Schedule, view: ReportView, timeline: readonly TimelineEvent[] = []): string {
-  const { story } = view.words;
+  const { narration } = view.words;
   const { feed } = schedule;
   if (feed.way === 'long-backlog') return longBacklogText(feed.counts, view);
   if (feed.way === 'stress') return stressText(schedule, feed, view);
   const faults = schedule.faults.map((fault, at) => faultText(fault, schedule, view, at === 0 ? timeline : []));
   const [first, second] = faults;
-  const faultsText = second === undefined ? first : story.andThen(first ?? '', second);
-  if (!isOverlapFeed(feed) || feed.inputs.length === 1) return faultsText ?? story.twice;
+  const faultsText = second === undefined ? first : narration.andThen(first ?? '', second);
+  if (!isOverlapFeed(feed) || feed.inputs.length === 1) return faultsText ?? narration.twice;
   if (feed.way === 'race') return raceText(feed, schedule.faults[0], view);
-  if (feed.way === 'spaced') return story.whileArriving(faultsText ?? '');
-  const backlog = story.backlog(
+  if (feed.way === 'spaced') return narration.whileArriving(faultsText ?? '');
+  const backlog = narration.backlog(
     view
       .truncateList(
         feed.inputs.map((index) => String(index + 1)),
@@ -151,7 +151,7 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
       )
       .join(', '),
   );
-  return faultsText === undefined ? backlog : story.inBacklog(backlog, faultsText);
+  return faultsText === undefined ? backlog : narration.inBacklog(backlog, faultsText);
 }
 
 function stressText(schedule: Schedule, { seed, summary }: StressFeed, view: ReportView): string {
@@ -168,8 +168,10 @@ function stressText(schedule: Schedule, { seed, summary }: StressFeed, view: Rep
   return stress.ran(summary, faults.map(describe));
 }
 
-function longBacklogText(counts: readonly number[], { words: { story } }: ReportView): string {
-  return story.longBacklog(counts.flatMap((count, at) => (count > 0 ? story.copies(count, at + 1) : [])).join(', '));
+function longBacklogText(counts: readonly number[], { words: { narration } }: ReportView): string {
+  return narration.longBacklog(
+    counts.flatMap((count, at) => (count > 0 ? narration.copies(count, at + 1) : [])).join(', '),
+  );
 }
 
 function raceText(
@@ -178,29 +180,31 @@ function raceText(
   view: ReportView,
 ): string {
   const held = fault && 'site' in fault ? faultPointText(fault.site, view) : 'COMMIT';
-  return view.words.story.race(first + 1, second + 1, held, copies === 2);
+  return view.words.narration.race(first + 1, second + 1, held, copies === 2);
 }
 
 function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline: readonly TimelineEvent[]): string {
-  const { story } = view.words;
+  const { narration } = view.words;
   switch (fault.kind) {
     case 'statement':
-      return story.statement(statementText(fault.shape, view), story.troubles[fault.trouble]);
+      return narration.statement(statementText(fault.shape, view), narration.troubles[fault.trouble]);
     case 'server-restart':
-      if (fault.isSilent) return story.silentStream(fault.input + 1);
-      return story.serverRestart(serverNames[fault.server], fault.input + 1);
+      if (fault.isSilent) return narration.silentStream(fault.input + 1);
+      return narration.serverRestart(serverNames[fault.server], fault.input + 1);
     case 'fetch':
-      return story.fetchFault(fault.topic, fault.code);
+      return narration.fetchFault(fault.topic, fault.code);
     case 'retention':
-      return fault.startupTopic ? story.retentionAtStartup(fault.startupTopic) : story.retention(fault.topic);
+      return fault.startupTopic ? narration.retentionAtStartup(fault.startupTopic) : narration.retention(fault.topic);
     case 'garbage':
-      return story.garbage(fault.input + 1);
+      return narration.garbage(fault.input + 1);
     case 'refusal':
-      return story.refusal(fault.input + 1, statementText(fault.shape, view));
+      return narration.refusal(fault.input + 1, statementText(fault.shape, view));
   }
   const { site } = fault;
   const namesInput = isOverlapFeed(schedule.feed) && fault === schedule.faults[0];
-  const change = namesInput ? story.ofInput(faultPointText(site, view), site.input + 1) : faultPointText(site, view);
+  const change = namesInput
+    ? narration.ofInput(faultPointText(site, view), site.input + 1)
+    : faultPointText(site, view);
   const { before, after } = splitAtFault(schedule, timeline);
   const [code = null] = timeline.flatMap((event) =>
     event.kind === 'fault' && event.fault === 'error' ? event.code : [],
@@ -209,17 +213,17 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
     case 'kill': {
       // Relay and consumer timing varies between runs, so the next side effect may have happened already.
       const isAhead = before.length > 0 && !before.some((event) => isSameSideEffect(toSideEffect(event), site.next));
-      return story.kill(change, site.next && isAhead && !namesInput ? sideEffectText(site.next, view) : null);
+      return narration.kill(change, site.next && isAhead && !namesInput ? sideEffectText(site.next, view) : null);
     }
     case 'kill-process':
-      return story.killProcess(fault.process ?? '', change);
+      return narration.killProcess(fault.process ?? '', change);
     case 'error':
     case 'outage':
-      return story[fault.kind](change, code);
+      return narration[fault.kind](change, code);
     case 'hold':
-      return story.hold(change, commitsOffsetInHold(after));
+      return narration.hold(change, commitsOffsetInHold(after));
     default:
-      return story.at[fault.kind](change);
+      return narration.at[fault.kind](change);
   }
 }
 

@@ -9,11 +9,11 @@ import { differingPlaces } from '../../../verify/verdict/symptoms.js';
 export function isExplainedBySkipping(warning: ScheduleResult, losses: readonly ScheduleResult[]): boolean {
   const { schedule, outcome } = warning;
   // The record was skipped when the write of its dead letter failed.
-  if (outcome.kind === 'poison') return outcome.fate.name === 'drops' && schedule.faults[1]?.kind === 'error';
-  const lostIn = losses.flatMap(differingPlaces);
+  if (outcome.kind === 'poison') return outcome.poisonHandling.name === 'drops' && schedule.faults[1]?.kind === 'error';
+  const lostPlaces = losses.flatMap(differingPlaces);
   return (
     outcome.kind === 'needs-restart' &&
-    differingPlaces(warning).some((place) => lostIn.includes(place)) &&
+    differingPlaces(warning).some((place) => lostPlaces.includes(place)) &&
     mayHaveSkippedRecord(warning)
   );
 }

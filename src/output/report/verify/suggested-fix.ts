@@ -65,8 +65,9 @@ function fixForFault(
     isOverlapFeed(feed) && feed.way !== 'race'
       ? timeline.flatMap((event) => attributeToInput(event, feed, subject.service) ?? [])
       : [];
-  const firsts = [...new Set(owners)];
-  if (diagnosis.name === 'different' && firsts.some((owner, at) => owner < (firsts[at - 1] ?? 0))) return 'unordered';
+  const distinctOwners = [...new Set(owners)];
+  if (diagnosis.name === 'different' && distinctOwners.some((owner, at) => owner < (distinctOwners[at - 1] ?? 0)))
+    return 'unordered';
   // The inbox has every record, so the fault did not lose any.
   const isAllHandled =
     baselineSummary.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
@@ -175,8 +176,8 @@ function holdsWorker({ schedule, faultKind, baselineSummary }: FixContext): bool
 
 /** Suggests a fix for how a poison record was handled. Returns null if that handling is intended. */
 export function suggestPoisonFix({ schedule, outcome }: ScheduleResult): SuggestedFix | null {
-  if (outcome.kind !== 'poison' || outcome.isMeant) return null;
-  if (outcome.fate.name === 'blocks') return 'poison-blocks';
+  if (outcome.kind !== 'poison' || outcome.isAccepted) return null;
+  if (outcome.poisonHandling.name === 'blocks') return 'poison-blocks';
   return presentationOf(schedule).fixForDroppedRecord ?? 'poison-drops';
 }
 
@@ -184,7 +185,7 @@ export function suggestPoisonFix({ schedule, outcome }: ScheduleResult): Suggest
 function fixForOverlap(context: FixContext): SuggestedFix | null {
   const { finding, baselineSummary, faultKind } = context;
   const { diagnosis, differences } = finding;
-  if (diagnosis.name === 'reordered') return diagnosis.ofInputs ? null : 'unordered';
+  if (diagnosis.name === 'reordered') return diagnosis.isInputOrder ? null : 'unordered';
   if (diagnosis.name === 'stuck' || diagnosis.name === 'parked') return null;
   const inTables = differences.filter(
     ({ place }) => place.kind === 'table' && !baselineSummary.outboxes.includes(place.name),

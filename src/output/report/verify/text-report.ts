@@ -11,7 +11,7 @@ import { outcomeDetails } from './outcome-details.js';
 import { scheduleText } from './phrases.js';
 import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
 import { timelineLines } from './timeline.js';
-import type { VerificationResult } from './verdict.js';
+import type { ReportedVerification } from './verdict.js';
 import { ellipsize, type ReportView } from './view.js';
 import { formatBaselineWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
 
@@ -112,9 +112,9 @@ export class TextReport {
       name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion', 'undecided'].includes(name);
     if (!isReplay && !shouldPrint) return '';
     const heading = view.item(view.words.replays(schedule.id, scheduleText(schedule, view)), 0).map(view.paint.heading);
-    const story = result.timeline.length > 0 ? ['', ...timelineLines(result, view)] : [];
+    const timelineBlock = result.timeline.length > 0 ? ['', ...timelineLines(result, view)] : [];
     return joinLines([
-      ...(isReplay ? ['', ...heading, ...story] : []),
+      ...(isReplay ? ['', ...heading, ...timelineBlock] : []),
       ...this.#gap(!isReplay && sameAsId !== undefined && questions.length === 0),
       ...outcomeHeading(result, view, sameAsId),
       ...(sameAsId === undefined || isReplay ? outcomeDetails(result, baselineSummary, view) : []),
@@ -125,7 +125,7 @@ export class TextReport {
     ]);
   }
 
-  end(verification: VerificationResult): string {
+  end(verification: ReportedVerification): string {
     const { view } = this;
     const { stoppedBy } = verification;
     if (stoppedBy === null || stoppedBy === 'interrupt') return joinLines(closingLines(verification, view));

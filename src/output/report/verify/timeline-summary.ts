@@ -9,7 +9,7 @@ import type { TimelineEvent } from '../../../verify/model/timeline.js';
 import { attributeToInput, inputText, isInputAt, serverNames, sideEffectText, splitAtFault } from './phrases.js';
 import type { ReportView } from './view.js';
 
-const maxLinks = { untilFault: 5, afterFault: 8, ofOverlap: 14 };
+const maxLinks = { untilFault: 5, afterFault: 8, inOverlap: 14 };
 
 /**
  * Summarizes what the service did after the fault as a chain of events. For overlapping inputs, the chain covers the
@@ -42,7 +42,7 @@ function overlapChain({ schedule, timeline }: ScheduleResult, feed: OverlapFeed,
       ? commits
       : [];
   if (only) for (const [at, link] of links.entries()) links[at] = link.replace(only, 'COMMIT');
-  return compactChain(links, maxLinks.ofOverlap, view);
+  return compactChain(links, maxLinks.inOverlap, view);
 }
 
 /** Summarizes the events from the faulted input onward as one chain. */
@@ -58,7 +58,7 @@ export function briefTimeline(result: ScheduleResult, lastInput: number, view: R
   const begin = describeAll([...before, ...(fault ? [fault] : [])]);
   // The first fetch of a record is not worth mentioning.
   const first = before.find((event) => event.kind === 'fetched');
-  const known = first && view.words.story.brief.fetched(recordText(first, view.lang), false);
+  const known = first && view.words.narration.brief.fetched(recordText(first, view.lang), false);
   const lead = begin.filter((link) => link !== known);
   const links = [...(lead.length > maxLinks.untilFault ? [lead[0] ?? '', '…', ...lead.slice(-3)] : lead)];
   return [...links, ...compactChain(describeAll(after), maxLinks.afterFault - 1, view)].join(' → ');
@@ -67,42 +67,43 @@ export function briefTimeline(result: ScheduleResult, lastInput: number, view: R
 function wholeChain(timeline: readonly TimelineEvent[], view: ReportView): string {
   const read = new Set<string>();
   const links = timeline.flatMap((event) => describeFault(event, view) ?? describeEvent(event, read, view) ?? []);
-  return compactChain(links, maxLinks.ofOverlap, view).join(' → ');
+  return compactChain(links, maxLinks.inOverlap, view).join(' → ');
 }
 
 function describeFault(timelineEvent: TimelineEvent, view: ReportView): string | null {
   if (timelineEvent.kind !== 'fault' || timelineEvent.fault === 'error' || timelineEvent.fault === 'released')
     return null;
-  const { brief } = view.words.story;
+  const { brief } = view.words.narration;
   if (timelineEvent.fault === 'lost-reply') return brief.lostReply;
   return (timelineEvent.fault === 'held' ? brief.held : brief.lostRequest)(sideEffectText(timelineEvent.change, view));
 }
 
 function describeOverlapEvent(timelineEvent: TimelineEvent, feed: OverlapFeed, view: ReportView): string | null {
-  const { story } = view.words;
+  const { narration } = view.words;
   const showsInputs = feed.way !== 'backlog';
   if (timelineEvent.kind === 'input' && !timelineEvent.isRepeat && feed.way === 'race')
     return inputText(timelineEvent.index, view);
-  if (timelineEvent.kind === 'fetched') return story.brief.fetchedUpTo(recordText(timelineEvent, view.lang));
+  if (timelineEvent.kind === 'fetched') return narration.brief.fetchedUpTo(recordText(timelineEvent, view.lang));
   if (timelineEvent.kind === 'fault' && timelineEvent.fault === 'held')
-    return story.brief.held(sideEffectText(timelineEvent.change, view));
+    return narration.brief.held(sideEffectText(timelineEvent.change, view));
   const link = describeEvent(timelineEvent, new Set(), view);
   const owner = attributeToInput(timelineEvent, feed, view.service);
   if (link === null) return null;
-  if (timelineEvent.kind === 'response' && showsInputs) return story.brief.responseTo(link, timelineEvent.index + 1);
-  return owner === null ? link : story.ofInput(link, owner + 1);
+  if (timelineEvent.kind === 'response' && showsInputs)
+    return narration.brief.responseTo(link, timelineEvent.index + 1);
+  return owner === null ? link : narration.ofInput(link, owner + 1);
 }
 
 function compactChain(links: string[], maxLength: number, view: ReportView): string[] {
   // Our final restart is mentioned only if the service does something after it.
-  if (links.at(-1) === view.words.story.brief.restarted && links.length > 1) links.pop();
+  if (links.at(-1) === view.words.narration.brief.restarted && links.length > 1) links.pop();
   const chain = collapseRepeats(links);
-  if (chain.length === 0) return [view.words.story.brief.nothing];
+  if (chain.length === 0) return [view.words.narration.brief.nothing];
   return chain.length > maxLength ? [...chain.slice(0, maxLength - 3), '…', ...chain.slice(-2)] : chain;
 }
 
 function describeEvent(timelineEvent: TimelineEvent, read: Set<string>, view: ReportView): string | null {
-  const { brief } = view.words.story;
+  const { brief } = view.words.narration;
   if (timelineEvent.kind === 'broker' && timelineEvent.event.kind === 'offset-committed')
     return brief.offset(timelineEvent.event.offset);
   if (
@@ -129,7 +130,7 @@ function describeEvent(timelineEvent: TimelineEvent, read: Set<string>, view: Re
     case 'statement-fault':
       return brief.fails(
         timelineEvent.shape === null
-          ? view.words.story.login
+          ? view.words.narration.login
           : qualifyStatement(splitStatement(timelineEvent.shape).database, statementVerb(timelineEvent.shape)),
       );
     case 'server':

@@ -34,11 +34,11 @@ export class TimelineNarrator {
    */
   describe(timelineEvent: TimelineEvent): LogEntry[] {
     const { view } = this;
-    const { story } = view.words;
+    const { narration } = view.words;
     switch (timelineEvent.kind) {
       case 'input': {
         const input = inputText(timelineEvent.index, view);
-        const text = story.comes(
+        const text = narration.comes(
           timelineEvent.copy ? view.words.stress.copy(input, timelineEvent.copy) : input,
           timelineEvent.isRepeat,
           timelineEvent.toSecond === true,
@@ -46,24 +46,24 @@ export class TimelineNarrator {
         return [['>', text, 'heading']];
       }
       case 'aged':
-        return [['…', story.aged(timelineEvent.columns.join(', ')), 'warning']];
+        return [['…', narration.aged(timelineEvent.columns.join(', ')), 'warning']];
       case 'fetch-fault':
-        return [['✗', story.fetchFault(timelineEvent.topic, timelineEvent.code), 'bad']];
+        return [['✗', narration.fetchFault(timelineEvent.topic, timelineEvent.code), 'bad']];
       case 'retention':
-        return [['✗', story.expired(timelineEvent.topic), 'bad']];
+        return [['✗', narration.expired(timelineEvent.topic), 'bad']];
       case 'garbage':
-        return [['>', story.garbageComes(timelineEvent.topic), 'heading']];
+        return [['>', narration.garbageComes(timelineEvent.topic), 'heading']];
       case 'backlog':
-        return [['…', story.gates[timelineEvent.what], 'warning']];
+        return [['…', narration.gates[timelineEvent.what], 'warning']];
       case 'server': {
-        const text = story.server[timelineEvent.what](serverNames[timelineEvent.server]);
+        const text = narration.server[timelineEvent.what](serverNames[timelineEvent.server]);
         return [timelineEvent.what === 'back' ? ['·', text, 'warning'] : ['✗', text, 'bad']];
       }
       case 'statement-fault':
         return [
           [
             '✗',
-            `${statementText(timelineEvent.shape, view)}: ${timelineEvent.code === null ? story.connectionDies : story.injected(timelineEvent.code)}`,
+            `${statementText(timelineEvent.shape, view)}: ${timelineEvent.code === null ? narration.connectionDies : narration.injected(timelineEvent.code)}`,
             'bad',
           ],
         ];
@@ -71,7 +71,10 @@ export class TimelineNarrator {
         return [
           [
             '<',
-            story[timelineEvent.isCommand ? 'commandEnds' : 'responds'](timelineEvent.status, timelineEvent.index + 1),
+            narration[timelineEvent.isCommand ? 'commandEnds' : 'responds'](
+              timelineEvent.status,
+              timelineEvent.index + 1,
+            ),
             'plain',
           ],
         ];
@@ -79,7 +82,7 @@ export class TimelineNarrator {
         const { event } = timelineEvent;
         // verify removes dead members immediately, so do not report a session timeout.
         if (event.kind === 'member-removed' && event.cause === 'session-timeout')
-          return [['-', story.removed(this.#names.remove(event), event.group), 'plain']];
+          return [['-', narration.removed(this.#names.remove(event), event.group), 'plain']];
         const reported = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
         return describeBrokerEvent(reported, this.#names, serveWordings[view.lang])?.() ?? [];
       }
@@ -87,35 +90,37 @@ export class TimelineNarrator {
         const record = recordName(timelineEvent);
         const isRepeat = this.#fetchedRecords.has(record);
         this.#fetchedRecords.add(record);
-        return [['·', story.fetched(recordText(timelineEvent, view.lang), isRepeat), 'plain']];
+        return [['·', narration.fetched(recordText(timelineEvent, view.lang), isRepeat), 'plain']];
       }
       case 'commit':
         return this.#commit(timelineEvent);
       case 'call': {
         const { stub, method, path, body } = timelineEvent.call;
-        return [['+', story.calls(stub, ellipsize(`${method} ${path} ${body}`.trim(), displayLimits.call)), 'added']];
+        return [
+          ['+', narration.calls(stub, ellipsize(`${method} ${path} ${body}`.trim(), displayLimits.call)), 'added'],
+        ];
       }
       case 'decoded':
-        return [['·', story.decoded(timelineEvent.source), 'plain']];
+        return [['·', narration.decoded(timelineEvent.source), 'plain']];
       case 'confirm':
-        return [['✓', story.confirms(timelineEvent.source), 'added']];
+        return [['✓', narration.confirms(timelineEvent.source), 'added']];
       case 'fault':
         return [this.#fault(timelineEvent)];
       case 'service': {
         const { what, process } = timelineEvent;
-        const text = process === undefined ? story.service[what] : story.process(process, what === 'killed');
+        const text = process === undefined ? narration.service[what] : narration.process(process, what === 'killed');
         return [[what === 'killed' ? '✗' : '·', text, what === 'killed' ? 'bad' : 'warning']];
       }
       case 'exited':
-        return [['✗', story.exited(timelineEvent.process, timelineEvent.status), 'bad']];
+        return [['✗', narration.exited(timelineEvent.process, timelineEvent.status), 'bad']];
     }
   }
 
   #commit({ rows, backgroundCount }: TimelineEvent & { readonly kind: 'commit' }): LogEntry[] {
     const { view } = this;
-    const { story } = view.words;
-    const sentence = story.commits(sideEffectText(toCommitEffect(rows), view));
-    if (backgroundCount) return [['·', story.inBackground(sentence, backgroundCount), 'quiet']];
+    const { narration } = view.words;
+    const sentence = narration.commits(sideEffectText(toCommitEffect(rows), view));
+    if (backgroundCount) return [['·', narration.inBackground(sentence, backgroundCount), 'quiet']];
     const texts = rows.slice(0, displayLimits.rows).map((row) => this.#rowText(row));
     if (rows.length > displayLimits.rows) texts.push(view.words.more(rows.length - displayLimits.rows));
     return [['✓', sentence, 'added'], ...texts.map((text): LogEntry => [' ', text, 'quiet'])];
@@ -123,14 +128,14 @@ export class TimelineNarrator {
 
   #fault(timelineEvent: TimelineEvent & { readonly kind: 'fault' }): LogEntry {
     const { view } = this;
-    const { story } = view.words;
+    const { narration } = view.words;
     const reported = (sign: string, note: string | undefined): LogEntry => [
       sign,
       `${sideEffectText(timelineEvent.change, view)}: ${note}`,
       sign === '✗' ? 'bad' : 'warning',
     ];
-    if (timelineEvent.fault === 'error') return reported('✗', story.injected(timelineEvent.code));
-    if (timelineEvent.fault === 'released') return reported('…', story.released);
+    if (timelineEvent.fault === 'error') return reported('✗', narration.injected(timelineEvent.code));
+    if (timelineEvent.fault === 'released') return reported('…', narration.released);
     if (timelineEvent.fault === 'held') return reported('…', faultTexts.delay.note?.[view.lang]);
     return reported('✗', faultTexts[timelineEvent.fault].note?.[view.lang]);
   }
@@ -158,7 +163,7 @@ export function timelineLines({ start, timeline }: ScheduleResult, view: ReportV
   const lines: string[] = [];
   for (const [index, timelineEvent] of timeline.entries()) {
     if (lines.length >= displayLimits.lines)
-      return [...lines, ...view.prose(view.words.story.leftOut(timeline.length - index))];
+      return [...lines, ...view.prose(view.words.narration.leftOut(timeline.length - index))];
     for (const [at, [sign, text, tone]] of narrator.describe(timelineEvent).entries()) {
       const time = (at === 0 ? formatTime(timelineEvent.at) : '').padStart(width);
       lines.push(...renderServeLine({ stamp: { time, sign }, text, tone }, view.paint, wrap));

@@ -9,7 +9,7 @@ import { groupIntoBugs } from './bugs.js';
 import type { ReportSubject, ReportView } from './view.js';
 
 /** The result of a verification, whether it completed or was stopped. */
-export interface VerificationResult extends ComparisonSummary {
+export interface ReportedVerification extends ComparisonSummary {
   /** Null if the baseline did not finish. */
   readonly baselineSummary: BaselineSummary | null;
   readonly schedules: readonly Schedule[];
@@ -19,7 +19,7 @@ export interface VerificationResult extends ComparisonSummary {
 }
 
 /** Counts the warnings that are not tied to a schedule. */
-export function countGeneralWarnings(verification: VerificationResult, subject: ReportSubject): number {
+export function countGeneralWarnings(verification: ReportedVerification, subject: ReportSubject): number {
   const { baselineSummary, refused, unusedEntries } = verification;
   return (
     (baselineSummary?.warnings.length ?? 0) +
@@ -31,7 +31,7 @@ export function countGeneralWarnings(verification: VerificationResult, subject: 
 
 /** Returns the `known` entries that match no bug. Empty unless all schedules ran. */
 export function findStaleKnownBugs(
-  { baselineSummary, results, stoppedBy }: VerificationResult,
+  { baselineSummary, results, stoppedBy }: ReportedVerification,
   subject: ReportSubject,
 ): KnownBug[] {
   const isPart = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
@@ -48,7 +48,7 @@ export function findStaleKnownBugs(
   return expected.filter((line) => !bugs.some(({ known }) => known === line));
 }
 
-export function verificationStatus(verification: VerificationResult, subject: ReportSubject): Verdict {
+export function verificationStatus(verification: ReportedVerification, subject: ReportSubject): Verdict {
   const { baselineSummary, results, stoppedBy } = verification;
   return decideVerdict({
     results,
@@ -62,7 +62,7 @@ export function verificationStatus(verification: VerificationResult, subject: Re
 
 /** Explains why a run without a setup error is incomplete. Returns null if it is complete. */
 export function explainIncompleteRun(
-  { baselineSummary, schedules, results, stoppedBy }: VerificationResult,
+  { baselineSummary, schedules, results, stoppedBy }: ReportedVerification,
   { words, subject, lang }: ReportView,
 ): string | null {
   const budget = durationText(subject.budget, lang);

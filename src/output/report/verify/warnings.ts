@@ -9,7 +9,7 @@ import { listLine, suggestionLines, yamlText } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { knownText } from './known.js';
 import { inputText, rejectedRequestText } from './phrases.js';
-import { findStaleKnownBugs, type VerificationResult } from './verdict.js';
+import { findStaleKnownBugs, type ReportedVerification } from './verdict.js';
 import { ellipsize, type ReportView } from './view.js';
 
 export interface Warning {
@@ -73,7 +73,7 @@ function formatKeyWarning({ kind, topic, keys, entity }: KeyWarning, view: Repor
 }
 
 /** The warnings that are known only at the end of the run. */
-export function lateWarnings(verification: VerificationResult, view: ReportView): Warning[] {
+export function lateWarnings(verification: ReportedVerification, view: ReportView): Warning[] {
   const { refused, unusedEntries } = verification;
   const { words } = view;
   const [database] = multiDatabaseNames(view.service);

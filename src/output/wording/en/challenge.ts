@@ -62,7 +62,7 @@ export const challenge = {
     otherHarm: (harm: string) => `Something else went wrong: ${harm}`,
   },
 
-  story: {
+  narration: {
     again: (name: string) => `${name} keeps retrying, with the same result.`,
     empty: (tables: string) => `Empty: ${tables}`,
     lacksWork: (subject: string, expected: string, found: string) =>

@@ -90,14 +90,14 @@ export const exploration = {
     onlyUnavoidable: 'No preventable violations within the limits below.',
     holdsSoFar: 'No violations so far.',
     /** Used if the only violated invariants are those that no variant of the program can guarantee. */
-    holdsBut: (invariants: string) =>
+    holdsExceptExempt: (invariants: string) =>
       `All invariants hold except ${invariants}: no transaction can roll back an external call.`,
     onlyExempt: (invariants: string) =>
       `Only ${invariants} is violated: no transaction can roll back an external call.`,
     breaks: 'Violation found, although the variant is supposed to be correct.',
     codeBreaks: 'Violation found in the code of this scenario.',
     breaksAsExpected: 'Violation found, as expected: the variant has a deliberate bug.',
-    holdsThoughWrong:
+    holdsDespiteBug:
       'No violations within the limits below, although the variant has a deliberate bug. Try more --faults, --max-faults or --processes.',
     notBrokenYet: 'No violations so far, although the variant has a deliberate bug.',
     actorsHold: "No violations in any order of the actors' steps.",
@@ -110,7 +110,7 @@ export const exploration = {
   /** Browser replacements for the messages that mention a command-line flag. */
   inPage: {
     notFound: 'The search found no short example of the violation.',
-    holdsThoughWrong:
+    holdsDespiteBug:
       'No violations within the limits below, although the variant has a deliberate bug. Try more faults or processes.',
     incomplete: 'The search is incomplete.',
   },

@@ -41,7 +41,7 @@ export const grade = {
   pausedWrite: (step: number) => `The handler was paused in step ${step}, between an autocommit write and its commit.`,
   lastUnknown: (reason: string) => `The handler answered "unknown: ${reason}".`,
   lastLines: 'Last lines of output:',
-  parted: (step: number) =>
+  diverged: (step: number) =>
     `A confirmation run had a different result. The runs diverged at step ${step} (- first, + second):`,
   nothing: '(no statement and no answer)',
   toChange: 'Suggested fix',

@@ -49,7 +49,7 @@ export const kafka = {
     `advances to offset ${offset}${note}, past ${{ marker: 'the transaction marker', aborted: 'aborted records', gap: 'a gap in the log' }[what]}`,
   emptyTransaction: 'empty, so nothing is sent',
   /** Why a fetch returns nothing. */
-  obstacles: {
+  emptyFetchReasons: {
     transaction: (offset: number, note: string) =>
       `an open transaction holds the last stable offset at ${offset}${note}`,
     'pending-offset': "the group's offset is in an open transaction",

@@ -15,13 +15,13 @@ import { kafka } from './kafka.js';
 import { moments } from './moments.js';
 import { prediction } from './prediction.js';
 import { programReport } from './program-report.js';
+import { runReport } from './run-report.js';
 import { step } from './step.js';
-import { story } from './story.js';
 import { suite } from './suite.js';
 
 /** All report messages. */
 export const en = {
-  wrongOnPurpose: 'deliberate bug',
+  deliberateBug: 'deliberate bug',
   branch: (name: string, number: number, of: number) => `Branch ${number} of ${of}: ${name}`,
   /** The author's question before a step. */
   question: (text: string) => `Question: ${text}`,
@@ -35,7 +35,7 @@ export const en = {
   uncommitted: (session: string) => `not committed, visible only to ${session}:`,
 
   step,
-  story,
+  runReport,
   moments,
   kafka,
   programReport,

@@ -27,8 +27,8 @@ export const verifyPage = {
     compared: 'What was compared',
   },
   stepThrough: 'Step through the timeline',
-  story: 'Timeline',
-  storyOf: (id: string) => `Timeline of schedule ${id}`,
+  timeline: 'Timeline',
+  timelineTitle: (id: string) => `Timeline of schedule ${id}`,
   needsScript: 'Timelines need JavaScript. The rest of the page works without it.',
   timelinesOmitted: (count: number) =>
     `To keep this file small, timelines are omitted for ${pluralize(count, 'schedule')}. To generate one, use --replay ID --format html.`,

@@ -1,5 +1,5 @@
 /** Messages for a schedule's faults and timeline. A `change` is a side effect, such as `produce to orders`. */
-export const story = {
+export const narration = {
   produce: (topic: string) => `produce to ${topic}`,
   offsetCommit: (topic: string) => `offset commit (${topic})`,
   confirm: (source: string) => `slot confirmation (${source})`,

@@ -8,7 +8,7 @@ import { fixes } from './verify-fixes.js';
 import { kinds } from './verify-kinds.js';
 import { policies } from './verify-policies.js';
 import { stress } from './verify-stress.js';
-import { story } from './verify-timeline.js';
+import { narration } from './verify-timeline.js';
 
 const schedules = (count: number) => pluralize(count, 'schedule');
 const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
@@ -28,7 +28,7 @@ export const verify = {
   keyCheck,
   kinds,
   policies,
-  story,
+  narration,
   stress,
 
   begins: (target: string) => `Verifying ${target}, starting with a baseline run (no faults).`,
@@ -51,7 +51,7 @@ export const verify = {
   followUps: (count: number) =>
     `Recovery from some faults caused new side effects. Adding ${schedules(count)} to inject a second fault there.`,
   shard: (index: number, count: number) => `This is shard ${index} of ${count}.`,
-  replays: (id: string, story: string) => `Schedule ${id}: ${story}`,
+  replays: (id: string, description: string) => `Schedule ${id}: ${description}`,
 
   names: {
     lost: 'Lost',

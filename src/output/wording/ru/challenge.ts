@@ -61,7 +61,7 @@ export const challenge: ChallengeWording = {
     otherHarm: (harm) => `Сломалось другое: ${harm}`,
   },
 
-  story: {
+  narration: {
     again: (name) => `${name} бесконечно ретраит, и результат не меняется.`,
     empty: (tables) => `Пусто: ${tables}`,
     lacksWork: (subject, expected, found) => `Работа не сделана. ${subject}: должно быть ${expected}, а там ${found}.`,

@@ -40,7 +40,7 @@ export const kafka = {
   movesPast: (offset, note, what) =>
     `переходит на offset ${offset}${note}, минуя ${{ marker: 'маркер транзакции', aborted: 'отменённые записи', gap: 'пропуск в логе' }[what]}`,
   emptyTransaction: 'она пуста, запрос не нужен',
-  obstacles: {
+  emptyFetchReasons: {
     transaction: (offset, note) => `открытая транзакция держит last stable offset на ${offset}${note}`,
     'pending-offset': 'offset группы лежит в открытой транзакции',
     paused: (partition) => `чтение ${partition} приостановлено`,

@@ -12,12 +12,12 @@ import { moments } from './moments.js';
 import { pluralize } from './pluralize.js';
 import { prediction } from './prediction.js';
 import { programReport } from './program-report.js';
+import { runReport } from './run-report.js';
 import { step } from './step.js';
-import { story } from './story.js';
 import { suite } from './suite.js';
 
 export const ru = {
-  wrongOnPurpose: 'с намеренным багом',
+  deliberateBug: 'с намеренным багом',
   branch: (name, number, of) => `Ветка ${number} из ${of}: ${name}`,
   question: (text) => `Вопрос: ${text}`,
   noRows: 'строк нет',
@@ -29,7 +29,7 @@ export const ru = {
   uncommitted: (session) => `не закоммичено, видно только сессии ${session}:`,
 
   step,
-  story,
+  runReport,
   moments,
   kafka,
   programReport,

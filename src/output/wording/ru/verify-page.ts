@@ -27,8 +27,8 @@ export const verifyPage: VerifyPageWording = {
     compared: 'Что сравнивалось',
   },
   stepThrough: 'Разобрать по шагам',
-  story: 'Хронология',
-  storyOf: (id) => `Хронология расписания ${id}`,
+  timeline: 'Хронология',
+  timelineTitle: (id) => `Хронология расписания ${id}`,
   needsScript: 'Для разбора по шагам нужен JavaScript. Всё остальное работает без него.',
   timelinesOmitted: (count) =>
     `Чтобы файл не разрастался, часть расписаний нельзя открыть по шагам (всего ${count}). Любое из них покажет --replay ID --format html.`,

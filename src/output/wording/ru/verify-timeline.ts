@@ -2,7 +2,7 @@ import type * as en from '../en/verify-timeline.js';
 
 const withCode = (code: string | null) => (code === null ? '' : ` ${code}`);
 
-export const story = {
+export const narration = {
   produce: (topic) => `produce в ${topic}`,
   offsetCommit: (topic) => `commit offset (${topic})`,
   confirm: (source) => `confirm позиции в слоте (${source})`,
@@ -163,4 +163,4 @@ export const story = {
     },
     has: { done: 'Выполнено', nothing: 'Запрос не дошёл', refused: 'Не выполнено', pending: 'Пока ничего' },
   },
-} satisfies typeof en.story;
+} satisfies typeof en.narration;

@@ -8,7 +8,7 @@ import { fixes } from './verify-fixes.js';
 import { kinds } from './verify-kinds.js';
 import { policies } from './verify-policies.js';
 import { stress } from './verify-stress.js';
-import { story } from './verify-timeline.js';
+import { narration } from './verify-timeline.js';
 
 const places = { table: 'таблица', topic: 'топик', stub: 'заглушка' };
 const items = {
@@ -27,7 +27,7 @@ export const verify = {
   keyCheck,
   kinds,
   policies,
-  story,
+  narration,
   stress,
 
   begins: (target) => `Проверяем ${target}. Сначала эталонный прогон (без сбоев).`,
@@ -52,7 +52,7 @@ export const verify = {
   followUps: (count) =>
     `При восстановлении после сбоев появились новые побочные эффекты. Добавляем ${pluralize(count, 'расписание', 'расписания', 'расписаний')} со вторым сбоем в этих точках.`,
   shard: (index, count) => `Это шард ${index} из ${count}.`,
-  replays: (id, story) => `Расписание ${id}: ${story}`,
+  replays: (id, description) => `Расписание ${id}: ${description}`,
 
   names: {
     lost: 'Потеря',

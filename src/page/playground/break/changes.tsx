@@ -25,11 +25,11 @@ export function Verdict({
     playback.go(playback.screens.length - 1);
   };
   return (
-    <div class="lab-notice" data-kind={noticeKinds[verdict]} data-result={verdict}>
+    <div class="playground-notice" data-kind={noticeKinds[verdict]} data-result={verdict}>
       <p>
         <strong>{end.summary[lang]}</strong> {violation?.[lang]}
       </p>
-      <div class="lab-row">
+      <div class="playground-row">
         <button type="button" class="link" onClick={seeEnd}>
           {words.seeEnd}
         </button>
@@ -46,8 +46,8 @@ export function Changes({ playground, lang, words, choices, goTo, undoFrom }: Ed
   const keep = (use: (text: string) => unknown) =>
     start(() => playground.client.call('keep', playground.spec, { lang }).then(use));
   return (
-    <div class="lab-stack break-changes">
-      <h3 class="lab-heading">{words.changes}</h3>
+    <div class="playground-stack break-changes">
+      <h3 class="playground-heading">{words.changes}</h3>
       <ol>
         {choices.changes.map(({ text, moment, leftOut }) => (
           <li>
@@ -58,28 +58,28 @@ export function Changes({ playground, lang, words, choices, goTo, undoFrom }: Ed
                 {text[lang]}
               </button>
             )}
-            {moment === null && <p class="lab-hint">{leftOut?.[lang] ?? words.noEffect}</p>}
+            {moment === null && <p class="playground-hint">{leftOut?.[lang] ?? words.noEffect}</p>}
           </li>
         ))}
       </ol>
-      <div class="lab-row">
-        <button type="button" class="lab-button" onClick={() => undoFrom(-1)}>
+      <div class="playground-row">
+        <button type="button" class="playground-button" onClick={() => undoFrom(-1)}>
           {words.undoLast}
         </button>
         {choices.changes.length > 1 && (
-          <button type="button" class="lab-button" onClick={() => undoFrom(0)}>
+          <button type="button" class="playground-button" onClick={() => undoFrom(0)}>
             {words.undoAll}
           </button>
         )}
       </div>
-      <h3 class="lab-heading">{words.keep}</h3>
-      <div class="lab-row">
-        <button type="button" class="lab-button" aria-disabled={isBusy} onClick={() => keep(downloadScenario)}>
+      <h3 class="playground-heading">{words.keep}</h3>
+      <div class="playground-row">
+        <button type="button" class="playground-button" aria-disabled={isBusy} onClick={() => keep(downloadScenario)}>
           {words.download}
         </button>
         <button
           type="button"
-          class="lab-button"
+          class="playground-button"
           aria-disabled={isBusy}
           onClick={() => keep((text) => playground.store.edit(text))}
         >
@@ -87,7 +87,7 @@ export function Changes({ playground, lang, words, choices, goTo, undoFrom }: Ed
         </button>
       </div>
       {error && (
-        <p class="lab-notice" data-kind="error" role="alert">
+        <p class="playground-notice" data-kind="error" role="alert">
           {error}
         </p>
       )}

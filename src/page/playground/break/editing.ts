@@ -7,8 +7,8 @@ import { addEdit } from './selection.js';
 
 export type EditContext = ReturnType<typeof createEditContext>;
 
-export function choicesIn(played: PlaygroundRunResult | null, { spec }: Playground): Choices | undefined {
-  return played?.choices.find(({ branch }) => branch === spec.branch) ?? played?.choices[0];
+export function findChoices(runResult: PlaygroundRunResult | null, { spec }: Playground): Choices | undefined {
+  return runResult?.choices.find(({ branch }) => branch === spec.branch) ?? runResult?.choices[0];
 }
 
 /** Creates the state and actions shared by the panel's components. */
@@ -18,8 +18,8 @@ export function createEditContext(playground: Playground, choices: Choices) {
   const show = (edits: readonly Edit[], edit: Edit | undefined) => {
     // Ignore edits while a run is in progress: the panel's edit points belong to the run that is being replaced.
     if (playground.isPlaying || !edit || edits.length > maxEdits) return;
-    void playground.show({ edits }, (played) => {
-      const { changes, targets, gaps } = choicesIn(played, playground) ?? choices;
+    void playground.show({ edits }, (runResult) => {
+      const { changes, targets, gaps } = findChoices(runResult, playground) ?? choices;
       const isHere = ({ at }: Pick<Edit, 'at'>) => pointKey(at) === pointKey(edit.at);
       const gap = gaps.find(isHere);
       const place = edit.kind === 'fault' ? targets.find(isHere)?.moment : gap && gap.moment - 1;

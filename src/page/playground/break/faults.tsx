@@ -1,22 +1,22 @@
 import type { Choices, FaultTarget } from '../../../app/playground/choices.js';
 import { type FaultKind, isDelay } from '../../../common/model/fault.js';
 import type { EditContext } from './editing.js';
-import { targetOn } from './selection.js';
+import { findTarget } from './selection.js';
 
 export function Faults({ playground, words, choices, picture, at, goTo, add }: EditContext) {
   const { screen } = playground.playback;
   const { moments } = picture;
-  const target = targetOn(screen, choices, picture);
-  if (!target) return <p class="lab-hint">{words.noRequests}</p>;
+  const target = findTarget(screen, choices, picture);
+  if (!target) return <p class="playground-hint">{words.noRequests}</p>;
   const kinds = (Object.keys(words.faults) as FaultKind[]).filter((kind) => target.possible.includes(kind));
   const message = screen.kind === 'moment' && moments[at - 1]?.message;
   const isLastCheck = message && !message.late && target.moment !== at && at >= (choices.gaps.at(-1)?.moment ?? 0);
   return (
-    <div class="lab-stack">
+    <div class="playground-stack">
       <label class="break-choice">
         {words.request}
         <select
-          class="lab-field"
+          class="playground-field"
           name="request"
           value={target.moment}
           onChange={(event) => goTo(Number(event.currentTarget.value))}
@@ -33,7 +33,7 @@ export function Faults({ playground, words, choices, picture, at, goTo, add }: E
           <button
             key={fault ?? 'none'}
             type="button"
-            class="lab-button"
+            class="playground-button"
             data-fault={fault ?? 'none'}
             title={fault ?? undefined}
             aria-pressed={fault === target.fault}
@@ -45,8 +45,8 @@ export function Faults({ playground, words, choices, picture, at, goTo, add }: E
           </button>
         ))}
       </fieldset>
-      {isOwnDelay(target, choices) && <p class="lab-hint">{words.late}</p>}
-      {isLastCheck && <p class="lab-hint">{words.lastCheck}</p>}
+      {isOwnDelay(target, choices) && <p class="playground-hint">{words.late}</p>}
+      {isLastCheck && <p class="playground-hint">{words.lastCheck}</p>}
     </div>
   );
 }

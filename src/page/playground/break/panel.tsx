@@ -2,7 +2,7 @@ import './break.css';
 import { maxEdits } from '../../../simulator/stepping/edit.js';
 import type { Playground } from '../use-playground.js';
 import { Changes, Verdict } from './changes.js';
-import { choicesIn, createEditContext } from './editing.js';
+import { createEditContext, findChoices } from './editing.js';
 import { Faults } from './faults.js';
 import { labels } from './labels.js';
 import { Processes, RestartPrompt } from './processes.js';
@@ -10,22 +10,22 @@ import { Sql } from './sql.js';
 
 export function BreakPanel({ playground }: { playground: Playground }) {
   const words = labels[playground.lang];
-  const choices = choicesIn(playground.played, playground);
+  const choices = findChoices(playground.runResult, playground);
   const editing = choices && createEditContext(playground, choices);
   const { length } = playground.spec.edits;
   return (
     <div class="break" data-playing={playground.isPlaying}>
       {length >= maxEdits && (
-        <p class="lab-notice" data-kind="warning">
+        <p class="playground-notice" data-kind="warning">
           {words.full(maxEdits)}
         </p>
       )}
-      {editing ? <Faults {...editing} /> : <p class="lab-hint">{words.waiting}</p>}
+      {editing ? <Faults {...editing} /> : <p class="playground-hint">{words.waiting}</p>}
       <div class="break-verdict" role="status">
         {editing && <Verdict {...editing} />}
       </div>
       {choices?.notes.map((note) => (
-        <p class="lab-hint">{note[playground.lang]}</p>
+        <p class="playground-hint">{note[playground.lang]}</p>
       ))}
       {editing && length > 0 && <RestartPrompt {...editing} />}
       {editing && <Processes {...editing} />}

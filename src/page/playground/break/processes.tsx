@@ -24,9 +24,9 @@ export function Processes({ words, choices, picture, at, goTo, add }: EditContex
   return (
     <details data-part="processes">
       <summary>{words.processes}</summary>
-      <div class="lab-stack">
+      <div class="playground-stack">
         <select
-          class="lab-field"
+          class="playground-field"
           name="when"
           aria-label={words.when}
           value={gap.moment}
@@ -37,14 +37,14 @@ export function Processes({ words, choices, picture, at, goTo, add }: EditContex
           ))}
         </select>
         {byProcess(gap).map(({ process, kinds }) => (
-          <div key={process} class="lab-row break-process">
+          <div key={process} class="playground-row break-process">
             <span>{process}</span>
-            <div class="lab-row">
+            <div class="playground-row">
               {kinds.map((kind) => (
                 <button
                   key={kind}
                   type="button"
-                  class="lab-button"
+                  class="playground-button"
                   aria-label={`${words.actions[kind]} ${process}`}
                   onClick={() => add({ kind, at: gap.at, process })}
                 >
@@ -54,7 +54,7 @@ export function Processes({ words, choices, picture, at, goTo, add }: EditContex
             </div>
           </div>
         ))}
-        <button type="button" class="lab-button" onClick={() => add({ kind: 'wait', at: gap.at })}>
+        <button type="button" class="playground-button" onClick={() => add({ kind: 'wait', at: gap.at })}>
           {words.actions.wait}
         </button>
       </div>
@@ -73,9 +73,9 @@ export function RestartPrompt({ words, choices, at, add }: EditContext) {
   return (
     <>
       {crashed.map((process) => (
-        <p key={process} class="lab-row break-process" data-part="crashed">
+        <p key={process} class="playground-row break-process" data-part="crashed">
           <span>{words.isDown(process)}</span>
-          <button type="button" class="lab-button" onClick={() => add({ kind: 'restart', at: gap.at, process })}>
+          <button type="button" class="playground-button" onClick={() => add({ kind: 'restart', at: gap.at, process })}>
             {words.actions.restart}
           </button>
         </p>

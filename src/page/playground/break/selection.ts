@@ -21,7 +21,7 @@ function suggestedTarget(targets: readonly FaultTarget[], cast: Picture['cast'])
  * Returns the request shown in the diagram, or else the next one. On the start and end screens, returns the last edited
  * request or a suggestion.
  */
-export function targetOn(
+export function findTarget(
   { kind, at: [at = 0] }: Screen,
   { targets, changes }: Choices,
   { cast, moments }: Picture,

@@ -19,11 +19,15 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
   return (
     <details data-part="sql">
       <summary>{words.sql}</summary>
-      <div class="lab-stack">
+      <div class="playground-stack">
         {databases.length > 1 && (
           <label class="break-choice">
             {words.database}
-            <select class="lab-field" value={database.name} onChange={(event) => setChosen(event.currentTarget.value)}>
+            <select
+              class="playground-field"
+              value={database.name}
+              onChange={(event) => setChosen(event.currentTarget.value)}
+            >
               {databases.map(({ name }) => (
                 <option key={name}>{name}</option>
               ))}
@@ -31,7 +35,7 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
           </label>
         )}
         <textarea
-          class="lab-field lab-code"
+          class="playground-field playground-code"
           aria-label={words.statement}
           rows={2}
           spellcheck={false}
@@ -41,19 +45,25 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
           onKeyDown={({ key, ctrlKey, metaKey }) => key === 'Enter' && (ctrlKey || metaKey) && ask()}
         />
         <div class="break-choice">
-          <button type="button" class="lab-button lab-primary" title="Ctrl+Enter" aria-disabled={isBusy} onClick={ask}>
-            {isBusy ? words.asking : words.ask}
+          <button
+            type="button"
+            class="playground-button playground-primary"
+            title="Ctrl+Enter"
+            aria-disabled={isBusy}
+            onClick={ask}
+          >
+            {isBusy ? words.executing : words.ask}
           </button>
-          <p class="lab-hint">{words.sqlHint}</p>
+          <p class="playground-hint">{words.sqlHint}</p>
         </div>
         <div role="status">
           {error && (
-            <p class="lab-notice" data-kind="error">
+            <p class="playground-notice" data-kind="error">
               {error}
             </p>
           )}
           {value && (
-            <p class={isOutdated ? 'lab-notice' : 'lab-hint'} data-kind="warning">
+            <p class={isOutdated ? 'playground-notice' : 'playground-hint'} data-kind="warning">
               {isOutdated ? words.outdated : summarizeResult(value, words)}
             </p>
           )}
@@ -77,7 +87,7 @@ function summarizeResult({ tag, columns, rows, count }: QueryResult, words: type
 function Rows({ columns, rows, name }: QueryResult & { name: string }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide result
-    <section class="break-rows lab-code" aria-label={name} tabIndex={0} data-scrolls>
+    <section class="break-rows playground-code" aria-label={name} tabIndex={0} data-scrolls>
       <table>
         <thead>
           <tr>

@@ -27,7 +27,7 @@ export function BreakTask({ game, challenge }: Props) {
   const { turn, isPlaying, error, add, replace, undo } = useMoves(game);
   const code = challenge.parts.filter(({ kind }) => kind === 'code');
   const schemas = challenge.parts.filter(({ kind }) => kind === 'schema');
-  const operations = turn?.played.operations ?? challenge.operations;
+  const operations = turn?.attempt.operations ?? challenge.operations;
   return (
     <>
       {code.map((part) => (
@@ -36,7 +36,7 @@ export function BreakTask({ game, challenge }: Props) {
       <Operations key={turn?.moves.length} game={game} operations={operations} isPlaying={isPlaying} add={add} />
       <EngineStatus client={client} lang={lang} />
       <div role="status">
-        {isPlaying && <p class="lab-hint">{words.playing}</p>}
+        {isPlaying && <p class="playground-hint">{words.playing}</p>}
         {error && <Verdict end="undecided" title={error} result={error} />}
         {turn && <Result game={game} challenge={challenge} turn={turn} undo={undo} />}
       </div>
@@ -54,7 +54,12 @@ export function BreakTask({ game, challenge }: Props) {
             </p>
           );
         })}
-        <button type="button" class="lab-button" data-action="use-solution" onClick={() => replace(challenge.solution)}>
+        <button
+          type="button"
+          class="playground-button"
+          data-action="use-solution"
+          onClick={() => replace(challenge.solution)}
+        >
           {words.playSolution}
         </button>
       </Hints>
@@ -73,7 +78,7 @@ function Operations({ game: { words, goTo }, operations, isPlaying, add }: ListP
   const [chosen, setChosen] = useState('');
   return (
     <div class="challenge-operations">
-      <h3 class="lab-heading">{words.operations}</h3>
+      <h3 class="playground-heading">{words.operations}</h3>
       {operations.map((operation, index) => {
         const { at, fault, faults, unit, moment } = operation;
         const key = keyOf(at);
@@ -100,7 +105,7 @@ function Operations({ game: { words, goTo }, operations, isPlaying, add }: ListP
                   <button
                     key={kind}
                     type="button"
-                    class="lab-button"
+                    class="playground-button"
                     data-fault={kind}
                     aria-disabled={isPlaying}
                     onClick={() => add({ at, fault: kind })}
@@ -121,10 +126,15 @@ const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'ne
 
 function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; undo(): void }) {
   const { words, lang } = game;
-  const { isWon, moves, picture, notices } = turn.played;
+  const { isWon, moves, picture, notices } = turn.attempt;
   const harm = describeFirstViolation(picture);
   const undoButton = (
-    <button type="button" class={isWon ? 'link' : 'lab-button lab-primary'} data-action="undo" onClick={undo}>
+    <button
+      type="button"
+      class={isWon ? 'link' : 'playground-button playground-primary'}
+      data-action="undo"
+      onClick={undo}
+    >
       {words.undo}
     </button>
   );

@@ -29,7 +29,7 @@ export function Editor({ part, text, words, mistake, marked, onChange }: Props) 
   return (
     <div class="editor" data-part={part.id}>
       <div class="editor-head">
-        <label class="lab-heading" for={id}>
+        <label class="playground-heading" for={id}>
           {words.part[part.kind](part.of)}
         </label>
         {part.kind === 'code' && <LineButtons words={words} text={text} line={line} move={move} />}
@@ -65,7 +65,7 @@ export function Editor({ part, text, words, mistake, marked, onChange }: Props) 
         />
       </div>
       {mistake && (
-        <p class="lab-notice" data-kind="error" data-result="mistake" role="alert" ref={reveal}>
+        <p class="playground-notice" data-kind="error" data-result="mistake" role="alert" ref={reveal}>
           <b>{mistake.line === null ? words.mistake : `${words.currentLine(mistake.line)}:`}</b> {mistake.why}
         </p>
       )}
@@ -114,12 +114,12 @@ interface ButtonProps extends Pick<Props, 'words' | 'text'> {
 function LineButtons({ words, text, line, move }: ButtonProps) {
   return (
     <>
-      <span class="lab-hint">{words.currentLine(line + 1)}</span>
+      <span class="playground-hint">{words.currentLine(line + 1)}</span>
       {([-1, 1] as const).map((by) => (
         <button
           key={by}
           type="button"
-          class="lab-button"
+          class="playground-button"
           data-action={by < 0 ? 'up' : 'down'}
           title={by < 0 ? words.up : words.down}
           aria-label={by < 0 ? words.up : words.down}

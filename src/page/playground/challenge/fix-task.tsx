@@ -13,11 +13,11 @@ export function FixTask({ game }: { game: Game }) {
   const own = challenge.parts.filter(({ solution }) => solution !== null);
   const textOf = ({ id, start }: PagePart, texts = work.texts) => texts[id] ?? start;
   const isOutdated = result !== null && own.some((part) => textOf(part) !== textOf(part, result.texts));
-  const mistakeIn = (part: PagePart) =>
+  const codeErrorIn = (part: PagePart) =>
     result?.end.kind === 'mistake' && result.end.part === part.id && textOf(part) === textOf(part, result.texts)
       ? { line: result.end.line, why: result.end.why[lang] }
       : null;
-  const blamed = result?.end.kind === 'lost' && !isOutdated ? result.end.lines : [];
+  const faultyLines = result?.end.kind === 'lost' && !isOutdated ? result.end.lines : [];
   const isAtLine = own.some(({ id }) => result?.end.kind === 'mistake' && result.end.part === id);
   const restart = () => {
     if (!confirm(words.confirmRestart)) return;
@@ -33,20 +33,20 @@ export function FixTask({ game }: { game: Game }) {
           part={part}
           words={words}
           text={textOf(part)}
-          mistake={mistakeIn(part)}
-          marked={blamed.flatMap((blame) => (blame.part === part.id ? blame.line : []))}
+          mistake={codeErrorIn(part)}
+          marked={faultyLines.flatMap((faulty) => (faulty.part === part.id ? faulty.line : []))}
           onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
         />
       ))}
       {!isStored && (
-        <p class="lab-notice" data-kind="warning" role="alert">
+        <p class="playground-notice" data-kind="warning" role="alert">
           {words.notStored}
         </p>
       )}
       <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
       <EngineStatus client={client} lang={lang} />
       <div role="status">{result && !isAtLine && <Result game={game} result={result} isOutdated={isOutdated} />}</div>
-      <div class="lab-row challenge-links">
+      <div class="playground-row challenge-links">
         {!result?.picture && <WatchRun game={game} />}
         {own.some((part) => textOf(part) !== part.start) && (
           <button type="button" class="link" data-action="restart" onClick={restart}>
@@ -69,20 +69,20 @@ interface ButtonProps {
   readonly isWon: boolean;
 }
 
-function AttackButton({ game: { words, client }, attack: { played, start, stop }, isWon }: ButtonProps) {
+function AttackButton({ game: { words, client }, attack: { scheduleCount, start, stop }, isWon }: ButtonProps) {
   const isLoading = usePlaygroundStatus(client).kind === 'loading';
-  const isIdle = played === null;
+  const isIdle = scheduleCount === null;
   return (
-    <div class="lab-row challenge-attack">
+    <div class="playground-row challenge-attack">
       <button
         type="button"
-        class={isIdle && !isWon ? 'lab-button lab-primary' : 'lab-button'}
+        class={isIdle && !isWon ? 'playground-button playground-primary' : 'playground-button'}
         data-action={isIdle ? 'attack' : 'stop'}
         onClick={({ detail }) => (isIdle ? start() : detail < 2 && stop())}
       >
         {isIdle ? words.attack : words.stop}
       </button>
-      {!isIdle && !isLoading && <span class="lab-hint">{words.attacking(played)}</span>}
+      {!isIdle && !isLoading && <span class="playground-hint">{words.attacking(scheduleCount)}</span>}
     </div>
   );
 }
@@ -93,19 +93,19 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
   const title = end.kind === 'lost' ? end.what[lang] : words[end.kind];
   return (
     <Verdict end={end.kind} title={title} result={result}>
-      {isOutdated && <p class="lab-hint">{words.outdated}</p>}
+      {isOutdated && <p class="playground-hint">{words.outdated}</p>}
       {'why' in end && <p>{end.why[lang]}</p>}
       {end.kind === 'won' && <p>{end.tried[lang]}</p>}
       {end.kind === 'won' && end.remark && (
-        <p class="lab-notice" data-kind="warning">
+        <p class="playground-notice" data-kind="warning">
           {end.remark[lang]}
         </p>
       )}
       {end.kind === 'won' && <AfterWin game={game} />}
       {end.kind === 'lost' && picture && (
         <>
-          {end.faults === 0 && <p class="lab-hint">{words.noFault}</p>}
-          {end.isOtherInput && <p class="lab-hint">{words.otherInput}</p>}
+          {end.faults === 0 && <p class="playground-hint">{words.noFault}</p>}
+          {end.isOtherInput && <p class="playground-hint">{words.otherInput}</p>}
           <details class="challenge-details" data-part="violations">
             <summary>{words.details}</summary>
             <FinalRows game={game} picture={picture} />
@@ -134,11 +134,11 @@ function Solution({ game, parts }: { game: Game; parts: readonly PagePart[] }) {
         .filter(({ start, solution }) => solution !== start)
         .map(({ kind, of, solution }) => (
           <div>
-            <p class="lab-hint">{words.part[kind](of)}</p>
+            <p class="playground-hint">{words.part[kind](of)}</p>
             <Listing text={solution ?? ''} />
           </div>
         ))}
-      <button type="button" class="lab-button" data-action="use-solution" onClick={use}>
+      <button type="button" class="playground-button" data-action="use-solution" onClick={use}>
         {words.useSolution}
       </button>
     </>

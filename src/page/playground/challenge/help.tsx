@@ -13,43 +13,43 @@ export function Hints({ game, children }: { game: Game; children: ComponentChild
   const { hints } = challenge;
   const [isSolutionOpen, setSolutionOpen] = useState(false);
   const hasMore = work.hints < hints.length;
-  const [onward] = pathLinks(course, lang);
+  const [nextLink] = pathLinks(course, lang);
   const next = () => {
     if (hasMore) return changeWork({ hints: work.hints + 1 });
     openSolution();
     setSolutionOpen(true);
   };
   return (
-    <div class="challenge-hints lab-stack">
-      <div class="lab-stack" aria-live="polite">
+    <div class="challenge-hints playground-stack">
+      <div class="playground-stack" aria-live="polite">
         {hints.slice(0, work.hints).map((hint, index) => (
-          <p class="lab-notice" data-hint>
+          <p class="playground-notice" data-hint>
             <b>{index + 1}.</b> <Prose text={hint} />
           </p>
         ))}
         {isSolutionOpen && (
-          <div class="lab-stack" data-part="solution">
-            <h3 class="lab-heading">{words.solution}</h3>
+          <div class="playground-stack" data-part="solution">
+            <h3 class="playground-heading">{words.solution}</h3>
             {children}
           </div>
         )}
       </div>
-      {!hasMore && record.isAtStake && <p class="lab-hint">{words.costOfSolution}</p>}
-      <div class="lab-row">
+      {!hasMore && record.isAtStake && <p class="playground-hint">{words.costOfSolution}</p>}
+      <div class="playground-row">
         {!isSolutionOpen && (
           // A second click on the last hint must not open the solution.
           <button
             type="button"
-            class="lab-button"
+            class="playground-button"
             data-action={hasMore ? 'hint' : 'solution'}
             onClick={({ detail }) => (detail < 2 || hasMore ? next() : undefined)}
           >
             {hasMore ? words.hint(work.hints + 1, hints.length) : words.showSolution}
           </button>
         )}
-        {onward && (
-          <a class="link" data-action="skip" href={onward.href}>
-            {record.isWon ? onward.label : words.skip}
+        {nextLink && (
+          <a class="link" data-action="skip" href={nextLink.href}>
+            {record.isWon ? nextLink.label : words.skip}
           </a>
         )}
       </div>

@@ -4,7 +4,7 @@ import type { PageChallenge } from '../../../output/json-trace/page-challenge.js
 import { CourseLink } from '../../course/course-link.js';
 import { PlayerView } from '../../player/player.js';
 import { Prose } from '../../popup/terms.js';
-import { labels as labLabels } from '../labels.js';
+import { labels as playgroundLabels } from '../labels.js';
 import type { PlaygroundData } from '../state/run-set.js';
 import { BreakTask } from './break-task.js';
 import { FixTask } from './fix-task.js';
@@ -18,7 +18,7 @@ export function ChallengePage({ data, challenge }: { data: PlaygroundData; chall
   return (
     <div class="challenge" data-view={view} data-kind={challenge.kind}>
       <PlayerView playback={playback} home={<Home game={game} />}>
-        <section class="challenge-task lab-stack" aria-label={words.task}>
+        <section class="challenge-task playground-stack" aria-label={words.task}>
           <div class="challenge-goal">
             <h2>
               {words.kinds[challenge.kind]} {record.isWon && <small>✓ {words.isWon}</small>}
@@ -30,7 +30,12 @@ export function ChallengePage({ data, challenge }: { data: PlaygroundData; chall
           {challenge.kind === 'break' ? <BreakTask game={game} challenge={challenge} /> : <FixTask game={game} />}
         </section>
         <p class="challenge-caption">{playback.run.picture.end.summary[lang]}</p>
-        <button type="button" class="lab-button challenge-return" data-action="task" onClick={() => setView('task')}>
+        <button
+          type="button"
+          class="playground-button challenge-return"
+          data-action="task"
+          onClick={() => setView('task')}
+        >
           {words.toTask}
         </button>
       </PlayerView>
@@ -59,7 +64,7 @@ function Home({ game: { course, isEmbedded, lang } }: { game: Game }) {
   if (isEmbedded)
     return (
       <a class="link" href={`${location.pathname}#lang=${lang}`} target="_blank" rel="noopener">
-        {labLabels[lang].fullPage} <span aria-hidden="true">↗</span>
+        {playgroundLabels[lang].fullPage} <span aria-hidden="true">↗</span>
       </a>
     );
   return course ? <CourseLink course={course} lang={lang} /> : null;

@@ -13,12 +13,12 @@ export interface AttackResult extends FixAttemptResult {
 export function useAttack({ challenge, client, source, lang, start: first, work: { texts }, show, win }: Game) {
   const running = useRef<AbortController | null>(null);
   /** The number of schedules run so far; null if no attack is running. */
-  const [played, setPlayed] = useState<number | null>(null);
+  const [scheduleCount, setScheduleCount] = useState<number | null>(null);
   const [result, setResult] = useState<AttackResult | null>(null);
   const cancel = () => {
     running.current?.abort();
     running.current = null;
-    setPlayed(null);
+    setScheduleCount(null);
     setResult(null);
   };
   const undecided = (en: string, ru = en): FixAttemptResult => ({
@@ -29,16 +29,16 @@ export function useAttack({ challenge, client, source, lang, start: first, work:
     cancel();
     running.current = new AbortController();
     const { signal } = running.current;
-    setPlayed(0);
-    const onProgress = (count: number) => signal.aborted || setPlayed(count);
+    setScheduleCount(0);
+    const onProgress = (count: number) => signal.aborted || setScheduleCount(count);
     const concurrencyLesson = challenge.kind === 'mend' ? challenge.concurrencyLesson : null;
-    const attacked = await client
+    const attackResult = await client
       .call('attackCode', { source, texts, concurrencyLesson }, { lang, signal, onProgress })
       .catch(({ message }: Error) => undecided(message));
     if (signal.aborted) return;
-    setPlayed(null);
-    setResult({ ...attacked, texts });
-    const { end, picture } = attacked;
+    setScheduleCount(null);
+    setResult({ ...attackResult, texts });
+    const { end, picture } = attackResult;
     if (end.kind === 'won') win();
     if (picture && end.kind === 'lost')
       show(withOneViolation(picture, end), 'attack', faultMoments(picture)[0] ?? 'end');
@@ -49,5 +49,5 @@ export function useAttack({ challenge, client, source, lang, start: first, work:
     cancel();
     setResult({ ...undecided(labels.en.stopped, labels.ru.stopped), texts });
   };
-  return { played, result, start, stop, cancel };
+  return { scheduleCount, result, start, stop, cancel };
 }

@@ -6,7 +6,7 @@ import type { Game } from './use-challenge.js';
 
 export interface Turn {
   readonly moves: readonly PageMove[];
-  readonly played: BreakAttemptResult;
+  readonly attempt: BreakAttemptResult;
 }
 
 /** Stores the run after each move, so that undo does not need the simulator. */
@@ -15,19 +15,19 @@ export function useMoves({ client, source, lang, start, show, win }: Game) {
   const [isPlaying, setPlaying] = useState(false);
   const [error, setError] = useState<string | null>(null);
   const showTurns = (next: readonly Turn[]) => {
-    const played = next.at(-1)?.played;
+    const attempt = next.at(-1)?.attempt;
     setTurns(next);
     setError(null);
-    if (!played) show(start, 'start', 0);
-    else show(played.picture, 'moves', played.isWon ? 'end' : (faultMoments(played.picture).at(-1) ?? 'end'));
+    if (!attempt) show(start, 'start', 0);
+    else show(attempt.picture, 'moves', attempt.isWon ? 'end' : (faultMoments(attempt.picture).at(-1) ?? 'end'));
   };
   const play = async (before: readonly Turn[], moves: readonly PageMove[]) => {
     if (isPlaying) return;
     setPlaying(true);
     try {
-      const played = await client.call('playMoves', { source, moves }, { lang });
-      if (played.isWon) win();
-      showTurns([...before, { moves, played }]);
+      const attempt = await client.call('playMoves', { source, moves }, { lang });
+      if (attempt.isWon) win();
+      showTurns([...before, { moves, attempt }]);
     } catch (thrown) {
       setError((thrown as Error).message);
     }

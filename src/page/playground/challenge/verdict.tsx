@@ -34,7 +34,7 @@ export function Verdict({ end, title, result, children }: VerdictProps) {
   }, [result]);
   const [kind, sign] = verdictStyles[end];
   return (
-    <div class="lab-notice challenge-verdict" data-kind={kind} data-result={end} ref={box}>
+    <div class="playground-notice challenge-verdict" data-kind={kind} data-result={end} ref={box}>
       <h3>
         <span aria-hidden="true">{sign}</span> {title}
       </h3>
@@ -55,12 +55,12 @@ export function AfterWin({ game: { challenge, course, record, words, lang } }: {
       )}
       {record.hasSeenSolution && !record.isWon && <p data-part="not-counted">{words.notCounted}</p>}
       {main && (
-        <a class="lab-button lab-primary" data-action="onward" href={main.href}>
+        <a class="playground-button playground-primary" data-action="onward" href={main.href}>
           {nameOf(main)} <span aria-hidden="true">→</span>
         </a>
       )}
       {others.map((link) => (
-        <a class="lab-button" href={link.href}>
+        <a class="playground-button" href={link.href}>
           {nameOf(link)}
         </a>
       ))}
@@ -99,7 +99,7 @@ export function JumpButtons({ game: { words, playback, goTo, setView } }: { game
     if (matchMedia('(width < 1000px)').matches) setView('picture');
   };
   return (
-    <p class="lab-row">
+    <p class="playground-row">
       {words.watch}
       {places.map(([place, screen]) => (
         <button key={place} type="button" class="link" data-watch={place} onClick={() => watch(screen)}>

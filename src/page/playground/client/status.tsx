@@ -29,7 +29,7 @@ export function EngineStatus({ client, lang }: { readonly client: PlaygroundClie
       <span role="status">{describeStatus(status, lang)}</span>
       {status.kind === 'loading' && <progress max={100} value={status.percent} aria-label={words.loading} />}
       {(canStart || status.kind === 'busy') && (
-        <button type="button" class="lab-button" onClick={canStart ? start : () => client.end()}>
+        <button type="button" class="playground-button" onClick={canStart ? start : () => client.end()}>
           {canStart ? words.startAgain : words.stop}
         </button>
       )}

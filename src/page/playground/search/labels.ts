@@ -30,7 +30,7 @@ const en = {
   show: 'Show it in the diagram',
   back: 'Back to the scenario',
   share: 'Share this run',
-  wrongVariant: 'Try a variant with a bug',
+  buggyVariant: 'Try a variant with a bug',
 };
 
 const ru: typeof en = {
@@ -61,7 +61,7 @@ const ru: typeof en = {
   show: 'Показать на схеме',
   back: 'Вернуться к сценарию',
   share: 'Поделиться прогоном',
-  wrongVariant: 'Проверить вариант с багом',
+  buggyVariant: 'Проверить вариант с багом',
 };
 
 export const searchLabels: Readonly<Record<Language, typeof en>> = { en, ru };

@@ -31,12 +31,12 @@ export function OptionFields({ options, lang, onChange }: Props) {
       faults: FAULT_KINDS.filter((faultKind) => (faultKind === kind ? isOn : options.faults.includes(faultKind))),
     });
   return (
-    <div class="lab-stack search-options">
+    <div class="playground-stack search-options">
       {choices.map(([key, values]) => (
         <label key={key}>
           <span>{labels[key]}</span>
           <select
-            class="lab-field"
+            class="playground-field"
             value={options[key]}
             onChange={(event) => onChange({ ...options, [key]: Number(event.currentTarget.value) })}
           >
@@ -49,7 +49,7 @@ export function OptionFields({ options, lang, onChange }: Props) {
         </label>
       ))}
       <fieldset disabled={options.maxFaults === 0}>
-        <legend class="lab-heading">{labels.whichFaults}</legend>
+        <legend class="playground-heading">{labels.whichFaults}</legend>
         {FAULT_KINDS.map((kind) => (
           <label key={kind}>
             <input

@@ -38,19 +38,19 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
   const isPrimary = !isRunning && (!isCurrent || areOptionsOpen || search?.kind === 'failed');
   const startLabel = isCurrent ? labels.again : labels.start;
   return (
-    <div class="lab-stack search">
-      <div class="lab-row">
+    <div class="playground-stack search">
+      <div class="playground-row">
         <button
           type="button"
           ref={startButton}
-          class={`lab-button search-start${isPrimary ? ' lab-primary' : ''}`}
+          class={`playground-button search-start${isPrimary ? ' playground-primary' : ''}`}
           onClick={isRunning ? stop : () => begin(target)}
         >
           {isRunning ? labels.stop : startLabel}
         </button>
         <button
           type="button"
-          class="lab-button search-toggle"
+          class="playground-button search-toggle"
           aria-expanded={areOptionsOpen}
           onClick={() => setOptionsOpen(!areOptionsOpen)}
         >
@@ -58,7 +58,7 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
         </button>
       </div>
       {areOptionsOpen && <OptionFields options={options} lang={lang} onChange={setOptions} />}
-      {target.edits.length > 0 && <p class="lab-hint">{labels.ignoresEdits}</p>}
+      {target.edits.length > 0 && <p class="playground-hint">{labels.ignoresEdits}</p>}
       <SearchStatus search={search} isCurrent={isCurrent} lang={lang} />
       {search?.kind === 'done' && (
         <Result

@@ -13,7 +13,7 @@ interface Props {
 }
 
 export function Result({
-  result: { report, counterexample, wrongVariant },
+  result: { report, counterexample, buggyVariant },
   playground,
   example,
   onSearchVariant,
@@ -25,21 +25,21 @@ export function Result({
     <>
       {shortest && counterexample && (
         <>
-          <div class="lab-row">
+          <div class="playground-row">
             <button
               type="button"
-              class={isShown ? 'lab-button' : 'lab-button lab-primary'}
+              class={isShown ? 'playground-button' : 'playground-button playground-primary'}
               onClick={() => (isShown ? example.leave() : example.show(counterexample))}
             >
               {isShown ? labels.back : labels.show}
             </button>
             {isShown && (
-              <button type="button" class="lab-button" onClick={() => playground.openPanel('share')}>
+              <button type="button" class="playground-button" onClick={() => playground.openPanel('share')}>
                 {labels.share}
               </button>
             )}
           </div>
-          <h3 class="lab-heading">{shortest.title}</h3>
+          <h3 class="playground-heading">{shortest.title}</h3>
           <Steps steps={shortest.steps} />
           <div class="search-notes">
             {shortest.findings.map((text) => (
@@ -48,15 +48,19 @@ export function Result({
           </div>
         </>
       )}
-      {wrongVariant && onSearchVariant && (
+      {buggyVariant && onSearchVariant && (
         <>
-          <div class="lab-row">
-            <button type="button" class="lab-button lab-primary" onClick={() => onSearchVariant(wrongVariant.name)}>
-              {labels.wrongVariant}
+          <div class="playground-row">
+            <button
+              type="button"
+              class="playground-button playground-primary"
+              onClick={() => onSearchVariant(buggyVariant.name)}
+            >
+              {labels.buggyVariant}
             </button>
           </div>
-          <p class="lab-hint">
-            <b>{wrongVariant.name}</b> {wrongVariant.summary[playground.lang]}
+          <p class="playground-hint">
+            <b>{buggyVariant.name}</b> {buggyVariant.summary[playground.lang]}
           </p>
         </>
       )}
@@ -72,7 +76,7 @@ function Steps({ steps }: { readonly steps: readonly StepSummary[] }) {
       {steps.map(({ heading, operations, faults }, index) => (
         <li key={index}>
           <p>{heading}</p>
-          {operations !== '' && <p class="lab-hint">{operations}</p>}
+          {operations !== '' && <p class="playground-hint">{operations}</p>}
           {faults.length > 0 && <p class="search-fault">{faults.join(' ')}</p>}
         </li>
       ))}

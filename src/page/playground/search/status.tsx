@@ -20,20 +20,20 @@ export function SearchStatus({ search, isCurrent, lang }: Props) {
   return (
     <>
       <div role="status" class="search-notes">
-        {!search && <p class="lab-hint">{labels.intro}</p>}
+        {!search && <p class="playground-hint">{labels.intro}</p>}
         {search?.kind === 'running' && <p>{labels[phaseOf(search)]}</p>}
         {search?.kind === 'failed' && (
-          <p class="lab-notice" data-kind="warning">
+          <p class="playground-notice" data-kind="warning">
             {['cancelled', 'stopped'].includes(search.error.kind) ? labels.noResult : search.error.message}
           </p>
         )}
-        {search?.kind === 'done' && !isCurrent && <p class="lab-notice">{labels.otherRun}</p>}
+        {search?.kind === 'done' && !isCurrent && <p class="playground-notice">{labels.otherRun}</p>}
         {search?.kind === 'done' && <Verdict result={search.result} lang={lang} />}
       </div>
       {progress && (
         <div>
           <progress aria-labelledby="search-counts" />
-          <p id="search-counts" class="lab-hint search-counts">
+          <p id="search-counts" class="playground-hint search-counts">
             {labels.counts(progress.played.toLocaleString(lang), progress.states.toLocaleString(lang))}
           </p>
         </div>
@@ -56,8 +56,8 @@ function Verdict({ result, lang }: { readonly result: SearchResult; readonly lan
   const { report, verdict, endedBy, counterexample } = result;
   return (
     <>
-      <p class="lab-hint">{report[lang].heading}</p>
-      <p class="lab-notice" data-kind={noticeKinds[verdict]}>
+      <p class="playground-hint">{report[lang].heading}</p>
+      <p class="playground-notice" data-kind={noticeKinds[verdict]}>
         {report[lang].verdict}
       </p>
       {endedBy && (

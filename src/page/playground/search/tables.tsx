@@ -4,7 +4,7 @@ export function FaultTable({ matrix: { title, heading, rows, notes } }: Pick<Exp
   if (rows.length === 0) return notes.length > 0 ? <Notes texts={notes} /> : null;
   return (
     <>
-      <h3 class="lab-heading">{title}</h3>
+      <h3 class="playground-heading">{title}</h3>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide table */}
       <section class="search-scroll" aria-label={title} tabIndex={0}>
         <table class="search-table search-faults">
@@ -37,7 +37,7 @@ export function FaultTable({ matrix: { title, heading, rows, notes } }: Pick<Exp
 export function Statistics({ statistics: { title, coverage, heading, rows } }: Pick<ExplorationView, 'statistics'>) {
   return (
     <>
-      <h3 class="lab-heading">{title}</h3>
+      <h3 class="playground-heading">{title}</h3>
       <Notes texts={coverage} />
       {rows.length > 0 && (
         <table class="search-table search-ends">
@@ -72,7 +72,7 @@ function Head({ cells }: { readonly cells: readonly string[] }) {
 
 function Notes({ texts }: { readonly texts: readonly string[] }) {
   return (
-    <div class="lab-hint search-notes">
+    <div class="playground-hint search-notes">
       {texts.map((text) => (
         <p key={text}>{text}</p>
       ))}

@@ -14,33 +14,33 @@ export function SharePanel({ playground: { store, lang, playback } }: { playgrou
   const { own = '' } = store.state.address;
   if (own === TOO_LONG)
     return (
-      <p class="lab-notice" data-kind="warning">
+      <p class="playground-notice" data-kind="warning">
         {words.tooLong}
       </p>
     );
   const link = buildUrl({ own, run: run.id, vs: other?.id ?? '', at: isFromStart ? '0' : screen.id, lang });
   link.searchParams.delete('embed');
-  const reach = classifyHost(link);
+  const hostScope = classifyHost(link);
   return (
-    <div class="lab-stack">
+    <div class="playground-stack">
       {store.state.isOutdated && (
-        <p class="lab-notice" data-kind="warning">
+        <p class="playground-notice" data-kind="warning">
           {words.outdated}
         </p>
       )}
       <CopyField kind="link" text={link.href} words={words} />
-      {reach && (
-        <p class="lab-notice" data-kind="warning">
-          <b>{words.local[reach]}</b> {words.publish}
+      {hostScope && (
+        <p class="playground-notice" data-kind="warning">
+          <b>{words.local[hostScope]}</b> {words.publish}
           {'\n'}
-          <code class="lab-code">inbox-sim site public</code>
+          <code class="playground-code">inbox-sim site public</code>
         </p>
       )}
-      {link.href.length > LONG_LINK_CHARS && <p class="lab-hint">{words.long(link.href.length)}</p>}
+      {link.href.length > LONG_LINK_CHARS && <p class="playground-hint">{words.long(link.href.length)}</p>}
       <label>
         <input type="checkbox" checked={isFromStart} onChange={() => setFromStart(!isFromStart)} /> {words.fromStart}
       </label>
-      <p class="lab-hint">{words.holds}</p>
+      <p class="playground-hint">{words.holds}</p>
       <CopyField kind="frame" text={frameCode(link, run.picture.title[lang])} words={words} />
     </div>
   );
@@ -61,19 +61,23 @@ function CopyField({ kind, text, words }: { kind: 'link' | 'frame'; text: string
   };
   return (
     <>
-      <label class="lab-label">
-        <span class="lab-heading">{words[kind]}</span>
+      <label class="playground-label">
+        <span class="playground-heading">{words[kind]}</span>
         <input
           ref={field}
-          class="lab-field lab-code"
+          class="playground-field playground-code"
           name={kind}
           readOnly
           value={text}
           onFocus={(event) => event.currentTarget.select()}
         />
       </label>
-      <div class="lab-row">
-        <button type="button" class={kind === 'link' ? 'lab-button lab-primary' : 'lab-button'} onClick={copy}>
+      <div class="playground-row">
+        <button
+          type="button"
+          class={kind === 'link' ? 'playground-button playground-primary' : 'playground-button'}
+          onClick={copy}
+        >
           {kind === 'link' ? words.copyLink : words.copyFrame}
         </button>
         <span role="status">{last.text === text && (last.isCopied ? `✓ ${words.copied}` : words.copyByHand)}</span>

@@ -32,8 +32,8 @@ export function storedRuns({ traces, lab: { source, variants, asWritten } }: Pla
  * Runs `spec`, and adds the result to `known` if the source is the same. For an edited run, the original is added too.
  */
 export async function addRun(known: RunSet, spec: RunSpec, execute: ExecuteRun) {
-  const played = await execute(spec);
-  const added = toPlaygroundRuns(played.trace, spec);
+  const runResult = await execute(spec);
+  const added = toPlaygroundRuns(runResult.trace, spec);
   const { id, original } = added.find(({ branch }) => branch === spec.branch) ?? (added[0] as PlaygroundRun);
   let kept: typeof known.runs = [];
   if (isSameSource(known.source, spec.source)) kept = original ? withoutChange(known).runs : known.runs;
@@ -44,8 +44,8 @@ export async function addRun(known: RunSet, spec: RunSpec, execute: ExecuteRun) 
     ...(lacksOriginal ? toPlaygroundRuns((await execute(plain)).trace, plain) : []),
     ...added,
   ]);
-  const set: RunSet = { source: spec.source, runs, variants: played.variants.map(({ name }) => name) };
-  return { set, played, run: findRun(set, id) };
+  const set: RunSet = { source: spec.source, runs, variants: runResult.variants.map(({ name }) => name) };
+  return { set, runResult, run: findRun(set, id) };
 }
 
 export function withoutChange(set: RunSet): RunSet {

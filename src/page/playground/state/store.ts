@@ -41,13 +41,13 @@ export interface PlaygroundState extends TextState {
 }
 
 /** A screen's id, or a function that finds it in the new run. */
-export type Target = string | ((played: PlaygroundRunResult) => string | undefined);
+export type Target = string | ((runResult: PlaygroundRunResult) => string | undefined);
 
 /** Keeps the displayed runs, the URL and the user's draft in sync. */
 export class PlaygroundStore {
   state: PlaygroundState;
   readonly drafts: Drafts;
-  readonly played = new WeakMap<PlaygroundRun, PlaygroundRunResult>();
+  readonly runResults = new WeakMap<PlaygroundRun, PlaygroundRunResult>();
   onChange = () => {};
   private readonly stored: RunSet;
   private request = new AbortController();
@@ -115,14 +115,14 @@ export class PlaygroundStore {
     const origin = this.isLesson(spec.source) ? 'page' : editedOrigin;
     return this.attempt(async (play, signal) => {
       const known = withoutChange(isNewSource ? this.stored : this.state.set);
-      const { set, run, played } = await this.add(known, spec, play).catch((error) => {
+      const { set, run, runResult } = await this.add(known, spec, play).catch((error) => {
         // The new text may no longer have the variant or branch.
         if (!isTyped || error.kind !== 'scenario' || (spec.variant ?? spec.branch) === null) throw error;
         return this.add(known, { ...spec, variant: null, branch: null }, play).catch(() => Promise.reject(error));
       });
       const own = await this.pack(run.spec);
       signal.throwIfAborted();
-      const at = (typeof target === 'function' ? target(played) : target) ?? this.lastSharedScreen(run);
+      const at = (typeof target === 'function' ? target(runResult) : target) ?? this.lastSharedScreen(run);
       const leavesDraft = isNewSource && !isTyped;
       if (leavesDraft) this.typed = [];
       const address = { ...this.state.address, own, run: run.id, vs: '', at };
@@ -166,7 +166,7 @@ export class PlaygroundStore {
   /** Reruns the current run, because a stored trace lacks data that the panels need, such as fault targets. */
   async replay(): Promise<void> {
     const { run } = this;
-    await this.attempt(async (play) => void this.played.set(run, await play(run.spec)));
+    await this.attempt(async (play) => void this.runResults.set(run, await play(run.spec)));
   }
 
   /** Returns to the page's original scenario. The user's text remains in `drafts`. */
@@ -248,8 +248,8 @@ export class PlaygroundStore {
 
   private async add(known: RunSet, spec: RunSpec, play: ExecuteRun) {
     const added = await addRun(known, spec, play);
-    this.played.set(added.run, added.played);
-    if (added.played.publicText) this.publicTexts.set(textOf(spec.source), added.played.publicText);
+    this.runResults.set(added.run, added.runResult);
+    if (added.runResult.publicText) this.publicTexts.set(textOf(spec.source), added.runResult.publicText);
     return added;
   }
 

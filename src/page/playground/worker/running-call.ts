@@ -1,6 +1,6 @@
 import { setLanguage } from '../../../app/cli-messages.js';
 import type { PostgresEngine } from '../../../app/engine.js';
-import { NothingPlayed, UsageError } from '../../../app/errors.js';
+import { SetupAborted, UsageError } from '../../../app/errors.js';
 import { toEngineLimits, withoutScenarioTimeout } from '../../../app/limits.js';
 import type { PlaygroundContext } from '../../../app/playground/context.js';
 import { type MethodName, playgroundMethods } from '../../../app/playground/methods.js';
@@ -93,7 +93,7 @@ export class RunningCall {
   }
 
   #classifyFailure(error: unknown): FailureKind {
-    if (error instanceof UsageError || error instanceof NothingPlayed) return 'scenario';
+    if (error instanceof UsageError || error instanceof SetupAborted) return 'scenario';
     if (this.#controller.signal.aborted) return 'cancelled';
     const reason = toEndReason(error);
     if (error instanceof SimulatorStopped || reason === 'memory') return reason;

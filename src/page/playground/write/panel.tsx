@@ -17,16 +17,16 @@ export function WritePanel({ playground }: { playground: Playground }) {
   return texts ? (
     <Workspace playground={playground} texts={texts} />
   ) : (
-    <p class="lab-hint">{playground.words.loading}</p>
+    <p class="playground-hint">{playground.words.loading}</p>
   );
 }
 
 function Workspace({ playground, texts }: { playground: Playground; texts: ScenarioTexts }) {
-  const { lang, playback, played, spec } = playground;
+  const { lang, playback, runResult, spec } = playground;
   const words = labels[lang];
   const { host, editor, notice, openFile } = useEditor(playground, texts.inEditor);
   // The steps of a manually edited run do not match the text.
-  const lines = played && spec.edits.length === 0 ? findBranch(played, spec.branch).lines : [];
+  const lines = runResult && spec.edits.length === 0 ? findBranch(runResult, spec.branch).lines : [];
   const shown = { moments: playback.run.picture.moments, lines };
   const { status, problems, retry } = useLiveRun(playground, texts, (next) =>
     matchingScreen(playback.screen, shown, findBranch(next, spec.branch), editor?.markedLine ?? null),
@@ -38,13 +38,13 @@ function Workspace({ playground, texts }: { playground: Playground; texts: Scena
     <div class="write" data-status={status} data-checked={problems !== null}>
       {editor && <Toolbar playground={playground} editor={editor} onFile={openFile} />}
       {notice && (
-        <p class="lab-notice" data-kind="warning" role="alert">
+        <p class="playground-notice" data-kind="warning" role="alert">
           {words.notices[notice]}
         </p>
       )}
       <div class="write-text" ref={host} />
       {editor && <ProblemList editor={editor} problems={problems} lang={lang} />}
-      <p class="write-status lab-hint">
+      <p class="write-status playground-hint">
         <span role="status">{variant ? words.variantDiffers(variant) : words.status[status]}</span>{' '}
         {retry && (
           <button type="button" class="link" onClick={retry}>

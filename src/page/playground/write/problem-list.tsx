@@ -32,7 +32,7 @@ export function ProblemList({ editor, problems, lang }: Props) {
       {rows.slice(0, limits.shownDiagnostics).map(({ severity, message, span, line }) => {
         const [sentence, ...details] = message[lang].split('\n');
         return (
-          <li class="lab-notice" data-kind={severity}>
+          <li class="playground-notice" data-kind={severity}>
             <span class="write-sign" role="img" aria-label={words.severity[severity]} />
             {span && (
               <button type="button" onClick={() => editor.goTo(span.start)}>
@@ -41,12 +41,12 @@ export function ProblemList({ editor, problems, lang }: Props) {
             )}
             {span ? ': ' : ' '}
             {sentence}
-            {details.length > 0 && <samp class="lab-code">{details.join('\n')}</samp>}
+            {details.length > 0 && <samp class="playground-code">{details.join('\n')}</samp>}
           </li>
         );
       })}
       {rows.length > limits.shownDiagnostics && (
-        <li class="lab-hint">{words.more(rows.length - limits.shownDiagnostics)}</li>
+        <li class="playground-hint">{words.more(rows.length - limits.shownDiagnostics)}</li>
       )}
     </ul>
   );

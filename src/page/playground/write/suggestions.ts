@@ -9,15 +9,15 @@ import type { Completion, Suggestion } from '../../../app/playground/complete.js
 
 export type CompletionProvider = (text: string, offset: number) => Promise<Completion>;
 
-/** The autocomplete extension. Calls `onNone` if the user requests suggestions and there are none. */
-export function suggestions(complete: CompletionProvider, onNone: () => void): Extension {
+/** The autocomplete extension. Calls `onNoSuggestions` if the user requests suggestions and there are none. */
+export function suggestions(complete: CompletionProvider, onNoSuggestions: () => void): Extension {
   const source: CompletionSource = async (context) => {
     const { state, pos, explicit } = context;
     if (!explicit && !context.matchBefore(/[\p{L}\p{N}_.]-?$|[-:{,] $|[[{]$/u)) return null;
     // The engine's status tells the user why a call failed.
     const found = await complete(state.doc.toString(), pos).catch(() => null);
     if (!found) return null;
-    if (explicit && found.suggestions.length === 0) onNone();
+    if (explicit && found.suggestions.length === 0) onNoSuggestions();
     const typed = state.sliceDoc(found.from, found.to);
     // Enter must still start a new line after a complete value, and after a key that opens a block.
     const isWhole = found.suggestions.some(({ insert }) => insert[0].toLowerCase() === typed.toLowerCase());

@@ -30,7 +30,7 @@ export function Toolbar({
   const button = (action: keyof typeof icons, act: () => void, isEnabled = true) => (
     <button
       type="button"
-      class="lab-button"
+      class="playground-button"
       data-write={action}
       title={words[action]}
       aria-label={words[action]}

@@ -18,7 +18,7 @@ interface Check {
 interface LatestProps {
   readonly playground: Playground;
   readonly texts: ScenarioTexts;
-  placeIn(played: PlaygroundRunResult): string;
+  placeIn(runResult: PlaygroundRunResult): string;
 }
 
 export interface LiveRun {
@@ -65,16 +65,16 @@ export function useLiveRun(playground: Playground, texts: ScenarioTexts, placeIn
     return playground.client.subscribe(({ kind }) => kind === 'ready' && retry());
   }, [check, playground.panel]);
 
-  const ofRun = isShown ? playground.played?.marks.problems : undefined;
+  const runProblems = isShown ? playground.runResult?.marks.problems : undefined;
   // For example, the user chose a variant that cannot run.
   const error = check?.result === 'played' && playground.error?.kind === 'scenario' ? playground.error : null;
   const problems = useMemo(
-    () => check && [...(error ? [toProblem(error)] : []), ...check.problems, ...(ofRun ?? [])],
-    [check, ofRun, error],
+    () => check && [...(error ? [toProblem(error)] : []), ...check.problems, ...(runProblems ?? [])],
+    [check, runProblems, error],
   );
   const statusNow = (): LiveRun['status'] => {
     if (!isShown) return check && !isOvertaken ? 'failed' : 'playing';
-    if (ofRun?.some(({ severity }) => severity === 'error')) return 'surprised';
+    if (runProblems?.some(({ severity }) => severity === 'error')) return 'surprised';
     return playground.draft === null ? 'untouched' : 'played';
   };
   return { status: statusNow(), problems, retry: check?.result === 'broken' ? retry : null };
@@ -94,7 +94,7 @@ async function checkAndRun(latest: { readonly current: LatestProps }, signal: Ab
       return { text, problems, result: 'played' };
     // A draft from a link may contain CRLF, and the playground identifies a draft by its text.
     if (playground.draft !== text) playground.setDraft(text);
-    if (await playground.show({ source }, (played) => latest.current.placeIn(played)))
+    if (await playground.show({ source }, (runResult) => latest.current.placeIn(runResult)))
       return { text, problems, result: 'played' };
     const { error } = store.state;
     if (!error) return { text, problems, result: 'displaced' };

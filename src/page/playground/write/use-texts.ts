@@ -19,9 +19,10 @@ export function useTexts({ client, lang, lesson, spec: { source }, draft }: Play
     // After a failure, the engine's status says why and offers to start again.
     client.call('sourceText', { source: lesson }, { lang }).then(setLessonText, () => {});
   }, [hasEnded]);
-  const played = 'text' in source ? source.text : lessonText;
+  const runText = 'text' in source ? source.text : lessonText;
   return useMemo(
-    () => (played === null ? null : { inEditor: normalizeSource(draft ?? played), inPicture: normalizeSource(played) }),
-    [draft, played],
+    () =>
+      runText === null ? null : { inEditor: normalizeSource(draft ?? runText), inPicture: normalizeSource(runText) },
+    [draft, runText],
   );
 }

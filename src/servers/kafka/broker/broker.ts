@@ -162,15 +162,15 @@ export class Broker implements Endpoint {
   }
 
   /**
-   * Empties all partitions without resetting their offsets, and deletes the committed offsets for which `keeps` returns
+   * Empties all partitions without resetting their offsets, and deletes the committed offsets for which `shouldKeepOffsets` returns
    * false. A real broker would not delete the offsets of a group that has members.
    */
-  purge(keeps: (group: string, topic: string) => boolean): void {
+  purge(shouldKeepOffsets: (group: string, topic: string) => boolean): void {
     const { topics, offsets, coordinator } = this.#state;
     for (const { name } of topics.all()) for (const log of this.partitions(name)) log.deleteBefore(log.highWatermark);
     for (const { group } of coordinator.groups().map((known) => known.view()))
       for (const committed of offsets.forGroup(group))
-        if (!keeps(group, committed.topic)) offsets.delete(group, committed);
+        if (!shouldKeepOffsets(group, committed.topic)) offsets.delete(group, committed);
   }
 
   /** Returns the transactions in the `Ongoing` state. */

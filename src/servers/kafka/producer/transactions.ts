@@ -197,8 +197,8 @@ export class Transactions {
       throw new KafkaRefusal(error, `cannot ${action}: the producer has sent a record with an old epoch`);
     if (error)
       throw new KafkaRefusal('KafkaException', `cannot ${action} after ${error}: ${invalidStateReasons[this.state]}`);
-    const obstacle = this.id === null ? 'the producer has no transactional.id' : invalidStateReasons[this.state];
-    throw new KafkaRefusal('IllegalStateException', `cannot ${action}: ${obstacle}`);
+    const refusalReason = this.id === null ? 'the producer has no transactional.id' : invalidStateReasons[this.state];
+    throw new KafkaRefusal('IllegalStateException', `cannot ${action}: ${refusalReason}`);
   }
 
   /** Anything queued before an error fails with that error. */

@@ -174,7 +174,10 @@ export class Cluster {
     const kernel = this.#kernel;
     const { memory } = kernel;
     const startup = this.#startup;
-    assume(startup.obstacle === null && !startup.isReplaying, `its startup can be replayed (${startup.obstacle})`);
+    assume(
+      startup.whyNotReplayable === null && !startup.isReplaying,
+      `its startup can be replayed (${startup.whyNotReplayable})`,
+    );
     kernel.request.recording = null;
     const { pid } = present(kernel.current, 'process');
     memory.set('MyProcPid', pid);

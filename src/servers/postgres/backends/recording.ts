@@ -33,7 +33,7 @@ export class Recording {
   #position = 0;
   #bytes = 0;
   /** Why a replay is impossible; null if it is possible. */
-  obstacle: string | null = null;
+  whyNotReplayable: string | null = null;
 
   constructor(readonly memory: Memory) {}
 
@@ -49,7 +49,7 @@ export class Recording {
   call(call: SystemCall, args: number[]): number {
     if (this.isReplaying) return this.#replay(call, args);
     const result = call.run(...args);
-    if (this.obstacle !== null) return result;
+    if (this.whyNotReplayable !== null) return result;
     const ranges = call.output?.(args, result) ?? [];
     const output = ranges.length > 0 ? new Image().save(this.memory, ranges) : null;
     this.#position = this.#entries.push({ name: call.name, args, result, output });
@@ -59,8 +59,8 @@ export class Recording {
   }
 
   /** Stops recording, and frees the entries. */
-  abandon(obstacle: string): void {
-    this.obstacle ??= obstacle;
+  abandon(whyNotReplayable: string): void {
+    this.whyNotReplayable ??= whyNotReplayable;
     this.#entries = [];
   }
 

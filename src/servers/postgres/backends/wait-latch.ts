@@ -29,8 +29,10 @@ export function waitLatch(kernel: Kernel, latch: number, wakeEvents: number, _ti
   }
   const request = present(kernel.current?.request, 'request');
   const { recording } = request;
-  if (!recording || recording.obstacle !== null) {
-    throw new EngineBroken(`a statement cannot wait for a lock: ${recording?.obstacle ?? 'it has no checkpoint'}`);
+  if (!recording || recording.whyNotReplayable !== null) {
+    throw new EngineBroken(
+      `a statement cannot wait for a lock: ${recording?.whyNotReplayable ?? 'it has no checkpoint'}`,
+    );
   }
   // A replay must arrive at the same wait, through the same frames.
   recording.call({ name: 'WaitLatch', run: () => 0 }, [latch, info, memory.stackPointer]);

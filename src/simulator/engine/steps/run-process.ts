@@ -18,7 +18,7 @@ export async function runOneUnit(
     // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
     else if (until && end !== 'paused' && end !== 'dead') {
       const { operation: subject, occurrence } = until;
-      const own = process.spec.externalHandler && ({ ofOwnProgram: true } as const);
+      const own = process.spec.externalHandler && ({ byExternalHandler: true } as const);
       skipStep(process.world.recorder, { why: 'never-came', subject, occurrence, ...own }, origin);
     }
   };

@@ -63,7 +63,7 @@ export async function shrink(
   signal?: AbortSignal,
 ): Promise<Counterexample | null> {
   const { base } = setup;
-  const hasWrongVariant = runsBuggyVariant(setup);
+  const hasBuggyVariant = runsBuggyVariant(setup);
   const pool = new CachingServerPool(server);
   const serverFor: ServerFor = (scenario) => pool.serverFor(scenario);
   let schedule: Schedule = { steps, without: {} };
@@ -76,7 +76,7 @@ export async function shrink(
     const executed = await loadAndRun(text, serverFor, setup.time);
     if (!reproduces(violation, executed)) return false;
     if (smaller !== schedule && commitsInDrain(executed.run)) return false;
-    if (hasWrongVariant) return isCausedByVariant(base, smaller, violation, serverFor);
+    if (hasBuggyVariant) return isCausedByVariant(base, smaller, violation, serverFor);
     return !omitsNeededAdvance(setup, schedule.steps, smaller.steps, executed.run);
   };
   const first = await loadAndRun(scheduleToYaml(base, schedule, {}), serverFor, setup.time);
@@ -86,7 +86,7 @@ export async function shrink(
   for (let next: Schedule | null = schedule; next; ) {
     schedule = next;
     next = null;
-    for (const smaller of shrinkCandidates(schedule, setup, hasWrongVariant)) {
+    for (const smaller of shrinkCandidates(schedule, setup, hasBuggyVariant)) {
       if (signal?.aborted) break;
       if (!(await isCounterexample(smaller))) continue;
       next = smaller;

@@ -49,13 +49,13 @@ export class BackgroundWrites {
   hasRow(entry: Entry): boolean {
     const { name } = entry.place;
     if (!this.observed.observations.background.includes(name) || this.holdsInput(entry)) return false;
-    const isLike = ({ table, kind, after }: RowChange) =>
+    const isSimilarChange = ({ table, kind, after }: RowChange) =>
       table === name &&
       kind === 'insert' &&
       entry.item.every(
         ([, text], at) => text === after?.[at] || (/\d/.test(text ?? '') && /\d/.test(after?.[at] ?? '')),
       );
-    return this.idle.some(isLike) && !this.work.some(isLike);
+    return this.idle.some(isSimilarChange) && !this.work.some(isSimilarChange);
   }
 
   /**

@@ -55,8 +55,10 @@ export function inferFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence)
  */
 function isReferencedElsewhere({ place }: Entry, values: readonly Leaf[], { observed }: RoleEvidence): boolean {
   const texts = new Set(values.map(({ text }) => text));
-  const cites = ({ name, text }: Leaf) => isVersionName(name) && !isTrivialValue(text) && texts.has(text);
-  return (observed.entries[0] ?? []).some((other) => other.place.name !== place.name && other.leaves.some(cites));
+  const citesVersion = ({ name, text }: Leaf) => isVersionName(name) && !isTrivialValue(text) && texts.has(text);
+  return (observed.entries[0] ?? []).some(
+    (other) => other.place.name !== place.name && other.leaves.some(citesVersion),
+  );
 }
 
 function hasOtherDataColumn({ table }: Entry, { column }: Leaf): boolean {
@@ -88,19 +90,19 @@ function inferMessageColumnRole(
     first: first.leaves.find(({ field }) => field === leaf.field),
     last: last.leaves.find(({ field }) => field === leaf.field),
   }));
-  const lasts = versions.flatMap(({ last }) => last ?? []);
+  const lastValues = versions.flatMap(({ last }) => last ?? []);
   const links = versions.flatMap(({ row, last }) => (last ? messages.leafLinks(row, last) : []));
   const hasOwnId = versions.some(
     ({ row, last }) => last && evidence.messageIdsIn(row, last).some((link) => evidence.isShared(link, row)),
   );
   if (table.kind === 'outbox' && !leaf.column?.sequence && hasOwnId) return ['message-id', 'observation'];
   const isChanged = versions.some(({ first, last }) => first?.text !== last?.text);
-  const isContent = leaf.field !== leaf.column?.name && lasts.length > 0 && !isChanged;
+  const isContent = leaf.field !== leaf.column?.name && lastValues.length > 0 && !isChanged;
   const isPassedOn = links.some((link) => isInputLink(link) || evidence.isShared(link, entry));
   if (
     leaf.column?.isKey ||
     isContent ||
-    (!isChanged && lasts.some((leaf) => observed.knownValues.isFromInput(leaf))) ||
+    (!isChanged && lastValues.some((leaf) => observed.knownValues.isFromInput(leaf))) ||
     (isPassedOn && !isChanged)
   )
     return null;
@@ -110,11 +112,12 @@ function inferMessageColumnRole(
   if (/^time/.test(leaf.column?.type ?? '') || parts.some(({ kind }) => kind === 'time'))
     return [isChanged || parts.length > 0 ? 'stamp' : 'bookkeeping', source];
   // A status shows whether the work is still pending, so it is always compared.
-  if (isChanged && lasts.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? ''))) return businessRole;
-  if (parts.some(({ kind }) => kind !== 'text') || lasts.every(({ text }) => isTrivialValue(text)))
+  if (isChanged && lastValues.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? '')))
+    return businessRole;
+  if (parts.some(({ kind }) => kind !== 'text') || lastValues.every(({ text }) => isTrivialValue(text)))
     return ['bookkeeping', source];
   // A value that differs from row to row is computed from the input.
-  if (new Set(lasts.map(({ text }) => text)).size > 1 && !isChanged) return null;
+  if (new Set(lastValues.map(({ text }) => text)).size > 1 && !isChanged) return null;
   if (!table.holdsOnlyMessages) return null;
   return ['bookkeeping', table.kind === 'inbox' && !isChanged ? 'likeness' : source];
 }

@@ -124,15 +124,15 @@ export class GeneratedValues {
     });
     const textsOf = (tokens: readonly Token[] = []) => tokens.map(({ text }) => text);
     for (const [field, tokens] of first ?? []) {
-      const isFar = (instant: number) => Math.abs(instant - this.startedAt) > DAY;
+      const isFarFromStart = (instant: number) => Math.abs(instant - this.startedAt) > DAY;
       const isAddedTo = deltas.get(field)?.some((step) => knownValues.isInput(String(Math.abs(step))));
       // The runs send their input at different seconds, but the minute may be the same, and one timestamp may match by
       // chance.
       const isSteady = (instant: number) =>
-        isFar(instant) || (new Set(textsOf(tokens)).size > 1 && instant % 60_000 !== 0);
+        isFarFromStart(instant) || (new Set(textsOf(tokens)).size > 1 && instant % 60_000 !== 0);
       const isFixed = (token: Token) =>
         token.kind === 'time'
-          ? knownValues.isMinuteAligned(token.instant) && isFar(token.instant)
+          ? knownValues.isMinuteAligned(token.instant) && isFarFromStart(token.instant)
           : isAddedTo || isSteady(compactInstant(token.text) ?? parseEpoch(token.text) ?? 0);
       if (tokens.every(isFixed) && others.every((other) => isSameMultiset(textsOf(other.get(field)), textsOf(tokens))))
         this.fixedTimes.add(field);

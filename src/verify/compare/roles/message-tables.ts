@@ -265,8 +265,9 @@ export class MessageTables {
   private isInOtherTable({ place }: Entry, { text }: Leaf): boolean {
     const has = ({ last }: NewRow) =>
       last.leaves.some((leaf) => leaf.text === text && leaf.field === leaf.column?.name);
-    const isBeside = (name: string) => name !== place.name && this.messages.consumed.areInOneDatabase(name, place.name);
-    return [...this.observed.newRows].some(([name, rows]) => isBeside(name) && rows.some(has));
+    const isOtherTableInDatabase = (name: string) =>
+      name !== place.name && this.messages.consumed.areInOneDatabase(name, place.name);
+    return [...this.observed.newRows].some(([name, rows]) => isOtherTableInDatabase(name) && rows.some(has));
   }
 
   private isNamedOutbox({ name }: Table): boolean {

@@ -45,8 +45,8 @@ export class MessageIndex {
     let links = this.links.get(leaf);
     if (links === undefined) {
       const ids = cellIds({ parts: this.generated.splitValue(entry, leaf) });
-      const isGiven = !isTrivialValue(leaf.text) && this.observed.knownValues.isFromInput(leaf);
-      links = ids.length > 0 || !isGiven ? ids : [inputLink(leaf.text ?? '')];
+      const isFromInput = !isTrivialValue(leaf.text) && this.observed.knownValues.isFromInput(leaf);
+      links = ids.length > 0 || !isFromInput ? ids : [inputLink(leaf.text ?? '')];
       this.links.set(leaf, links);
     }
     return links;

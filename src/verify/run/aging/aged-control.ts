@@ -10,7 +10,7 @@ import { sweeperTimeouts } from './wait.js';
 /** Ages the same columns after a fault-free run. Returns whether that changes its result. */
 export function runAgedControl(pool: InstancePool, permit: RunPermit, input: number, { columns, checks }: AgedColumns) {
   const { baseline } = pool;
-  return pool.useOnce(permit, async (harness): Promise<boolean> => {
+  return pool.runOnce(permit, async (harness): Promise<boolean> => {
     const { journal, servers, service } = harness;
     await feedInOrder(harness, baseline, [...Array(input + 1).keys()]);
     permit.markWaiting();

@@ -17,7 +17,7 @@ export interface SideEffectAction {
   /** Ends a `delay` or a `late-reply` after this long. */
   readonly milliseconds?: number;
   /** Whether the fault may hit more than once. */
-  readonly isLasting?: true;
+  readonly isPersistent?: true;
   /** Exempts a commit by the values in its rows, or a call by its body. */
   readonly skips?: ((texts: readonly (string | null)[]) => boolean) | undefined;
   /** Starts synchronously at the first hit. The state is not checked until it resolves. */
@@ -37,7 +37,7 @@ export class SideEffectInjection extends Injection {
     super(context);
     const { servers, journal } = context.harness;
     const { change } = fault.site;
-    const times = action.isLasting ? Number.POSITIVE_INFINITY : 1;
+    const times = action.isPersistent ? Number.POSITIVE_INFINITY : 1;
     this.#lastMatched = change;
     const withListener = <const Rule extends object>(rule: Rule): Rule => {
       servers.onFired.set(rule, (sqlState) => this.#onFired(sqlState));
@@ -49,7 +49,7 @@ export class SideEffectInjection extends Injection {
           withListener({
             operation: 'commit',
             times,
-            fault: this.#wireFault(action.isLasting ? errorCategories.lasting : errorCategories.passing),
+            fault: this.#wireFault(action.isPersistent ? errorCategories.lasting : errorCategories.passing),
             picks: ({ rows }) => !action.skips?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows)),
           }),
         );

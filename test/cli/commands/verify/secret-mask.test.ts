@@ -62,7 +62,7 @@ test("a secret in a row never appears in a finding's reports or HTML page", () =
       schedules: [leaking.schedule],
       results: [leaking],
       stoppedBy: null,
-      setAside: [],
+      ignoredItems: [],
       unusedEntries: [],
       reuses: 0,
       refused: [],

@@ -10,7 +10,7 @@ import { knownText } from '../../../../src/output/report/verify/known.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
 import {
   findStaleKnownBugs,
-  type VerificationResult,
+  type ReportedVerification,
   verificationStatus,
 } from '../../../../src/output/report/verify/verdict.js';
 import { type ReportSubject, ReportView } from '../../../../src/output/report/verify/view.js';
@@ -30,7 +30,7 @@ const suspected = (result: ScheduleResult): ScheduleResult => ({
   outcome: { kind: 'out-of-time', unconfirmed: (result.outcome as { finding: Finding }).finding },
 });
 const knowing = (...known: KnownBug[]): ReportSubject => ({ ...ofFile, service: { ...ofFile.service, known } });
-const endingOf = (results: ScheduleResult[]): VerificationResult => ({
+const endingOf = (results: ScheduleResult[]): ReportedVerification => ({
   baselineSummary,
   results,
   schedules: results.map(({ schedule }) => schedule),
@@ -97,7 +97,7 @@ test('an entry shows the balance first, then the statement, the reply and the lo
   const result = shown('1b', 'false-success', {
     steps: [does.request, does.fault(changes.order, 'lost-request'), does.response(200)],
     differences: [differs.missing('table', 'outbox'), differs.missing('table', 'orders'), balance],
-    more: { news: ['WARN the connection is broken'] },
+    more: { newLogLines: ['WARN the connection is broken'] },
   });
   const { name, facts } = buildBugEntry(
     groupIntoBugs([result], baselineSummary, ofFile)[0]!,
@@ -122,7 +122,7 @@ test('an INSERT that mentions updated_at is not mistaken for the UPDATE statemen
 });
 
 test.each(LANGUAGES)('two fully detailed bugs fit on a 120 x 40 screen in %s', (lang) => {
-  const more = { news: ['x'.repeat(90), 'y'.repeat(90)] };
+  const more = { newLogLines: ['x'.repeat(90), 'y'.repeat(90)] };
   const results = [shown('1a', 'repeated-request', { more }), shown('1d', 'false-success', { more })];
   const text = new TextReport(new ReportView(ofFile, lang, { columns: 120, color: 0 })).end(endingOf(results));
   expect(text.split('\n').length).toBeLessThan(40);

@@ -166,7 +166,7 @@ export const overlapSketches = {
     ...lostRecord,
     id: 'poison-1',
     kind: 'poison',
-    fate: { name: 'blocks' },
+    poisonHandling: { name: 'blocks' },
     faults: () => [{ kind: 'garbage', input: 1 }],
     steps: [waits(garbage), does.commit(rows.marked)],
   },
@@ -174,7 +174,7 @@ export const overlapSketches = {
     ...lostRecord,
     id: 'poison-2',
     kind: 'poison',
-    fate: { name: 'drops' },
+    poisonHandling: { name: 'drops' },
     faults: () => [{ kind: 'refusal', input: 0, shape: 'INSERT INTO inbox VALUES ($1)', value: 'e1' }],
     steps: [
       waits(),

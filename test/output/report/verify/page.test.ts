@@ -8,7 +8,7 @@ import { buildMapRows } from '../../../../src/output/report/verify/page/map-rows
 import { maxTimelinesSize } from '../../../../src/output/report/verify/page/timelines.js';
 import { renderSchedulePage } from '../../../../src/output/report/verify/page.js';
 import { scheduleText } from '../../../../src/output/report/verify/phrases.js';
-import type { VerificationResult } from '../../../../src/output/report/verify/verdict.js';
+import type { ReportedVerification } from '../../../../src/output/report/verify/verdict.js';
 import { ReportView } from '../../../../src/output/report/verify/view.js';
 import {
   type BaselineSummary,
@@ -21,7 +21,7 @@ import { sketches } from './sketches.js';
 import { hostileRun, hostileText, wholeRun } from './whole-run.js';
 
 /** What a reader without JavaScript gets. */
-function reportOf(ending: VerificationResult, subject = ofFile, lang: Language = 'en'): string {
+function reportOf(ending: ReportedVerification, subject = ofFile, lang: Language = 'en'): string {
   return /<div id="report">(.*?)<template>/s.exec(renderVerificationHtml(ending, subject, lang))?.[1] ?? '';
 }
 
@@ -32,7 +32,7 @@ function storiesIn(page: string): string[] {
 
 const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found);
 
-function endingOf(results: readonly ScheduleResult[], baselineSummary: BaselineSummary | null): VerificationResult {
+function endingOf(results: readonly ScheduleResult[], baselineSummary: BaselineSummary | null): ReportedVerification {
   return {
     ...emptyComparisonSummary,
     baselineSummary,
@@ -104,7 +104,7 @@ test('timelines over the limit are omitted, and the page says so', { tags: 'slow
 });
 
 test('a partial run reports what is missing', () => {
-  const interrupted: VerificationResult = {
+  const interrupted: ReportedVerification = {
     ...wholeRun,
     results: wholeRun.results.slice(3, 4),
     stoppedBy: 'interrupt',

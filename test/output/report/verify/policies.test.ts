@@ -18,16 +18,16 @@ describe.each<PolicyWarning>([
   { name: 'stops-on-fetch-error', process: 'api' },
   { name: 'stops-after-retention', process: 'api' },
 ])('the warning $name', (warning) => {
-  function createVerification(isMeant: boolean) {
+  function createVerification(isAccepted: boolean) {
     const schedules = ['1a', '2a'].map((id) => ({ ...result.schedule, id }));
-    const outcome = { kind: 'policy', warning, isMeant } as const;
+    const outcome = { kind: 'policy', warning, isAccepted } as const;
     const results = schedules.map((schedule) => ({ ...result, schedule, outcome }));
     return { ...emptyComparisonSummary, baselineSummary, schedules, results, stoppedBy: null };
   }
 
   test('fails the run only with --strict, and only until it is accepted', () => {
-    const statuses = [false, true].flatMap((isMeant) =>
-      [false, true].map((isStrict) => verificationStatus(createVerification(isMeant), { ...ofFile, isStrict })),
+    const statuses = [false, true].flatMap((isAccepted) =>
+      [false, true].map((isStrict) => verificationStatus(createVerification(isAccepted), { ...ofFile, isStrict })),
     );
     expect(statuses).toEqual(['passed', 'failed', 'passed', 'passed']);
   });

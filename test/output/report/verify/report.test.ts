@@ -17,7 +17,7 @@ import { lessonByFix } from '../../../../src/output/report/verify/fix-lessons.js
 import { schedulePicture } from '../../../../src/output/report/verify/page.js';
 import { suggestFix, suggestPoisonFix } from '../../../../src/output/report/verify/suggested-fix.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
-import { type VerificationResult, verificationStatus } from '../../../../src/output/report/verify/verdict.js';
+import { type ReportedVerification, verificationStatus } from '../../../../src/output/report/verify/verdict.js';
 import { type ReportSubject, ReportView } from '../../../../src/output/report/verify/view.js';
 import { questionDetails } from '../../../../src/output/report/verify/warnings.js';
 import { wordings } from '../../../../src/output/wording/wordings.js';
@@ -84,7 +84,7 @@ const aside = (why: IgnoredItem['why'], name: string, field: string | null): Ign
   why,
 });
 
-function endingOf(results: ScheduleResult[], more: Partial<VerificationResult> = {}): VerificationResult {
+function endingOf(results: ScheduleResult[], more: Partial<ReportedVerification> = {}): ReportedVerification {
   return {
     baselineSummary,
     schedules: results.map(({ schedule }) => schedule),
@@ -110,7 +110,11 @@ const everyOutcome = endingOf(
     withOutcome('race-1', { kind: 'finding', finding: { ...finding, diagnosis: { name: 'interleaved' } } }),
     {
       ...made(sketches['poison-blocks']).result,
-      outcome: { kind: 'poison', fate: { name: 'parks', place: { kind: 'topic', name: 'orders.DLT' } }, isMeant: true },
+      outcome: {
+        kind: 'poison',
+        poisonHandling: { name: 'parks', place: { kind: 'topic', name: 'orders.DLT' } },
+        isAccepted: true,
+      },
     },
     late,
     withOutcome('8a', { kind: 'out-of-time', unconfirmed: finding }),
@@ -121,7 +125,7 @@ const everyOutcome = endingOf(
       { server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } },
       { server: 'stub', refusal: { reason: 'no-route', stub: 'auth', request: 'GET /keys' } },
     ],
-    setAside: [
+    ignoredItems: [
       aside('id', 'outbox', 'id'),
       aside('id', 'outbox', 'payload.id'),
       aside('sequence', 'orders', 'id'),
@@ -208,9 +212,9 @@ const endings = {
     { ...endingOf([same, late]), results: [same], stoppedBy: new CannotVerify({ kind: 'port-taken', port: 80 }) },
     'invalid',
   ],
-} satisfies Record<string, [VerificationResult, string]>;
+} satisfies Record<string, [ReportedVerification, string]>;
 
-function whole(ending: VerificationResult, subject: ReportSubject, lang: Language): string {
+function whole(ending: ReportedVerification, subject: ReportSubject, lang: Language): string {
   const report = new TextReport(new ReportView(subject, lang));
   const { baselineSummary: run, schedules, results } = ending;
   const middle = run ? [report.baseline(run, schedules), ...results.map((result) => report.result(result, run))] : [];
@@ -227,7 +231,7 @@ async function expectTranscript(name: string, sections: readonly (readonly [stri
 
 test.each(Object.entries(sketches))('the fix %s is suggested, and its lesson exists', (fix, sketch) => {
   const { result, finding: found, baselineSummary: run } = made(sketch);
-  const chosen = (sketch.fate ? suggestPoisonFix(result) : suggestFix(result, found, run, ofFile))!;
+  const chosen = (sketch.poisonHandling ? suggestPoisonFix(result) : suggestFix(result, found, run, ofFile))!;
   expect([chosen, existsSync(join(root, `scenarios/${lessonByFix[chosen]}.yaml`))]).toEqual([fix, true]);
 });
 
@@ -289,7 +293,7 @@ test('with --strict, each kind of warning fails, in the exit code and in the rep
     endingOf([same], { baselineSummary: { ...baselineSummary, warnings } }),
     endingOf([same], { refused: everyOutcome.refused }),
   ];
-  const failures = (ending: VerificationResult) =>
+  const failures = (ending: ReportedVerification) =>
     toSuiteSummary(ending, new ReportView(strict, 'en')).results.flatMap(({ findings }) =>
       findings.map(({ code }) => code),
     );

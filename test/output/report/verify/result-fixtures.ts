@@ -214,7 +214,7 @@ export interface Sketch {
   readonly more?: Partial<Finding>;
   readonly outcome?: 'needs-restart';
   /** Used instead of a finding for a poison record. */
-  readonly fate?: PoisonHandling;
+  readonly poisonHandling?: PoisonHandling;
   /** Derived from the kind by default. */
   readonly feed?: Feed;
   readonly hints?: BaselineSummary['hints'];
@@ -223,7 +223,7 @@ export interface Sketch {
 }
 
 export function made(sketch: Sketch) {
-  const { id, kind, usual, at = 0, steps, diagnosis, differences, more, outcome, fate } = sketch;
+  const { id, kind, usual, at = 0, steps, diagnosis, differences, more, outcome, poisonHandling } = sketch;
   const timeline = steps.flat().map((step, index): TimelineEvent => ({ ...step, at: 10 * index }));
   const input = timeline.find((event) => event.kind === 'input')?.index ?? 0;
   const sites = sitesOf(usual, input);
@@ -243,12 +243,14 @@ export function made(sketch: Sketch) {
     hasReadAborted: false,
     mayIgnore: [],
     log: [],
-    news: [],
+    newLogLines: [],
     ...more,
   };
   const result: ScheduleResult = {
     schedule,
-    outcome: fate ? { kind: 'poison', fate, isMeant: false } : { kind: outcome ?? 'finding', finding },
+    outcome: poisonHandling
+      ? { kind: 'poison', poisonHandling, isAccepted: false }
+      : { kind: outcome ?? 'finding', finding },
     questions: [],
     start,
     timeline,

@@ -1,6 +1,6 @@
 // A whole verification, made from the sketches: every kind of schedule, two bugs and some warnings.
 
-import type { VerificationResult } from '../../../../src/output/report/verify/verdict.js';
+import type { ReportedVerification } from '../../../../src/output/report/verify/verdict.js';
 import {
   type BaselineSummary,
   emptyComparisonSummary,
@@ -124,23 +124,23 @@ export const wholeRun = {
   schedules,
   results: schedules.map(play),
   stoppedBy: null,
-  setAside: [
+  ignoredItems: [
     { place: { kind: 'table', name: 'orders' }, field: 'id', why: 'id' },
     { place: { kind: 'table', name: 'orders' }, field: 'created_at', why: 'time' },
     { place: { kind: 'table', name: 'outbox' }, field: null, why: 'bookkeeping' },
   ],
-} satisfies VerificationResult;
+} satisfies ReportedVerification;
 
 export const hostileText = '</script></template><img src=x onerror=alert(1)>"\'';
 
 /** With markup in its table names, SQL, log lines and response bodies. */
-export function hostileRun(): VerificationResult {
+export function hostileRun(): ReportedVerification {
   const results = wholeRun.results.map((result) => ({
     ...result,
     timeline: result.timeline.map((one) => (one.kind === 'response' ? { ...one, body: hostileText } : one)),
     outcome:
       result.outcome.kind === 'finding'
-        ? { ...result.outcome, finding: { ...result.outcome.finding, news: [hostileText] } }
+        ? { ...result.outcome, finding: { ...result.outcome.finding, newLogLines: [hostileText] } }
         : result.outcome,
   }));
   const rename = (value: unknown): unknown => {
@@ -149,5 +149,5 @@ export function hostileRun(): VerificationResult {
     if (Array.isArray(value)) return value.map(rename);
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, rename(item)]));
   };
-  return rename({ ...wholeRun, results }) as VerificationResult;
+  return rename({ ...wholeRun, results }) as ReportedVerification;
 }

@@ -102,7 +102,7 @@ test('a kept connection gets an error and stays usable', async () => {
 
 test('reports a fault and a pause that the program never reaches, and still passes', async () => {
   const run = await playOwn(world('run: {process: p, until: sql}, fault: {begin: {kind: lost-reply, occurrence: 2}}'));
-  const missed = run.trace.filter((event) => 'ofOwnProgram' in event).map(({ kind }) => kind);
+  const missed = run.trace.filter((event) => 'byExternalHandler' in event).map(({ kind }) => kind);
   expect([run.verdict, missed]).toEqual(['as-announced', ['step-skipped', 'fault-unfired']]);
 });
 

@@ -5,7 +5,7 @@ import type { PartTexts } from '../../../../app/challenge/edited-challenge.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { courseMessages } from '../../../../app/course-messages.js';
 import { explainError } from '../../../../app/error-texts.js';
-import { NothingPlayed, UsageError } from '../../../../app/errors.js';
+import { SetupAborted, UsageError } from '../../../../app/errors.js';
 import type { LoadedScenario } from '../../../../app/load.js';
 import { limits } from '../../../../common/base/limits.js';
 import { formatDuration } from '../../../../common/base/time.js';
@@ -102,7 +102,7 @@ async function gradeAlone(path: string, context: GameContext, milliseconds: numb
     return toGradeRecord(grade, path, lang);
   } catch (thrown) {
     const error = explainError(thrown, file.name, lang);
-    const isExplained = error instanceof UsageError || error instanceof NothingPlayed;
+    const isExplained = error instanceof UsageError || error instanceof SetupAborted;
     return { solution: path, result: 'undecided', message: isExplained ? error.message : bugText(error) };
   }
 }

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { tidySavedRun } from '../../../../app/challenge/saved-run.js';
+import { formatSavedRun } from '../../../../app/challenge/saved-run.js';
 import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
 import { cliMessages } from '../../../../app/cli-messages.js';
 import { UsageError } from '../../../../app/errors.js';
@@ -75,7 +75,7 @@ async function saveFailingRun(
 ): Promise<void> {
   const scenario = await grade.toScenario?.();
   if (!scenario) return writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
-  output.write(withSavedMark(tidySavedRun(scenario.text, scenario.branch, loaded)));
+  output.write(withSavedMark(formatSavedRun(scenario.text, scenario.branch, loaded)));
   await output.finish();
   const watch = suggestCommand(`run ${pathArgument(flags.save ?? '')}`, { lang: flags.lang });
   writeStderr(`${solutionMessages.saved[lang]}\n   ${escapeControlChars(watch)}\n`);

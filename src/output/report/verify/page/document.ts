@@ -7,7 +7,7 @@ import { html } from '../../html/template.js';
 import type { VerificationData } from '../../html/verification-data.js';
 import { groupIntoBugs } from '../bugs.js';
 import { renderSchedulePage } from '../page.js';
-import type { VerificationResult } from '../verdict.js';
+import type { ReportedVerification } from '../verdict.js';
 import type { ReportSubject } from '../view.js';
 import { PageView } from './page-view.js';
 import { reportMarkup } from './report.js';
@@ -15,7 +15,7 @@ import { selectTimelines } from './timelines.js';
 
 /** Renders the HTML report. A replay of a single schedule shows only the player. */
 export function renderVerificationHtml(
-  verification: VerificationResult,
+  verification: ReportedVerification,
   subject: ReportSubject,
   lang: Language,
 ): string {
@@ -29,7 +29,7 @@ export function renderVerificationHtml(
 /**
  * The report is static markup. The script adds the interactive timelines, and loads the other language from a template.
  */
-function renderVerificationPage(verification: VerificationResult, subject: ReportSubject, lang: Language): string {
+function renderVerificationPage(verification: ReportedVerification, subject: ReportSubject, lang: Language): string {
   const bugs = groupIntoBugs(verification.results, verification.baselineSummary, subject);
   const timelines = selectTimelines(verification, bugs, subject);
   const viewIn = (language: Language) =>

@@ -115,9 +115,9 @@ function markMarkup({ schedule, result, severity, bug }: Mark, view: PageView): 
 }
 
 function outcomeRemark({ outcome, questions }: ScheduleResult, view: PageView): string | null {
-  const { question, story } = view.words;
+  const { question, narration } = view.words;
   if (outcome.kind === 'finding' || outcome.kind === 'out-of-time') return null;
   if (outcome.kind !== 'same') return explainOutcome(outcome, view);
-  if (questions.length === 0) return outcome.bound ? boundText(outcome.bound, view) : story.page.same;
+  if (questions.length === 0) return outcome.bound ? boundText(outcome.bound, view) : narration.page.same;
   return [question.heading, ...questions.map((asked) => howToAnswerText(asked, view))].join(' ');
 }

@@ -2,14 +2,14 @@ import type { Language } from '../../../../common/model/text.js';
 import { verifyPage as en, type VerifyPageWording } from '../../../wording/en/verify-page.js';
 import { verifyPage as ru } from '../../../wording/ru/verify-page.js';
 import type { FoundBug } from '../bugs.js';
-import type { VerificationResult } from '../verdict.js';
+import type { ReportedVerification } from '../verdict.js';
 import { ellipsize, type ReportSubject, ReportView } from '../view.js';
 import type { EmbeddedTimelines } from './timelines.js';
 
 export const pageWordings: Readonly<Record<Language, VerifyPageWording>> = { en, ru };
 
 interface Results {
-  readonly ending: VerificationResult;
+  readonly ending: ReportedVerification;
   readonly bugs: readonly FoundBug[];
   readonly timelines: EmbeddedTimelines;
 }

@@ -14,11 +14,11 @@ export function signMarkup(severity: Severity, view: PageView, number?: number):
 /** Renders a link to a schedule's timeline, or nothing if that timeline is not embedded in the file. */
 export function timelineLink(id: string, view: PageView, form: 'button' | 'link'): Content {
   if (!view.results.timelines.pictures.has(id)) return null;
-  const { stepThrough, story, storyOf } = view.page;
+  const { stepThrough, timeline, timelineTitle } = view.page;
   const target = html`href="#run=${encodeURIComponent(id)}" data-story="${id}"`;
   return form === 'button'
     ? html`<a class="report-button" ${target}>${stepThrough} <span aria-hidden="true">→</span></a>`
-    : html`<a ${target} aria-label="${storyOf(id)}">${story}</a>`;
+    : html`<a ${target} aria-label="${timelineTitle(id)}">${timeline}</a>`;
 }
 
 /** Converts text report lines to HTML. Lines indented by four or more spaces are data or code. */

@@ -57,7 +57,7 @@ export function coverageMarkup(view: PageView): Content[] {
  * Renders the ignored and normalized items. Indented text report lines become entries, and the others become headings.
  */
 export function ignoredItemsMarkup(view: PageView): Content[] {
-  return ignoredItemLines(view.results.ending.setAside, view).map((line) =>
+  return ignoredItemLines(view.results.ending.ignoredItems, view).map((line) =>
     line.startsWith(' ') ? html`<p class="report-entry">${line.trim()}</p>` : html`<h3>${line}</h3>`,
   );
 }

@@ -5,7 +5,7 @@ import { packJson } from '../../../json-trace/packed-json.js';
 import type { Picture } from '../../../picture/picture.js';
 import type { FoundBug } from '../bugs.js';
 import { schedulePicture } from '../page.js';
-import type { VerificationResult } from '../verdict.js';
+import type { ReportedVerification } from '../verdict.js';
 import type { ReportSubject } from '../view.js';
 
 /**
@@ -22,15 +22,15 @@ export interface EmbeddedTimelines {
 }
 
 export function selectTimelines(
-  { baselineSummary, results }: VerificationResult,
+  { baselineSummary, results }: ReportedVerification,
   bugs: readonly FoundBug[],
   subject: ReportSubject,
 ): EmbeddedTimelines {
   const pictures = new Map<string, Picture>();
   if (!baselineSummary) return { pictures, omitted: 0 };
   const representatives = bugs.map((bug) => bug.representative);
-  const unpassed = results.filter((result) => scheduleSeverity(result) !== 'passed');
-  const wanted = [...new Set([...representatives, ...bugs.flatMap(({ shown }) => shown), ...unpassed])].filter(
+  const notPassed = results.filter((result) => scheduleSeverity(result) !== 'passed');
+  const wanted = [...new Set([...representatives, ...bugs.flatMap(({ shown }) => shown), ...notPassed])].filter(
     ({ start, timeline }) => start !== null && timeline.length > 0,
   );
   let size = 0;

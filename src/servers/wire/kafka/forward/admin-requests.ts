@@ -78,7 +78,7 @@ export const adminRequests: Handlers<
     return sendAllowed<'DeleteTopics', 'topics'>(inOneList, ['topics', 'responses'], verdicts, async (allowed) => {
       const responses = await exchange.topics.delete(() => allowed);
       for (const { name, errorCode } of responses)
-        if (name && errorCode === 0) exchange.tell({ kind: 'topic-deleted', clientId: request.clientId, topic: name });
+        if (name && errorCode === 0) exchange.emit({ kind: 'topic-deleted', clientId: request.clientId, topic: name });
       return { responses };
     });
   },

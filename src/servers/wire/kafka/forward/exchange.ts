@@ -18,7 +18,7 @@ export interface ForwardingState {
   readonly transactions: OwnedTransactions;
   readonly logEvents: LogEvents;
   readonly groupEvents: GroupEvents;
-  readonly tell: EmitChange;
+  readonly emit: EmitChange;
 }
 
 /** The context for forwarding one client request. */

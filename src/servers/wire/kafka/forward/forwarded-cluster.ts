@@ -38,7 +38,7 @@ export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
     transactions,
     groupEvents,
     logEvents: new LogEvents(notify),
-    tell: notify,
+    emit: notify,
   };
   brokers.onUnreachable = ({ address, message }) =>
     host?.report({ kind: 'cluster-unreachable', address: addressText(address), detail: message });

@@ -49,7 +49,7 @@ export const transactionRequests: Handlers<
   },
 
   async TxnOffsetCommit(request, exchange) {
-    const { transactions, groups, groupEvents, tell } = exchange;
+    const { transactions, groups, groupEvents, emit } = exchange;
     const { clientId, body } = request;
     const { transactionalId: id, groupId: group } = body;
     const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(body.topics));
@@ -64,7 +64,7 @@ export const transactionRequests: Handlers<
           JSON.stringify([group, topic.topicId, partition]),
           (transaction) => groupEvents.committed(clientId, group, topic, partition, offset, transaction),
         ]);
-        if (name) tell({ kind: 'offset-sent', clientId, group, topic: topic.name, partition, offset, ...name });
+        if (name) emit({ kind: 'offset-sent', clientId, group, topic: topic.name, partition, offset, ...name });
       }
       return reply;
     });

@@ -1,5 +1,5 @@
 import { describeOperation } from '../../../simulator/programs/operations.js';
-import type * as en from '../en/story.js';
+import type * as en from '../en/run-report.js';
 import { afterColon } from './after-colon.js';
 import { sides } from './broker.js';
 import { pluralize } from './pluralize.js';
@@ -7,7 +7,7 @@ import { pluralize } from './pluralize.js';
 const rows = (count: number) => pluralize(count, 'строка', 'строки', 'строк');
 const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');
 
-export const story = {
+export const runReport = {
   topic: (name) => `топик ${name}`,
   database: (name) => `база ${name}`,
   replica: (name) => `реплика ${name}`,
@@ -146,4 +146,4 @@ export const story = {
   },
   unknownBranch: (wanted, known) =>
     `ветки "${wanted}" нет; ${known === '' ? 'в этом сценарии нет веток' : `выберите ${known} или all`}`,
-} satisfies typeof en.story;
+} satisfies typeof en.runReport;

@@ -4,7 +4,7 @@ import { sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
 /** Messages for the `run` report, which `src/output/report/run-report` lays out. */
-export const story = {
+export const runReport = {
   topic: (name: string) => `topic ${name}`,
   database: (name: string) => `database ${name}`,
   replica: (name: string) => `replica ${name}`,
@@ -151,4 +151,4 @@ export const story = {
     `there is no branch "${wanted}"; ${known === '' ? 'this scenario has no branches' : `choose ${known} or all`}`,
 };
 
-export type StoryWording = typeof story;
+export type RunReportWording = typeof runReport;
