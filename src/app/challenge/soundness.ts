@@ -23,9 +23,9 @@ export async function validateChallenge(loaded: LoadedScenario, server: Database
   if (challenge.kind === 'break') return validateBreakChallenge(loaded, challenge, server);
   const start = await attack(loaded, {}, server);
   const solved = await attack(loaded, solutionTexts(challenge), server);
-  const ofStart = start.kind === 'won' ? challengeTexts.startWins : challengeTexts.startCannotRun;
+  const startProblem = start.kind === 'won' ? challengeTexts.startWins : challengeTexts.startCannotRun;
   return [
-    ...(start.kind === 'lost' ? [] : [withReason(ofStart, start)]),
+    ...(start.kind === 'lost' ? [] : [withReason(startProblem, start)]),
     ...(solved.kind === 'won' ? [] : [withReason(challengeTexts.solutionLoses, solved)]),
     ...(await checkTestSolutions(challenge, ({ texts }) => attack(loaded, texts, server))),
   ];

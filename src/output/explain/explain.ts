@@ -71,11 +71,11 @@ export function renderTermList(language: Language, columns: number): string {
   const width = Math.max(...terms.map(({ name }) => widthOf(name))) + 2;
   const isNarrow = terms.some((term) => isTranslated(term) && 2 + width + widthOf(term.displayName) > columns);
   const blocks = TERM_KINDS.filter((kind) => !unlistedKinds.includes(kind)).map((kind) => {
-    const ofKind = terms.filter((term) => term.kind === kind);
-    const untranslated = ofKind.filter((term) => !isTranslated(term)).map(({ displayName }) => displayName);
+    const termsOfKind = terms.filter((term) => term.kind === kind);
+    const untranslated = termsOfKind.filter((term) => !isTranslated(term)).map(({ displayName }) => displayName);
     const lines = [
       ...wrapParagraph(untranslated.join(', '), 2, columns),
-      ...ofKind
+      ...termsOfKind
         .filter(isTranslated)
         .flatMap(({ name, displayName }) =>
           isNarrow

@@ -51,8 +51,10 @@ export function showProgress(): void {
     lesson.card.querySelector('.state')?.replaceChildren(state.filter(Boolean).join(' · '));
   }
   for (const count of document.querySelectorAll<HTMLElement>('nav [data-chapter]')) {
-    const own = lessons.filter(({ card }) => card.closest('section')?.id === count.dataset.chapter);
-    count.textContent = own.some(isRead) ? `${own.filter(isRead).length}/${own.length}` : '';
+    const chapterLessons = lessons.filter(({ card }) => card.closest('section')?.id === count.dataset.chapter);
+    count.textContent = chapterLessons.some(isRead)
+      ? `${chapterLessons.filter(isRead).length}/${chapterLessons.length}`
+      : '';
   }
   const counted = findCountedLessons(progress);
   const answers = answersText(

@@ -41,14 +41,15 @@ function Content({ playback, run, side, moment, children }: Props) {
   // The heading summarizes the whole step, so it could give away the answer to a later question.
   const asksLater = moments.slice(at).some((later) => later.step === moment.step && later.question);
   const heading = !asksLater && steps.find(({ index }) => index === moment.step)?.heading[lang];
-  const ofStep = moments.filter(({ step }) => step === moment.step);
+  const stepMoments = moments.filter(({ step }) => step === moment.step);
   const addsToText = heading && !moment.text[lang].toLowerCase().includes(heading.toLowerCase());
   return (
     <>
       <div>
         <p class="narration-caption">
           {words.step(moment.step, steps.at(-1)?.index ?? moment.step)}
-          {ofStep.length > 1 && words.part(at - moments.findIndex(({ step }) => step === moment.step), ofStep.length)}
+          {stepMoments.length > 1 &&
+            words.part(at - moments.findIndex(({ step }) => step === moment.step), stepMoments.length)}
           {addsToText && ` · ${heading}`}
         </p>
         <h2>

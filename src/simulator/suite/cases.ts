@@ -29,10 +29,10 @@ export function listVariantNames(scenario: Scenario): string[] {
 }
 
 export function variantInfos(scenario: Scenario): VariantInfo[] {
-  const ofPrograms = programs
+  const programVariants = programs
     .filter(({ name }) => scenario.processes.some(({ program }) => program === name))
     .flatMap(({ variants }) => variants);
-  return [...scenarioVariants(scenario), ...ofPrograms].map(({ name, correct, summary }) => ({
+  return [...scenarioVariants(scenario), ...programVariants].map(({ name, correct, summary }) => ({
     name,
     correct,
     summary,

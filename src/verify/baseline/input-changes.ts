@@ -63,8 +63,8 @@ export function countEffects({ rows, records, calls }: InputChanges, roles: Role
     ({ table }) => table.name,
   );
   return {
-    rows: [...byTable].flatMap(([table, own]) =>
-      [...groupBy(own, changeOf)].map(([change, { length }]) => ({ table, change, count: length })),
+    rows: [...byTable].flatMap(([table, tableRows]) =>
+      [...groupBy(tableRows, changeOf)].map(([change, { length }]) => ({ table, change, count: length })),
     ),
     events: [...groupBy(records, ({ topic }) => topic)].map(([topic, { length }]) => ({ topic, count: length })),
     calls: [...groupBy(calls, ({ stub }) => stub)].map(([stub, { length }]) => ({ stub, count: length })),

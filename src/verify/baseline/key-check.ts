@@ -38,8 +38,8 @@ export function checkKeys(
 
 /** Detects a partitioner that ignores the key. */
 function findSplitKey(topic: string, records: readonly LogRecord[]): KeyWarning | null {
-  for (const [key, own] of groupBy(records, (record) => record.key))
-    if (key && own.some(({ partition }) => partition !== own[0]?.partition))
+  for (const [key, keyRecords] of groupBy(records, (record) => record.key))
+    if (key && keyRecords.some(({ partition }) => partition !== keyRecords[0]?.partition))
       return { kind: 'partition-key', topic, keys: [key, key], entity: null };
   return null;
 }

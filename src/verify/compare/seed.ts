@@ -46,7 +46,7 @@ export class Seed {
   /** Returns the entries in `state`, excluding seed rows that are unchanged both there and in all of `others`. */
   entries(state: State, others: readonly State[], isWanted: (table: Table) => boolean): Entry[] {
     const rows = state.tables.filter(isWanted).flatMap((table) => {
-      const own = this.delta(table);
+      const tableDelta = this.delta(table);
       const removedElsewhere = new Map<string, number>();
       for (const other of others) {
         const theirs = other.tables.find(({ name }) => name === table.name) ?? { ...table, rows: [] };
@@ -55,9 +55,9 @@ export class Seed {
         }
       }
       const kept = [...removedElsewhere].flatMap(([text, count]) =>
-        Array.from({ length: count - (own.removed.get(text) ?? 0) }, (): Row => JSON.parse(text)),
+        Array.from({ length: count - (tableDelta.removed.get(text) ?? 0) }, (): Row => JSON.parse(text)),
       );
-      return [...kept, ...own.added].map((row) => rowEntry(table, row));
+      return [...kept, ...tableDelta.added].map((row) => rowEntry(table, row));
     });
     return [
       ...rows,

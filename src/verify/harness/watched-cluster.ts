@@ -32,7 +32,7 @@ export function requestSideEffects(
   view: KafkaView,
 ): SideEffect[] {
   if (clientId === internalClientId) return [];
-  const topicsOf = (some: typeof partitions) => [...new Set(some.map(({ topic }) => topic))];
+  const topicsOf = (selected: typeof partitions) => [...new Set(selected.map(({ topic }) => topic))];
   if (operation === 'produce') return topicsOf(partitions).map((topic) => ({ kind: 'produce', topic }));
   if (operation === 'send-offsets' || operation === 'commit-transaction') return [{ kind: operation }];
   if (operation !== 'commit-offset' || group === null) return [];
@@ -57,10 +57,10 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
     const maxBytes = Math.min(request.body.maxBytes, watcher.maxFetchBytes() ?? Number.POSITIVE_INFINITY);
     const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs, maxBytes } });
-    const meaning = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
-    if (meaning) watcher.onFetched(meaning.partitions);
+    const summary = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
+    if (summary) watcher.onFetched(summary.partitions);
     if (request.body.isolationLevel === readUncommitted)
-      for (const partition of meaning?.partitions ?? []) watcher.view.recordDirtyRead(partition);
+      for (const partition of summary?.partitions ?? []) watcher.view.recordDirtyRead(partition);
     return reply;
   }
 
@@ -80,10 +80,10 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
       );
     if (request.api === 'JoinGroup' && !request.body.groupInstanceId)
       watcher.view.sessionTimeouts.set(request.body.groupId, request.body.sessionTimeoutMs);
-    const meaning = summarizeRequest(request, topicName);
-    const changes = meaning ? requestSideEffects(meaning, watcher.view) : [];
+    const summary = summarizeRequest(request, topicName);
+    const changes = summary ? requestSideEffects(summary, watcher.view) : [];
     if (request.api === 'Produce' && request.body.acks === 0)
-      for (const { topic } of meaning?.partitions ?? []) watcher.view.withoutAcks.add(topic);
+      for (const { topic } of summary?.partitions ?? []) watcher.view.withoutAcks.add(topic);
     const reply = await connection.send(request);
     if (changes.length > 0 && findFirstError(reply) === null)
       for (const change of changes) watcher.onSideEffect(change);

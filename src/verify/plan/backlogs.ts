@@ -87,8 +87,10 @@ export function planBacklogs(planning: PlanningContext): BacklogPlans {
  */
 function queuedFaultPoints({ service, faultPoints }: PlanningContext, input: number): FaultPoint[] {
   const found = (faultPoints.byInput[input] ?? []).filter(({ site }) => isBusinessEffect(site.change));
-  const own = isRequest(service.input[input]) ? found.findIndex(({ site }) => site.change.kind === 'commit') : -1;
-  return distinctFaultPoints(sortFaultPoints(found.slice(own + 1))).slice(
+  const firstCommit = isRequest(service.input[input])
+    ? found.findIndex(({ site }) => site.change.kind === 'commit')
+    : -1;
+  return distinctFaultPoints(sortFaultPoints(found.slice(firstCommit + 1))).slice(
     0,
     backlogLimits.changes * databaseCount(service),
   );

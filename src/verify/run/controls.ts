@@ -68,8 +68,8 @@ export class ControlRuns {
     await Promise.allSettled(this.#runs.values());
   }
 
-  #runCached<Result>(key: string, play: () => Promise<Result>): Promise<Result> {
-    const run = (this.#runs.get(key) as Promise<Result> | undefined) ?? play();
+  #runCached<Result>(key: string, startRun: () => Promise<Result>): Promise<Result> {
+    const run = (this.#runs.get(key) as Promise<Result> | undefined) ?? startRun();
     this.#runs.set(key, run);
     return run;
   }

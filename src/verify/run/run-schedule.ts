@@ -23,7 +23,7 @@ export interface ScheduleContext extends DriverContext {
   /** The `entry` of each question already raised by a run on a fresh instance. */
   readonly knownQuestions: ReadonlySet<string>;
   /** Called when the state still differs after the restart and the recovery timeout starts. */
-  onUnconfirmed(play: ScheduleRun): void;
+  onUnconfirmed(run: ScheduleRun): void;
 }
 
 export interface ScheduleRun {
@@ -45,7 +45,7 @@ export interface ScheduleRun {
 /** Runs a schedule once: sends the inputs as it specifies, and injects its faults. */
 export async function runSchedule(schedule: Schedule, context: ScheduleContext): Promise<ScheduleRun> {
   const { baseline, copies: pool, permit, fresh } = context;
-  const play = async (harness: Harness, start: State) => {
+  const runOnHarness = async (harness: Harness, start: State) => {
     const driver =
       kindDefinitions[schedule.kind].createDriver?.(harness, schedule, context) ??
       (isOverlapFeed(schedule.feed)
@@ -71,7 +71,7 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
   // A run with a poison record never reaches its goal directly, so it always needs a fresh instance.
   const freshResources = fresh ?? (isPoison(schedule.faults[0]) ? baseline.resources : null);
   try {
-    return await pool.runTask(permit, { run: play, isPlainPass }, freshResources);
+    return await pool.runTask(permit, { run: runOnHarness, isPlainPass }, freshResources);
   } catch (error) {
     if (error instanceof FedTooEarly)
       return runSchedule(schedule, { ...context, fresh: freshResources ?? baseline.resources, feedsAhead: false });

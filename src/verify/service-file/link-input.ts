@@ -212,11 +212,11 @@ function linkRun(parsed: ParsedInput & ParsedCommand, scope: Scope): RunInput {
   const { processes } = scope;
   const command = scope.command(parsed);
   const texts = [command.run, command.cwd, ...Object.values(command.env)];
-  const own = texts.flatMap(templateNames);
+  const usedNames = texts.flatMap(templateNames);
   const shared = Object.values(scope.env).flatMap(templateNames);
   const isNamedIn = (names: readonly string[]) => (process: { readonly name: string }) =>
     names.some((name) => name.startsWith(`processes.${process.name}.`) || (name === 'port' && processes.length === 1));
-  const named = processes.filter(isNamedIn(own));
+  const named = processes.filter(isNamedIn(usedNames));
   const to =
     named.length > 0 ? named : processes.filter((process) => process.port !== null || isNamedIn(shared)(process));
   const uses = findSavedReferences(texts, parsed, scope);

@@ -52,12 +52,12 @@ export class InputSource {
       const content = this.#copy(source, round);
       const others = new Set(texts.toSpliced(at, 1).flat());
       const varying = this.#findVaryingValues(source, round);
-      const own = varying.filter(({ text, isStored }) => isStored && !others.has(text) && isDistinctive(text));
+      const uniqueValues = varying.filter(({ text, isStored }) => isStored && !others.has(text) && isDistinctive(text));
       return {
         source,
         round,
         content,
-        markers: own.map(({ text }) => text),
+        markers: uniqueValues.map(({ text }) => text),
         sharedIds: varying.flatMap(({ text }) => (others.has(text) ? text : [])),
         lane: this.#findLane(content),
       };

@@ -60,9 +60,9 @@ export class ObservedCommits {
 
   /** Returns null if the request left some other trace, such as a row that records its failure. */
   #findByMarker(input: StressInput, effect: SideEffect): boolean | null {
-    const own = this.#commits.filter(({ owners }) => owners.includes(input));
-    if (own.length === 0) return false;
-    return own.some(({ change }) => includesWork(change, effect)) ? true : null;
+    const inputCommits = this.#commits.filter(({ owners }) => owners.includes(input));
+    if (inputCommits.length === 0) return false;
+    return inputCommits.some(({ change }) => includesWork(change, effect)) ? true : null;
   }
 
   /**

@@ -4,7 +4,7 @@ import { lineOf, type Source } from './source.js';
 /** A project convention check. Each finding gives the location and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
 
-/** The levels of docs/development/architecture.md, wing by wing. A file directly in `src` counts as a folder. */
+/** The levels of docs/development/architecture.md, layer by layer. A file directly in `src` counts as a folder. */
 export const levels: Readonly<Record<string, number>> = {
   'common/base': 0,
   'common/model': 1,
@@ -44,14 +44,14 @@ export const levels: Readonly<Record<string, number>> = {
   'servers.ts': 19,
 };
 
-function wingOf(path: string): string {
+function layerOf(path: string): string {
   return path.split('/')[0] ?? path;
 }
 
 /** The entry of `levels` that holds the file, or the folder that needs one. */
 function folderOf(path: string): string {
-  const inWing = path.split('/', 2).join('/');
-  return inWing in levels || !(wingOf(path) in levels) ? inWing : wingOf(path);
+  const inLayer = path.split('/', 2).join('/');
+  return inLayer in levels || !(layerOf(path) in levels) ? inLayer : layerOf(path);
 }
 
 function place(source: Source, line: number): string {
@@ -82,10 +82,12 @@ const products = ['simulator', 'verify'];
 /** The two products import nothing of each other, whatever their levels. */
 export const productRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => products.includes(wingOf(path)))
+    .filter(({ path }) => products.includes(layerOf(path)))
     .flatMap((source) =>
       importsOf(source)
-        .filter(({ file }) => file !== null && products.includes(wingOf(file)) && wingOf(file) !== wingOf(source.path))
+        .filter(
+          ({ file }) => file !== null && products.includes(layerOf(file)) && layerOf(file) !== layerOf(source.path),
+        )
         .map(
           ({ file, line }) =>
             `${place(source, line)}: src/${file} is the other product; move what both need to src/common or src/servers`,

@@ -32,7 +32,7 @@ export class Narrator {
     this.attempts = this.passes.filter((pass) => this.#handlesEvent(pass));
   }
 
-  /** Narrows the story to one event, if the violation itself names none or several. */
+  /** Narrows the explanation to one event, if the violation itself names none or several. */
   focusOn(event: string): Narrator {
     const harm = { ...this.harm, events: [event], key: '' };
     return new Narrator(this.run, harm, this.process, this.allPasses, this.language, this.mentioned);

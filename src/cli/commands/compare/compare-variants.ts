@@ -56,9 +56,9 @@ export async function compareVariants(
   const [left, right] = resolveSides(loaded, names, flags);
   return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
-    const play = (side: Side) => runSupportedBranches(side.loaded, engine.server, { variant: side.variant });
-    const one = await play(left);
-    const other = await play(right);
+    const runSide = (side: Side) => runSupportedBranches(side.loaded, engine.server, { variant: side.variant });
+    const one = await runSide(left);
+    const other = await runSide(right);
     const runs = { left: one.runs, right: other.runs };
     const refusal = one.refusal ?? other.refusal;
     const hasPair = one.runs.some((run) => other.runs.some(({ branch }) => branch.name === run.branch.name));

@@ -212,8 +212,8 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
   const report = new RunReport(scenario, options, textOptions);
-  let playing: { readonly step: number } | undefined;
-  const stepText = () => (playing ? report.format.words.pager.playing(playing.step) : null);
+  let runningWorld: { readonly step: number } | undefined;
+  const stepText = () => (runningWorld ? report.format.words.pager.playing(runningWorld.step) : null);
   const progress = showStepProgress(stepText, listExternalHandlers(scenario).size > 0);
   const write = (text: string) => {
     progress.clear();
@@ -240,8 +240,8 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
       },
       onEvent: (event, world) => {
         // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
-        if (!playing) pager.add(report.header(world));
-        playing = world;
+        if (!runningWorld) pager.add(report.header(world));
+        runningWorld = world;
         progress.update(stepText);
         if (!branch || !report.shows(branch)) return report.skipEvent(event);
         if (event.kind === 'world-began') pager.add(report.beginBranch(branch));
@@ -268,7 +268,7 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
     progress.end();
     held.release();
     const reason = abortReasonText(error, file.name, lang);
-    if (reason === null || !playing) throw error;
+    if (reason === null || !runningWorld) throw error;
     if (!(error instanceof UsageError && error.cause instanceof BranchesRefused)) addEnding(reason, false);
     await pager.finish();
     await output.finish();

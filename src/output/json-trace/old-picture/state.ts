@@ -73,8 +73,8 @@ function initialLog(branch: BranchDocument): PictureChange[] {
       const offsets = [...new Set([...events.keys(), ...kept.map(({ offset }) => offset)])]
         .filter((offset) => offset < end)
         .sort((left, right) => left - right);
-      const ofGroup = Object.values(final.groups).find((topics) => topics[topic])?.[topic]?.[partition];
-      const start = offsets[0] ?? (end < Infinity ? end : (deletions.find(isHere) ?? ofGroup)?.logStart);
+      const groupOffset = Object.values(final.groups).find((topics) => topics[topic])?.[topic]?.[partition];
+      const start = offsets[0] ?? (end < Infinity ? end : (deletions.find(isHere) ?? groupOffset)?.logStart);
       return [
         { kind: 'log-start', topic, partition, offset: start ?? 0 },
         ...offsets.map((offset) =>

@@ -115,11 +115,11 @@ function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch
     if (one.began.line !== other.began.line || one.began.action !== other.began.action) return unrelated;
     return one.began.subject.text === other.began.subject.text ? same : alike;
   };
-  const ofLeft = summarizeSteps(scenario, runs.left);
-  const ofRight = summarizeSteps(scenario, runs.right);
+  const leftSummaries = summarizeSteps(scenario, runs.left);
+  const rightSummaries = summarizeSteps(scenario, runs.right);
   const steps = pairUp(groupBySteps(runs.left.trace), groupBySteps(runs.right.trace), score).map(
     ({ left, right }, at) => {
-      const differs = !left || !right || ofLeft.get(left.began.step) !== ofRight.get(right.began.step);
+      const differs = !left || !right || leftSummaries.get(left.began.step) !== rightSummaries.get(right.began.step);
       return { left, right, index: at + 1, differs };
     },
   );

@@ -40,8 +40,8 @@ export function linkedFindings(runs: readonly Run[], file: string, wording: Word
     const sqlCauseByStep = new Map<number, Symptom>();
     const { name } = run.branch;
     return collectSymptoms(run, file, wording).map((symptom, index) => {
-      const ofSameStep = symptom.code === 'expectation' ? sqlCauseByStep.get(symptom.step) : undefined;
-      const cause = ofSameStep ?? findCause(symptom, causes);
+      const sameStepCause = symptom.code === 'expectation' ? sqlCauseByStep.get(symptom.step) : undefined;
+      const cause = sameStepCause ?? findCause(symptom, causes);
       if (symptom.code === 'postgres') sqlCauseByStep.set(symptom.step, cause ?? symptom);
       if (!cause) causes.push(symptom);
       const { code, line, text, included } = symptom;

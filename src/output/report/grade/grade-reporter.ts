@@ -88,9 +88,9 @@ function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, pa
   const { results, notRun, endedBy } = summary;
   const { totals, notTested } = gradeMessages[lang];
   const count = (isTrial: boolean) => {
-    const ofKind = ({ file }: { file: string }) => trials.includes(file) === isTrial;
-    const passed = results.filter((result) => ofKind(result) && result.status === 'passed').length;
-    return { passed, all: [...results, ...notRun].filter(ofKind).length };
+    const isSameKind = ({ file }: { file: string }) => trials.includes(file) === isTrial;
+    const passed = results.filter((result) => isSameKind(result) && result.status === 'passed').length;
+    return { passed, all: [...results, ...notRun].filter(isSameKind).length };
   };
   const schedules = results.reduce((sum, result: LessonResult) => sum + (result.schedules ?? 0), 0);
   return [

@@ -150,11 +150,11 @@ export function clientRefusalText(operation: OperationDone, { wording: { kafka }
   const state = error?.producerState;
   const isAboutState =
     error?.code === 'IllegalStateException' || state === 'abortable-error' || state === 'fatal-error';
-  const ofState =
+  const stateNote =
     state &&
     isAboutState &&
     (name === 'init-transactions' && state === 'ready' ? kafka.initializedTwice : kafka.producerIs[state]);
-  const why = name === 'pause' || name === 'resume' ? kafka.notAssigned : ofState;
+  const why = name === 'pause' || name === 'resume' ? kafka.notAssigned : stateNote;
   return errorText(operation) + (why ? ` (${why})` : '');
 }
 

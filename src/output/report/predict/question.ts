@@ -78,8 +78,8 @@ function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
     if (event.kind === 'step-ended') hasUncommitted = event.uncommitted.length > 0;
     if (event.kind !== 'step-ended') return [];
     const reading = fetches.get(event.step);
-    const ofFetch = reading ? fetchedQuestion(reading, world) : [];
-    if (ofFetch.length > 0) return [ofFetch.map((question) => ({ ...question, matchesAsk: false }))];
+    const fetchQuestions = reading ? fetchedQuestion(reading, world) : [];
+    if (fetchQuestions.length > 0) return [fetchQuestions.map((question) => ({ ...question, matchesAsk: false }))];
     return step ? [candidatesFor(step, before, world)] : [];
   });
 }

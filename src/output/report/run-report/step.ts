@@ -113,8 +113,8 @@ function buildHeadingResult(step: NarratedStep, world: WorldState, format: Forma
     parts.push(format.words.outcome[concluded.outcome]);
   }
   const { warning, good, bad } = format.paint;
-  let ofOutcome = (text: string) => text;
-  if (concluded) ofOutcome = isApplied(concluded.outcome) ? good : warning;
-  const paint = step.violations.some((violation) => violation.step === step.began.step) ? bad : ofOutcome;
+  let paintOutcome = (text: string) => text;
+  if (concluded) paintOutcome = isApplied(concluded.outcome) ? good : warning;
+  const paint = step.violations.some((violation) => violation.step === step.began.step) ? bad : paintOutcome;
   return { text: parts.filter(Boolean).join(' · '), paint, events };
 }

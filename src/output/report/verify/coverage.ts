@@ -74,8 +74,8 @@ export function exitLines(results: readonly ScheduleResult[], view: ReportView):
     .flatMap(({ schedule, timeline }) =>
       timeline.flatMap((event) => (event.kind === 'exited' ? { process: event.process, id: schedule.id } : [])),
     );
-  return [...groupBy(exits, ({ process }) => process)].flatMap(([process, own]) => {
-    const ids = view.truncateList([...new Set(own.map(({ id }) => id))], shownIds);
+  return [...groupBy(exits, ({ process }) => process)].flatMap(([process, processExits]) => {
+    const ids = view.truncateList([...new Set(processExits.map(({ id }) => id))], shownIds);
     return view.item(`${view.words.note} ${view.words.exited(process, ids.join(', '))}`, 0);
   });
 }

@@ -81,8 +81,10 @@ function appliedEffectsInBacklog(
   before: readonly TimelineEvent[],
 ): SideEffect[] {
   const at = baselineEffects.findIndex((change) => isSameSideEffect(change, firstFaultPoint(schedule)?.change ?? null));
-  const own = baselineEffects.slice(0, Math.max(0, at + Number(schedule.faults[0]?.kind === 'kill')));
-  return own.filter((change) => sideEffectsIn(before).some((sideEffect) => isSameSideEffect(sideEffect, change)));
+  const earlierEffects = baselineEffects.slice(0, Math.max(0, at + Number(schedule.faults[0]?.kind === 'kill')));
+  return earlierEffects.filter((change) =>
+    sideEffectsIn(before).some((sideEffect) => isSameSideEffect(sideEffect, change)),
+  );
 }
 
 export const isCommit = (change: SideEffect) => change.kind === 'commit';

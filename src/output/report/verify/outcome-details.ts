@@ -51,14 +51,14 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   const { diagnosis, differences } = finding;
   const fix = suggestFix(result, finding, baselineSummary, subject);
   const timelineSummary = summarizeTimeline(result, finding.input, view);
-  const meaning = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
+  const explanation = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
   const compared = comparisonHeading(schedule.feed, finding.input, view);
   const evidence = collectEvidence(result, baselineSummary, view).filter(
     ({ key }) => key !== 'log' || finding.newLogLines.length > 0,
   );
   return [
     ...(subject.replay === null ? view.prose(timelineSummary) : []),
-    ...(meaning === null ? [] : view.prose(meaning)),
+    ...(explanation === null ? [] : view.prose(explanation)),
     ...(differences.length > 0 ? [...view.prose(compared), ...differenceLines(differences, view)] : []),
     ...factLines(evidence, view),
     ...(diagnosis.name === 'stuck' || (subject.replay !== null && finding.log.length > 0) ? view.log(finding.log) : []),

@@ -176,9 +176,9 @@ function buildPictureEnd(
     evidence: items.map(({ text }, index): LocalText => ({ en: text, ru: places.ru[at]?.items[index]?.text ?? '' })),
   }));
   const fix = finding ? suggestFix(result, finding, baselineSummary, subject) : suggestPoisonFix(result);
-  const meaning = local((view) => (finding && explainDiagnosis(finding, view)) ?? '');
+  const explanation = local((view) => (finding && explainDiagnosis(finding, view)) ?? '');
   const asked = finding ? [] : result.questions.map((question) => local((view) => howToAnswerText(question, view)));
-  const problems = [...warnings, ...(meaning.en === '' ? [] : [meaning]), ...asked];
+  const problems = [...warnings, ...(explanation.en === '' ? [] : [explanation]), ...asked];
   if (!fix) return { summary, invariants, problems, teaches: null, next: [again] };
   const lesson = lessonByFix[fix];
   return {

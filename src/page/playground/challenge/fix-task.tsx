@@ -10,15 +10,15 @@ export function FixTask({ game }: { game: Game }) {
   const { challenge, client, words, lang, work, isStored, changeWork } = game;
   const attack = useAttack(game);
   const { result } = attack;
-  const own = challenge.parts.filter(({ solution }) => solution !== null);
+  const editableParts = challenge.parts.filter(({ solution }) => solution !== null);
   const textOf = ({ id, start }: PagePart, texts = work.texts) => texts[id] ?? start;
-  const isOutdated = result !== null && own.some((part) => textOf(part) !== textOf(part, result.texts));
+  const isOutdated = result !== null && editableParts.some((part) => textOf(part) !== textOf(part, result.texts));
   const codeErrorIn = (part: PagePart) =>
     result?.end.kind === 'mistake' && result.end.part === part.id && textOf(part) === textOf(part, result.texts)
       ? { line: result.end.line, why: result.end.why[lang] }
       : null;
   const faultyLines = result?.end.kind === 'lost' && !isOutdated ? result.end.lines : [];
-  const isAtLine = own.some(({ id }) => result?.end.kind === 'mistake' && result.end.part === id);
+  const isAtLine = editableParts.some(({ id }) => result?.end.kind === 'mistake' && result.end.part === id);
   const restart = () => {
     if (!confirm(words.confirmRestart)) return;
     attack.cancel();
@@ -27,7 +27,7 @@ export function FixTask({ game }: { game: Game }) {
   };
   return (
     <>
-      {own.map((part) => (
+      {editableParts.map((part) => (
         <Editor
           key={part.id}
           part={part}
@@ -48,16 +48,16 @@ export function FixTask({ game }: { game: Game }) {
       <div role="status">{result && !isAtLine && <Result game={game} result={result} isOutdated={isOutdated} />}</div>
       <div class="playground-row challenge-links">
         {!result?.picture && <WatchRun game={game} />}
-        {own.some((part) => textOf(part) !== part.start) && (
+        {editableParts.some((part) => textOf(part) !== part.start) && (
           <button type="button" class="link" data-action="restart" onClick={restart}>
             {words.restart}
           </button>
         )}
       </div>
-      <SyntaxReference game={game} parts={own} />
+      <SyntaxReference game={game} parts={editableParts} />
       {challenge.parts.map((part) => part.solution === null && <FoldedPart key={part.id} game={game} part={part} />)}
       <Hints game={game}>
-        <Solution game={game} parts={own} />
+        <Solution game={game} parts={editableParts} />
       </Hints>
     </>
   );

@@ -87,12 +87,12 @@ export function SyntaxReference({ game: { words }, parts }: { game: Game; parts:
   if (programs.length === 0) return null;
   const { sql, offset, send, respond, ifRow, loop, on, onBadData } = words.lines;
   const commandLines = { 'commit offset': offset, send, 'respond 201': respond };
-  const own = [...new Set(parts.flatMap(({ commands }) => commands))].map((command) => commandLines[command]);
+  const usedCommands = [...new Set(parts.flatMap(({ commands }) => commands))].map((command) => commandLines[command]);
   return (
     <details class="challenge-reminder" data-part="reminder">
       <summary>{words.reminder}</summary>
       <ul>
-        {[sql, ...own, ifRow, loop, on, onBadData].map(([line, meaning]) => (
+        {[sql, ...usedCommands, ifRow, loop, on, onBadData].map(([line, meaning]) => (
           <li>
             <code>{line}</code> — {meaning}
           </li>

@@ -107,11 +107,11 @@ export function memoryOfOffset(topic: string, metadata: string): number {
 }
 
 export function memoryOfState(topics: readonly Topic[], groups: readonly Group[], offsets: OffsetStore): number {
-  const ofOffsets = (group: Group) =>
+  const offsetBytes = (group: Group) =>
     sum(offsets.forGroup(group.id), (offset) => memoryOfOffset(offset.topic, offset.metadata));
   return (
     sum(topics, ({ name, setup, logs }) => memoryOfTopic(name, setup, 0, null) + sum(logs, memoryOfLog)) +
-    sum(groups, (group) => memoryOfGroup(group) + ofOffsets(group))
+    sum(groups, (group) => memoryOfGroup(group) + offsetBytes(group))
   );
 }
 
@@ -121,8 +121,8 @@ export function memoryOfPendingOffset(group: string, topic: string, metadata: st
 
 export function memoryOfTransactions(all: Iterable<TransactionMetadata>, { pending }: OffsetStore): number {
   return sum(all, ({ transactionalId, clientId, logs, groups, firstTries }) => {
-    const ofGroups = sum(groups, (group) => overhead.setting + memoryOfText(group));
-    const ofOffsets = sum(pending.forTransaction(transactionalId), ({ group, topic, metadata }) =>
+    const groupBytes = sum(groups, (group) => overhead.setting + memoryOfText(group));
+    const offsetBytes = sum(pending.forTransaction(transactionalId), ({ group, topic, metadata }) =>
       memoryOfPendingOffset(group, topic, metadata),
     );
     return (
@@ -130,8 +130,8 @@ export function memoryOfTransactions(all: Iterable<TransactionMetadata>, { pendi
       memoryOfText(transactionalId, clientId) +
       logs.size * overhead.marker +
       firstTries.size * overhead.setting +
-      ofGroups +
-      ofOffsets
+      groupBytes +
+      offsetBytes
     );
   });
 }
@@ -154,11 +154,11 @@ function memoryOfLog(log: PartitionLog): number {
 }
 
 function memoryOfGroup({ id, protocolType, protocolName, members, pendingMembers }: Group): number {
-  const ofMembers = sum(members.values(), ({ memberId, clientId, instanceId, protocols, assignment }) => {
+  const memberBytes = sum(members.values(), ({ memberId, clientId, instanceId, protocols, assignment }) => {
     return memoryOfMember([memberId, clientId, instanceId], protocols) + assignment.length;
   });
-  const ofPending = sum(pendingMembers.keys(), (memberId) => overhead.pendingMember + memoryOfText(memberId));
-  return overhead.group + memoryOfText(id, protocolType, protocolName) + ofMembers + ofPending;
+  const pendingMemberBytes = sum(pendingMembers.keys(), (memberId) => overhead.pendingMember + memoryOfText(memberId));
+  return overhead.group + memoryOfText(id, protocolType, protocolName) + memberBytes + pendingMemberBytes;
 }
 
 function sum<Item>(items: Iterable<Item>, bytesOf: (item: Item) => number): number {

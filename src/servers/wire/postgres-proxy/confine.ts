@@ -84,11 +84,11 @@ function confineBlock(
   if (!token?.closed || !/^['$]/.test(token.text)) return null;
   const body = token.value;
   const confined = replaceEach(body, splitStatements(body).flatMap(withoutControlWords), (statement) => {
-    const own = body.slice(statement.start, statement.end);
+    const statementText = body.slice(statement.start, statement.end);
     if (!isWord(statement.tokens[0], 'execute'))
-      return reportRewrite(rewriteStatement(body, statement, targetDatabase), own, onRewrite);
+      return reportRewrite(rewriteStatement(body, statement, targetDatabase), statementText, onRewrite);
     const sql = executedText(statement.tokens);
-    return reportRewrite(rewriteExecute(own, sql, targetDatabase), sql, onRewrite);
+    return reportRewrite(rewriteExecute(statementText, sql, targetDatabase), sql, onRewrite);
   });
   if (confined === body) return null;
   const tag = token.text.slice(0, token.text.indexOf('$', 1) + 1);
@@ -114,12 +114,13 @@ function executedText(tokens: readonly Token[]): string {
   return strings.join('_') + (isString(tokens.at(-1)) ? '' : '_');
 }
 
-function rewriteExecute(own: string, sql: string, targetDatabase: TargetDatabase): Replacement | null {
+function rewriteExecute(statementText: string, sql: string, targetDatabase: TargetDatabase): Replacement | null {
   const [statement, second] = splitStatements(sql);
   const [kind] = (statement && !second && rewriteStatement(sql, statement, targetDatabase)) || [];
-  if (kind === 'superuser') return targetDatabase.role && [kind, asSuperuserBlock(own, targetDatabase.role.superuser)];
+  if (kind === 'superuser')
+    return targetDatabase.role && [kind, asSuperuserBlock(statementText, targetDatabase.role.superuser)];
   if (kind === 'database')
-    return /\bcurrent_database\b/i.test(own) && /^\s*alter\s+database/i.test(sql) ? null : skipped;
+    return /\bcurrent_database\b/i.test(statementText) && /^\s*alter\s+database/i.test(sql) ? null : skipped;
   const isSkipped = kind === 'server' || (kind === 'owner' && /^\s*alter\b/i.test(sql));
   return isSkipped ? [kind, noOpSql] : null;
 }
@@ -130,7 +131,7 @@ function rewriteStatement(
   targetDatabase: TargetDatabase,
 ): Replacement | null {
   const [verb, object] = tokens;
-  const own = text.slice(start, end);
+  const statementText = text.slice(start, end);
   const isRole = isWord(object, 'role', 'user', 'group') && !isWord(tokens[2], 'mapping');
   if (isWord(verb, 'alter') && (isRole || isWord(object, 'database'))) {
     const setting = tokens[isWord(tokens[3], 'in') ? 6 : 3];
@@ -141,7 +142,7 @@ function rewriteStatement(
   }
   if (isWord(verb, 'create') && isRole) {
     if (!targetDatabase.ownsServer) return skipped;
-    return ['if-possible', ignoreErrors('duplicate_object OR unique_violation OR undefined_object', own)];
+    return ['if-possible', ignoreErrors('duplicate_object OR unique_violation OR undefined_object', statementText)];
   }
   if (isWord(verb, 'create', 'alter', 'drop', 'reassign')) {
     if (isRole || isWord(object, 'database', 'tablespace', 'system', 'owned')) return skipped;
@@ -152,7 +153,7 @@ function rewriteStatement(
     const on = tokens.findIndex((token) => isWord(token, 'on'));
     if (on < 0 ? !targetDatabase.ownsServer : isWord(tokens[on + 1], 'database', 'tablespace', 'parameter'))
       return skipped;
-    const lenient = ignoreErrors('undefined_object OR unique_violation', own);
+    const lenient = ignoreErrors('undefined_object OR unique_violation', statementText);
     // Without FOR ROLE, default privileges are those of the current role.
     const isForCurrentRole = isWord(verb, 'alter') && !tokens.some((token) => isWord(token, 'for'));
     return ['if-possible', isForCurrentRole ? lenient : asSuperuser(lenient, targetDatabase)];
@@ -166,7 +167,9 @@ function rewriteStatement(
     const name = isWord(before, 'schema', 'exists') ? role.text : '';
     return ['owner', text.slice(start, word.start) + name + text.slice(role.end, end)];
   }
-  return targetDatabase.role && needsSuperuser(tokens) ? ['superuser', asSuperuser(own, targetDatabase)] : null;
+  return targetDatabase.role && needsSuperuser(tokens)
+    ? ['superuser', asSuperuser(statementText, targetDatabase)]
+    : null;
 }
 
 function isString(token: Token | undefined): boolean {

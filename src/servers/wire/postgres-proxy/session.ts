@@ -255,9 +255,9 @@ export class Session {
     if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
     if (type === 'K') this.#key = message.subarray(headerBytes);
     const { isCommitPrepared } = this.#commits;
-    const ofCommit =
+    const commitError =
       code === gateCodes.refused || (isCommitPrepared && type === 'E') ? this.#commits.injectedError : null;
-    const injected = ofCommit ?? (type === 'E' ? this.#statements.injectedFor(code, text) : null);
+    const injected = commitError ?? (type === 'E' ? this.#statements.injectedFor(code, text) : null);
     // A commit inside a procedure may have succeeded even if an error follows.
     if (isCommitPrepared ? 'CE'.includes(type) : type !== 'N') await this.#commits.end(type !== 'E');
     if (type === 'E' && !injected && !this.#isTerminating) this.host.report({ kind: 'error', code, message: text });

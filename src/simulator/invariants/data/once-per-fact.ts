@@ -168,9 +168,9 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
     addEvidence(findings, { code: 'fact-of-aborted', step: first.step, args });
   }
   const handled = new Set(byFact.keys());
-  const ofEvents = source && addMissing({ ...spec, source }, handled, findings, state, world);
-  const ofRequests = acknowledged.length > 0 && addUnstoredRequests(spec, handled, findings, state, world);
-  const undecided = ofEvents || ofRequests;
+  const hasUndecidedEvents = source && addMissing({ ...spec, source }, handled, findings, state, world);
+  const hasUndecidedRequests = acknowledged.length > 0 && addUnstoredRequests(spec, handled, findings, state, world);
+  const undecided = hasUndecidedEvents || hasUndecidedRequests;
   const verdict = toVerdict(findings);
   return undecided && verdict.verdict !== 'violated' ? undecided : verdict;
 }

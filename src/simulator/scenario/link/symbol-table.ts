@@ -81,10 +81,10 @@ export class SymbolTable {
   /** Lists session names for error messages. Empty once the error limit is reached. */
   sessionNames(): string[] {
     if (this.reader.isAtLimit('unknown-name')) return [];
-    const ofActors = this.actors.flatMap(({ name, sessions }) =>
+    const actorSessions = this.actors.flatMap(({ name, sessions }) =>
       Object.keys(sessions).map((session) => sessionName(name, session)),
     );
-    return [...this.processes.map(({ name }) => name), ...ofActors];
+    return [...this.processes.map(({ name }) => name), ...actorSessions];
   }
 
   /** The subscribers of a group. Consumers with manually assigned partitions take no part in a rebalance. */

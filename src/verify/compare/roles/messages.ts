@@ -33,8 +33,10 @@ export class MessageIndex {
     const { knownValues, entries, observations } = observed;
     this.sent = (entries[0] ?? []).filter(({ table }) => table === null);
     this.consumed = new ConsumedRecords(observed, this.sent);
-    const own = this.sent.filter(({ place }) => place.kind === 'topic' && observations.readTopics.includes(place.name));
-    this.received = [...knownValues.messages.map(({ content }) => content), ...own.map(payloadLeaves)];
+    const consumedByService = this.sent.filter(
+      ({ place }) => place.kind === 'topic' && observations.readTopics.includes(place.name),
+    );
+    this.received = [...knownValues.messages.map(({ content }) => content), ...consumedByService.map(payloadLeaves)];
     for (const entry of this.sent) for (const value of this.entryLinks(entry)) addTo(this.sentByValue, value, entry);
     const ids = knownValues.messages.flatMap((message) => (message.isRepeat ? [] : (findMessageId(message) ?? [])));
     this.inputIds = new Set([...groupBy(ids, (id) => id)].flatMap(([id, { length }]) => (length === 1 ? id : [])));

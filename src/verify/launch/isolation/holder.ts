@@ -92,9 +92,13 @@ function hideNewPostgresSockets(config: NamespaceConfig): void {
     const visible = resolveSockets(config.watchedFolders.flatMap(listPostgresSockets));
     if (visible.length === 0) return;
     // The service may run its own server, such as PgBouncer.
-    const own = resolveSockets(listOwnSockets());
+    const ownSockets = resolveSockets(listOwnSockets());
     try {
-      hideHostSockets({ ...config, hiddenFolders: [], hiddenSockets: visible.filter((path) => !own.includes(path)) });
+      hideHostSockets({
+        ...config,
+        hiddenFolders: [],
+        hiddenSockets: visible.filter((path) => !ownSockets.includes(path)),
+      });
     } catch {
       // The socket may have been replaced again. The next scan retries.
     }

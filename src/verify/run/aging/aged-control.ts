@@ -21,8 +21,8 @@ export function runAgedControl(pool: InstancePool, permit: RunPermit, input: num
       .filter((time) => columns.some(({ table, column }) => table === time.table && column === time.column));
     if (times.length === 0) return false;
     const moves = planMoves(times, Date.now());
-    for (const [table, own] of groupBy(moves, (move) => move.table)) {
-      const isLocked = async () => (await servers.database?.moveTimes(table, own)) === 'locked';
+    for (const [table, tableMoves] of groupBy(moves, (move) => move.table)) {
+      const isLocked = async () => (await servers.database?.moveTimes(table, tableMoves)) === 'locked';
       await harness.waitWhile(isLocked, service.recoveryTimeout);
     }
     const agedAt = harness.now;

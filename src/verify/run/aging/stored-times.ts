@@ -85,13 +85,15 @@ function subtractSeconds(value: string, seconds: number): string {
 /** Returns the state with the original value in place of each aged one. */
 export function withoutAging(state: State, moves: readonly TimeMove[]): State {
   const tables = state.tables.map((table) => {
-    const own = moves.filter((move) => move.table === table.name);
+    const tableMoves = moves.filter((move) => move.table === table.name);
     const restore = (row: Row) =>
       table.columns.map(({ name }, at) => {
-        const move = own.find(({ column, to, key }) => column === name && to === row[at] && hasKey(table, row, key));
+        const move = tableMoves.find(
+          ({ column, to, key }) => column === name && to === row[at] && hasKey(table, row, key),
+        );
         return move?.value ?? row[at] ?? null;
       });
-    return own.length > 0 ? { ...table, rows: table.rows.map(restore) } : table;
+    return tableMoves.length > 0 ? { ...table, rows: table.rows.map(restore) } : table;
   });
   return { ...state, tables };
 }

@@ -25,8 +25,8 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
     if (metadata.length > limits.offsetMetadataChars) return 'OFFSET_METADATA_TOO_LARGE';
     const old = offsets.get(group, topic, partition);
     const growth = memoryOfOffset(topic, metadata) - (old ? memoryOfOffset(topic, old.metadata) : 0);
-    const ofGroup = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
-    if (!state.memory.reserve(growth + ofGroup, 'groups')) return 'INVALID_COMMIT_OFFSET_SIZE';
+    const newGroupBytes = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
+    if (!state.memory.reserve(growth + newGroupBytes, 'groups')) return 'INVALID_COMMIT_OFFSET_SIZE';
     const sender = coordinator.ensureGroup(group, now).members.get(memberId);
     if (sender) sender.lastSeen = Math.max(sender.lastSeen, now);
     const previous = old?.offset ?? null;

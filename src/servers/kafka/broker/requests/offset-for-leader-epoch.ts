@@ -12,8 +12,8 @@ export function offsetForLeaderEpoch(
     topic,
     partitions: partitions.map(({ partition, currentLeaderEpoch, leaderEpoch }) => {
       const log = state.topics.partition(topic, partition);
-      const ofLog = log?.isOffline ? 'NOT_LEADER_OR_FOLLOWER' : (log?.epochs.errorFor(currentLeaderEpoch) ?? null);
-      const errorCode: ErrorCode = log ? ofLog : 'UNKNOWN_TOPIC_OR_PARTITION';
+      const logError = log?.isOffline ? 'NOT_LEADER_OR_FOLLOWER' : (log?.epochs.errorFor(currentLeaderEpoch) ?? null);
+      const errorCode: ErrorCode = log ? logError : 'UNKNOWN_TOPIC_OR_PARTITION';
       return {
         partition,
         errorCode,

@@ -41,8 +41,8 @@ function add(
   const producer = transactions.get(body.transactionalId);
   if (!producer) return 'INVALID_PRODUCER_ID_MAPPING';
   if (metadata.length > limits.offsetMetadataChars) return 'OFFSET_METADATA_TOO_LARGE';
-  const ofGroup = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
-  if (!memory.reserve(memoryOfPendingOffset(group, topic, metadata) + ofGroup, 'groups'))
+  const newGroupBytes = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
+  if (!memory.reserve(memoryOfPendingOffset(group, topic, metadata) + newGroupBytes, 'groups'))
     return 'INVALID_COMMIT_OFFSET_SIZE';
   coordinator.ensureGroup(group, now);
   offsets.pending.add(body.transactionalId, pending);

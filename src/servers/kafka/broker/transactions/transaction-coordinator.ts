@@ -57,8 +57,9 @@ export class TransactionCoordinator {
     const producer = this.#current(sender);
     if (typeof producer === 'string') return producer;
     const added = logs.filter((log) => !producer.logs.has(log));
-    const ofGroup = group === undefined || producer.groups.has(group) ? 0 : overhead.setting + memoryOfText(group);
-    if (!this.memory.reserve(added.length * overhead.marker + ofGroup, 'groups')) return 'POLICY_VIOLATION';
+    const newGroupBytes =
+      group === undefined || producer.groups.has(group) ? 0 : overhead.setting + memoryOfText(group);
+    if (!this.memory.reserve(added.length * overhead.marker + newGroupBytes, 'groups')) return 'POLICY_VIOLATION';
     for (const log of added) producer.logs.set(log, null);
     if (group !== undefined) producer.groups.add(group);
     producer.updatedAt = now;

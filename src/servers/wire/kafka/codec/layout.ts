@@ -58,14 +58,14 @@ function buildFieldLayout([name, fullType, , more = {}]: Field, version: number,
   const layout = buildLayout(more.fields ?? [], version, isFlexible);
   const emptyItem = type === 'struct' ? layout.defaults : emptyScalars[type];
   const empty = isArray ? noItems : emptyItem;
-  const ofType = type === 'records' ? null : empty;
+  const typeDefault = type === 'records' ? null : empty;
   return {
     name,
     type,
     isArray,
     isNullable: hasVersion(more.nullable, version),
     tag: more.tag ?? null,
-    default: more.default === undefined ? ofType : more.default,
+    default: more.default === undefined ? typeDefault : more.default,
     empty,
     layout,
   };

@@ -70,8 +70,8 @@ export class OwnedGroups {
     ifAbsent: ErrorName | null,
     { memberId = '', trust = forwardLimits.trustMilliseconds }: { memberId?: string; trust?: number } = {},
   ): Promise<AccessDecision> {
-    const own = this.#owned.get(group);
-    if (own && (own.memberIds.has(memberId) || performance.now() - own.seenAt < trust)) return { error: null };
+    const owned = this.#owned.get(group);
+    if (owned && (owned.memberIds.has(memberId) || performance.now() - owned.seenAt < trust)) return { error: null };
     const finding = await this.inspect(group);
     if (finding.is === 'unknown') return { error: finding.error };
     if (finding.is === 'foreign')
@@ -86,40 +86,40 @@ export class OwnedGroups {
     { clientId, memberId }: { readonly clientId: string; readonly memberId: string },
     send: () => Promise<ReplyBody<'JoinGroup'>>,
   ): Promise<ReplyBody<'JoinGroup'>> {
-    return this.#write(group, async (own) => {
+    return this.#write(group, async (owned) => {
       const join = { clientId };
-      if (memberId === '') own.unansweredJoins.add(join);
+      if (memberId === '') owned.unansweredJoins.add(join);
       const reply = await send();
       if (reply.errorCode === 0 || errorName(reply.errorCode) === 'MEMBER_ID_REQUIRED') {
-        own.memberIds.add(reply.memberId);
-        own.isProven = true;
+        owned.memberIds.add(reply.memberId);
+        owned.isProven = true;
       }
-      own.unansweredJoins.delete(join);
+      owned.unansweredJoins.delete(join);
       return reply;
     });
   }
 
   /** Sends an offset commit that `authorize` allowed. */
   commit(group: string, send: () => Promise<ReplyBody<'OffsetCommit'>>): Promise<ReplyBody<'OffsetCommit'>> {
-    return this.#write(group, async (own) => {
+    return this.#write(group, async (owned) => {
       const reply = await send();
-      own.isProven ||= reply.topics.some(({ partitions }) => partitions.some(({ errorCode }) => errorCode === 0));
+      owned.isProven ||= reply.topics.some(({ partitions }) => partitions.some(({ errorCode }) => errorCode === 0));
       return reply;
     });
   }
 
-  async #write<Reply>(group: string, send: (own: OwnedGroup) => Promise<Reply>): Promise<Reply> {
-    const own = this.#owned.get(group) ?? newGroup();
-    this.#owned.set(group, own);
-    own.writes++;
+  async #write<Reply>(group: string, send: (owned: OwnedGroup) => Promise<Reply>): Promise<Reply> {
+    const owned = this.#owned.get(group) ?? newGroup();
+    this.#owned.set(group, owned);
+    owned.writes++;
     try {
-      return await send(own);
+      return await send(owned);
     } finally {
       // A failed request may still have created the group. Check now: later it would look like a foreign group.
-      if (--own.writes === 0 && !own.isProven) {
+      if (--owned.writes === 0 && !owned.isProven) {
         const finding = await this.inspect(group).catch(() => null);
         const isUndecided = finding === null || finding.is === 'unknown';
-        if (isUndecided && own.writes === 0 && !own.isProven) this.#owned.delete(group);
+        if (isUndecided && owned.writes === 0 && !owned.isProven) this.#owned.delete(group);
       }
     }
   }
@@ -137,18 +137,18 @@ export class OwnedGroups {
   }
 
   #recordInspection(group: string, finding: GroupInspection): GroupInspection {
-    const own = this.#owned.get(group);
-    if (own && finding.is === 'own') own.seenAt = performance.now();
-    if (own && finding.is === 'own' && own.writes === 0) own.isProven = true;
-    if (own && finding.is === 'foreign') this.lost.add(group);
+    const owned = this.#owned.get(group);
+    if (owned && finding.is === 'own') owned.seenAt = performance.now();
+    if (owned && finding.is === 'own' && owned.writes === 0) owned.isProven = true;
+    if (owned && finding.is === 'foreign') this.lost.add(group);
     if (finding.is === 'foreign') this.#foreign.add(group);
     if (finding.is === 'foreign' || finding.is === 'absent') this.#owned.delete(group);
     return finding;
   }
 
   async #find(group: string): Promise<GroupInspection> {
-    const own = this.#owned.get(group);
-    const isBeingCreated = own !== undefined && own.writes > 0;
+    const owned = this.#owned.get(group);
+    const isBeingCreated = owned !== undefined && owned.writes > 0;
     const coordinator = await this.brokers.requestFromAny('FindCoordinator', { key: group });
     if (coordinator.errorCode !== 0) return unknownInspection(coordinator.errorCode);
     const [described] = (await this.brokers.request(coordinator, 'DescribeGroups', { groups: [group] })).groups;
@@ -161,7 +161,7 @@ export class OwnedGroups {
       if (errorCode !== 0) return unknownInspection(errorCode);
       return { is: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };
     }
-    if (!own || !members.every((member) => isOwnMember(own, member))) return { is: 'foreign' };
+    if (!owned || !members.every((member) => isOwnMember(owned, member))) return { is: 'foreign' };
     const offsets = await this.brokers.request(coordinator, 'OffsetFetch', { groupId: group, topics: null });
     if (offsets.errorCode !== 0) return unknownInspection(offsets.errorCode);
     const isOwn = offsets.topics.every(({ name }) => this.topics.hasCreated(name));

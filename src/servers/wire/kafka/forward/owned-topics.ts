@@ -108,8 +108,8 @@ export class OwnedTopics {
     const foreign = this.#foreign.get(isById ? `id ${topicId}` : normalizeTopicName(name ?? '')) ?? internal;
     if (foreign !== undefined)
       return { error: 'TOPIC_AUTHORIZATION_FAILED', foreign: { what: 'topic', name: foreign } };
-    const own = this.find(topic);
-    if (own && (isById || own.seenAt >= seenSince)) return { error: null };
+    const owned = this.find(topic);
+    if (owned && (isById || owned.seenAt >= seenSince)) return { error: null };
     if (isById) return this.#created.has(topicId) ? { error: 'UNKNOWN_TOPIC_ID' } : undefined;
     return name ? undefined : { error: 'INVALID_TOPIC_EXCEPTION' };
   }
@@ -129,10 +129,10 @@ export class OwnedTopics {
   }
 
   #recordMetadata({ name, topicId, errorCode, partitions }: TopicMetadata): void {
-    const own = this.#live.get(topicId);
-    if (own && name === own.name) {
-      own.seenAt = performance.now();
-      own.partitions = Math.max(own.partitions, partitions.length);
+    const owned = this.#live.get(topicId);
+    if (owned && name === owned.name) {
+      owned.seenAt = performance.now();
+      owned.partitions = Math.max(owned.partitions, partitions.length);
     } else if (name && !this.#created.has(topicId) && (errorCode === 0 || topicId !== noUuid)) {
       this.#foreign.set(normalizeTopicName(name), name).set(`id ${topicId}`, name);
     }
@@ -207,10 +207,10 @@ export class OwnedTopics {
       const fits = this.#checkPartitionLimit(topics.map(added));
       const { results } = await send(topics.filter((_, index) => fits[index]));
       for (const { name, count } of validateOnly ? [] : topics) {
-        const own = this.#byName.get(name);
-        if (!own || !results.some((result) => result.name === name && result.errorCode === 0)) continue;
-        this.emit({ kind: 'partitions-added', topic: name, from: own.partitions, to: count });
-        own.partitions = count;
+        const owned = this.#byName.get(name);
+        if (!owned || !results.some((result) => result.name === name && result.errorCode === 0)) continue;
+        this.emit({ kind: 'partitions-added', topic: name, from: owned.partitions, to: count });
+        owned.partitions = count;
       }
       return [...results, ...topics.filter((_, index) => !fits[index]).map(({ name }) => ({ name, ...overLimit }))];
     });
@@ -224,10 +224,10 @@ export class OwnedTopics {
       const topics = [...ids].map((topicId) => ({ topicId }));
       const { responses } = await this.brokers.request(this.brokers.controller, 'DeleteTopics', { topics, timeoutMs });
       for (const { topicId, errorCode } of responses) {
-        const own = this.#live.get(topicId);
-        if (!own || (errorCode !== 0 && errorName(errorCode) !== 'UNKNOWN_TOPIC_ID')) continue;
+        const owned = this.#live.get(topicId);
+        if (!owned || (errorCode !== 0 && errorName(errorCode) !== 'UNKNOWN_TOPIC_ID')) continue;
         this.#live.delete(topicId);
-        if (this.#byName.get(own.name) === own) this.#byName.delete(own.name);
+        if (this.#byName.get(owned.name) === owned) this.#byName.delete(owned.name);
       }
       return responses.map((response) => ({ ...response, name: this.nameOf(response.topicId) }));
     });
