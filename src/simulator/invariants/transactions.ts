@@ -1,4 +1,5 @@
-// Helpers that invariants use to check Kafka transaction state.
+// Helpers that invariants use to check Kafka transaction state. A transaction counts as committed or aborted as soon as
+// the coordinator decides, even if its marker cannot be written yet.
 
 import type { PartitionOffset } from '../../common/model/record.js';
 import type { WorldState } from '../trace/world-state.js';

@@ -9,7 +9,10 @@ interface TrackedSlot {
   hasConfirmed: boolean;
 }
 
-/** Tracks the replication slots that the service reads, using the PostgreSQL proxy's events. */
+/**
+ * Tracks the replication slots that the service reads, using the PostgreSQL proxy's events. Only the tables and
+ * operations in a slot's publications count as unconfirmed work.
+ */
 export class SlotView {
   readonly #slots = new Map<string, TrackedSlot>();
 

@@ -13,7 +13,10 @@ import { cannotApply, requireDelivery, requireFaults } from './requirements.js';
 
 const maxTopics = 2;
 
-/** Deletes records that the service has yet to read. It must go on with the record that survives. */
+/**
+ * Deletes records that the service has yet to read. It must go on with the record that survives. That record has a
+ * higher offset than in the baseline, so only counts are compared if the service depends on offsets.
+ */
 export const retentionKind: KindDefinition<RetentionFault> = {
   plan: (planning) => assignIds('retention', planRetention(planning).map(serialDraft)),
   inject: (fault, context) => new RetentionInjection(fault, context),

@@ -7,6 +7,7 @@ import type { InputSource, StressInput } from './input-source.js';
 /** What a plan can vary for one service. */
 export interface StressChoices {
   readonly inputs: Pick<InputSource, 'round' | 'maxRounds'>;
+  /** False if copies of the inputs do no new work. */
   readonly hasCopies: boolean;
   /** The distinct side effects of the inputs, and those of them that follow the acknowledgment. */
   readonly sites: readonly FaultPoint[];
@@ -78,13 +79,14 @@ export function planStress(seed: number, choices: StressChoices): StressPlan {
   const random = seededRandom(seed);
   const inputs = drawInputs(choices, random);
   // One kind of fault can hide the effect of another, as a restart does, so later seeds leave some kinds out.
-  const allCards = seed === 1 ? deck : [...deck, ...slowCards];
-  const kinds = [...new Set(allCards)].filter(() => seed === 1 || random(2) === 0);
+  const isDefaultSeed = seed === 1;
+  const allCards = isDefaultSeed ? deck : [...deck, ...slowCards];
+  const kinds = [...new Set(allCards)].filter(() => isDefaultSeed || random(2) === 0);
   const cards = shuffle(
     allCards.filter((card) => kinds.includes(card)),
     random,
   );
-  const instances = (seed === 1 || random(3) > 0) && choices.canAddInstance ? 2 : 1;
+  const instances = (isDefaultSeed || random(3) > 0) && choices.canAddInstance ? 2 : 1;
   const maxFetchBytes = pick(fetchSizes, random);
   const maxBurst = choices.hasCopies ? planSize.burst : 2;
   const readsRecords = inputs.some(({ content }) => content.kind === 'send');

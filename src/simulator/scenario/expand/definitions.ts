@@ -20,7 +20,10 @@ export interface Definitions {
 
 type ParsedIncluded = Read<typeof includedFileGrammar> & { readonly root: Node };
 
-/** Collects the definitions, variants and setup of a scenario and of the files that it includes. */
+/**
+ * Collects the definitions, variants and setup of a scenario and of the files that it includes. A definition's steps
+ * are validated later, at each call.
+ */
 export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile): Definitions {
   const own = <T>(key: string, { rule }: { readonly rule: Rule<T[]> }): T[] => {
     const node = childOf(root, key);
