@@ -44,6 +44,8 @@ export class StressFaults {
   }
 
   async arm(fault: Fault): Promise<void> {
+    // Shrinking may have removed the second instance, or it may have failed to start.
+    if (fault.kind === 'leave' && !this.hasSecondInstance) return;
     const injection = this.#inject(fault, { ...this.context, onFired: () => this.fired.push(fault) });
     this.#injections.push(injection);
     await injection.prepare();
@@ -75,7 +77,7 @@ export class StressFaults {
 
   /** The group rebalances twice: when the second instance leaves, and when its successor joins. */
   async #replaceSecond(): Promise<void> {
-    if (this.#isRestarting || !this.hasSecondInstance) return;
+    if (this.#isRestarting) return;
     this.#isRestarting = true;
     await this.context.harness.instances.stopSecond();
     await this.startSecond();
