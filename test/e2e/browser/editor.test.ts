@@ -173,6 +173,8 @@ describe('Write it', () => {
     await page.locator('[data-write=suggest]').tap();
     await page.getByRole('option', { name: 'actors' }).tap();
     await page.locator('.cm-line', { hasText: 'actors:' }).waitFor();
+    // After a key, the old list stays until the editor has looked for further suggestions.
+    await page.locator('.cm-tooltip-autocomplete').waitFor({ state: 'detached' });
     expect([await sidewaysScroll(page), await axeFindings(page)]).toEqual([0, []]);
   });
 });
