@@ -95,7 +95,9 @@ interface ArrowProps {
 function Arrow({ kind, leg, was, route, isHeld }: ArrowProps) {
   const maxLength = isHeld ? 8 : Infinity;
   const drawnRoute = leg === 'arrived' ? route : firstHalf(route, maxLength);
-  const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = drawnRoute.slice(-2);
+  const lastSegment = drawnRoute.slice(-2);
+  const [fromX, fromY] = lastSegment[0] ?? [0, 0];
+  const [x, y] = lastSegment[1] ?? [0, 0];
   const angle = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
   return (
     <g data-arrow={kind} data-leg={leg} data-moves={leg !== was} data-was={was}>

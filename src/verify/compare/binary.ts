@@ -136,13 +136,17 @@ function mayBeMap(items: readonly ProtobufField[]): boolean {
  * with an id and an amount has the same structure.
  */
 function decodeTimestamp([seconds, nanos, ...more]: readonly ProtobufField[]): string | null {
-  const [whole = 0, part = 0] = [seconds, nanos].map((field) => {
-    if (field === undefined) return 0;
-    return typeof field.value === 'string' ? Number(field.value) : Number.NaN;
-  });
+  const whole = readInteger(seconds);
+  const part = readInteger(nanos);
   const hasShape = seconds?.number === 1 && (nanos?.number ?? 2) === 2 && more.length === 0;
   const isTime = hasShape && Math.abs(whole * 1000 - Date.now()) < RECENT_WINDOW_MS && part >= 0 && part < 1e9;
   return isTime ? new Date(whole * 1000 + part / 1e6).toISOString() : null;
+}
+
+/** Returns 0 for an omitted field, and NaN for one that is not a number. */
+function readInteger(field: ProtobufField | undefined): number {
+  if (field === undefined) return 0;
+  return typeof field.value === 'string' ? Number(field.value) : Number.NaN;
 }
 
 /**

@@ -45,8 +45,9 @@ function linkCopy(parsed: Declared<'copy-matches-source'>, symbols: SymbolTable)
 
 function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): DataInvariantSpec | undefined {
   const { table, effect, output, fact, topic, endpoint, span } = parsed;
-  const [, second] = [table, effect, output].filter((target) => target !== undefined);
-  if (second) return symbols.reader.wrongValue(second.span, 'table-or-effect');
+  const givenTargets = [table, effect, output].filter((target) => target !== undefined);
+  const extraTarget = givenTargets[1];
+  if (extraTarget) return symbols.reader.wrongValue(extraTarget.span, 'table-or-effect');
   if (output) symbols.topic(output);
   const otherTarget = effect ? { effect: effect.value } : output && { output: output.value };
   const target = table ? linkTable(table, symbols) : otherTarget;
