@@ -1,5 +1,5 @@
-// Explores one world and prints the counts as JSON: `node explore-world.mjs CONSUMERS EVENTS CRASHES SECONDS [naive]`.
-// `naive` plays every schedule to its end on PGlite.
+// Explores one world and prints the counts as JSON: `node explore-world.mjs CONSUMERS EVENTS CRASHES [naive]`.
+// `naive` runs every schedule to its end on PGlite.
 
 import { PgliteServer } from '../../out/servers/postgres/pglite/pglite-server.js';
 import { prepareSetup } from '../../out/simulator/explore/free-run/setup.js';
@@ -8,7 +8,7 @@ import { Explorer } from '../../out/simulator/explore/search/explorer.js';
 import { countSchedules } from '../../out/simulator/explore/search/state-graph.js';
 import { loadScenario } from '../../out/simulator/scenario/load.js';
 
-const [consumers, events, crashes, seconds] = process.argv.slice(2, 6).map(Number);
+const [consumers, events, crashes] = process.argv.slice(2, 5).map(Number);
 const numbers = Array.from({ length: events }, (_, index) => index + 1);
 const source = `id: bench
 title: bench
@@ -26,21 +26,19 @@ ${numbers.map((n) => `  - publisher: {produce: e${n}}`).join('\n')}`;
 const { scenario } = loadScenario(source);
 const setup = prepareSetup({ source, scenario, branch: null, variant: null, processes: consumers });
 const plain = new PgliteServer({ limits: { scenarioMilliseconds: 3_600_000 } });
-const server = process.argv[6] === 'naive' ? withoutCaches(plain) : new CachingServer(plain);
+const server = process.argv[5] === 'naive' ? withoutCaches(plain) : new CachingServer(plain);
 const bound = { faults: ['crash-before', 'crash-after'], maxFaults: crashes, crashes };
 // PostgreSQL starts before anything is measured.
 const explorer = await Explorer.open(setup, server, bound);
 const begun = performance.now();
-const isLate = () => performance.now() - begun > seconds * 1000;
 let more = true;
-while (more && !isLate()) more = await explorer.explore();
+while (more) more = await explorer.explore();
 const milliseconds = performance.now() - begun;
 const schedules = countSchedules(explorer.root).reduce((sum, { count }) => sum + count, 0n);
 const found = {
   milliseconds,
   schedules: Number(schedules),
   states: explorer.space.size,
-  played: explorer.played.schedules,
 };
 process.stdout.write(JSON.stringify(found));
 process.exit(0);

@@ -60,7 +60,7 @@ export const measurements = [
     run: 'explore',
     needs: 'modules',
     seconds: 35,
-    figures: [time('explore-schedule', 0.005), time('explore-state', 2)],
+    figures: [time('explore-merging', 0.2), time('explore-state', 2)],
   },
   {
     file: 'explore.mjs',
