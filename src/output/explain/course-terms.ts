@@ -5,7 +5,7 @@ import { grammarKeys } from './grammar-keys.js';
 import { plainTerm, type Term } from './term.js';
 import { explainWordings } from './terms.js';
 
-const about = {
+const courseDescription = {
   en: 'Lessons in reading order. Your own course is a YAML file, usually course.yaml, with a title and chapters. Pass it to list, menu, run, show, open, site, test, check or results as --course FILE. "inbox-sim new --template course" writes one.',
   ru: 'Курс — это уроки по порядку. Свой курс описывают в файле YAML, обычно course.yaml: в нём название и главы. Его указывают как --course ФАЙЛ в list, menu, run, show, open, site, test, check и results. Создать такой файл: "inbox-sim new --template course".',
 };
@@ -18,17 +18,17 @@ export function courseTerms(language: Language): Term[] {
   const keys = grammarKeys(courseFileGrammar.schema).flatMap(({ name, parents, description, innerKeys }) => {
     // `en` and `ru` are explained with the scenario language.
     if (description === undefined) return [];
-    const places = parents.map((path) => [...path, name].join('.'));
-    const text = { en: description, ru: courseKeys[places[0] ?? ''] ?? description }[language];
+    const keyPaths = parents.map((path) => [...path, name].join('.'));
+    const text = { en: description, ru: courseKeys[keyPaths[0] ?? ''] ?? description }[language];
     return plainTerm(
       'course-key',
       name,
       [text, ...(innerKeys.length > 0 ? [listKeys(innerKeys.join(', '))] : [])],
-      places,
+      keyPaths,
     );
   });
   const file = plainTerm('word', 'course', [
-    about[language],
+    courseDescription[language],
     listKeys(Object.keys(courseFileGrammar.fields).join(', ')),
   ]);
   return [{ ...file, otherNames }, ...keys];

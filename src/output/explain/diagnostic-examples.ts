@@ -17,14 +17,14 @@ const statusColumn = (pending: string) =>
 
 const transactionalSetup = 'actors:\n  P1: {producer: {transactional.id: p1}}\nsteps:\n';
 
-const handler = (last: string) =>
-  `processes:\n  history:\n    program: handler\n    database: history\n    group: history\n    code: |\n      SELECT :event_id\n      ${last}\nsteps:\n  - run: history`;
+const handler = (lastLine: string) =>
+  `processes:\n  history:\n    program: handler\n    database: history\n    group: history\n    code: |\n      SELECT :event_id\n      ${lastLine}\nsteps:\n  - run: history`;
 
 const challenge = (solution: string) =>
   `challenge:\n  goal: Commit the offset.\n  solution: ${solution}\n${handler('SELECT 2')}`;
 
-const compactedTopic = (more: string) =>
-  `topics:\n  tickets:\n    partitions: 1\n    config: {cleanup.policy: compact${more}}\nsteps:\n  - advance: 1h\n  - run: history`;
+const compactedTopic = (extraConfig: string) =>
+  `topics:\n  tickets:\n    partitions: 1\n    config: {cleanup.policy: compact${extraConfig}}\nsteps:\n  - advance: 1h\n  - run: history`;
 
 export const diagnosticExamples: Readonly<Record<DiagnosticCode, Example>> = {
   'yaml-syntax': {

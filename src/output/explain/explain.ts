@@ -25,7 +25,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
     const title = isTranslated(term) ? `${displayName} (${name})` : displayName;
     const example = (label: string, text: string | null) =>
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
-    // Only YAML examples have a `right` version. The example for a rejected statement is plain SQL.
+    // Only YAML examples have a valid version. The example for a rejected statement is plain SQL.
     const isYaml = right !== null;
     const omissionNote = term.isOfService ? wording.service.restLeftOut : wording.restLeftOut;
     return [
@@ -41,7 +41,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
   return `${blocks.join('\n\n\n')}\n`;
 }
 
-const listedLessons = 5;
+const maxListedLessons = 5;
 
 /** Renders the top lesson search results under `heading`. */
 export function renderFoundLessons(
@@ -50,17 +50,18 @@ export function renderFoundLessons(
   language: Language,
   columns: number,
 ): string {
-  const rest = lessons.length - listedLessons;
-  const items = lessons.slice(0, listedLessons).map(({ id, title }) => `${id} · ${title[language]}`);
-  if (rest > 0) items.push(explainWordings[language].moreLessons(rest));
-  return `${[...wrapParagraph(heading, 0, columns), ...items.flatMap((item) => wrapParagraph(item, 2, columns))].join('\n')}\n`;
+  const omittedCount = lessons.length - maxListedLessons;
+  const items = lessons.slice(0, maxListedLessons).map(({ id, title }) => `${id} · ${title[language]}`);
+  if (omittedCount > 0) items.push(explainWordings[language].moreLessons(omittedCount));
+  const itemLines = items.flatMap((item) => wrapParagraph(item, 2, columns));
+  return `${[...wrapParagraph(heading, 0, columns), ...itemLines].join('\n')}\n`;
 }
 
 function keyPathLines({ name, places = [] }: Term, language: Language, columns: number): string[] {
   const { where, topLevel, placeholders } = explainWordings[language];
-  const texts = places.map((place) =>
-    place === name ? topLevel : place.replace(/<(\w+)>/g, (_, part: keyof typeof placeholders) => placeholders[part]),
-  );
+  const localizePlaceholders = (path: string) =>
+    path.replace(/<(\w+)>/g, (_, placeholder: keyof typeof placeholders) => placeholders[placeholder]);
+  const texts = places.map((place) => (place === name ? topLevel : localizePlaceholders(place)));
   return texts.length === 0 ? [] : ['', where, ...texts.flatMap((text) => wrapParagraph(text, 4, columns))];
 }
 

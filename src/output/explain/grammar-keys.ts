@@ -28,12 +28,12 @@ export interface GrammarKey {
 export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
   const keys: GrammarKey[] = [];
   const pathsByMapping = new Map<unknown, Path[]>();
-  const queue: [JsonSchema, Path][] = [[root, []]];
-  for (const [schema, path] of queue) {
+  const queue: { schema: JsonSchema; path: Path }[] = [{ schema: root, path: [] }];
+  for (const { schema, path } of queue) {
     for (const form of expandAlternatives(schema)) {
-      const known = pathsByMapping.get(form.properties);
-      if (known) {
-        known.push(path);
+      const knownPaths = pathsByMapping.get(form.properties);
+      if (knownPaths) {
+        knownPaths.push(path);
         continue;
       }
       const parents = [path];
@@ -48,10 +48,12 @@ export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
           isRequired: [form.required].flat().includes(name),
           ...describeValue(value),
         });
-        queue.push([value, [...path, path.at(-1) === 'fault' && allOperations.includes(name) ? '<operation>' : name]]);
+        const isFaultTarget = path.at(-1) === 'fault' && allOperations.includes(name);
+        queue.push({ schema: value, path: [...path, isFaultTarget ? '<operation>' : name] });
       }
-      const chosen = form.properties === step.schema.properties ? '<actor>' : '<name>';
-      for (const value of schemasIn(form.additionalProperties)) queue.push([value, [...path, chosen]]);
+      const placeholder = form.properties === step.schema.properties ? '<actor>' : '<name>';
+      for (const value of schemasIn(form.additionalProperties))
+        queue.push({ schema: value, path: [...path, placeholder] });
     }
   }
   return keys;
@@ -59,20 +61,21 @@ export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
 
 function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'values' | 'innerKeys'> {
   const forms = expandAlternatives(schema);
-  const named = forms.flatMap((form) =>
+  const mappings = forms.flatMap((form) =>
     form.properties ? [form] : schemasIn(form.additionalProperties).flatMap(expandAlternatives),
   );
+  const values = [...forms, ...mappings].flatMap((form) => withoutAliases(form, literalValues(form)));
+  const innerKeys = mappings.flatMap((form) => withoutAliases(form, Object.keys(form.properties ?? {})));
   return {
     description: schema.description as string | undefined,
-    values: [
-      ...new Set(
-        [...forms, ...named].flatMap((form) =>
-          withoutAliases(form, [form.enum ?? form.const ?? []].flat().map(String)),
-        ),
-      ),
-    ],
-    innerKeys: [...new Set(named.flatMap((form) => withoutAliases(form, Object.keys(form.properties ?? {}))))],
+    values: [...new Set(values)],
+    innerKeys: [...new Set(innerKeys)],
   };
+}
+
+function literalValues(schema: JsonSchema): string[] {
+  const literals = schema.enum ?? schema.const ?? [];
+  return [literals].flat().map(String);
 }
 
 function withoutAliases(schema: JsonSchema, names: readonly string[]): string[] {

@@ -11,7 +11,7 @@ import { stepExamples } from './step-examples.js';
 import { plainTerm, type Term } from './term.js';
 
 /** Fallback parents. A key with no description under its own parent uses the description under one of these. */
-const sharesKeysWith: Readonly<Record<string, string | readonly string[]>> = {
+const fallbackParents: Readonly<Record<string, string | readonly string[]>> = {
   actors: 'processes',
   produce: 'events',
   records: ['produce', 'events'],
@@ -63,20 +63,20 @@ export function grammarTerms(wording: ExplainWording): Term[] {
 
 function buildKeyTerms(key: GrammarKey, wording: ExplainWording): Term[] {
   const { name, parents, innerKeys } = key;
-  const owners = parents.map((path) => path.findLast((part) => !part.startsWith('<')) ?? '');
-  const isInStep = owners.includes('steps');
+  const parentKeys = parents.map((path) => path.findLast((part) => !part.startsWith('<')) ?? '');
+  const isInStep = parentKeys.includes('steps');
   // A step is written the same way in every list of steps.
   const places = (isInStep ? parents.slice(0, 1) : parents).map((path) => [...path, name].join('.'));
-  if (owners.includes('fault') && allOperations.includes(name)) {
+  if (parentKeys.includes('fault') && allOperations.includes(name)) {
     const faults = key.values.map((fault) => plainTerm('fault', fault, [], [`steps.fault.<operation>: ${fault}`]));
     return [operationTerm(name, places, wording), ...faults];
   }
-  if (owners.includes('fault') && FAULT_KINDS.some((kind) => kind === name))
+  if (parentKeys.includes('fault') && FAULT_KINDS.some((kind) => kind === name))
     return [plainTerm('fault', name, [], places)];
-  if (owners.includes('processes') && optionNames.includes(name)) return [plainTerm('knob', name, [], places)];
-  const text = describeKey(key, owners, wording);
+  if (parentKeys.includes('processes') && optionNames.includes(name)) return [plainTerm('knob', name, [], places)];
+  const text = describeKey(key, parentKeys, wording);
   const paragraphs = [text, ...(innerKeys.length > 0 ? [wording.innerKeys(innerKeys.join(', '))] : [])];
-  const values = [...key.values, ...(unlistedValues[`${owners[0]}.${name}`] ?? [])];
+  const values = [...key.values, ...(unlistedValues[`${parentKeys[0]}.${name}`] ?? [])];
   return [
     {
       ...plainTerm(isInStep && stepTypes.includes(name) ? 'step' : 'key', name, paragraphs, places),
@@ -97,10 +97,14 @@ function buildKeyTerms(key: GrammarKey, wording: ExplainWording): Term[] {
 }
 
 /** Returns a key's description, falling back to the grammar's English text if there is no translation. */
-function describeKey({ name, description }: GrammarKey, owners: readonly string[], { keys }: ExplainWording): string {
+function describeKey(
+  { name, description }: GrammarKey,
+  parentKeys: readonly string[],
+  { keys }: ExplainWording,
+): string {
   // A mapping that appears under several keys uses the first one that has a description.
-  const candidates = [...owners, ...owners.flatMap((owner) => sharesKeysWith[owner] ?? [])];
-  const [text] = candidates.flatMap((owner) => keys[owner === '' ? name : `${owner}.${name}`] ?? []);
+  const candidates = [...parentKeys, ...parentKeys.flatMap((parentKey) => fallbackParents[parentKey] ?? [])];
+  const [text] = candidates.flatMap((parentKey) => keys[parentKey === '' ? name : `${parentKey}.${name}`] ?? []);
   return text ?? description ?? '';
 }
 

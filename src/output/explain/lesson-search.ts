@@ -29,7 +29,9 @@ export function collectLessonTexts({ title, teaches, branches }: Scenario): stri
  */
 export function searchLessons(query: string, lessons: readonly SearchedLesson[]): string[] {
   const terms = LANGUAGES.flatMap((language) => findTerms(query, language));
-  const phrases = [query, ...terms.map(({ displayName }) => displayName)].map(stemWords).filter(({ length }) => length);
+  const phrases = [query, ...terms.map(({ displayName }) => displayName)]
+    .map(stemWords)
+    .filter((stems) => stems.length > 0);
   const matches = (text: string) => {
     const words = ` ${splitWords(text).join(' ')}`;
     return phrases.some((stems) => stems.every((stem) => words.includes(` ${stem}`)));
@@ -37,12 +39,17 @@ export function searchLessons(query: string, lessons: readonly SearchedLesson[])
   return lessons
     .map(({ id, texts }) => ({
       id,
-      isOwn: Number(terms.some(({ shownBy }) => shownBy === id)),
-      inTitle: Number(matches(`${id} ${texts[0] ?? ''}`)),
-      count: texts.filter(matches).length,
+      isTermLesson: terms.some(({ shownBy }) => shownBy === id),
+      matchesTitle: matches(`${id} ${texts[0] ?? ''}`),
+      matchCount: texts.filter(matches).length,
     }))
-    .filter(({ isOwn, inTitle, count }) => isOwn + inTitle + count > 0)
-    .sort((first, second) => second.isOwn - first.isOwn || second.inTitle - first.inTitle || second.count - first.count)
+    .filter(({ isTermLesson, matchesTitle, matchCount }) => isTermLesson || matchesTitle || matchCount > 0)
+    .sort(
+      (first, second) =>
+        Number(second.isTermLesson) - Number(first.isTermLesson) ||
+        Number(second.matchesTitle) - Number(first.matchesTitle) ||
+        second.matchCount - first.matchCount,
+    )
     .map(({ id }) => id);
 }
 

@@ -36,30 +36,40 @@ export function isKey({ kind }: Term): boolean {
   return kind === 'key' || kind === 'service-key' || kind === 'course-key';
 }
 
+/** The `sqlstate-` in `sqlstate-40001`. */
+const sqlStatePrefix = /^(?:sqlstate|error|ошибка)-(?=\d\w{4}$)/;
+/** The id of a schedule that adds a second fault during recovery, such as `1a+2d`. */
+const recoveryScheduleId = /^.+\+\d[ad]$/;
+const numberedScheduleId = /^(hold|outage|two-copies|backlog|race|slow|statement|deploy|rebalance|process|poison)-\d+$/;
+const restartScheduleId = /^restart-(?:postgres|kafka)$/;
+
+/** A key copied from a file may include its colon. A schedule id such as outage-2 resolves to its schedule kind. */
+function toTermName(input: string): string {
+  return normalizeName(input)
+    .replace(/:$/, '')
+    .replace(sqlStatePrefix, '')
+    .replace(recoveryScheduleId, 'recovery')
+    .replace(numberedScheduleId, '$1')
+    .replace(restartScheduleId, 'restart');
+}
+
 /** Finds all meanings of a word. Alias matches come last, unless the only exact matches are keys or schedule kinds. */
 export function findMeanings(input: string, language: Language): readonly Term[] {
-  // A key copied from a file may include its colon. A schedule id such as outage-2 resolves to its schedule kind.
-  const wanted = normalizeName(input)
-    .replace(/:$/, '')
-    .replace(/^(?:sqlstate|error|ошибка)-(?=\d\w{4}$)/, '')
-    .replace(/^.+\+\d[ad]$/, 'recovery')
-    .replace(
-      /^(hold|outage|two-copies|backlog|race|slow|statement|deploy|rebalance|process|poison)-\d+$|^(restart)-(?:postgres|kafka)$/,
-      '$1$2',
-    );
+  const wanted = toTermName(input);
   const all = allMeanings(language);
-  const inGlossary = findTerms(wanted, language);
-  const exact = all.filter(({ name }) => normalizeName(name) === wanted);
+  const glossaryMatches = findTerms(wanted, language);
+  const exactMatches = all.filter(({ name }) => normalizeName(name) === wanted);
   // Values under `known` only reuse words that are defined elsewhere.
-  const named = exact.filter(({ kind, places }) => kind !== 'value' || !places?.[0]?.startsWith('known.'));
-  const aliased = all.filter(
+  const reusesWord = ({ kind, places }: Term) => kind === 'value' && places?.[0]?.startsWith('known.');
+  const nameMatches = exactMatches.filter((term) => !reusesWord(term));
+  const aliasMatches = all.filter(
     (term) =>
       term.otherNames.some((name) => normalizeName(name) === wanted) ||
-      inGlossary.some(({ kind, name }) => kind === term.kind && name === term.name),
+      glossaryMatches.some(({ kind, name }) => kind === term.kind && name === term.name),
   );
-  const isBare = wanted === normalizeName(input);
-  const isAliasFirst = isBare && named.every((term) => isKey(term) || term.kind === 'verify-schedule');
-  const terms = [...new Set([...(isAliasFirst ? aliased : []), ...named, ...aliased, ...exact])];
+  const isPlainName = wanted === normalizeName(input);
+  const isAliasFirst = isPlainName && nameMatches.every((term) => isKey(term) || term.kind === 'verify-schedule');
+  const terms = [...new Set([...(isAliasFirst ? aliasMatches : []), ...nameMatches, ...aliasMatches, ...exactMatches])];
   return terms.length > 0 ? terms : sqlStateClassTerms(wanted, explainWordings[language]);
 }
 

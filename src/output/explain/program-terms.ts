@@ -17,8 +17,8 @@ export function programTerms(language: Language): readonly Term[] {
         [
           sentence(summary[language]),
           ...variants.map(({ name: variant, correct, summary: text }) => {
-            const wrong = correct ? '' : ` (${wordings[language].deliberateBug})`;
-            return `${variant}: ${text[language]}${wrong}.`;
+            const bugNote = correct ? '' : ` (${wordings[language].deliberateBug})`;
+            return `${variant}: ${text[language]}${bugNote}.`;
           }),
         ],
         [`processes.<name>.program: ${name}`],
@@ -29,12 +29,12 @@ export function programTerms(language: Language): readonly Term[] {
 }
 
 function describeOption({ name, summary, range }: ProgramOption, language: Language): string[] {
-  const users = programs
+  const programNames = programs
     .filter(({ programOptions }) => programOptions.some((option) => option.name === name))
     .map((program) => program.name);
   const words = range.kind === 'words' ? Object.entries(range.words) : [];
   return [
-    `${users.join(', ')}: ${summary[language]}.`,
+    `${programNames.join(', ')}: ${summary[language]}.`,
     ...words.map(([word, meaning]) => `${word}: ${meaning[language]}.`),
   ];
 }

@@ -12,7 +12,7 @@ processes:
 input:
   - send: {topic: orders, key: anna, value: {id: e1}}`;
 
-const parts = {
+const templateParts = {
   postgres: POSTGRES_PARTS,
   'databases.NAME': POSTGRES_PARTS,
   kafka: KAFKA_PARTS,
@@ -24,11 +24,12 @@ const parts = {
 export function serviceTerms({ service, innerKeys: listKeys }: ExplainWording): Term[] {
   const keys = grammarKeys(serviceFileGrammar.schema).flatMap(
     ({ name, aliases, parents, description, values, innerKeys }) => {
-      const owner = parents[0]?.findLast((part) => !part.startsWith('<'));
-      const text = service.keys[`${owner}.${name}`] ?? service.keys[name] ?? description ?? '';
+      const parentKey = parents[0]?.findLast((part) => !part.startsWith('<'));
+      const localizedText = service.keys[`${parentKey}.${name}`] ?? service.keys[name];
+      const text = localizedText ?? description ?? '';
       const places = parents.map((path) => [...path, name].join('.'));
       const paragraphs = [text, ...(innerKeys.length > 0 ? [listKeys(innerKeys.join(', '))] : [])];
-      const isOutcome = owner === 'known' && name === 'is';
+      const isOutcome = parentKey === 'known' && name === 'is';
       const valueTerm = (value: string) =>
         plainTerm(
           isOutcome ? 'verify-outcome' : 'value',
@@ -39,7 +40,7 @@ export function serviceTerms({ service, innerKeys: listKeys }: ExplainWording): 
       return [{ ...plainTerm('service-key', name, paragraphs, places), otherNames: aliases }, ...values.map(valueTerm)];
     },
   );
-  const addresses = Object.entries(parts).map(([root, names]) => `\${${root}.PART}: ${names.join(', ')}.`);
+  const addresses = Object.entries(templateParts).map(([root, names]) => `\${${root}.PART}: ${names.join(', ')}.`);
   return [
     {
       ...plainTerm('word', 'service-file', [service.file, listKeys(Object.keys(serviceFileGrammar.fields).join(', '))]),

@@ -8,19 +8,20 @@ import { diagnosticWordings } from '../report/errors/diagnostics.js';
 import { plainTerm, type Term } from './term.js';
 import { explainWordings } from './terms.js';
 
-const parentsOfSettings: readonly (readonly [Settings, readonly string[]])[] = [
-  [topicSettings, ['topics.<name>.config']],
-  [brokerSettings, ['broker']],
-  [consumerSettings, ['processes.<name>.consumer', 'actors.<name>.consumer']],
-  [producerSettings, ['processes.<name>.producer', 'actors.<name>.producer']],
+/** Each family of settings, and the key paths under which a scenario sets them. */
+const settingFamilies: readonly { readonly settings: Settings; readonly parents: readonly string[] }[] = [
+  { settings: topicSettings, parents: ['topics.<name>.config'] },
+  { settings: brokerSettings, parents: ['broker'] },
+  { settings: consumerSettings, parents: ['processes.<name>.consumer', 'actors.<name>.consumer'] },
+  { settings: producerSettings, parents: ['processes.<name>.producer', 'actors.<name>.producer'] },
 ];
 
 /** The terms for Kafka settings and their values. If a setting is not simulated, its entry explains why. */
 export function settingTerms(language: Language): Term[] {
-  return parentsOfSettings.flatMap(([{ of, known, notSimulated }, parents]) => [
-    ...Object.entries(known).flatMap(([name, setting]) => buildSettingTerms(name, setting, parents, language)),
-    ...Object.entries(notSimulated).map(([name, reason]) =>
-      plainTerm('setting', name, [`${of}: ${whyNotSimulated(name, null, reason, language)}`]),
+  return settingFamilies.flatMap(({ settings, parents }) => [
+    ...Object.entries(settings.known).flatMap(([name, setting]) => buildSettingTerms(name, setting, parents, language)),
+    ...Object.entries(settings.notSimulated).map(([name, reason]) =>
+      plainTerm('setting', name, [`${settings.of}: ${whyNotSimulated(name, null, reason, language)}`]),
     ),
   ]);
 }
@@ -30,11 +31,11 @@ function buildSettingTerms(name: string, setting: Setting, parents: readonly str
   const text = wording.settings[name] ?? '';
   const places = (value: string) => parents.map((parent) => `${parent}: {${name}: ${value}}`);
   const { values = [], notSimulated = {} } = setting.type === 'enum' ? setting : {};
-  const initial = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
+  const defaultValue = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
   const paragraphs = [
     text,
     ...(values.length > 0 ? [wording.values(values.join(', '))] : []),
-    ...(initial === null ? [] : [wording.kafkaDefault(String(initial))]),
+    ...(defaultValue === null ? [] : [wording.kafkaDefault(String(defaultValue))]),
   ];
   return [
     plainTerm('setting', name, paragraphs, places('...')),

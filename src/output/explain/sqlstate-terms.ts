@@ -23,10 +23,12 @@ export function sqlStateTerms({ sqlStates }: ExplainWording): Term[] {
   });
 }
 
+const sqlStatePattern = /^\w\w[\dP]\d[\dA-Z]$/;
+
 /** Explains a SQLSTATE without a term of its own by its class. Returns nothing for any other input. */
 export function sqlStateClassTerms(input: string, { sqlStates }: ExplainWording): Term[] {
   const code = input.toUpperCase();
-  if (!/^\w\w[\dP]\d[\dA-Z]$/.test(code)) return [];
+  if (!sqlStatePattern.test(code)) return [];
   return Object.entries(sqlStates.classes)
     .filter(([name]) => code.startsWith(name))
     .map(([name, text]) => plainTerm('sqlstate', code, [sqlStates.ofClass(name, text)]));

@@ -12,28 +12,28 @@ function steps(...items: string[]): string {
   return ['steps:', ...items.map((item) => `  - ${item.replaceAll('\n', '\n    ')}`)].join('\n');
 }
 
-const crash = steps('crash: history', 'restart: history', 'run: history');
-const pause = steps('freeze: history', 'advance: 1m', 'thaw: history');
+const crashExample = steps('crash: history', 'restart: history', 'run: history');
+const freezeExample = steps('freeze: history', 'advance: 1m', 'thaw: history');
 const transaction = (...items: string[]) =>
   `${event}actors:\n  C1: {group: history, producer: {transactional.id: copier}}\n${steps('C1: init-transactions', 'C1: begin-transaction', 'C1: {produce: e1}', ...items)}`;
 const commitExample = transaction('C1: {send-offsets: {partition: 0, offset: 1}}', 'C1: commit-transaction');
 const pauseExample = consumer + steps('C1: {pause: {partition: 0}}', 'C1: fetch', 'C1: resume');
-const loop =
+const loopExample =
   writer +
   steps(
     'W1: SELECT event_id FROM inbox\nas: found',
     `W1: DELETE FROM inbox WHERE event_id = \${each.event_id}\neach: found`,
   );
-const item =
+const writeAndReadExample =
   writer + steps(`${insert}\nwrites: e1`, 'W1: SELECT event_id FROM inbox\nreads: {item: e1, key: event_id}');
 
 /** An example for each step type and modifier, as a few top-level scenario keys. A test checks every example. */
 export const stepExamples: Readonly<Record<string, string>> = {
   run: steps('run: history', 'run: {process: history, until: idle}'),
-  crash,
-  restart: crash,
-  freeze: pause,
-  thaw: pause,
+  crash: crashExample,
+  restart: crashExample,
+  freeze: freezeExample,
+  thaw: freezeExample,
   'kill-session': writer + steps('W1: BEGIN', 'kill-session: W1'),
   'recreate-slot': relay + steps('recreate-slot: relay'),
   advance: steps('advance: 5m'),
@@ -63,16 +63,16 @@ export const stepExamples: Readonly<Record<string, string>> = {
   pause: pauseExample,
   resume: pauseExample,
   do: `${writer}define:\n  store: INSERT INTO inbox VALUES ('e1')\n${steps('W1: {do: store}')}`,
-  as: loop,
-  each: loop,
+  as: loopExample,
+  each: loopExample,
   unless: writer + steps('W1: SELECT 1 FROM inbox\nas: found', `${insert}\nunless: found`),
   params: writer + steps('W1: INSERT INTO inbox VALUES ($1)\nparams: [e1]'),
   fault: steps('run: history\nfault: {commit: lost-reply}'),
   'first-partition': steps('run: history\nfirst-partition: 0'),
   expect: writer + steps(`${insert}\nexpect: {count: 1}`),
   concludes: consumer + steps('C1: fetch', 'C1: {effect: mail}\nconcludes: applied'),
-  writes: item,
-  reads: item,
+  writes: writeAndReadExample,
+  reads: writeAndReadExample,
   label: steps('run: history\nfault: {commit: {delay: here}}', 'advance: 5s\nlabel: here'),
   ask: steps('run: history\nask: Will the offset move?'),
 };

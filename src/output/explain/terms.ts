@@ -120,5 +120,6 @@ function searchNames({ name, displayName, otherNames }: Term): readonly string[]
 }
 
 export function normalizeName(text: string): string {
-  return text.trim().toLowerCase().replace(/\(\)$/, '').replace(/\s+/g, '-').replaceAll('ё', 'е');
+  const withoutCallParentheses = text.trim().toLowerCase().replace(/\(\)$/, '');
+  return withoutCallParentheses.replace(/\s+/g, '-').replaceAll('ё', 'е');
 }

@@ -8,7 +8,8 @@ import { plainTerm, type Term } from './term.js';
 
 type Texts = Readonly<Record<string, string>>;
 
-const lessons: Texts = {
+/** Keyed by the ids in `verify` results, some of which are older spellings: `doubled` is printed as "duplicated". */
+const lessonById: Texts = {
   lost: 'offset-before-commit',
   doubled: 'processed-events',
   'half-done': 'dual-write-four-outcomes',
@@ -48,11 +49,11 @@ export function verifyTerms({ verify }: ExplainWording): Term[] {
   const outcomes: Record<Exclude<OutcomeName, 'same'>, string> = verify.outcomes;
   const kindTexts = ({ kinds }: Pick<VerifyWording, 'kinds'>, text: 'name' | 'about'): Texts =>
     Object.fromEntries(Object.entries(kinds).map(([kind, texts]) => [kind, texts[text]]));
-  const buildTerms = (kind: TermKind, texts: Texts, inReports: readonly Texts[]) =>
+  const buildTerms = (kind: TermKind, texts: Texts, reportLabels: readonly Texts[]) =>
     Object.entries(texts).map(([name, text]) => ({
       ...plainTerm(kind, outcomeAliases.get(name) ?? name, [text]),
-      otherNames: [...inReports.flatMap((names) => names[name] ?? []), ...(synonyms[name] ?? [])],
-      shownBy: lessons[name] ?? null,
+      otherNames: [...reportLabels.flatMap((names) => names[name] ?? []), ...(synonyms[name] ?? [])],
+      shownBy: lessonById[name] ?? null,
     }));
   return [
     ...buildTerms('word', verify.concepts, []),

@@ -24,6 +24,7 @@ export interface TraceDocument extends BranchDocument {
   readonly branches: readonly (BranchDocument & { readonly verdict: DocumentVerdict })[];
 }
 
+/** `as-announced` means that the run went as the scenario expects. */
 export type DocumentVerdict = 'as-announced' | 'not-as-announced' | 'inconclusive';
 
 export interface BranchDocument {
@@ -39,7 +40,7 @@ export interface BranchDocument {
    * release.
    */
   readonly picture?: Picture;
-  /** Present only with `--program`. `mistakes` and `log` are empty if the run passed. */
+  /** Present only with `--program`. `mistakes` lists the bugs detected. It and `log` are empty if the run passed. */
   readonly programs?: readonly {
     readonly process: string;
     readonly mistakes: readonly string[];
@@ -230,6 +231,7 @@ export interface InvariantDocument {
   /** The name of a built-in invariant, or of one that the scenario defines. */
   readonly name: string;
   readonly verdict: InvariantVerdict;
+  /** Whether the scenario expects a violation, by listing the invariant under `violates`. */
   readonly announced: boolean;
   readonly evidence: readonly {
     readonly code: string;
@@ -242,6 +244,7 @@ export interface InvariantDocument {
 }
 
 export interface ProblemDocument {
+  /** `nothing-judged` means that the run checked nothing. */
   readonly code: 'expectation' | 'fault-unfired' | 'step-skipped' | 'nothing-judged' | 'stopped';
   readonly line: number | null;
   readonly text: string;

@@ -62,7 +62,7 @@ export interface KafkaFinalDocument extends KafkaLists {
 }
 
 const partition = { topic: text, partition: count };
-const place = { ...partition, offset: count };
+const partitionOffset = { ...partition, offset: count };
 const replicas = {
   ...partition,
   leader: countOrNull,
@@ -85,8 +85,8 @@ const lists = {
       cause: { enum: ['timeout', 'fenced', null] },
     }),
   ),
-  markers: list(object({ ...place, transactionalId: text, outcome: { enum: ['committed', 'aborted'] } })),
-  pendingOffsets: list(object({ ...place, group: text, transactionalId: text })),
+  markers: list(object({ ...partitionOffset, transactionalId: text, outcome: { enum: ['committed', 'aborted'] } })),
+  pendingOffsets: list(object({ ...partitionOffset, group: text, transactionalId: text })),
   paused: list(object({ process: text, topic: text, partitions: list(count) })),
 };
 
@@ -98,6 +98,6 @@ export const kafkaChangesSchema = {
 
 export const kafkaFinalSchema = {
   ...lists,
-  lastStableOffsets: list(object(place)),
+  lastStableOffsets: list(object(partitionOffset)),
   partitionReplicas: list(object(replicas)),
 };

@@ -15,13 +15,16 @@ export function packJson(root: unknown): PackedJson {
   const toEntry = (value: unknown): Entry => {
     if (value === null || typeof value !== 'object') return value as Entry;
     if (Array.isArray(value)) return [arrayMark, ...value.map(add)];
-    const present = Object.entries(value).filter(([, item]) => item !== undefined);
-    return [add(present.map(([key]) => key)), ...present.map(([, item]) => add(item))];
+    const definedEntries = Object.entries(value).filter(([, item]) => item !== undefined);
+    return [add(definedEntries.map(([key]) => key)), ...definedEntries.map(([, item]) => add(item))];
   };
   const add = (value: unknown): number => {
     const entry = toEntry(value);
     const text = JSON.stringify(entry);
-    const index = indexes.get(text) ?? entries.push(entry) - 1;
+    const knownIndex = indexes.get(text);
+    if (knownIndex !== undefined) return knownIndex;
+    const index = entries.length;
+    entries.push(entry);
     indexes.set(text, index);
     return index;
   };

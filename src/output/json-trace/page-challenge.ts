@@ -6,7 +6,9 @@ import type { LocalText } from '../../common/model/text.js';
 export interface PagePart {
   readonly id: string;
   readonly kind: 'schema' | 'code';
+  /** The name of the database or process that this part belongs to. */
   readonly of: string;
+  /** The starter code. */
   readonly start: string;
   /** The reference solution; null if this part is read-only. */
   readonly solution: string | null;
@@ -51,6 +53,6 @@ export type PageChallenge = {
   readonly parts: readonly PagePart[];
 } & (
   | { readonly kind: 'break'; readonly operations: readonly PageOperation[]; readonly solution: readonly PageMove[] }
-  /** `concurrencyLesson` is the number of a later lesson that adds a second instance. */
+  /** The student fixes the code. `concurrencyLesson` is the number of a later lesson that adds a second instance. */
   | { readonly kind: 'mend'; readonly concurrencyLesson: number | null }
 );

@@ -37,6 +37,7 @@ export interface PageCourse {
     readonly id: string;
     readonly title: LocalText;
     readonly address: string;
+    /** The student either breaks the code with faults, or fixes it (`mend`). */
     readonly challenge?: 'break' | 'mend';
   }[];
   /** The id of the page's lesson or challenge. */

@@ -4,7 +4,7 @@ import { count, countOrNull, list, object, ref, text, textOrNull } from './schem
 
 const orNull = (schema: object) => ({ oneOf: [{ type: 'null' }, schema] });
 const flag = { type: 'boolean' };
-const local = ref('localText');
+const localText = ref('localText');
 const member = { id: text, name: text };
 const atPartition = { topic: text, partition: count };
 const row = orNull(list(textOrNull));
@@ -42,21 +42,23 @@ export const pictureDefinitions = {
   localText: object({ en: text, ru: text }),
   picture: object(
     {
-      title: local,
-      branchTitle: orNull(local),
-      variantSummary: orNull(local),
+      title: localText,
+      branchTitle: orNull(localText),
+      variantSummary: orNull(localText),
       cast: list(ref('castMember')),
       initial: list(ref('pictureChange')),
-      steps: list(object({ index: count, heading: local })),
+      steps: list(object({ index: count, heading: localText })),
       moments: list(ref('moment')),
       end: ref('pictureEnd'),
     },
     {
-      intro: local,
+      intro: localText,
       alwaysShown: flag,
-      terms: list(object({ term: text, name: local, text: local, forms: object({ en: list(text), ru: list(text) }) })),
-      variants: list(object({ name: text, correct: flag, summary: local })),
-      routines: list(object({ first: count, last: count, text: local, steps: list(local) })),
+      terms: list(
+        object({ term: text, name: localText, text: localText, forms: object({ en: list(text), ru: list(text) }) }),
+      ),
+      variants: list(object({ name: text, correct: flag, summary: localText })),
+      routines: list(object({ first: count, last: count, text: localText, steps: list(localText) })),
     },
   ),
   castMember: byKind(
@@ -84,13 +86,13 @@ export const pictureDefinitions = {
     },
   ),
   moment: object(
-    { step: count, actor: textOrNull, label: local, text: local, changes: list(ref('pictureChange')) },
+    { step: count, actor: textOrNull, label: localText, text: localText, changes: list(ref('pictureChange')) },
     {
-      notes: list(local),
-      say: local,
+      notes: list(localText),
+      say: localText,
       question: object(
-        { text: local },
-        { quiz: object({ answers: list(local), right: count, because: orNull(local) }) },
+        { text: localText },
+        { quiz: object({ answers: list(localText), right: count, because: orNull(localText) }) },
       ),
       message: ref('message'),
       outcome: { enum: OUTCOMES },
@@ -100,11 +102,11 @@ export const pictureDefinitions = {
           {
             invariant: text,
             step: count,
-            text: local,
-            evidence: list(local),
+            text: localText,
+            evidence: list(localText),
             subjects: list(ref('breachSubject')),
           },
-          { earlier: object({ at: count, evidence: list(local) }) },
+          { earlier: object({ at: count, evidence: list(localText) }) },
         ),
       ),
     },
@@ -124,8 +126,8 @@ export const pictureDefinitions = {
       fault: textOrNull,
       client: ref('clientView'),
       server: ref('serverView'),
-      clientKnows: local,
-      serverHas: local,
+      clientKnows: localText,
+      serverHas: localText,
       differs: flag,
     },
     {
@@ -166,12 +168,12 @@ export const pictureDefinitions = {
     },
   ),
   pictureEnd: object({
-    summary: local,
+    summary: localText,
     invariants: list(
-      object({ name: text, verdict: { enum: VERDICTS }, expected: flag, text: local, evidence: list(local) }),
+      object({ name: text, verdict: { enum: VERDICTS }, expected: flag, text: localText, evidence: list(localText) }),
     ),
-    problems: list(local),
-    teaches: orNull(local),
-    next: list(object({ text: local, command: text }, { lesson: text, variant: text })),
+    problems: list(localText),
+    teaches: orNull(localText),
+    next: list(object({ text: localText, command: text }, { lesson: text, variant: text })),
   }),
 };

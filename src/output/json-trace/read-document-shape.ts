@@ -48,11 +48,13 @@ function childSchema({ items, properties, additionalProperties }: Schema, key: s
 
 function matchesSchema(value: unknown, schema: Schema): boolean {
   const { type, minimum = -Infinity, maximum = Infinity } = schema;
-  if (type && !(typeof type === 'string' ? [type] : type).some((name) => hasType(value, name))) return false;
+  const allowedTypes = typeof type === 'string' ? [type] : type;
+  if (allowedTypes && !allowedTypes.some((name) => hasType(value, name))) return false;
   if ('const' in schema && value !== schema.const) return false;
   if (schema.enum && !schema.enum.includes(value)) return false;
   if (typeof value === 'number' && (value < minimum || value > maximum)) return false;
-  return (schema.oneOf ?? schema.anyOf)?.some((option) => !firstMismatch(value, option)) ?? true;
+  const alternatives = schema.oneOf ?? schema.anyOf;
+  return !alternatives || alternatives.some((alternative) => !firstMismatch(value, alternative));
 }
 
 function hasType(value: unknown, type: string): boolean {

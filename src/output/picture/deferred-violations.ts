@@ -5,16 +5,16 @@ import type { Picture } from './picture.js';
  * answer.
  */
 export function revealDeferredViolations(picture: Picture): Picture {
-  const breaches = picture.moments.flatMap(
-    (moment, index) => moment.breaches?.map((breach) => ({ index, breach })) ?? [],
+  const violations = picture.moments.flatMap(
+    (moment, reportedAt) => moment.breaches?.map((violation) => ({ reportedAt, violation })) ?? [],
   );
-  if (!breaches.some(({ breach }) => breach.earlier)) return picture;
-  const moments = picture.moments.map(({ breaches: _, ...moment }, at) => {
-    const caused = breaches.flatMap(({ index, breach: { earlier, ...breach } }) => {
-      const firstSeenAt = earlier ? earlier.at - 1 : index;
-      return firstSeenAt === at ? { ...breach, evidence: (earlier ?? breach).evidence } : [];
+  if (!violations.some(({ violation }) => violation.earlier)) return picture;
+  const moments = picture.moments.map(({ breaches: _, ...moment }, index) => {
+    const causedHere = violations.flatMap(({ reportedAt, violation: { earlier, ...violation } }) => {
+      const causedAt = earlier ? earlier.at - 1 : reportedAt;
+      return causedAt === index ? { ...violation, evidence: (earlier ?? violation).evidence } : [];
     });
-    return caused.length > 0 ? { ...moment, breaches: caused } : moment;
+    return causedHere.length > 0 ? { ...moment, breaches: causedHere } : moment;
   });
   return { ...picture, moments };
 }

@@ -10,7 +10,7 @@ export function findFirstAppearances(picture: Picture): Map<string, number> {
   const { cast, moments } = picture;
   if (!moments.some(({ say }) => say)) return new Map();
   const firstAppearances = cast.flatMap((member): [string, number][] => {
-    const index = moments.findIndex((moment) => isNeeded(picture, moment, member));
+    const index = moments.findIndex((moment) => involvesNode(picture, moment, member));
     if (index < 0) return [];
     // A question is shown before its moment.
     return [[member.id, moments[index]?.question ? index : index + 1]];
@@ -25,7 +25,7 @@ function changedServerIds(change: PictureChange): string[] {
   return change.kind === 'record' ? [brokerId] : [];
 }
 
-function isNeeded(picture: Picture, moment: Moment, member: PictureNode): boolean {
+function involvesNode(picture: Picture, moment: Moment, member: PictureNode): boolean {
   const { actor, message, changes, text, notes = [], say, question } = moment;
   const involved = [actor, message?.to, findReplication(picture, moment)?.from, ...changes.flatMap(changedServerIds)];
   if (involved.includes(member.id)) return true;
@@ -41,6 +41,8 @@ function mentionNames(member: PictureNode): string[] {
   return [member.kind === 'broker' ? 'Kafka' : member.name];
 }
 
+const wordSeparator = /[^\p{L}\p{N}_-]+/u;
+
 function mentions(text: LocalText, names: readonly string[]): boolean {
-  return LANGUAGES.some((lang) => text[lang].split(/[^\p{L}\p{N}_-]+/u).some((word) => names.includes(word)));
+  return LANGUAGES.some((lang) => text[lang].split(wordSeparator).some((word) => names.includes(word)));
 }

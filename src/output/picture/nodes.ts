@@ -31,7 +31,7 @@ export function isLocalCall({ operation }: Message): boolean {
 export function activeNodes({ cast, moments }: Picture): PictureNode[] {
   // The request that stopped the run may have gone to any database.
   if (moments.some(({ stopped }) => stopped)) return [...cast];
-  const used = new Set(
+  const usedIds = new Set(
     moments.flatMap(({ actor, message, changes }) => [
       actor,
       message?.to,
@@ -40,7 +40,7 @@ export function activeNodes({ cast, moments }: Picture): PictureNode[] {
   );
   const active = cast.filter(
     (member) =>
-      member.kind !== 'database' || used.has(member.id) || used.has(databaseId(member.replicaOf ?? member.name)),
+      member.kind !== 'database' || usedIds.has(member.id) || usedIds.has(databaseId(member.replicaOf ?? member.name)),
   );
   return active.length > 0 ? active : [...cast];
 }

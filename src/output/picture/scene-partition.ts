@@ -63,11 +63,11 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
         break;
       case 'log-start':
         this.deleteBefore(change.offset);
-        this.#forget((offset) => offset < change.offset);
+        this.#dropMarkersAndCompacted((offset) => offset < change.offset);
         break;
       case 'log-end':
         for (const record of this.truncate(change.offset)) this.lost.set(record.offset, { ...record, at });
-        this.#forget((offset) => offset >= change.offset);
+        this.#dropMarkersAndCompacted((offset) => offset >= change.offset);
         break;
       case 'compacted':
         for (const offset of change.offsets) {
@@ -96,7 +96,7 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
     }
   }
 
-  #forget(isGone: (offset: number) => boolean): void {
+  #dropMarkersAndCompacted(isGone: (offset: number) => boolean): void {
     for (const byOffset of [this.markers, this.compacted])
       for (const offset of byOffset.keys()) if (isGone(offset)) byOffset.delete(offset);
   }

@@ -100,7 +100,9 @@ export function sceneAt(picture: Picture, at: number, first = at): Scene {
   }
   for (const change of picture.initial) applyChange(scene, change);
   for (const moment of picture.moments.slice(0, Math.max(0, at))) {
-    if (scene.at + 1 >= first && first < at) scene.at = at - 1;
+    const isMerged = first < at && scene.at + 1 >= first;
+    // `advance` adds 1, so the changes of a merged moment count as made at `at`.
+    if (isMerged) scene.at = at - 1;
     advance(scene, moment);
   }
   return scene;
@@ -112,7 +114,8 @@ export function advance(scene: Scene, moment: Moment): void {
   scene.at += 1;
   if (message?.client === 'waiting') scene.inFlight.set(message.id, moment);
   else if (message) scene.inFlight.delete(message.id);
-  if (actor !== null && (message ? message.client !== 'crashed' : outcome)) scene.memory.set(actor, moment);
+  const isRemembered = message ? message.client !== 'crashed' : Boolean(outcome);
+  if (actor !== null && isRemembered) scene.memory.set(actor, moment);
   if (actor !== null && message?.client === 'waiting' && message.blockedBy)
     scene.waits.set(message.id, { actor, message });
   else if (message) scene.waits.delete(message.id);
@@ -124,17 +127,17 @@ export function advance(scene: Scene, moment: Moment): void {
     );
     holder?.locks.push(locks);
   }
-  for (const breach of moment.breaches ?? []) addViolation(scene, breach);
+  for (const violation of moment.breaches ?? []) addViolation(scene, violation);
 }
 
 /** Records a violation. An affected row stays highlighted after later updates. */
-function addViolation(scene: Scene, breach: PictureViolation): void {
-  scene.breaches.push(breach);
-  scene.brokenAt.set(breach, breach.earlier?.at ?? scene.at);
-  for (const subject of breach.subjects) {
+function addViolation(scene: Scene, violation: PictureViolation): void {
+  scene.breaches.push(violation);
+  scene.brokenAt.set(violation, violation.earlier?.at ?? scene.at);
+  for (const subject of violation.subjects) {
     if (subject.kind !== 'row') continue;
     const { rows, breaches } = getOrAddTable(scene, subject.database, subject.table);
-    for (const { id, values } of rows) if (isSameRow(values, subject.row)) breaches.set(id, breach);
+    for (const { id, values } of rows) if (isSameRow(values, subject.row)) breaches.set(id, violation);
   }
 }
 
@@ -170,7 +173,8 @@ function applyChange(scene: Scene, change: PictureChange): void {
       const open = scene.transactions;
       const index = open.findIndex((other) => other.database === database && other.session === session);
       const locks = open[index]?.locks ?? [];
-      open.splice(index < 0 ? open.length : index, 1, ...(rows ? [{ database, session, rows, locks }] : []));
+      if (rows) open[index < 0 ? open.length : index] = { database, session, rows, locks };
+      else if (index >= 0) open.splice(index, 1);
       break;
     }
     case 'partitions':
@@ -178,8 +182,10 @@ function applyChange(scene: Scene, change: PictureChange): void {
       break;
     case 'assignment':
     case 'paused': {
-      const all = change.kind === 'paused' ? scene.paused : scene.assignments;
-      all.set(change.consumer, (all.get(change.consumer) ?? new Map()).set(change.topic ?? '', change.partitions));
+      const byConsumer = change.kind === 'paused' ? scene.paused : scene.assignments;
+      const byTopic: PartitionsByTopic = byConsumer.get(change.consumer) ?? new Map();
+      byTopic.set(change.topic ?? '', change.partitions);
+      byConsumer.set(change.consumer, byTopic);
       break;
     }
     case 'kafka-transaction':
@@ -216,7 +222,7 @@ function changeKafkaTransaction(scene: Scene, change: Extract<PictureChange, { k
   if (fenced !== undefined) scene.fenced.add(fenced);
   if (state === 'open') return;
   for (const { pending } of scene.partitions)
-    for (const [group, pin] of pending) if (pin.transaction === transaction) pending.delete(group);
+    for (const [group, pendingOffset] of pending) if (pendingOffset.transaction === transaction) pending.delete(group);
 }
 
 function changeRow({ rows, deleted }: SceneTable, { change, before, after }: PictureRowChange, at: number): void {

@@ -9,7 +9,9 @@ export function findViolatingMoments(moments: readonly Moment[]): Set<Moment> {
     if (message?.operation === 'fetch') violators.delete(actor);
     const isCause = breaches?.some(({ step }) => step === moment.step);
     if (isCause) violators.add(actor);
-    if ((outcome && violators.delete(actor)) || isCause) violating.add(moment);
+    const isViolatorOutcome = outcome && violators.has(actor);
+    if (isViolatorOutcome) violators.delete(actor);
+    if (isCause || isViolatorOutcome) violating.add(moment);
   }
   return violating;
 }

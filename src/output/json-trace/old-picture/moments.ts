@@ -16,7 +16,7 @@ import {
 import { type InferredNodes, inferNodes } from './nodes.js';
 import { deriveInitialState, lostRecords, recordChange, rowChange } from './state.js';
 
-const stateAfter = new Map<string, ParticipantState>([
+const stateAfterAction = new Map<string, ParticipantState>([
   ['crash', 'crashed'],
   ['restart', 'running'],
   ['freeze', 'frozen'],
@@ -39,7 +39,10 @@ export function derivePicture(document: TraceDocument, branch: BranchDocument): 
     initial: deriveInitialState(branch),
     steps: branch.steps.map((step) => ({ index: step.index, heading: verbatim(formatHeading(step)) })),
     moments: moments.map((moment, index) => (index === 0 ? { ...moment, notes: [legacyMessages.notice] } : moment)),
-    end: deriveEnd(branch, document.branches.find((other) => other === branch)?.verdict ?? firstVerdict(document)),
+    end: deriveEnd(
+      branch,
+      document.branches.find((other) => other === branch)?.verdict ?? inferFirstBranchVerdict(document),
+    ),
   };
 }
 
@@ -49,25 +52,29 @@ function formatHeading({ actor, action }: StepDocument): string {
 
 function stepMoments(branch: BranchDocument, step: StepDocument, serverOf: InferredNodes['serverOf']): Moment[] {
   const { index, actor, action, operations, question } = step;
-  const placed = groupChangesByOperation(branch, step);
-  const rest = placed.get(undefined) ?? [];
-  const state = stateAfter.get(action);
+  const changesByOperation = groupChangesByOperation(branch, step);
+  const unattributedChanges = changesByOperation.get(undefined) ?? [];
+  const state = stateAfterAction.get(action);
   const moments: Moment[] = [];
   if (state || operations.length === 0) {
-    const own: PictureChange[] = state && actor !== null ? [{ kind: 'participant', name: actor, state }] : [];
-    const changes = operations.length === 0 ? [...own, ...rest] : own;
+    const stateChanges: PictureChange[] = state && actor !== null ? [{ kind: 'participant', name: actor, state }] : [];
+    const changes = operations.length === 0 ? [...stateChanges, ...unattributedChanges] : stateChanges;
     moments.push({ step: index, actor, label: verbatim(action), text: verbatim(formatHeading(step)), changes });
   }
   for (const operation of operations) {
-    moments.push({ step: index, ...describe(operation, serverOf(operation)), changes: placed.get(operation) ?? [] });
+    moments.push({
+      step: index,
+      ...describeOperation(operation, serverOf(operation)),
+      changes: changesByOperation.get(operation) ?? [],
+    });
   }
-  if (operations.length > 0 && rest.length > 0) {
+  if (operations.length > 0 && unattributedChanges.length > 0) {
     moments.push({
       step: index,
       actor: null,
       label: legacyMessages.changesLabel,
       text: legacyMessages.changes,
-      changes: rest,
+      changes: unattributedChanges,
     });
   }
   for (const { process, event, offset, outcome } of step.records) {
@@ -80,53 +87,56 @@ function stepMoments(branch: BranchDocument, step: StepDocument, serverOf: Infer
 
 /** Groups a step's changes by the operation that made them. Ambiguous changes go under the key `undefined`. */
 function groupChangesByOperation(branch: BranchDocument, { operations, changes }: StepDocument) {
-  const placed = new Map<OperationDocument | undefined, PictureChange[]>();
+  const changesByOperation = new Map<OperationDocument | undefined, PictureChange[]>();
   const add = (operation: OperationDocument | undefined, change: PictureChange) => {
-    if (!placed.has(operation)) placed.set(operation, []);
-    placed.get(operation)?.push(change);
+    if (!changesByOperation.has(operation)) changesByOperation.set(operation, []);
+    changesByOperation.get(operation)?.push(change);
   };
-  const done = operations.filter(({ server }) => server === 'done');
-  const pair = (name: string, made: readonly PictureChange[]) => {
-    const makers = done.filter((operation) => operation.name === name);
-    for (const [index, change] of made.entries())
-      add(makers.length === made.length ? makers[index] : undefined, change);
+  const completedOperations = operations.filter(({ server }) => server === 'done');
+  const attributeInOrder = (name: string, newChanges: readonly PictureChange[]) => {
+    const candidates = completedOperations.filter((operation) => operation.name === name);
+    for (const [index, change] of newChanges.entries())
+      add(candidates.length === newChanges.length ? candidates[index] : undefined, change);
   };
-  const writer = findSoleWriter(done);
+  const writer = findSoleWriter(completedOperations);
   for (const row of changes.rows) add(writer, rowChange(row));
-  pair(
+  attributeInOrder(
     'produce',
     changes.records.map((record) => recordChange(branch, record)),
   );
-  pair(
+  attributeInOrder(
     'commit-offset',
     changes.offsets.map(({ from, to, ...at }) => ({ ...at, kind: 'committed', offset: to })),
   );
-  pair(
+  attributeInOrder(
     'effect',
     changes.effects.map((effect) => ({ ...effect, kind: 'effect' })),
   );
   for (const { logStart, ...at } of changes.log) add(undefined, { ...at, kind: 'log-start', offset: logStart });
-  return placed;
+  return changesByOperation;
 }
 
 /** Finds the operation that committed a step's rows, if there is exactly one candidate. */
-function findSoleWriter(done: readonly OperationDocument[]): OperationDocument | undefined {
+function findSoleWriter(completedOperations: readonly OperationDocument[]): OperationDocument | undefined {
   const inTransaction = new Set<string>();
-  const writers = done.filter(({ actor, name }) => {
+  const writers = completedOperations.filter(({ actor, name }) => {
     if (name === 'begin') inTransaction.add(actor);
     if (name === 'commit' || name === 'rollback') inTransaction.delete(actor);
-    return isSqlOperation(name) && name !== 'rollback' && name !== 'poll' && !inTransaction.has(actor);
+    const canWrite = isSqlOperation(name) && name !== 'rollback' && name !== 'poll';
+    return canWrite && !inTransaction.has(actor);
   });
   return writers.length === 1 ? writers[0] : undefined;
 }
 
-function describe(operation: OperationDocument, to: string): Omit<Moment, 'step' | 'changes'> {
+function describeOperation(operation: OperationDocument, to: string): Omit<Moment, 'step' | 'changes'> {
   const { id, late, actor, name, fault, client, server, result, blockedBy } = operation;
   const code = client === 'error' && result && 'error' in result ? ` ${result.error}` : '';
   const clientKnows = inBothLanguages((lang) => clientMessages[client][lang] + code);
   const serverHas = serverMessages[server];
   const request = operation.sql?.text ?? operation.subject ?? name;
-  const differs = client === 'no-reply' || (server === 'done') !== (client === 'ok');
+  const isDoneOnServer = server === 'done';
+  const clientSawSuccess = client === 'ok';
+  const differs = client === 'no-reply' || isDoneOnServer !== clientSawSuccess;
   const views = { client, server, clientKnows, serverHas, differs };
   return {
     actor,
@@ -150,12 +160,12 @@ function withCrashes(moments: readonly Moment[]): Moment[] {
   });
 }
 
-function isExpected({ verdict, announced }: BranchDocument['invariants'][number]): boolean {
-  return (verdict === 'violated') === announced;
+function isExpected({ verdict, announced: expectsViolation }: BranchDocument['invariants'][number]): boolean {
+  return (verdict === 'violated') === expectsViolation;
 }
 
 /** Infers the first branch's verdict, which is not stored: the top-level verdict covers all branches. */
-function firstVerdict({ verdict, branches, problems, invariants }: TraceDocument): DocumentVerdict {
+function inferFirstBranchVerdict({ verdict, branches, problems, invariants }: TraceDocument): DocumentVerdict {
   if (branches.every((branch) => branch.verdict === 'as-announced')) return verdict;
   return problems.length === 0 && invariants.every(isExpected) ? 'as-announced' : verdict;
 }

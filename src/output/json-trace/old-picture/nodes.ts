@@ -17,26 +17,31 @@ export function inferNodes(branch: BranchDocument): InferredNodes {
   const names = [...new Set([...branch.steps, ...operations].flatMap(({ actor }) => actor ?? []))];
   const databaseIds = new Map(names.map((name) => [name, `db:${inferDatabase(branch, name) ?? unknownDatabase.name}`]));
   const serverOf = (operation: OperationDocument) =>
-    fixedServer(operation) ?? databaseIds.get(operation.actor) ?? unknownDatabase.id;
-  const used = new Set(operations.map(serverOf));
-  const participants = names.map((name) => participant(branch, name, operations));
+    nonDatabaseServerId(operation) ?? databaseIds.get(operation.actor) ?? unknownDatabase.id;
+  const usedServerIds = new Set(operations.map(serverOf));
+  const participants = names.map((name) => inferParticipant(branch, name, operations));
   const senders = participants.filter(({ role }) => role === 'producer' || role === 'relay');
-  const sources = new Set(operations.filter(({ actor }) => senders.some(({ id }) => id === actor)).map(serverOf));
-  const stores = [...databases(branch), ...(used.has(unknownDatabase.id) ? [unknownDatabase] : [])];
+  const senderServerIds = new Set(
+    operations.filter(({ actor }) => senders.some(({ id }) => id === actor)).map(serverOf),
+  );
+  const databaseNodes = [
+    ...inferDatabases(branch),
+    ...(usedServerIds.has(unknownDatabase.id) ? [unknownDatabase] : []),
+  ];
   const groups = Object.entries(branch.final.groups).flatMap(([name, topics]) =>
     Object.keys(topics).map((topic) => ({ name, topic })),
   );
-  const cast: PictureNode[] = [...stores.filter(({ id }) => sources.has(id)), ...senders];
-  if (used.has(':kafka') || Object.keys(branch.final.log).length > 0) {
+  const cast: PictureNode[] = [...databaseNodes.filter(({ id }) => senderServerIds.has(id)), ...senders];
+  if (usedServerIds.has(':kafka') || Object.keys(branch.final.log).length > 0) {
     cast.push({ kind: 'broker', id: ':kafka', name: 'Kafka', groups });
   }
-  cast.push(...[...participants, ...stores].filter((member) => !cast.includes(member)));
-  if (used.has(':outside')) cast.push({ kind: 'outside', id: ':outside', name: 'outside' });
+  cast.push(...[...participants, ...databaseNodes].filter((member) => !cast.includes(member)));
+  if (usedServerIds.has(':outside')) cast.push({ kind: 'outside', id: ':outside', name: 'outside' });
   return { cast, serverOf };
 }
 
 /** Returns the server id for a Kafka request or an external call, and null for a database request. */
-function fixedServer({ name }: OperationDocument): string | null {
+function nonDatabaseServerId({ name }: OperationDocument): string | null {
   if (name === 'effect') return ':outside';
   return KAFKA_OPERATIONS.some((operation) => operation === name) ? ':kafka' : null;
 }
@@ -49,40 +54,45 @@ function soleValue<T>(values: readonly T[]): T | undefined {
  * Infers an actor's database: the only database, the one that the actor changed, or the one whose tables it references.
  */
 function inferDatabase({ steps, final }: BranchDocument, actor: string): string | undefined {
-  const all = Object.keys(final.tables);
-  const requests = steps.map(({ operations }) => operations.filter((operation) => !fixedServer(operation)));
-  const changed = steps
+  const allDatabases = Object.keys(final.tables);
+  const requests = steps.map(({ operations }) => operations.filter((operation) => !nonDatabaseServerId(operation)));
+  const changedDatabases = steps
     .filter((_, index) => soleValue(requests[index]?.map((request) => request.actor) ?? []) === actor)
     .flatMap(({ changes }) => changes.rows.map(({ database }) => database))
     .filter((database) => !final.replicas?.[database]);
-  const own = requests.flat().filter((request) => request.actor === actor);
-  const words = new Set(own.flatMap(({ name, subject }) => (readsOutbox(name) ? 'outbox' : subject?.split(/\W+/))));
-  const named = all.filter((database) => Object.keys(final.tables[database] ?? {}).some((table) => words.has(table)));
-  return soleValue(all) ?? soleValue(changed) ?? soleValue(named);
+  const actorRequests = requests.flat().filter((request) => request.actor === actor);
+  const words = new Set(
+    actorRequests.flatMap(({ name, subject }) => (readsOutbox(name) ? 'outbox' : subject?.split(/\W+/))),
+  );
+  const referencedDatabases = allDatabases.filter((database) =>
+    Object.keys(final.tables[database] ?? {}).some((table) => words.has(table)),
+  );
+  return soleValue(allDatabases) ?? soleValue(changedDatabases) ?? soleValue(referencedDatabases);
 }
 
 function readsOutbox(operation: string): boolean {
   return operation === 'poll' || operation === 'read-changes';
 }
 
-function participant(
+function inferParticipant(
   { final }: BranchDocument,
   name: string,
   operations: readonly OperationDocument[],
 ): Extract<PictureNode, { kind: 'participant' }> {
-  const sent = operations.filter(({ actor }) => actor === name).map((operation) => operation.name);
+  const sentOperations = operations.filter(({ actor }) => actor === name).map((operation) => operation.name);
   const member = { kind: 'participant', id: name, name, group: null, variant: null } as const;
-  if (sent.some((operation) => ['fetch', 'join', 'commit-offset'].includes(operation))) {
-    const joined = Object.entries(final.memberships).find(([, { members }]) =>
-      members.some(({ process }) => process === name),
+  if (sentOperations.some((operation) => ['fetch', 'join', 'commit-offset'].includes(operation))) {
+    const joinedGroup = Object.keys(final.memberships).find((group) =>
+      final.memberships[group]?.members.some(({ process }) => process === name),
     );
-    return { ...member, role: 'consumer', group: joined?.[0] ?? soleValue(Object.keys(final.groups)) ?? null };
+    const group = joinedGroup ?? soleValue(Object.keys(final.groups));
+    return { ...member, role: 'consumer', group: group ?? null };
   }
-  if (sent.some(readsOutbox)) return { ...member, role: 'relay' };
-  return { ...member, role: sent.includes('produce') ? 'producer' : 'client' };
+  if (sentOperations.some(readsOutbox)) return { ...member, role: 'relay' };
+  return { ...member, role: sentOperations.includes('produce') ? 'producer' : 'client' };
 }
 
-function databases({ steps, final }: BranchDocument): PictureNode[] {
+function inferDatabases({ steps, final }: BranchDocument): PictureNode[] {
   const changes = steps.flatMap((step) => step.changes.rows).filter(({ change }) => change !== 'truncate');
   return Object.entries(final.tables).map(([database, tables]) => ({
     kind: 'database',
@@ -91,7 +101,9 @@ function databases({ steps, final }: BranchDocument): PictureNode[] {
     replicaOf: final.replicas?.[database]?.of ?? null,
     tables: Object.entries(tables).map(([name, rows]) => {
       const change = changes.find((other) => other.database === database && other.table === name);
-      return { name, columns: Object.keys(rows[0] ?? change?.after ?? change?.before ?? {}), role: null };
+      const changedRow = change?.after ?? change?.before;
+      const sampleRow = rows[0] ?? changedRow;
+      return { name, columns: Object.keys(sampleRow ?? {}), role: null };
     }),
   }));
 }

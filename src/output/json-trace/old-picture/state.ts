@@ -66,15 +66,18 @@ function initialLog(branch: BranchDocument): PictureChange[] {
   const fetched = fetchedRecords(branch);
   return Object.entries(final.log).flatMap(([topic, partitions]): PictureChange[] => [
     { kind: 'partitions', topic, count: Object.keys(partitions).length },
-    ...Object.values(partitions).flatMap((kept, partition): PictureChange[] => {
-      const isHere = (at: { topic: string; partition: number }) => at.topic === topic && at.partition === partition;
-      const end = appended.find(isHere)?.offset ?? Infinity;
-      const events = new Map(fetched.filter(isHere).map(({ offset, event }) => [offset, event]));
-      const offsets = [...new Set([...events.keys(), ...kept.map(({ offset }) => offset)])]
-        .filter((offset) => offset < end)
+    ...Object.values(partitions).flatMap((finalRecords, partition): PictureChange[] => {
+      const isInPartition = (at: { topic: string; partition: number }) =>
+        at.topic === topic && at.partition === partition;
+      const firstAppendedOffset = appended.find(isInPartition)?.offset ?? Infinity;
+      const events = new Map(fetched.filter(isInPartition).map(({ offset, event }) => [offset, event]));
+      const offsets = [...new Set([...events.keys(), ...finalRecords.map(({ offset }) => offset)])]
+        .filter((offset) => offset < firstAppendedOffset)
         .sort((left, right) => left - right);
       const groupOffset = Object.values(final.groups).find((topics) => topics[topic])?.[topic]?.[partition];
-      const start = offsets[0] ?? (end < Infinity ? end : (deletions.find(isHere) ?? groupOffset)?.logStart);
+      const reportedStart = (deletions.find(isInPartition) ?? groupOffset)?.logStart;
+      const emptyLogStart = firstAppendedOffset < Infinity ? firstAppendedOffset : reportedStart;
+      const start = offsets[0] ?? emptyLogStart;
       return [
         { kind: 'log-start', topic, partition, offset: start ?? 0 },
         ...offsets.map((offset) =>
@@ -108,12 +111,13 @@ export function lostRecords({ steps, final }: BranchDocument): { step: number; c
   const appended = steps.flatMap(({ index, changes }) => changes.records.map((record) => ({ ...record, index })));
   const nextOffsets = new Map<string, number>();
   return appended.reverse().flatMap(({ topic, partition, offset, index }) => {
-    const last = final.log[topic]?.[partition]?.at(-1);
+    const lastRecord = final.log[topic]?.[partition]?.at(-1);
     const deletion = deletions.findLast((at) => at.topic === topic && at.partition === partition);
-    const next = nextOffsets.get(`${topic}/${partition}`) ?? (last ? last.offset + 1 : (deletion?.logStart ?? 0));
+    const finalLogEnd = lastRecord ? lastRecord.offset + 1 : (deletion?.logStart ?? 0);
+    const nextOffset = nextOffsets.get(`${topic}/${partition}`) ?? finalLogEnd;
     nextOffsets.set(`${topic}/${partition}`, offset);
-    if (next > offset) return [];
+    if (nextOffset > offset) return [];
     const step = steps.find((other) => other.index > index && other.action === 'broker')?.index ?? index;
-    return [{ step, change: { kind: 'log-end', topic, partition, offset: next } }];
+    return [{ step, change: { kind: 'log-end', topic, partition, offset: nextOffset } }];
   });
 }
