@@ -1,13 +1,13 @@
 import { overallVerdict, type Run } from '../../simulator/engine/run.js';
 import { storedLimits } from './limits.js';
 import { runFindings } from './problems/run-findings.js';
-import type { Played } from './snapshot/pieces.js';
+import type { ExecutedScenario } from './snapshot/pieces.js';
 import { renderSnapshot } from './snapshot/snapshot.js';
 import { storedWords } from './words/en.js';
 
 /** The result of `runScenario`. Users snapshot its enumerable properties, so every other one goes into `hidden`. */
 export function storedResult<Hidden extends object>(
-  executed: Played,
+  executed: ExecutedScenario,
   runs: readonly Run[],
   variant: string | null,
   hidden: Hidden,

@@ -23,8 +23,8 @@ export const headers = {
 } as const;
 
 export function tableRows(table: TableRows, step: number): StoreRow[] {
-  return [...table.rows()].map(({ values, step: written, change }) => {
-    if (written !== step || step === 0) return { sign: '', values };
+  return [...table.rows()].map(({ values, step: writtenAtStep, change }) => {
+    if (writtenAtStep !== step || step === 0) return { sign: '', values };
     return { sign: change === 'insert' ? '+' : '~', values };
   });
 }
@@ -36,8 +36,8 @@ export function changedRow({ kind, before, after }: RowChange): StoreRow {
 
 /** The last `limit` records of a partition. */
 export function logRows({ records }: PartitionState, step: number, limit: number): StoreRow[] {
-  return records.slice(-limit).map(({ record: { offset, key, value }, event, step: appended }) => ({
-    sign: appended === step && step > 0 ? '+' : '',
+  return records.slice(-limit).map(({ record: { offset, key, value }, event, step: appendedAtStep }) => ({
+    sign: appendedAtStep === step && step > 0 ? '+' : '',
     values: [String(offset), key, event ?? value],
   }));
 }

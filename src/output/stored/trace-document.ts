@@ -99,7 +99,7 @@ function replicaDocuments(world: WorldState): NonNullable<FinalDocument['replica
   );
 }
 
-function parkedDocuments(world: WorldState): NonNullable<FinalDocument['parked']> {
+function deadLetterDocuments(world: WorldState): NonNullable<FinalDocument['parked']> {
   const place = ({ topic, partition, offset }: LogRecord) => ({ topic, partition, offset });
   return deadLetteredRecords(world).map(({ group, event, record, copy }) => ({
     group,
@@ -234,7 +234,7 @@ function finalDocument({ world, trace }: Run): FinalDocument {
     log: Object.fromEntries(log),
     memberships: Object.fromEntries(memberships),
     ...(world.replicas.size > 0 ? { replicas: replicaDocuments(world) } : {}),
-    ...([...world.groups.values()].some(({ deadLetter }) => deadLetter) && { parked: parkedDocuments(world) }),
+    ...([...world.groups.values()].some(({ deadLetter }) => deadLetter) && { parked: deadLetterDocuments(world) }),
     ledger: world.ledger.map(({ effect, event, actor }) => ({ effect, event, actor })),
     blocked: eventsOf(trace, 'run-ended').flatMap(({ blocked }) => blocked),
     ...kafkaFinal(world),

@@ -4,7 +4,7 @@ import type { TraceWords } from '../words/trace-en.js';
 import { lineDifference } from './line-difference.js';
 
 /** Describes an unmet expectation: a sentence if each side has at most one line, otherwise a diff. */
-export function differenceLines(expectation: Expectation, wording: TraceWords, shown: ShownCounts): string[] {
+export function differenceLines(expectation: Expectation, wording: TraceWords, shownCounts: ShownCounts): string[] {
   const { line } = expectation;
   const rebalancing = rebalancingText(expectation, wording);
   if (rebalancing !== null) return [wording.line(line, rebalancing)];
@@ -15,21 +15,26 @@ export function differenceLines(expectation: Expectation, wording: TraceWords, s
   }
   return [
     wording.unmetRows(line, subjectText(expectation.subject, wording)),
-    ...lineDifference(expected, found, wording, shown),
+    ...lineDifference(expected, found, wording, shownCounts),
   ];
 }
 
 /** Describes an unmet expectation on one line. Long values are truncated. */
 export function summarizeUnmet(expectation: Expectation, wording: TraceWords, { unmetChars }: ShownCounts): string {
-  const short = (lines: readonly string[]) => joinAndTruncate(lines.map(formatNulls), unmetChars);
+  const shorten = (lines: readonly string[]) => joinAndTruncate(lines.map(formatNulls), unmetChars);
   return (
     rebalancingText(expectation, wording) ??
-    unmetText(expectation, short(expectation.expected), short(expectation.found), wording)
+    unmetText(expectation, shorten(expectation.expected), shorten(expectation.found), wording)
   );
 }
 
-function unmetText({ subject, expected: [only] }: Expectation, expected: string, found: string, wording: TraceWords) {
-  if (subject === 'error' && only === '-') return wording.unexpectedError(found);
+function unmetText(
+  { subject, expected: [firstExpected] }: Expectation,
+  expected: string,
+  found: string,
+  wording: TraceWords,
+) {
+  if (subject === 'error' && firstExpected === '-') return wording.unexpectedError(found);
   return wording.unmet(subjectText(subject, wording), expected, found);
 }
 
@@ -51,9 +56,9 @@ function subjectText(subject: string, { subjects }: TraceWords): string {
 /** Expectations encode a missing value as JSON `null` and a missing event as `~`. Prints both as NULL. */
 function formatNulls(line: string): string {
   if (line === '~') return 'NULL';
-  return /^[[{]/.test(line)
-    ? line.replace(/("(?:[^"\\]|\\.)*")|\bnull\b/g, (_, text?: string) => text ?? 'NULL')
-    : line;
+  const isJson = /^[[{]/.test(line);
+  const stringOrNull = /("(?:[^"\\]|\\.)*")|\bnull\b/g;
+  return isJson ? line.replace(stringOrNull, (_, quoted?: string) => quoted ?? 'NULL') : line;
 }
 
 function joinAndTruncate(lines: readonly string[], maxChars: number): string {

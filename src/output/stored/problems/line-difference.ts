@@ -10,23 +10,23 @@ export function lineDifference(
   expected: readonly string[],
   found: readonly string[],
   wording: Pick<TraceWords, 'furtherItems'>,
-  shown: ShownCounts,
+  shownCounts: ShownCounts,
 ): string[] {
-  const lines = collapseUnchanged(compare(expected, found, shown.comparedPairs), shown.alike);
-  const omitted = lines.length - shown.differences;
-  return [...lines.slice(0, shown.differences), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
+  const lines = collapseUnchanged(compare(expected, found, shownCounts.comparedPairs), shownCounts.alike);
+  const omitted = lines.length - shownCounts.differences;
+  return [...lines.slice(0, shownCounts.differences), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
 }
 
 /** Replaces unchanged lines with `...`, except for `contextLines` lines around each change. */
 function collapseUnchanged(lines: readonly string[], contextLines: number): string[] {
   const differs = (index: number) => /^[-+]/.test(lines[index] ?? '');
-  const near = lines.map((_, index) => {
+  const isNearChange = lines.map((_, index) => {
     for (let other = index - contextLines; other <= index + contextLines; other++) if (differs(other)) return true;
     return false;
   });
   return lines.flatMap((line, index) => {
-    if (near[index]) return [line];
-    return near[index - 1] || index === 0 ? ['  ...'] : [];
+    if (isNearChange[index]) return [line];
+    return isNearChange[index - 1] || index === 0 ? ['  ...'] : [];
   });
 }
 

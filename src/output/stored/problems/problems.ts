@@ -21,7 +21,7 @@ interface UnmetInStep {
 }
 
 /** The reasons why a run did not end as expected, in trace order. `runFindings` adds those about invariants. */
-export function problemsOf({ trace, invariants }: Run, wording: TraceWords, shown: ShownCounts): Problem[] {
+export function problemsOf({ trace, invariants }: Run, wording: TraceWords, shownCounts: ShownCounts): Problem[] {
   const problems: Problem[] = [];
   let step: StepBegan | null = null;
   let withinStep = false;
@@ -35,7 +35,7 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
     } else if (event.kind === 'step-ended') {
       withinStep = false;
     } else if (event.kind === 'expectation' && !event.met) {
-      const text = differenceLines(event, wording, shown).join('\n');
+      const text = differenceLines(event, wording, shownCounts).join('\n');
       const unmetInStep = withinStep ? { step: stepOf(event, startedSteps), expectation: event } : null;
       problems.push({ code: 'expectation', line: event.line, text, unmetInStep, event });
     } else if (event.kind === 'fault-unfired') {
@@ -44,7 +44,8 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
       problems.push({ code: 'fault-unfired', line, text, unmetInStep: null, event });
     } else if (event.kind === 'step-skipped') {
       const line = event.of?.line ?? step?.line ?? null;
-      const text = wording.skippedStep(String(line ?? '-'), event.of?.step ?? step?.step ?? 0, event.why);
+      const skippedStep = event.of ?? step;
+      const text = wording.skippedStep(String(line ?? '-'), skippedStep?.step ?? 0, event.why);
       problems.push({ code: 'step-skipped', line, text, unmetInStep: null, event });
     } else if (event.kind === 'run-stopped') {
       const { line } = event;
@@ -74,7 +75,7 @@ export function unmetInStepText(
   { step, expectation }: UnmetInStep,
   branch: string | null,
   wording: ProblemWords,
-  shown: ShownCounts,
+  shownCounts: ShownCounts,
 ): string {
-  return wording.atEnd.unmetInStep(branch, step, expectation.line, summarizeUnmet(expectation, wording, shown));
+  return wording.atEnd.unmetInStep(branch, step, expectation.line, summarizeUnmet(expectation, wording, shownCounts));
 }

@@ -20,11 +20,11 @@ export interface RunFinding {
  * All reasons why the runs did not end as expected, including invariants. Empty if and only if their verdict is
  * `as-announced`.
  */
-export function runFindings(runs: readonly Run[], wording: ProblemWords, shown: ShownCounts): RunFinding[] {
+export function runFindings(runs: readonly Run[], wording: ProblemWords, shownCounts: ShownCounts): RunFinding[] {
   return runs.flatMap((run) => {
-    const problems = problemsOf(run, wording, shown).map(({ code, line, text }) => ({ code, line, text }));
+    const problems = problemsOf(run, wording, shownCounts).map(({ code, line, text }) => ({ code, line, text }));
     const { name } = run.branch;
-    return [...invariantFindings(run, wording, shown), ...problems].map(({ code, line, text }) => ({
+    return [...invariantFindings(run, wording, shownCounts), ...problems].map(({ code, line, text }) => ({
       code,
       line,
       text: escapeMultiline(name === null ? text : wording.atEnd.inBranch(name, text)),
@@ -35,21 +35,21 @@ export function runFindings(runs: readonly Run[], wording: ProblemWords, shown: 
 export function invariantFindings(
   run: Pick<Run, 'trace' | 'invariants'>,
   wording: ProblemWords,
-  shown: ShownCounts,
+  shownCounts: ShownCounts,
 ): RunFinding[] {
   // A stopped run is already reported as a problem. Its unexercised invariants say nothing about the scenario.
   const isStopped = run.trace.some(({ kind }) => kind === 'run-stopped');
   return run.invariants.flatMap((invariant): RunFinding[] => {
-    const { name, verdict, announced, needed } = invariant;
+    const { name, verdict, announced: expectsViolation, needed: isRequired } = invariant;
     const finding = (text: string): RunFinding => ({ code: 'invariant', line: null, text: `${name}: ${text}` });
     if (verdict === 'not-exercised')
-      return needed && !isStopped
+      return isRequired && !isStopped
         ? [finding(`${wording.verdict[verdict]}. ${notExercisedReason(invariant, wording)}`)]
         : [];
-    if ((verdict === 'violated') === announced) return [];
+    if ((verdict === 'violated') === expectsViolation) return [];
     return verdict === 'holds'
       ? [finding(wording.expectedViolationMissing)]
-      : [violation(invariant, run, wording, shown)];
+      : [violationFinding(invariant, run, wording, shownCounts)];
   });
 }
 
@@ -59,13 +59,13 @@ export function notExercisedReason({ name, reason }: CheckedInvariant, { atEnd, 
   return builtIn ? atEnd.notExercised[builtIn] : atEnd.queryNeverRan;
 }
 
-function violation(
+function violationFinding(
   { name, evidence, furtherEvidence }: CheckedInvariant,
   { trace }: Pick<Run, 'trace'>,
   wording: ProblemWords,
-  shown: ShownCounts,
+  shownCounts: ShownCounts,
 ): RunFinding {
-  const shownEvidence = evidence.slice(0, shown.evidence);
+  const shownEvidence = evidence.slice(0, shownCounts.evidence);
   const sentences = shownEvidence.map(
     ({ code, step, args, shownArgs }) => wording.evidence[code](args, shownArgs) + wording.atStep(step),
   );
@@ -73,6 +73,7 @@ function violation(
   const further = omitted > 0 ? wording.atEnd.furtherEvidence(omitted) : null;
   const began = eventsOf(trace, 'step-began').find(({ step }) => step === evidence[0]?.step);
   const line = began?.line ?? null;
-  const text = `${name}: ${wording.verdict.violated}, ${wording.notExpected}. ${[...sentences, ...(further === null ? [] : [further])].join(' ')}`;
+  if (further !== null) sentences.push(further);
+  const text = `${name}: ${wording.verdict.violated}, ${wording.notExpected}. ${sentences.join(' ')}`;
   return { code: 'invariant', line, text: line === null ? text : wording.line(line, text) };
 }

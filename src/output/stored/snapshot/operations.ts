@@ -76,14 +76,14 @@ function errorFrameLines({ error, subject }: OperationDone): string[] {
 
 /** A record's outcome and its consequence for the committed offset. */
 export function outcomeLines(event: RecordConcluded, status: CheckpointStatus): string[] {
-  const unknown = event.outcome === 'unknown';
+  const isUnknown = event.outcome === 'unknown';
   const partition = `${event.record.topic}-${event.record.partition}`;
   // An actor commits in a separate step, and its heading does not name the record.
   const isActor = event.unit === 0;
   const record = isActor ? `${recordName(event.record)} ${event.record.event ?? ''}`.trim() : null;
   let checkpoint: string | null = null;
-  if (status === 'stays' && (unknown || !isActor)) checkpoint = wording.checkpointWaits(partition);
-  else if (unknown && typeof status === 'object') checkpoint = wording.checkpointPasses(status.past);
+  if (status === 'stays' && (isUnknown || !isActor)) checkpoint = wording.checkpointWaits(partition);
+  else if (isUnknown && typeof status === 'object') checkpoint = wording.checkpointPasses(status.past);
   const note = [record, event.reason, checkpoint].filter((part) => part !== null).join('; ');
   return alignColumns(wording.outcome, event.outcome, note);
 }

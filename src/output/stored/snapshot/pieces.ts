@@ -19,7 +19,7 @@ import { storedSummary } from '../words/summaries.js';
 import { differenceLine, line } from './lines.js';
 import { stepLines } from './step.js';
 
-export interface Played {
+export interface ExecutedScenario {
   readonly scenario: Scenario;
   /** Null keeps the variants that the scenario configures. */
   readonly variant: string | null;
@@ -32,7 +32,7 @@ export interface TextPiece {
 }
 
 /** Yields the header, then each branch's heading, steps and end, then the overall verdict. */
-export function* snapshotPieces(executed: Played, runs: readonly Run[]): Generator<TextPiece> {
+export function* snapshotPieces(executed: ExecutedScenario, runs: readonly Run[]): Generator<TextPiece> {
   yield { text: `${headerLines(executed).join('\n')}\n`, line: null };
   for (const run of runs) {
     const world = new WorldState();
@@ -52,11 +52,11 @@ function piece(lines: readonly string[], at: number | null): TextPiece {
   return { text: lines.length === 0 ? '' : `\n${lines.join('\n')}\n`, line: at };
 }
 
-function headerLines({ scenario, variant: override }: Played): string[] {
+function headerLines({ scenario, variant: override }: ExecutedScenario): string[] {
   const variants = runningVariants(scenario, override).map(({ program, variant, processes }, _, all) => {
     const processNames = all.length > 1 ? wording.ofProcesses(processes.join(', ')) : '';
-    const wrong = variant.correct ? '' : ` (${wording.wrongOnPurpose})`;
-    return `${wording.variant} ${variant.name}${processNames}${wrong}: ${storedSummary(program, variant)}`;
+    const bugNote = variant.correct ? '' : ` (${wording.wrongOnPurpose})`;
+    return `${wording.variant} ${variant.name}${processNames}${bugNote}: ${storedSummary(program, variant)}`;
   });
   const heading = scenario.hasTitle ? `${scenario.id} · ${scenario.title.en}` : scenario.id;
   return [heading, ...(scenario.teaches ? [scenario.teaches.en] : []), ...variants].map((text) => line(0, text));
@@ -64,16 +64,8 @@ function headerLines({ scenario, variant: override }: Played): string[] {
 
 function branchLines({ branches }: Scenario, branch: BranchSpec): string[] {
   if (branch.name === null) return [];
-  return [
-    line(
-      0,
-      wording.branch(
-        branch.title?.en ?? branch.name,
-        branches.findIndex(({ name }) => name === branch.name) + 1,
-        branches.length,
-      ),
-    ),
-  ];
+  const number = branches.findIndex(({ name }) => name === branch.name) + 1;
+  return [line(0, wording.branch(branch.title?.en ?? branch.name, number, branches.length))];
 }
 
 /** The drain of a world without processes. */
@@ -88,7 +80,8 @@ function endLines(run: Run): string[] {
   const nameColumns = Math.max(invariantColumns, ...run.invariants.map(({ name }) => widthOf(name) + 2));
   // The unexercised invariants of a stopped run say nothing about the scenario.
   const isStopped = run.trace.some(({ kind }) => kind === 'run-stopped');
-  const isUnexercised = ({ verdict, needed }: CheckedInvariant) => !isStopped && verdict === 'not-exercised' && needed;
+  const isUnexercised = ({ verdict, needed: isRequired }: CheckedInvariant) =>
+    !isStopped && verdict === 'not-exercised' && isRequired;
   const blocked = eventsOf(run.trace, 'run-ended').flatMap((ended) => ended.blocked);
   const lines = [
     ...(blocked.length > 0 ? [line(3, wording.atEnd.stillBlocked(blocked.join(', ')))] : []),
@@ -97,13 +90,13 @@ function endLines(run: Run): string[] {
       ...(isUnexercised(invariant) ? [line(5, notExercisedReason(invariant, wording))] : []),
     ]),
     ...(run.invariants.some(isUnexercised) ? [line(3, wording.atEnd.howToExercise)] : []),
-    ...parkedLines(run),
+    ...deadLetterLines(run),
     ...problemLines(run),
   ];
   return lines.length === 0 ? [] : [wording.end, ...lines];
 }
 
-function parkedLines({ world }: Run): string[] {
+function deadLetterLines({ world }: Run): string[] {
   const all = deadLetteredRecords(world);
   const texts = all
     .slice(0, storedLimits.evidence)
@@ -113,13 +106,13 @@ function parkedLines({ world }: Run): string[] {
 }
 
 function invariantLines(
-  { name, verdict, applies, announced, evidence }: CheckedInvariant,
+  { name, verdict, applies, announced: expectsViolation, evidence }: CheckedInvariant,
   nameColumns: number,
 ): string[] {
   const sign = { holds: '✓', violated: '✗', 'not-exercised': '○' }[verdict];
   const words = [applies ? wording.verdict[verdict] : wording.notClaimed];
-  if (verdict === 'violated') words.push(announced ? wording.asExpected : wording.notExpected);
-  else if (announced) words.push(wording.expectedViolationMissing);
+  if (verdict === 'violated') words.push(expectsViolation ? wording.asExpected : wording.notExpected);
+  else if (expectsViolation) words.push(wording.expectedViolationMissing);
   return [
     `   ${sign} ${padEnd(name, nameColumns)}${words.join(', ')}`,
     ...evidence
@@ -148,7 +141,7 @@ function problemLines(run: Run): string[] {
 }
 
 /** The overall verdict. If the runs did not end as expected, adds the command that repeats them. */
-function closingLines({ scenario, variant }: Played, runs: readonly Run[]): string[] {
+function closingLines({ scenario, variant }: ExecutedScenario, runs: readonly Run[]): string[] {
   const overall = overallVerdict(runs);
   if (overall === 'as-announced') return [wording.run[overall]];
   const branches = (['not-as-announced', 'inconclusive'] as const).flatMap((verdict) => {

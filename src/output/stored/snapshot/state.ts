@@ -28,18 +28,19 @@ const shownCounts = storedLimits;
 /** The logs, tables, effects, replicas and groups that a step changed. Signs mark the changed rows. */
 export function stateLines(world: WorldState, events: readonly TraceEvent[]): string[] {
   const committed = eventsOf(events, 'rows-committed');
-  const touched = changedPartitions(world, events);
-  const lines = touched
+  const changedLogs = changedPartitions(world, events);
+  const lines = changedLogs
     .slice(0, shownCounts.partitions)
     .flatMap((partition) => ['', ...logLines(partition, world.step)]);
-  if (touched.length > shownCounts.partitions)
-    lines.push('', line(3, wording.furtherPartitions(touched.length - shownCounts.partitions)));
+  if (changedLogs.length > shownCounts.partitions)
+    lines.push('', line(3, wording.furtherPartitions(changedLogs.length - shownCounts.partitions)));
   for (const [database, tables] of world.databases) {
     for (const [name, table] of tables) {
       if (!changesTable(committed, database, name)) continue;
       const shown = tableLines(`${database}.${name}`, table, removedRows(committed, database, name), world.step);
       // An empty table takes one line. Consecutive ones get no empty line between them.
-      lines.push(...(shown.length === 1 && lines.at(-1)?.endsWith(wording.noRows) ? shown : ['', ...shown]));
+      const followsEmptyTable = lines.at(-1)?.endsWith(wording.noRows);
+      lines.push(...(shown.length === 1 && followsEmptyTable ? shown : ['', ...shown]));
     }
   }
   for (const ended of eventsOf(events, 'step-ended')) lines.push(...uncommittedLines(ended, world));

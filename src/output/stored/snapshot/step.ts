@@ -44,7 +44,7 @@ function stepEventLines({ began, events }: StepEvents, world: WorldState): strin
   // Any other participant must be named, for example one that resumes during this step.
   const mainParticipant = began.actor ?? [...participants][0] ?? null;
   let lastNamed: string | null = null;
-  let positions = 0;
+  let positionCount = 0;
   const lines = events.flatMap((event): string[] => {
     if (transient.has(event)) return [];
     const unit = unitOf(event);
@@ -58,29 +58,30 @@ function stepEventLines({ began, events }: StepEvents, world: WorldState): strin
     const shown = eventLines(event, { events, began }, world);
     // The assignment line names the consumer, so the positions after it need no label.
     if (event.kind === 'assignment-changed') lastNamed = event.process;
-    if (event.kind === 'position-moved' && shown.length > 0 && ++positions > shownCounts.positions) return [];
+    if (event.kind === 'position-moved' && shown.length > 0) {
+      positionCount++;
+      if (positionCount > shownCounts.positions) return [];
+    }
     // If several participants act, print a label whenever the participant changes.
-    const next = participantOf(event);
-    if (
-      shown.length === 0 ||
-      next === null ||
-      next === lastNamed ||
-      (participants.size < 2 && next === mainParticipant)
-    )
-      return shown;
-    lastNamed = next;
-    return [line(3, `${next}:`), ...shown];
+    const participant = participantOf(event);
+    if (shown.length === 0 || participant === null) return shown;
+    const isOnlyParticipant = participants.size < 2 && participant === mainParticipant;
+    if (participant === lastNamed || isOnlyParticipant) return shown;
+    lastNamed = participant;
+    return [line(3, `${participant}:`), ...shown];
   });
   const clock = eventsOf(events, 'clock-advanced').at(-1);
   const { total, list } = countOutcomes(hidden);
-  const last = [
-    ...(positions > shownCounts.positions ? [wording.furtherPartitions(positions - shownCounts.positions)] : []),
+  const closingNotes = [
+    ...(positionCount > shownCounts.positions
+      ? [wording.furtherPartitions(positionCount - shownCounts.positions)]
+      : []),
     ...(hidden.length > 0
       ? [total > 0 ? wording.furtherUnits(total, list) : wording.furtherOperations(hidden.length)]
       : []),
     ...(clock ? [wording.step.clock(isoInstant(clock.clock))] : []),
   ];
-  return [...lines, ...last.map((text) => line(5, text))];
+  return [...lines, ...closingNotes.map((text) => line(5, text))];
 }
 
 function participantOf(event: TraceEvent): string | null {

@@ -49,7 +49,8 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
     case 'position-moved': {
       if (world.partition(event.topic, event.partition).end === 0) return null;
       const reset = `no usable offset, auto.offset.reset=${world.groups.get(event.group)?.reset ?? ''}`;
-      return `${log}: reads on at offset ${event.offset} (${{ ...positionCauses, reset }[event.cause]})`;
+      const cause = event.cause === 'reset' ? reset : positionCauses[event.cause];
+      return `${log}: reads on at offset ${event.offset} (${cause})`;
     }
     case 'log-start-moved':
       return `${log}: records ${event.from} to ${event.offset - 1} are deleted (${deletions[event.cause]}); the log starts at ${event.offset}`;

@@ -2,7 +2,7 @@ import { notExercised } from './invariants.js';
 import { skipped } from './skipped-en.js';
 import { type TraceWords, traceEn } from './trace-en.js';
 
-/** The texts of snapshots and results. */
+/** The texts of snapshots and results. They keep older terms: "announced" means expected, and "parked" dead-lettered. */
 export const storedWords = {
   ...traceEn,
   variant: 'variant',

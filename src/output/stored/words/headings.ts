@@ -24,14 +24,14 @@ const headings: Readonly<Record<StepBegan['action'], (subject: StepSubject, step
       : 'no more faults: everything works on, restarts once, and works until nothing is left to do',
   effect: ({ text }) => `effect ${text}`,
   enqueue: ({ event, count }) => (count === undefined ? `enqueue ${event}` : `enqueue ${count} events like ${event}`),
-  fetch: (subject) => (selection(subject) === null ? 'fetch' : `fetch from ${selection(subject)}`),
+  fetch: (subject) => (describePartitions(subject) === null ? 'fetch' : `fetch from ${describePartitions(subject)}`),
   freeze: () => 'stands still: no poll, no heartbeat',
   'init-transactions': () => 'init transactions',
   join: () => 'join the group',
   'kill-session': () => 'the server ends the session',
   leave: () => 'leave the group',
   nack: ({ text }) => `gives ${text} up`,
-  pause: (subject) => `pause ${selection(subject) ?? 'all partitions'}`,
+  pause: (subject) => `pause ${describePartitions(subject) ?? 'all partitions'}`,
   produce: ({ event, count }) => (count === undefined ? `produce ${event}` : `produce ${count} events like ${event}`),
   rebalance: ({ group, text }) => `rebalance of group ${group}${text ? `, which ${text} does not notice` : ''}`,
   'recreate-slot': () => 'its slot is lost and made anew: it begins now',
@@ -40,10 +40,10 @@ const headings: Readonly<Record<StepBegan['action'], (subject: StepSubject, step
       ? `${replica} replays all that it has received`
       : `${replica} replays ${count} ${count === 1 ? 'commit' : 'commits'}`,
   restart: () => 'restart with empty memory',
-  resume: (subject) => `resume ${selection(subject) ?? 'all partitions'}`,
+  resume: (subject) => `resume ${describePartitions(subject) ?? 'all partitions'}`,
   run: runHeading,
   say: (_, { began }) => began.say?.en ?? '',
-  seek: (subject) => `seek ${selection(subject)} to offset ${subject.text}`,
+  seek: (subject) => `seek ${describePartitions(subject)} to offset ${subject.text}`,
   'send-offsets': ({ text }) => `send offset ${text} to the Kafka transaction`,
   sql: ({ text = '' }) => text.trim().replace(/\s+/g, ' '),
   thaw: () => 'goes on, not knowing that time has passed',
@@ -57,7 +57,7 @@ export function stepHeading(step: StepEvents): string {
 }
 
 /** The partitions that a consumer's step names; null for all. */
-function selection({ topic, partition }: StepSubject): string | null {
+function describePartitions({ topic, partition }: StepSubject): string | null {
   if (partition === undefined) return topic ?? null;
   return `partition ${partition}${topic === undefined ? '' : ` of ${topic}`}`;
 }

@@ -21,7 +21,8 @@ export function kafkaEventText(event: TraceEvent): string | null {
     case 'log-compacted': {
       const shown = event.offsets.slice(0, storedLimits.records);
       const omitted = event.offsets.length - shown.length;
-      return `${log}: compaction removes offset${event.offsets.length > 1 ? 's' : ''} ${shown.join(', ')}${omitted > 0 ? ` ... ${omitted}` : ''}`;
+      const noun = event.offsets.length > 1 ? 'offsets' : 'offset';
+      return `${log}: compaction removes ${noun} ${shown.join(', ')}${omitted > 0 ? ` ... ${omitted}` : ''}`;
     }
     case 'replicas-changed':
       return event.change === 'progress' ? null : `${log}: ${replicasState(event)}`;
@@ -47,8 +48,9 @@ export function partialAssignmentText({
       ? null
       : `${process} is given ${names(gained)}${kept.length > 0 ? ` and keeps ${names(kept)}` : ''}`;
   }
-  const what = removed ? names(removed) : `its partitions of ${topic}`;
-  return `${process} ${cause === 'lost' ? 'has lost' : 'gives up'} ${what}${partitions.length > 0 ? ` and keeps ${names(partitions)}` : ''}`;
+  const releasedPartitions = removed ? names(removed) : `its partitions of ${topic}`;
+  const keptNote = partitions.length > 0 ? ` and keeps ${names(partitions)}` : '';
+  return `${process} ${cause === 'lost' ? 'has lost' : 'gives up'} ${releasedPartitions}${keptNote}`;
 }
 
 /** The line under a log that has replicas. */

@@ -47,26 +47,28 @@ export function serverHas(operation: Operation): string {
 /** Describes an operation as the client saw it. */
 export function replyOf(event: OperationDone): Reply {
   const { name, result, error, server, blockedBy } = event;
-  let has = 'nothing';
-  if (result?.kind === 'offset') has = `offset ${result.offset}`;
-  else if (server === 'done') has = serverHas(name);
-  const bothSides = `the client knows nothing; the server has: ${has}`;
+  let serverState = 'nothing';
+  if (result?.kind === 'offset') serverState = `offset ${result.offset}`;
+  else if (server === 'done') serverState = serverHas(name);
+  const bothSides = `the client knows nothing; the server has: ${serverState}`;
   // The violated constraint, or else the Kafka client's exception unless it repeats the error code.
-  const errorDetail = error?.constraint ?? (error?.exception === error?.code ? '' : (error?.exception ?? ''));
+  const exceptionName = error?.exception === error?.code ? '' : (error?.exception ?? '');
+  const errorDetail = error?.constraint ?? exceptionName;
   const producerState = error?.producerState && `producer state: ${error.producerState}`;
   if (result?.kind === 'response')
     return event.client === 'ok' ? [responseText(result)] : ['lost', `the client does not get ${responseText(result)}`];
   switch (event.client) {
-    case 'ok':
-      return error?.exception === null
-        ? [successReply(event)[0], 'the application sees no error']
-        : successReply(event);
+    case 'ok': {
+      if (error?.exception !== null) return successReply(event);
+      const [reply] = successReply(event);
+      return [reply, 'the application sees no error'];
+    }
     case 'error':
       return [`error ${error?.code ?? ''}`, server === 'done' ? rolledBackInstead : errorDetail];
     case 'no-reply':
       return ['no reply', event.fault === null && server === 'nothing' ? 'the broker is down' : bothSides];
     case 'crashed':
-      return ['dies', `the process is gone; the server has: ${has}`];
+      return ['dies', `the process is gone; the server has: ${serverState}`];
     case 'not-sent':
       return [
         'not sent',

@@ -55,6 +55,6 @@ export const traceEn = {
 export type TraceWords = typeof traceEn & {
   /** Without it, an `assignment` that is unmet during a rebalance gets the plain difference. */
   readonly unmetInRebalance?: (group: string, expected: string, owners: string) => string;
-  /** Snapshots and `runScenario` never run an own program, so they lack this text. */
+  /** Snapshots and `runScenario` never run an external handler, so they lack this text. */
   readonly programFailure?: (failed: ProgramFailed) => string;
 };

@@ -104,21 +104,21 @@ function describeUnreachableFault({
   fault,
   why,
   occurrence,
-  who,
-  most,
+  who: actor,
+  most: maxCount,
 }: DiagnosticArgs['fault-never-fires']): string {
   const prefix = `the fault ${fault} can never fire`;
   switch (why) {
     case 'once':
-      return `${prefix}: this step sends ${operation} ${formatTimes(most)}, and the fault waits for number ${occurrence}; correct "occurrence"`;
+      return `${prefix}: this step sends ${operation} ${formatTimes(maxCount)}, and the fault waits for number ${occurrence}; correct "occurrence"`;
     case 'unit':
-      return `${prefix}: one unit of work sends ${operation} ${formatTimes(most)} at most, and the fault waits for number ${occurrence}; correct "occurrence", or run until idle`;
+      return `${prefix}: one unit of work sends ${operation} ${formatTimes(maxCount)} at most, and the fault waits for number ${occurrence}; correct "occurrence", or run until idle`;
     case 'variant':
-      return `${prefix}: the program of ${who} sends no ${operation} in this variant; choose one of its operations`;
+      return `${prefix}: the program of ${actor} sends no ${operation} in this variant; choose one of its operations`;
     case 'pause':
       return `${prefix}: this run pauses before ${operation} is sent; put the fault on the run that goes on`;
     case 'dead':
-      return `${prefix}: ${who} is dead at this step; put "restart: ${who}" before it`;
+      return `${prefix}: ${actor} is dead at this step; put "restart: ${actor}" before it`;
   }
 }
 
