@@ -72,16 +72,16 @@ export class Formatter {
 
   /** Renders a data table. Omits the remaining columns once the cells reach `limits.tableChars`. */
   table(rows: readonly GridRow[]): string[] {
-    const all = rows[0]?.cells.length ?? 0;
-    let count = 0;
-    for (let chars = 0; count < all && chars < limits.tableChars; count++) {
-      for (const { cells } of rows) chars += (cells[count]?.length ?? 0) + 1;
+    const totalColumns = rows[0]?.cells.length ?? 0;
+    let shownColumns = 0;
+    for (let chars = 0; shownColumns < totalColumns && chars < limits.tableChars; shownColumns++) {
+      for (const { cells } of rows) chars += (cells[shownColumns]?.length ?? 0) + 1;
     }
-    if (count === all) return renderTextTable(rows, indent, this.columns);
-    const cut = rows.map((row) => ({ ...row, cells: row.cells.slice(0, count) }));
+    if (shownColumns === totalColumns) return renderTextTable(rows, indent, this.columns);
+    const truncatedRows = rows.map((row) => ({ ...row, cells: row.cells.slice(0, shownColumns) }));
     return [
-      ...renderTextTable(cut, indent, this.columns),
-      ...this.item(this.words.furtherColumns(all - count), indent + 2).map(this.paint.quiet),
+      ...renderTextTable(truncatedRows, indent, this.columns),
+      ...this.item(this.words.furtherColumns(totalColumns - shownColumns), indent + 2).map(this.paint.quiet),
     ];
   }
 

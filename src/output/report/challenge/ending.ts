@@ -12,21 +12,22 @@ import { type NamedTable, namedTables } from '../run-report/tables.js';
 /** Renders the final tables, next to each other if they fit, to leave more room for the timeline. */
 export function finalTableLines({ world }: Run, format: Formatter): string[] {
   const tables = namedTables(world, null);
-  const rows: string[][] = [];
+  const bands: string[][] = [];
   for (const lines of tables.filter(({ table }) => table.size > 0).map((table) => tableLines(table, format))) {
-    const left = rows.at(-1) ?? [];
+    const left = bands.at(-1) ?? [];
     const width = Math.max(0, ...left.map(widthOf));
     const height = Math.max(left.length, lines.length);
     const joined = Array.from({ length: height }, (_, at) => padEnd(left[at] ?? '', width) + (lines[at] ?? ''));
-    if (width > 0 && joined.every((line) => widthOf(line) <= format.columns)) rows.splice(-1, 1, joined);
-    else rows.push(lines);
+    const fitsBeside = width > 0 && joined.every((line) => widthOf(line) <= format.columns);
+    if (fitsBeside) bands[bands.length - 1] = joined;
+    else bands.push(lines);
   }
-  const empty = tables.flatMap(({ name, table }) => (table.size === 0 ? name : [])).join(', ');
+  const emptyTableNames = tables.flatMap(({ name, table }) => (table.size === 0 ? name : [])).join(', ');
   return [
-    ...rows.flatMap((lines) =>
+    ...bands.flatMap((lines) =>
       lines.map((line, at) => (at === 0 ? format.paint.heading(line.trimEnd()) : line.trimEnd())),
     ),
-    ...(empty ? format.item(challengeWordings[format.language].narration.empty(empty)) : []),
+    ...(emptyTableNames ? format.item(challengeWordings[format.language].narration.empty(emptyTableNames)) : []),
   ];
 }
 
@@ -56,7 +57,8 @@ export function describeImpact({ invariants, trace }: Run, format: Formatter): s
   const unmet = eventsOf(trace, 'expectation').find(({ met }) => !met);
   const list = (rows: readonly string[]) => rows.join('; ') || nothing;
   if (!shortest && unmet?.subject === 'response') return wrongResponse(list(unmet.expected), list(unmet.found));
-  return shortest ?? (unmet ? lacksWork(unmet.subject, list(unmet.expected), list(unmet.found)) : null);
+  if (shortest !== undefined) return shortest;
+  return unmet ? lacksWork(unmet.subject, list(unmet.expected), list(unmet.found)) : null;
 }
 
 /** Describes what happened in a run that missed the goal. `baseline` is the run without faults. */
@@ -66,9 +68,9 @@ export function describeMissedGoal(run: Run, baseline: Run, format: Formatter): 
   if (impact) return otherHarm(impact);
   const contentOf = ({ table }: NamedTable) =>
     String([...table.rows()].map(({ values }) => JSON.stringify(values)).sort());
-  const usual = namedTables(baseline.world, null);
+  const baselineTables = namedTables(baseline.world, null);
   for (const table of namedTables(run.world, null)) {
-    const faultFreeTable = usual.find(({ name }) => name === table.name);
+    const faultFreeTable = baselineTables.find(({ name }) => name === table.name);
     if (faultFreeTable && contentOf(faultFreeTable) !== contentOf(table))
       return otherTable(table.name, table.table.size, faultFreeTable.table.size);
   }

@@ -46,7 +46,8 @@ function classify(
   next: Token | undefined,
   source: string,
 ): SyntaxSpan | null {
-  if (text === ':' && next?.kind === 'word' && next.start === end) return { kind: 'parameter', text: text + next.text };
+  const startsParameter = text === ':' && next?.kind === 'word' && next.start === end;
+  if (startsParameter) return { kind: 'parameter', text: text + next.text };
   if (kind === 'comment') return { kind, text };
   if (kind === 'string' || kind === 'dollar-string') return { kind: 'literal', text };
   if (kind !== 'word' || !keywords.has(value)) return null;

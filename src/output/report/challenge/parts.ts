@@ -22,34 +22,36 @@ function roleOf({ of }: ChallengePart, { processes }: Scenario): CodeRole {
 function partTitle(part: ChallengePart, scenario: Scenario, { language }: Formatter): string {
   const { parts } = challengeWordings[language];
   const title = parts[part.kind === 'schema' ? 'schema' : roleOf(part, scenario)](part.of);
-  return scenario.challenge?.kind === 'mend' && part.solution === null ? `${title} (${parts.fixed})` : title;
+  const isFixChallenge = scenario.challenge?.kind === 'mend';
+  const isReadOnly = part.solution === null;
+  return isFixChallenge && isReadOnly ? `${title} (${parts.fixed})` : title;
 }
 
 export function splitLines(text: string): string[] {
   return text.trim() === '' ? [] : text.trimEnd().split('\n');
 }
 
-/** Renders a part with line numbers. `marked` lists the 1-based lines to point at. */
+/** Renders a part with line numbers. `markedLines` lists the 1-based lines to point at. */
 export function partLines(
   part: ChallengePart,
   text: string,
   scenario: Scenario,
   format: Formatter,
-  marked: readonly number[] = [],
+  markedLines: readonly number[] = [],
 ): string[] {
   return [
     ...format.prose(partTitle(part, scenario, format), 0).map(format.paint.quiet),
-    ...numberedLines(text, marked, format).flat(),
+    ...numberedLines(text, markedLines, format).flat(),
   ];
 }
 
 /** Renders each line of the text, wrapped into one or more rows. */
-export function numberedLines(text: string, marked: readonly number[], format: Formatter): string[][] {
+export function numberedLines(text: string, markedLines: readonly number[], format: Formatter): string[][] {
   const { paint, columns } = format;
   const lines = splitLines(text).map((line) => escapeControlChars(line.replaceAll('\t', '  ')));
   const spans = highlight(lines.join('\n'));
   return lines.map((line, index) => {
-    const isMarked = marked.includes(index + 1);
+    const isMarked = markedLines.includes(index + 1);
     const margin = lineMargin(index + 1, isMarked);
     let end = 0;
     return wrapValue(line, columns - margin.length).map((row, at) => {
@@ -59,7 +61,8 @@ export function numberedLines(text: string, marked: readonly number[], format: F
       const painted = start < 0 ? code : paintSpans(spans[index] ?? [], format, start, end);
       const paintMargin = isMarked ? paint.warning : paint.quiet;
       const left = at === 0 ? paintMargin(margin) : ' '.repeat(margin.length);
-      return left + row.slice(0, row.length - code.length) + painted;
+      const indentation = row.slice(0, row.length - code.length);
+      return left + indentation + painted;
     });
   });
 }

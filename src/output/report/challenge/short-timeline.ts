@@ -27,21 +27,23 @@ const maxMoments = 40;
 export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' | 'fault', format: Formatter): string[] {
   const entries = withoutIdle(buildEntries(scenario, run, format));
   const first = from === 'fault' ? entries.findIndex(({ operation }) => operation?.fault) : 0;
-  const { shown, repeaters } = withoutRepeats(entries.slice(Math.max(0, first)));
+  const { shown, repeatingActors } = withoutRepeats(entries.slice(Math.max(0, first)));
   const interruptsWork = ({ moment: { actor, step } }: TimelineEntry, at: number) =>
     run.branch.steps[step - 1]?.action === 'restart' &&
     shown.slice(0, at).findLast(({ moment }) => moment.actor === actor)?.operation?.client === 'ok';
-  const needed = shown.filter(
+  const relevantEntries = shown.filter(
     (entry, at) => entry.unit !== '' || interruptsWork(entry, at) || isFollowedByWork(entry, shown.slice(at + 1)),
   );
   const { again } = challengeWordings[format.language].narration;
-  const rest = [
-    ...(needed.length > maxMoments ? [format.wording.furtherOperations(needed.length - maxMoments)] : []),
-    ...[...repeaters].map(again),
+  const closingNotes = [
+    ...(relevantEntries.length > maxMoments
+      ? [format.wording.furtherOperations(relevantEntries.length - maxMoments)]
+      : []),
+    ...[...repeatingActors].map(again),
   ];
   return [
-    ...needed.slice(0, maxMoments).flatMap((entry) => renderEntry(entry, format)),
-    ...rest.flatMap((text) => format.item(text, 2).map(format.paint.warning)),
+    ...relevantEntries.slice(0, maxMoments).flatMap((entry) => renderEntry(entry, format)),
+    ...closingNotes.flatMap((text) => format.item(text, 2).map(format.paint.warning)),
   ];
 }
 
@@ -69,27 +71,27 @@ function withoutIdle(entries: readonly TimelineEntry[]): TimelineEntry[] {
     if (name === 'fetch') return fetchedRecords(operation).length > 0;
     return result?.kind === 'sql' ? Boolean(parseRowCount(result.tag)) : name !== 'join' && name !== 'leave';
   };
-  const busy = new Set(entries.flatMap(({ operation, unit }) => (operation && doesWork(operation) ? unit : [])));
-  return entries.filter(({ unit }) => unit === '' || busy.has(unit));
+  const busyUnits = new Set(entries.flatMap(({ operation, unit }) => (operation && doesWork(operation) ? unit : [])));
+  return entries.filter(({ unit }) => unit === '' || busyUnits.has(unit));
 }
 
 /** Drops a failing unit of work that repeats the previous one, as happens with a poison message. */
-function withoutRepeats(entries: readonly TimelineEntry[]): { shown: TimelineEntry[]; repeaters: Set<string> } {
-  const repeats = new Set<string>();
-  const repeaters = new Set<string>();
-  const latest = new Map<string, string>();
+function withoutRepeats(entries: readonly TimelineEntry[]): { shown: TimelineEntry[]; repeatingActors: Set<string> } {
+  const repeatedUnits = new Set<string>();
+  const repeatingActors = new Set<string>();
+  const lastTextByActor = new Map<string, string>();
   for (const unit of new Set(entries.map((entry) => entry.unit))) {
-    const own = entries.filter((entry) => entry.unit === unit);
-    const actor = own[0]?.moment.actor ?? '';
-    const text = own.map(({ moment }) => moment.text.en).join();
-    const fails = own.some(({ operation }) => operation?.error && !operation.fault);
-    if (fails && latest.get(actor) === text) {
-      repeats.add(unit);
-      repeaters.add(actor);
+    const unitEntries = entries.filter((entry) => entry.unit === unit);
+    const actor = unitEntries[0]?.moment.actor ?? '';
+    const text = unitEntries.map(({ moment }) => moment.text.en).join();
+    const hasOwnError = unitEntries.some(({ operation }) => operation?.error && !operation.fault);
+    if (hasOwnError && lastTextByActor.get(actor) === text) {
+      repeatedUnits.add(unit);
+      repeatingActors.add(actor);
     }
-    if (unit !== '') latest.set(actor, text);
+    if (unit !== '') lastTextByActor.set(actor, text);
   }
-  return { shown: entries.filter(({ unit }) => !repeats.has(unit)), repeaters };
+  return { shown: entries.filter(({ unit }) => !repeatedUnits.has(unit)), repeatingActors };
 }
 
 /**
@@ -105,9 +107,12 @@ function renderEntry({ moment: { text, notes = [] }, operation }: TimelineEntry,
   if (!operation || (!operation.fault && isImmediateSuccess(operation))) return format.item(text[language], 2);
   const { fault, actor, client } = operation;
   // The client library masked this fault with an internal retry.
-  const hidden =
+  const maskedFaultText =
     fault && isImmediateSuccess(operation) && faultTexts[fault.kind].sentence(actor, operationName(operation));
-  const texts = [...(hidden ? [`${hidden[language]}.`] : []), ...[text, ...notes].map((note) => note[language])];
+  const texts = [
+    ...(maskedFaultText ? [`${maskedFaultText[language]}.`] : []),
+    ...[text, ...notes].map((note) => note[language]),
+  ];
   if (!fault && (client === 'waiting' || client === 'ok')) return format.item(texts.join(' '), 2).map(paint.warning);
   return format.item(`✗ ${texts.join(' ')}`, 0).map(paint.bad);
 }

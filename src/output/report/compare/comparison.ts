@@ -10,7 +10,7 @@ import { WorldState } from '../../../simulator/trace/world-state.js';
 import { stepDocument } from '../../stored/trace-document.js';
 import { Formatter } from '../formatter.js';
 import { stepHeading } from '../narration/heading.js';
-import { type NarratedStep, Narrator, withoutAuthor } from '../narration/narrator.js';
+import { type NarratedStep, Narrator, withoutAuthorTexts } from '../narration/narrator.js';
 import { buildLookahead } from '../narration/violation.js';
 import { finalStateEntries, type StateEntry } from './final-state.js';
 
@@ -81,39 +81,39 @@ export function* narratedSteps(scenario: Scenario, run: Run): Generator<[Narrate
   for (const event of run.trace) {
     world.apply(event);
     const step = event.kind === 'expectation' ? null : steps.add(event);
-    if (step) yield [narrator.narrate(withoutAuthor(step), world), world];
+    if (step) yield [narrator.narrate(withoutAuthorTexts(step), world), world];
   }
 }
 
-const plain = new Formatter('en', { columns: 80, color: 0, tables: 'none' });
+const plainFormat = new Formatter('en', { columns: 80, color: 0, tables: 'none' });
 
 /** Summarizes each step's narration and changes, keyed by step number. Equivalent steps have equal summaries. */
 function summarizeSteps(scenario: Scenario, run: Run): Map<number, string> {
   const summaries = new Map<number, string>();
   for (const [step, world] of narratedSteps(scenario, run)) {
     const reported = step.moments.flatMap(({ actor, brief, request }) =>
-      brief(plain).map(({ text }) => [actor, text, request?.appended?.event ?? request?.appended?.record.value]),
+      brief(plainFormat).map(({ text }) => [actor, text, request?.appended?.event ?? request?.appended?.record.value]),
     );
     const { changes } = stepDocument(step, world, 'en');
-    summaries.set(step.began.step, JSON.stringify([stepHeading(step, plain.wording, 'en'), reported, changes]));
+    summaries.set(step.began.step, JSON.stringify([stepHeading(step, plainFormat.wording, 'en'), reported, changes]));
   }
   return summaries;
 }
 
 // Scores for sequence alignment.
-const same = 2;
-const alike = 1;
-const unrelated = -1;
+const identicalScore = 2;
+const similarScore = 1;
+const unrelatedScore = -1;
 
 function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch {
   const { branch } = runs.left;
   // The drain and late arrivals may occur in one run only, so they are matched by action, not by number.
   const key = ({ began }: StepEvents) => `${began.line === null ? '' : began.step} ${began.action}`;
   const score = (one: StepEvents, other: StepEvents) => {
-    if (branch === runs.right.branch) return key(one) === key(other) ? same : unrelated;
+    if (branch === runs.right.branch) return key(one) === key(other) ? identicalScore : unrelatedScore;
     // The scenario's own variants have different steps, so their numbers do not match.
-    if (one.began.line !== other.began.line || one.began.action !== other.began.action) return unrelated;
-    return one.began.subject.text === other.began.subject.text ? same : alike;
+    if (one.began.line !== other.began.line || one.began.action !== other.began.action) return unrelatedScore;
+    return one.began.subject.text === other.began.subject.text ? identicalScore : similarScore;
   };
   const leftSummaries = summarizeSteps(scenario, runs.left);
   const rightSummaries = summarizeSteps(scenario, runs.right);
@@ -129,8 +129,8 @@ function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch
     steps,
     firstDifference: steps.find(({ differs }) => differs)?.index ?? null,
     end: pairUp(finalStateEntries(runs.left.world), finalStateEntries(runs.right.world), (one, other) => {
-      if (one.label !== other.label) return unrelated;
-      return one.text === other.text ? same : alike;
+      if (one.label !== other.label) return unrelatedScore;
+      return one.text === other.text ? identicalScore : similarScore;
     }),
     invariants: compareInvariants(runs),
   };
@@ -138,15 +138,16 @@ function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch
 
 /** Aligns two lists. They are mostly equal, so only the part between their common prefix and suffix is searched. */
 function pairUp<T>(left: readonly T[], right: readonly T[], score: (one: T, other: T) => number): Pair<T>[] {
-  const [start, end] = commonAffixLengths(left, right, (one, other) => score(one, other) === same);
-  const parts = (list: readonly T[]) => [
-    list.slice(0, start),
-    list.slice(start, list.length - end),
-    list.slice(list.length - end),
+  const [start, end] = commonAffixLengths(left, right, (one, other) => score(one, other) === identicalScore);
+  const prefix = (list: readonly T[]) => list.slice(0, start);
+  const middle = (list: readonly T[]) => list.slice(start, list.length - end);
+  const suffix = (list: readonly T[]) => list.slice(list.length - end);
+  const noSearch = 0;
+  return [
+    ...align(prefix(left), prefix(right), score, noSearch),
+    ...align(middle(left), middle(right), score, limits.report.comparedPairs),
+    ...align(suffix(left), suffix(right), score, noSearch),
   ];
-  return parts(left).flatMap((part, at) =>
-    align(part, parts(right)[at] ?? [], score, at === 1 ? limits.report.comparedPairs : 0),
-  );
 }
 
 /** Distinguishes an invariant that the variant does not claim from one that the run did not exercise. */

@@ -55,7 +55,7 @@ export function comparisonDocument(comparison: Comparison): ComparisonDocument {
 function branchDocument(compared: ComparedBranch, { lang }: Comparison): ComparisonDocument['branches'][number] {
   const { branch, runs, steps, firstDifference, end, invariants } = compared;
   const wording = wordings[lang];
-  const sides = <T, U>(
+  const mapSides = <T, U>(
     { left, right }: BothSides<T>,
     map: (one: NonNullable<T>, side: 'left' | 'right') => U,
   ): BothSides<U | null> => ({
@@ -68,13 +68,13 @@ function branchDocument(compared: ComparedBranch, { lang }: Comparison): Compari
     steps: steps.map((step) => ({
       index: step.index,
       differs: step.differs,
-      ...sides(step, (one, side) => stepDocument(one, runs[side].world, lang)),
+      ...mapSides(step, (one, side) => stepDocument(one, runs[side].world, lang)),
     })),
     end,
     invariants: invariants.map(({ name, differs, ...both }) => ({
       name,
       differs,
-      ...sides(both, ({ verdict, evidence }) => ({
+      ...mapSides(both, ({ verdict, evidence }) => ({
         verdict,
         evidence: evidence.map(
           ({ code, step, args, shownArgs }) => wording.evidence[code](args, shownArgs) + wording.atStep(step),

@@ -29,8 +29,8 @@ export function renderComparison(comparison: Comparison, display: Pick<TextOptio
   const format = new Formatter(lang, { ...display, tables: 'changed' });
   const { words, wording } = format;
   const processes = branches[0] ? comparedProcesses(scenario, branches[0]) : [];
-  const names =
-    (processes.length > 2 ? processes[0]?.program : processes.map(({ name }) => name).join(', ')) || scenario.id;
+  const processLabel = processes.length > 2 ? processes[0]?.program : processes.map(({ name }) => name).join(', ');
+  const names = processLabel || scenario.id;
   const notes = [variants.left, variants.right].map(({ name, correct, summary }) =>
     name === externalHandlerVariantName
       ? wording.programReport.runs(names, summary[lang])
@@ -73,9 +73,9 @@ function branchNotes(
     return [...new Set(acting.map((spec) => processVariant(spec, undefined).variant.name))].join(', ');
   };
   if (new Set(branches.map(declaredVariants)).size < 2) return [];
-  const own = declaredVariants(compared);
+  const branchVariants = declaredVariants(compared);
   return format
-    .prose(own ? writtenFor(own, variants.left.name, variants.right.name) : notInBranch)
+    .prose(branchVariants ? writtenFor(branchVariants, variants.left.name, variants.right.name) : notInBranch)
     .map(format.paint.warning);
 }
 
@@ -83,18 +83,24 @@ function branchNotes(
 function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch, format: Formatter): string[][] {
   const { comparison: words } = format.wording;
   const [left, right] = sides.map((side) => stepsAsLines(scenario, compared, side, format));
-  const missing = sideFormat(format).item(scenario.variants ? words.notInVariant : words.notReached);
+  const missingStepLines = sideFormat(format).item(scenario.variants ? words.notInVariant : words.notReached);
   const blocks: string[][] = [[]];
   for (const step of compared.steps) {
-    const one = step.left ? (left?.get(step.left.began.step) ?? []) : missing;
-    const other = step.right ? (right?.get(step.right.began.step) ?? one) : missing;
+    const leftLines = step.left ? (left?.get(step.left.began.step) ?? []) : missingStepLines;
+    const rightLines = step.right ? (right?.get(step.right.began.step) ?? leftLines) : missingStepLines;
     const title = step.index === compared.firstDifference ? [format.paint.warning(words.firstDifference)] : [];
-    if (step.differs || one.join() !== other.join())
-      blocks.push(
-        [...title, ...renderTwoSides(variants, markDifferences(one, other), markDifferences(other, one), format)],
-        [],
+    if (step.differs || leftLines.join() !== rightLines.join()) {
+      const twoSides = renderTwoSides(
+        variants,
+        markDifferences(leftLines, rightLines),
+        markDifferences(rightLines, leftLines),
+        format,
       );
-    else blocks.at(-1)?.push(...one);
+      const nextSharedBlock: string[] = [];
+      blocks.push([...title, ...twoSides], nextSharedBlock);
+    } else {
+      blocks.at(-1)?.push(...leftLines);
+    }
   }
   return blocks;
 }
@@ -103,26 +109,35 @@ function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch
  * Renders one side's steps, keyed by step number. A step that is the same in both variants is rendered only on the left
  * side.
  */
-function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side: 'left' | 'right', full: Formatter) {
+function stepsAsLines(
+  scenario: Scenario,
+  { steps, runs }: ComparedBranch,
+  side: 'left' | 'right',
+  fullWidthFormat: Formatter,
+) {
   const run = runs[side];
   // A step that is the same in both variants may break an invariant in only one of them.
-  const brokenIn = (variantRun: Run) => new Set(buildLookahead(variantRun).breaches.map(({ step }) => step));
-  const broken = { left: brokenIn(runs.left), right: brokenIn(runs.right) };
-  const breaks = (step: ComparedStep) =>
-    sides.some((candidate) => broken[candidate].has(step[candidate]?.began.step ?? 0));
-  const differing = new Set(steps.flatMap((step) => (step.differs || breaks(step) ? [step[side]?.began.step] : [])));
+  const violatingStepsOf = (variantRun: Run) => new Set(buildLookahead(variantRun).breaches.map(({ step }) => step));
+  const violatingSteps = { left: violatingStepsOf(runs.left), right: violatingStepsOf(runs.right) };
+  const causesViolation = (step: ComparedStep) =>
+    sides.some((candidate) => violatingSteps[candidate].has(step[candidate]?.began.step ?? 0));
+  const differing = new Set(
+    steps.flatMap((step) => (step.differs || causesViolation(step) ? [step[side]?.began.step] : [])),
+  );
   const databases = run.branch.name === null ? null : findUsedDatabases(scenario, run.branch);
-  const narrow = sideFormat(full);
+  const narrowFormat = sideFormat(fullWidthFormat);
   const lines = new Map<number, string[]>();
   for (const [step, world] of narratedSteps(scenario, run)) {
     // A `check` step has no operations to compare, but the state that it sees may differ by variant.
     const showsState = differing.has(step.began.step) || step.began.action === 'check';
     if (!showsState && (side === 'right' || isIdleDrain(step))) continue;
-    const { heading, body } = stepLines(step, world, showsState ? narrow : full);
+    const { heading, body } = stepLines(step, world, showsState ? narrowFormat : fullWidthFormat);
     lines.set(step.began.step, [
       ...heading,
       ...body,
-      ...(showsState ? storeLines(step, world, databases, narrow, violationLines(step.violations, narrow)) : []),
+      ...(showsState
+        ? storeLines(step, world, databases, narrowFormat, violationLines(step.violations, narrowFormat))
+        : []),
     ]);
   }
   return lines;
@@ -135,15 +150,15 @@ function endLines(
   format: Formatter,
 ): string[] {
   const { comparison: words } = format.wording;
-  const narrow = sideFormat(format);
+  const narrowFormat = sideFormat(format);
   const differing = end.filter(({ left, right }) => left?.text !== right?.text);
-  const counts = differingStores(scenario, [runs.left, runs.right], format);
+  const storeSummaries = differingStores(scenario, [runs.left, runs.right], format);
   const [left = [], right = []] = sides.map((side, at) => {
-    const rows = differing.flatMap(({ [side]: fact }) =>
-      fact ? [`${labelText(fact.label, format)} (${format.value(fact.text)})`] : [],
-    );
-    const facts = counts.flat().length > 0 ? (counts[at] ?? []) : rows;
-    return [...labeledList(words.finalState, facts, narrow), ...verdictLines(runs[side], narrow)];
+    const rows = differing
+      .flatMap((pair) => pair[side] ?? [])
+      .map(({ label, text }) => `${labelText(label, format)} (${format.value(text)})`);
+    const facts = storeSummaries.flat().length > 0 ? (storeSummaries[at] ?? []) : rows;
+    return [...labeledList(words.finalState, facts, narrowFormat), ...verdictLines(runs[side], narrowFormat)];
   });
   const notes = [
     ...(firstDifference === null ? [words.noDifference] : []),

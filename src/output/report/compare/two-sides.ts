@@ -23,21 +23,18 @@ export function renderTwoSides(
   format: Formatter,
 ): string[] {
   const { columns } = sideFormat(format);
-  const rule = (name: string) => {
+  const titleRule = (name: string) => {
     const title = `── ${escapeControlChars(name)} `;
-    return format.paint.changed(title + '─'.repeat(Math.max(2, Math.min(columns, maxSideColumns) - widthOf(title))));
+    const remainingWidth = Math.min(columns, maxSideColumns) - widthOf(title);
+    return format.paint.changed(title + '─'.repeat(Math.max(2, remainingWidth)));
   };
-  const one = [rule(variants.left.name), ...left];
-  const other = [rule(variants.right.name), ...right];
-  if (columns === format.columns) return [...one, ...other];
-  return Array.from({ length: Math.max(one.length, other.length) }, (_, at) => {
-    const line = one[at] ?? '';
-    return (
-      line +
-      ' '.repeat(Math.max(0, columns - widthOf(stripColors(line)))) +
-      separator +
-      (other[at] ?? '')
-    ).trimEnd();
+  const leftLines = [titleRule(variants.left.name), ...left];
+  const rightLines = [titleRule(variants.right.name), ...right];
+  if (columns === format.columns) return [...leftLines, ...rightLines];
+  return Array.from({ length: Math.max(leftLines.length, rightLines.length) }, (_, at) => {
+    const line = leftLines[at] ?? '';
+    const padding = ' '.repeat(Math.max(0, columns - widthOf(stripColors(line))));
+    return `${line}${padding}${separator}${rightLines[at] ?? ''}`.trimEnd();
   });
 }
 

@@ -69,12 +69,13 @@ export function diagnosticBlocks(
 export function spanFrame(lineIndex: LineIndex, span: Span, columns: number): string[] {
   const { line, column } = lineIndex.at(span.start);
   const source = lineIndex.line(line);
-  const length = Math.max(1, Math.min(span.end, span.start + source.length - column + 1) - span.start);
-  const number = ` ${line} | `;
+  const restOfLine = source.length - (column - 1);
+  const length = Math.max(1, Math.min(span.end - span.start, restOfLine));
+  const gutter = ` ${line} | `;
   // Tabs and invisible characters become spaces, to keep the caret aligned.
-  const frame = cropLine(blankUnsafe(source), column, length, Math.max(20, columns - number.length));
-  const margin = number.replace(/\d/g, ' ');
-  return [number + frame.text, `${margin}${' '.repeat(frame.column - 1)}${'^'.repeat(frame.length)}`];
+  const frame = cropLine(blankUnsafe(source), column, length, Math.max(20, columns - gutter.length));
+  const margin = gutter.replace(/\d/g, ' ');
+  return [gutter + frame.text, `${margin}${' '.repeat(frame.column - 1)}${'^'.repeat(frame.length)}`];
 }
 
 /** The message of a diagnostic, on one line. */
@@ -108,8 +109,8 @@ function cropLine(line: string, column: number, length: number, width: number): 
   const text = line.trimEnd();
   if (text.length <= width && column <= width) return { text, column, length: Math.min(length, width - column + 1) };
   // Keep some context to the left of the caret.
-  const before = Math.min(20, width >> 2);
-  const start = column > width - before ? column - 1 - before : 0;
+  const contextWidth = Math.min(20, Math.trunc(width / 4));
+  const start = column > width - contextWidth ? column - 1 - contextWidth : 0;
   const left = start > 0 ? ellipsis : '';
   const right = text.length - start > width ? ellipsis : '';
   const shown = text.slice(start + left.length, start + width - right.length);

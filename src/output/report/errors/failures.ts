@@ -60,8 +60,8 @@ export function setupStoppedText({ subject, line, reason }: SetupStopped, file: 
 }
 
 /** Names the exceeded limit and how to raise it. Pass null if PostgreSQL stopped responding. */
-export function limitText(reached: LimitExceeded | null, wording: Wording): string {
-  return stopText({ why: reached?.limit ?? 'broken', limit: reached?.value ?? null }, wording);
+export function limitText(exceededLimit: LimitExceeded | null, wording: Wording): string {
+  return stopText({ why: exceededLimit?.limit ?? 'broken', limit: exceededLimit?.value ?? null }, wording);
 }
 
 /** {@link refusalSentence}, prefixed with the step's position. */
@@ -75,8 +75,10 @@ export function refusalText(refused: StepRefused, file: string, wording: Wording
 /** Says what the engine does not support, and what to do instead. */
 export function refusalSentence({ refusal }: StepRefused, { failure, programReport }: Wording): string {
   const [session = '', other = ''] = refusal.sessions.map(escapeControlChars);
+  // For `refused-sql`, the refusal code follows the two names.
+  const [, , refusalCode] = refusal.sessions;
   const { reason } = refusal;
-  const code = reason === 'refused-sql' ? REFUSAL_CODES.find((code) => code === refusal.sessions[2]) : undefined;
+  const code = reason === 'refused-sql' ? REFUSAL_CODES.find((code) => code === refusalCode) : undefined;
   const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : '');
   return refusal instanceof StartupRefusal && refusal.isMigration
     ? `${sentence} ${programReport.refusedAtStart}`

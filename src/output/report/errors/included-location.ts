@@ -15,7 +15,9 @@ export function includedStatement({ branch, variant }: Run, step: number, file: 
  */
 export function includedEntry(error: unknown, { sharedSetup }: Scenario, file: string): FileLine | undefined {
   if (!(error instanceof ScenarioFailed)) return undefined;
-  return resolveRelativeTo(file, sharedSetup?.places.get(error.subject.split(': ', 2).join(': ')));
+  // The subject starts with the section and the name of the entry, as in `databases: shop`.
+  const entryKey = error.subject.split(': ', 2).join(': ');
+  return resolveRelativeTo(file, sharedSetup?.places.get(entryKey));
 }
 
 function resolveRelativeTo(file: string, place: FileLine | undefined): FileLine | undefined {

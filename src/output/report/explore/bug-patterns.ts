@@ -7,8 +7,8 @@ export function findHandlerBugs(run: Pick<Run, 'trace' | 'world'>): BugPattern[]
   return findBugPatterns(run).filter(({ process }) => runsExternalHandler(process, run.world));
 }
 
-/** Describes a bug pattern. Pass `mistake` if it explains a violation, or `warning` if it caused none. */
-export function describeBugPattern(kind: BugPatternKind, as: 'mistake' | 'warning', wording: Wording): string {
+/** Describes a bug pattern. The severity is `mistake` if it explains a violation, or `warning` if it caused none. */
+export function describeBugPattern(kind: BugPatternKind, severity: 'mistake' | 'warning', wording: Wording): string {
   const { name, what, advice } = wording.programReport.mistakes[kind];
-  return `${wording.exploration.stateless[as](name)} ${what} ${advice}`;
+  return `${wording.exploration.stateless[severity](name)} ${what} ${advice}`;
 }

@@ -49,11 +49,11 @@ export function summarizeSteps(
     const { id, actor, unit, name } = operation;
     const program = scenario.processes.find((process) => process.name === actor)?.program ?? '';
     if (name === 'sql' && isInlineProgram(program)) return operationName(operation);
-    const same = sent.filter(
+    const sameNamedOperations = sent.filter(
       (operation) => operation.actor === actor && operation.unit === unit && operation.name === name,
     );
     return numberedOperation(
-      { program, operation: name, occurrence: same.findIndex((operation) => operation.id === id) + 1 },
+      { program, operation: name, occurrence: sameNamedOperations.findIndex((operation) => operation.id === id) + 1 },
       sites,
     );
   };
@@ -61,8 +61,8 @@ export function summarizeSteps(
     .filter(({ began }) => began.line !== null)
     .map((step, index) => {
       const scheduled = schedule.steps[index];
-      const site =
-        scheduled && 'step' in scheduled && sites.find((candidate) => candidate.step?.number === scheduled.step + 1);
+      const stepNumber = scheduled && 'step' in scheduled ? scheduled.step + 1 : null;
+      const site = stepNumber === null ? undefined : sites.find((candidate) => candidate.step?.number === stepNumber);
       const label = site ? numberedOperation(site, sites) : null;
       const operations = eventsOf(step.events, 'operation').filter(({ arrived }) => !arrived);
       return {
@@ -87,7 +87,8 @@ export function violationTexts(
   wording: Wording,
 ): string[] {
   const { exploration } = wording;
-  const at = (step: number) => (step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step));
+  const describeWhen = (step: number) =>
+    step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step);
   const findings = run.invariants
     .filter(({ name, verdict }) => verdict === 'violated' && ends.some(({ violated }) => violated.includes(name)))
     .toSorted((one, other) => rankByImpact(one.name) - rankByImpact(other.name))
@@ -95,13 +96,14 @@ export function violationTexts(
       if (!first) return [];
       const sentence = wording.evidence[first.code](first.args, first.shownArgs).replace(/\.$/, '');
       const omitted = others.length + furtherEvidence;
-      return `✗ ${sentence}${at(findViolatingStep(name, first, run))}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
+      const omittedNote = omitted > 0 ? ` ${wording.furtherItems(omitted)}` : '';
+      return `✗ ${sentence}${describeWhen(findViolatingStep(name, first, run))}.${omittedNote}`;
     });
   const failures = eventsOf(run.trace, 'program-failed').map((failed) =>
     escapeControlChars(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
   );
-  const mistakes = findHandlerBugs(run).map(({ kind }) => describeBugPattern(kind, 'mistake', wording));
+  const handlerBugs = findHandlerBugs(run).map(({ kind }) => describeBugPattern(kind, 'mistake', wording));
   const faultFreeNote = hasCrash(run) ? exploration.ownCrash : exploration.noFault;
-  const notes = [...(faults === 0 ? [faultFreeNote] : []), ...mistakes];
+  const notes = [...(faults === 0 ? [faultFreeNote] : []), ...handlerBugs];
   return [...new Set(findings), ...failures, ...notes];
 }

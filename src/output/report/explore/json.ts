@@ -49,7 +49,7 @@ interface VariantDocument {
     readonly token: string;
     /** A YAML scenario that reproduces the violation. */
     readonly scenario: string;
-    /** This field and the next are present only with `--program`. */
+    /** The bugs detected in the handler. This field and the next are present only with `--program`. */
     readonly mistakes?: readonly BugPattern[];
     readonly programFailure?: ProgramFailed | null;
   } | null;

@@ -20,46 +20,49 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
       escapeMarkdown(verdictText(exploration, wording)),
       ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
     ]),
-    ...explorations.flatMap(({ name, exploration, replay }) => {
-      const { counterexample, callSites, ends } = exploration;
-      if (!counterexample)
-        return ends.some(({ violated }) => violated.length > 0)
-          ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)]
-          : [];
-      const steps = summarizeSteps(counterexample, callSites, wording, lang).map((step, index) => {
-        const details = [step.operations, ...step.faults].filter((fault) => fault !== '').join(' — ');
-        return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
-      });
-      return [
-        `### ${escapeMarkdown(`${name}: ${shortestTitle(counterexample, wording)}`)}`,
-        steps.join('\n'),
-        ...[texts.drained, ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
-        logLines(counterexample.run, wording)
-          .map((line) => `    ${escapeControlChars(line)}`)
-          .join('\n'),
-        ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
-      ];
-    }),
+    ...explorations.flatMap((exploration) => counterexampleParts(exploration, lang)),
     ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.oneFault)}`]),
     ...(rows.length === 0 ? [] : [table([heading, ...rows.map(({ cells }) => cells)])]),
     ...buildFootnotes(matrix, wording).map(escapeMarkdown),
-    ...explorations.flatMap(({ name, exploration }) => [
-      `### ${escapeMarkdown(`${name}: ${texts.statistics}`)}`,
-      coverageTexts(exploration, wording, lang).map(escapeMarkdown).join('\n'),
-      ...(exploration.ends.length === 0
-        ? []
-        : [
-            table([
-              [texts.schedules, texts.violated],
-              ...exploration.ends.map(({ count, violated }) => [
-                formatCount(count, lang),
-                violated.join(', ') || texts.nothing,
-              ]),
-            ]),
-          ]),
-    ]),
+    ...explorations.flatMap((exploration) => statisticsParts(exploration, lang)),
   ];
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+function counterexampleParts({ name, exploration, replay }: NamedExploration, lang: Language): string[] {
+  const wording = wordings[lang];
+  const { counterexample, callSites, ends } = exploration;
+  if (!counterexample) {
+    const hasViolations = ends.some(({ violated }) => violated.length > 0);
+    return hasViolations ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)] : [];
+  }
+  const steps = summarizeSteps(counterexample, callSites, wording, lang).map((step, index) => {
+    const details = [step.operations, ...step.faults].filter((detail) => detail !== '').join(' — ');
+    return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
+  });
+  return [
+    `### ${escapeMarkdown(`${name}: ${shortestTitle(counterexample, wording)}`)}`,
+    steps.join('\n'),
+    ...[wording.exploration.drained, ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
+    logLines(counterexample.run, wording)
+      .map((line) => `    ${escapeControlChars(line)}`)
+      .join('\n'),
+    ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
+  ];
+}
+
+function statisticsParts({ name, exploration }: NamedExploration, lang: Language): string[] {
+  const wording = wordings[lang];
+  const texts = wording.exploration;
+  const rows = exploration.ends.map(({ count, violated }) => [
+    formatCount(count, lang),
+    violated.join(', ') || texts.nothing,
+  ]);
+  return [
+    `### ${escapeMarkdown(`${name}: ${texts.statistics}`)}`,
+    coverageTexts(exploration, wording, lang).map(escapeMarkdown).join('\n'),
+    ...(rows.length === 0 ? [] : [table([[texts.schedules, texts.violated], ...rows])]),
+  ];
 }
 
 function escapeMarkdown(plain: string): string {

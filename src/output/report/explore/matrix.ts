@@ -29,45 +29,48 @@ export function buildMatrix(
   explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
   { exploration: wording }: Wording,
 ): Matrix {
-  const all = explorations.flatMap(({ exploration }) => exploration.callSites);
-  if (all.length > 0 && all.every(({ verdict }) => verdict === 'masked')) {
+  const allCells = explorations.flatMap(({ exploration }) => exploration.callSites);
+  if (allCells.length > 0 && allCells.every(({ verdict }) => verdict === 'masked')) {
     return { heading: [], rows: [], invariants: [], notes: [wording.allMasked] };
   }
-  const kinds = FAULT_KINDS.filter((kind) => all.some(({ fault }) => fault === kind));
-  const invariants = [...new Set(all.flatMap(({ verdict, violated }) => (verdict === 'violated' ? violated : [])))];
-  const text = (cell: Cell | undefined) => {
+  const kinds = FAULT_KINDS.filter((kind) => allCells.some(({ fault }) => fault === kind));
+  const invariants = [
+    ...new Set(allCells.flatMap(({ verdict, violated }) => (verdict === 'violated' ? violated : []))),
+  ];
+  const cellText = (cell: Cell | undefined) => {
     if (!cell) return '-';
     if (cell.heldSoFar) return wording.stateless.heldSoFar;
     const numbers = cell.violated.map((name) => invariants.indexOf(name) + 1).toSorted((one, other) => one - other);
     return cell.verdict === 'violated' ? `✗ ${numbers.join(',')}` : wording.cell[cell.verdict];
   };
-  const several = explorations.length > 1;
+  const hasSeveralVariants = explorations.length > 1;
   const sites = sitesInOrder(explorations.map(({ exploration }) => exploration.callSites));
-  const heading = [wording.operation, ...(several ? [''] : []), ...kinds];
-  const programRows = (site: CallSite, place: number) =>
-    sites.some((otherSite) => ownerOf(otherSite) !== ownerOf(site)) && ownerOf(sites[place - 1]) !== ownerOf(site)
-      ? [
-          {
-            cells: heading.map((_, column) => (column === 0 ? `${site.program}:` : '')),
-            isViolated: null,
-            verdicts: [],
-          },
-        ]
-      : [];
-  const repeated = sites.find(({ occurrence, step }) => occurrence === 2 && !step);
-  const lines = all.flatMap((site) => {
+  const heading = [wording.operation, ...(hasSeveralVariants ? [''] : []), ...kinds];
+  const programRows = (site: CallSite, index: number) => {
+    const hasSeveralOwners = sites.some((otherSite) => ownerOf(otherSite) !== ownerOf(site));
+    const isFirstOfOwner = ownerOf(sites[index - 1]) !== ownerOf(site);
+    if (!hasSeveralOwners || !isFirstOfOwner) return [];
+    const cells = heading.map((_, column) => (column === 0 ? `${site.program}:` : ''));
+    return [{ cells, isViolated: null, verdicts: [] }];
+  };
+  const repeatedSite = sites.find(({ occurrence, step }) => occurrence === 2 && !step);
+  const stepLineNotes = allCells.flatMap((site) => {
     const name = numberedOperation(site, sites);
     return site.step && isRepeated(site, sites) ? wording.stepLine(site.program, name, site.step.line) : [];
   });
   return {
     heading,
-    rows: sites.flatMap((site, place) => [
-      ...programRows(site, place),
+    rows: sites.flatMap((site, siteIndex) => [
+      ...programRows(site, siteIndex),
       ...explorations.map(({ name, exploration }, index) => {
         const cells = exploration.callSites.filter((cell) => isSameSite(cell, site));
         const byFault = kinds.map((kind) => cells.find(({ fault }) => fault === kind));
         return {
-          cells: [index === 0 ? numberedOperation(site, sites) : '', ...(several ? [name] : []), ...byFault.map(text)],
+          cells: [
+            index === 0 ? numberedOperation(site, sites) : '',
+            ...(hasSeveralVariants ? [name] : []),
+            ...byFault.map(cellText),
+          ],
           isViolated: cells.some(({ verdict }) => verdict === 'violated'),
           verdicts: byFault.map((cell) => cell?.verdict ?? null),
         };
@@ -75,11 +78,11 @@ export function buildMatrix(
     ]),
     invariants,
     notes: [
-      ...(repeated ? [wording.repeated(repeated.operation)] : []),
-      ...new Set(lines),
-      ...(all.some(({ heldSoFar }) => heldSoFar) ? [wording.stateless.heldSoFarNote] : []),
+      ...(repeatedSite ? [wording.repeated(repeatedSite.operation)] : []),
+      ...new Set(stepLineNotes),
+      ...(allCells.some(({ heldSoFar }) => heldSoFar) ? [wording.stateless.heldSoFarNote] : []),
       ...(['masked', 'unknown'] as const).flatMap((word) =>
-        all.some(({ verdict, heldSoFar }) => verdict === word && !heldSoFar) ? [wording.cellNotes[word]] : [],
+        allCells.some(({ verdict, heldSoFar }) => verdict === word && !heldSoFar) ? [wording.cellNotes[word]] : [],
       ),
     ],
   };
@@ -98,10 +101,10 @@ export function buildFootnotes({ invariants, notes }: Matrix, { exploration }: W
 export function fitMatrix(rows: readonly GridRow[], indent: number, columns: number): readonly GridRow[] {
   const [heading, ...body] = rows;
   if (!heading || tableFits(rows, indent, columns)) return rows;
-  const narrow = { ...heading, cells: heading.cells.map((cell) => cell.replace('-', '-\n')) };
-  if (tableFits([narrow, ...body], indent, columns)) return [narrow, ...body];
-  const wraps = body.some(({ cells }) => cells[0]?.includes(' '));
-  return wraps ? [narrow, ...body.map((row) => ({ ...row, sign: '·' }))] : rows;
+  const narrowHeading = { ...heading, cells: heading.cells.map((cell) => cell.replace('-', '-\n')) };
+  if (tableFits([narrowHeading, ...body], indent, columns)) return [narrowHeading, ...body];
+  const namesCanWrap = body.some(({ cells }) => cells[0]?.includes(' '));
+  return namesCanWrap ? [narrowHeading, ...body.map((row) => ({ ...row, sign: '·' }))] : rows;
 }
 
 /** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */

@@ -15,43 +15,56 @@ export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusi
 export function evaluateExploration(exploration: Exploration): ExplorationVerdict {
   const { ends, expected } = exploration;
   if (ends.length === 0) return 'inconclusive';
-  const breaks = violatedInvariants(exploration).length > 0;
-  if (!breaks && exploration.stateless?.divergence) return 'inconclusive';
-  return expected === null || breaks === (expected === 'breaks') ? 'as-expected' : 'not-as-expected';
+  const hasViolation = violatedInvariants(exploration).length > 0;
+  if (!hasViolation && exploration.stateless?.divergence) return 'inconclusive';
+  if (expected === null) return 'as-expected';
+  const expectsViolation = expected === 'breaks';
+  return hasViolation === expectsViolation ? 'as-expected' : 'not-as-expected';
 }
 
 /** The invariants violated in at least one schedule. For a correct variant, only the guaranteed ones count. */
 export function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): string[] {
-  const all = [...new Set(ends.flatMap(({ violated }) => violated))];
-  return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((invariant) => invariant === name)) : all;
+  const allViolated = [...new Set(ends.flatMap(({ violated }) => violated))];
+  return expected === 'holds'
+    ? allViolated.filter((name) => !notGuaranteed.some((invariant) => invariant === name))
+    : allViolated;
 }
 
 /** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
 export function verdictText(exploration: Exploration, { exploration: wording, evidence }: Wording): string {
-  const { ends, omittedSteps, unavoidable, scenario, base, stateless } = exploration;
+  const { ends, omittedSteps, unavoidable, scenario, stateless } = exploration;
   const skipped = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
   const skippedTexts = skipped === '' ? [] : [wording.skippedSteps(skipped)];
   if (ends.length === 0) return [wording.nothingExplored, ...skippedTexts].join(' ');
   const violated = violatedInvariants(exploration);
-  const holds = violated.length === 0;
-  const excused = unavoidable.violated.filter((name) => !violated.includes(name));
-  const unfaulted = actorsMissingFaults(exploration);
-  const members = groupMemberNames(exploration);
-  const replicated = replicatedTopics(exploration);
-  const branches = base.scenario.branches.flatMap(({ name }) => (name === null || name === base.branch ? [] : name));
+  const onlyUnavoidable = unavoidable.violated.filter((name) => !violated.includes(name));
   return [
     ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, wording)),
-    ...(excused.length > 0 ? [wording.unavoidable(excused.join(', '))] : []),
+    ...(onlyUnavoidable.length > 0 ? [wording.unavoidable(onlyUnavoidable.join(', '))] : []),
     ...skippedTexts,
     ...(stateless?.notCompared
       ? [escapeControlChars(evidence[stateless.notCompared.code](stateless.notCompared.args))]
       : []),
-    ...(holds && unfaulted.length > 0 ? [wording.withoutFaults(unfaulted.join(', '))] : []),
-    ...(holds && members.length > 0 ? [wording.lagNotChecked(members.join(', '))] : []),
-    ...(holds && replicated.length > 0 ? [wording.withoutElections(replicated.join(', '))] : []),
-    ...(holds && stateless?.onlyOneEvent ? [wording.stateless.onlyOneEvent] : []),
-    ...(holds && branches.length > 0 ? [wording.otherBranches(branches.join(', '))] : []),
+    ...(violated.length === 0 ? coverageCaveats(exploration, wording) : []),
   ].join(' ');
+}
+
+/** Says what a search that found no violation did not check. */
+function coverageCaveats(exploration: Exploration, wording: Wording['exploration']): string[] {
+  const { base, stateless } = exploration;
+  const caveats: string[] = [];
+  const actorsWithoutFaults = actorsMissingFaults(exploration);
+  if (actorsWithoutFaults.length > 0) caveats.push(wording.withoutFaults(actorsWithoutFaults.join(', ')));
+  const groupMembers = groupMemberNames(exploration);
+  if (groupMembers.length > 0) caveats.push(wording.lagNotChecked(groupMembers.join(', ')));
+  const topics = replicatedTopics(exploration);
+  if (topics.length > 0) caveats.push(wording.withoutElections(topics.join(', ')));
+  if (stateless?.onlyOneEvent) caveats.push(wording.stateless.onlyOneEvent);
+  const otherBranches = base.scenario.branches.flatMap(({ name }) =>
+    name === null || name === base.branch ? [] : name,
+  );
+  if (otherBranches.length > 0) caveats.push(wording.otherBranches(otherBranches.join(', ')));
+  return caveats;
 }
 
 /** Whether even a complete search covers less than the scenario asks for. */
@@ -113,14 +126,15 @@ function externalHandlerTexts(
   const { processes } = exploration.scenario;
   const divergence = exploration.stateless?.divergence;
   if (!divergence && !processes.some(({ externalHandler }) => externalHandler)) return null;
-  const all = violatedInvariants(exploration);
-  const violated = all.filter((name) => name !== programFailed).join(', ');
+  const allViolated = violatedInvariants(exploration);
+  const violated = allViolated.filter((name) => name !== programFailed).join(', ');
   const result = violated === '' ? [] : [texts.breaks, outcome.violated(violated)];
-  if (all.includes(programFailed)) result.push(texts.programFailed);
+  if (allViolated.includes(programFailed)) result.push(texts.programFailed);
   const unavoidable = exploration.stateless?.unavoidable.violated.join(', ');
   if (unavoidable) {
-    const passes = exploration.complete ? [texts.passes] : [texts.passesSoFar, outcome.incomplete];
-    result.push(...(all.length > 0 || divergence ? [] : passes), texts.notCounted(unavoidable));
+    const passTexts = exploration.complete ? [texts.passes] : [texts.passesSoFar, outcome.incomplete];
+    if (allViolated.length === 0 && !divergence) result.push(...passTexts);
+    result.push(texts.notCounted(unavoidable));
   }
   if (!divergence) return result.length > 0 ? result : null;
   const { process, after, first, second } = divergence;
@@ -136,9 +150,11 @@ export function notFoundText({ stateless }: Exploration, { exploration: wording 
   return stateless ? wording.stateless.notRepeated : wording.notFound;
 }
 
+const thousandsBoundary = /\B(?=(?:\d{3})+$)/g;
+
 /** Adds thousands separators, regardless of the machine's locale. */
 export function formatCount(number: bigint | number, language: Language): string {
-  return String(number).replaceAll(/\B(?=(?:\d{3})+$)/g, { en: ',', ru: '\u00a0' }[language]);
+  return String(number).replaceAll(thousandsBoundary, { en: ',', ru: '\u00a0' }[language]);
 }
 
 /** `scenario · branch · variant`, without the parts that do not apply. */
@@ -158,23 +174,25 @@ function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: W
 
 /** Describes what a stateless search ran and skipped. Returns null for the cached search. */
 function statelessTexts(exploration: Exploration, wording: Wording, language: Language): string[] | null {
-  const { stateless, complete, played, scenario } = exploration;
+  const { stateless, complete, played: runCount, scenario } = exploration;
   if (!stateless) return null;
   const { queued, diverged, varyingStatements, unavoidable } = stateless;
   const texts = wording.exploration.stateless;
   const format = (count: bigint | number) => formatCount(count, language);
   const { withoutFaults = 0, withFaults = 0 } = queued ?? {};
   const consumers = scenario.processes.filter(({ consumer }) => consumer);
-  return [
-    ...(consumers.some(({ externalHandler }) => externalHandler) ? [texts.redelivery] : []),
-    texts[complete ? 'complete' : 'incomplete'](format(played)),
-    ...(queued && scenario.processes.length + scenario.actors.length > 1 ? [texts.reduced] : []),
-    ...(withoutFaults + withFaults > 0 ? [texts.leftOut(format(withoutFaults), format(withFaults))] : []),
-    ...(unavoidable.schedules > 0 ? [texts.notCountedIn(format(unavoidable.schedules))] : []),
-    ...(diverged > 0 ? [texts.abandoned(format(diverged))] : []),
-    ...varyingStatements.map((statement) => texts.varying(escapeControlChars(statement))),
-    ...(complete && consumers.length === 1 && consumers[0]?.externalHandler ? [texts.oneProcess] : []),
-  ];
+  const hasExternalConsumer = consumers.some(({ externalHandler }) => externalHandler);
+  const participantCount = scenario.processes.length + scenario.actors.length;
+  const sentences: string[] = [];
+  if (hasExternalConsumer) sentences.push(texts.redelivery);
+  sentences.push(texts[complete ? 'complete' : 'incomplete'](format(runCount)));
+  if (queued && participantCount > 1) sentences.push(texts.reduced);
+  if (withoutFaults + withFaults > 0) sentences.push(texts.leftOut(format(withoutFaults), format(withFaults)));
+  if (unavoidable.schedules > 0) sentences.push(texts.notCountedIn(format(unavoidable.schedules)));
+  if (diverged > 0) sentences.push(texts.abandoned(format(diverged)));
+  sentences.push(...varyingStatements.map((statement) => texts.varying(escapeControlChars(statement))));
+  if (complete && hasExternalConsumer && consumers.length === 1) sentences.push(texts.oneProcess);
+  return sentences;
 }
 
 /** Describes the bound of the search and how much of it was covered. */
@@ -185,7 +203,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
     hitStateLimit,
     schedules,
     states,
-    played,
+    played: runCount,
     queries,
     refused,
     fired,
@@ -195,30 +213,26 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
   } = exploration;
   const texts = wording.exploration;
   const format = (count: bigint | number) => formatCount(count, language);
-  const counts = [format(schedules), format(states), format(played), format(queries)] as const;
+  const counts = [format(schedules), format(states), format(runCount), format(queries)] as const;
   const crashes = bound.crashes < bound.maxFaults ? bound.crashes : null;
   const canFail = scenario.processes.length > 0 || exploration.actors.some(({ role }) => role !== null);
   const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && canFail;
-  const subscribes = exploration.base.scenario.processes.some(({ consumer }) => consumer?.partitions === null);
-  const unfired = bound.faults.filter((kind) => !fired.includes(kind));
-  return [
-    hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults,
-    ...(bound.maxFaults > 0 ? recoveryTexts(exploration, wording) : []),
-    ...(time ? [texts.time[time]] : []),
-    ...(time && subscribes ? [texts.noRebalances] : []),
-    ...(statelessTexts(exploration, wording, language) ?? [texts[complete ? 'complete' : 'incomplete'](...counts)]),
-    ...(hitStateLimit ? [texts.stateLimitReached(formatCount(limits.explore.states, language))] : []),
-    ...(complete && hasFaults && unfired.length > 0 ? [texts.inapplicableFaults(unfired.join(', '))] : []),
-    ...(refused.size > 0
-      ? [
-          texts.refused(
-            [...refused.values()].reduce((sum, count) => sum + count, 0),
-            [...refused.keys()],
-          ),
-        ]
-      : []),
-    ...(exploration.skipsInnerRaces ? [texts.innerRaces] : []),
-    ...(exploration.endless > 0 ? [texts.endless(exploration.endless)] : []),
-    ...(unavoidable.schedules > 0n ? [texts.unavoidableIn(format(unavoidable.schedules))] : []),
-  ];
+  const hasSubscriber = exploration.base.scenario.processes.some(({ consumer }) => consumer?.partitions === null);
+  const untriggeredFaults = bound.faults.filter((kind) => !fired.includes(kind));
+  const refusedCount = [...refused.values()].reduce((sum, count) => sum + count, 0);
+  const sentences = [hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults];
+  if (bound.maxFaults > 0) sentences.push(...recoveryTexts(exploration, wording));
+  if (time) sentences.push(texts.time[time]);
+  if (time && hasSubscriber) sentences.push(texts.noRebalances);
+  const statelessSentences = statelessTexts(exploration, wording, language);
+  if (statelessSentences) sentences.push(...statelessSentences);
+  else sentences.push(texts[complete ? 'complete' : 'incomplete'](...counts));
+  if (hitStateLimit) sentences.push(texts.stateLimitReached(formatCount(limits.explore.states, language)));
+  if (complete && hasFaults && untriggeredFaults.length > 0)
+    sentences.push(texts.inapplicableFaults(untriggeredFaults.join(', ')));
+  if (refused.size > 0) sentences.push(texts.refused(refusedCount, [...refused.keys()]));
+  if (exploration.skipsInnerRaces) sentences.push(texts.innerRaces);
+  if (exploration.endless > 0) sentences.push(texts.endless(exploration.endless));
+  if (unavoidable.schedules > 0n) sentences.push(texts.unavoidableIn(format(unavoidable.schedules)));
+  return sentences;
 }

@@ -50,15 +50,15 @@ export function renderExploration(
 ): string {
   const wording = wordings[lang];
   const context = { wording, paint: createPalette(color), columns: Math.max(limits.minimumColumns, columns), lang };
-  const several = explorations.length > 1;
+  const hasSeveralVariants = explorations.length > 1;
   const lines = [
     ...explorations.flatMap((exploration, index) => [
       ...(index === 0 ? [] : ['']),
       ...resultLines(exploration, context),
     ]),
-    ...explorations.flatMap((exploration) => counterexampleLines(exploration, several, context)),
+    ...explorations.flatMap((exploration) => counterexampleLines(exploration, hasSeveralVariants, context)),
     ...matrixLines(explorations, context),
-    ...explorations.flatMap((exploration) => statisticsLines(exploration, several, context)),
+    ...explorations.flatMap((exploration) => statisticsLines(exploration, hasSeveralVariants, context)),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -77,28 +77,24 @@ function resultLines(
   ];
 }
 
-function statisticsLines({ name, exploration }: NamedExploration, several: boolean, context: Context): string[] {
+function statisticsLines(
+  { name, exploration }: NamedExploration,
+  hasSeveralVariants: boolean,
+  context: Context,
+): string[] {
   const { wording, paint, columns, lang } = context;
   const { ends } = exploration;
   const { schedules, violated, nothing, statistics } = wording.exploration;
+  const rows = ends.map((end) => ({
+    cells: [formatCount(end.count, lang), end.violated.join(', ') || nothing],
+    paint: end.violated.length > 0 ? paint.bad : paint.good,
+  }));
+  const headerRow = { cells: [schedules, violated], paint: paint.quiet };
   return [
     '',
-    ...wrapParagraph(several ? `${name}: ${statistics}` : statistics, 0, columns).map(paint.heading),
+    ...wrapParagraph(hasSeveralVariants ? `${name}: ${statistics}` : statistics, 0, columns).map(paint.heading),
     ...coverageTexts(exploration, wording, lang).flatMap((text) => wrapParagraph(text, 3, columns)),
-    ...(ends.length === 0 ? [] : ['']),
-    ...(ends.length === 0
-      ? []
-      : renderTextTable(
-          [
-            { cells: [schedules, violated], paint: paint.quiet },
-            ...ends.map((end) => ({
-              cells: [formatCount(end.count, lang), end.violated.join(', ') || nothing],
-              paint: end.violated.length > 0 ? paint.bad : paint.good,
-            })),
-          ],
-          1,
-          columns,
-        )),
+    ...(rows.length === 0 ? [] : ['', ...renderTextTable([headerRow, ...rows], 1, columns)]),
   ];
 }
 
@@ -116,13 +112,13 @@ function matrixLines(explorations: readonly NamedExploration[], context: Context
     })),
   ];
   const combined = buildMatrix(explorations, context.wording);
-  const isWide = explorations.length > 1 && !tableFits(rowsOf(combined), 1, context.columns);
-  const all = isWide ? explorations.map((exploration) => [exploration]) : [explorations];
-  return all.flatMap((shown) => {
+  const isTooWide = explorations.length > 1 && !tableFits(rowsOf(combined), 1, context.columns);
+  const explorationsPerTable = isTooWide ? explorations.map((exploration) => [exploration]) : [explorations];
+  return explorationsPerTable.flatMap((shown) => {
     const matrix = buildMatrix(shown, context.wording);
     return matrix.rows.length + matrix.notes.length === 0
       ? []
-      : tableLines(matrix, rowsOf(matrix), isWide ? (shown[0]?.name ?? '') : '', context);
+      : tableLines(matrix, rowsOf(matrix), isTooWide ? (shown[0]?.name ?? '') : '', context);
   });
 }
 
@@ -143,7 +139,7 @@ function tableLines(
 
 function counterexampleLines(
   { name, exploration, replay }: NamedExploration,
-  several: boolean,
+  hasSeveralVariants: boolean,
   context: Context,
 ): string[] {
   const { wording, paint, columns } = context;
@@ -158,7 +154,7 @@ function counterexampleLines(
   const heading = shortestTitle(counterexample, wording);
   return [
     '',
-    ...wrapParagraph(several ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
+    ...wrapParagraph(hasSeveralVariants ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
     ...wrapParagraph(wording.exploration.drained, 3, columns),
     ...violationTexts(counterexample, ends, wording).flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),

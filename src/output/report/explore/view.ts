@@ -54,6 +54,7 @@ export function explorationView(name: string, exploration: Exploration, lang: La
   };
 }
 
+/** Replaces the messages that suggest command-line flags, which a page does not have. */
 function withoutFlags(wording: Wording): Wording {
   const { exploration } = wording;
   const { notFound, ...outcome } = exploration.inPage;

@@ -6,14 +6,15 @@ export function evidenceNotes(runs: readonly Run[], file: string): string {
   const { evidence: sentences, atEnd } = wordings.en;
   return runs
     .flatMap(({ branch, invariants }) =>
-      invariants.flatMap(({ name, announced, evidence, furtherEvidence }) => {
-        if (announced) return [];
-        // The kind of a place alone is not worth repeating the problem for.
+      invariants.flatMap(({ name, announced: expectsViolation, evidence, furtherEvidence }) => {
+        if (expectsViolation) return [];
+        // `placeKind` changes only the wording, so such a note would just repeat the problem.
         const notes = evidence.flatMap(({ code, shownArgs }) =>
           shownArgs && !shownArgs.placeKind ? [sentences[code](shownArgs)] : [],
         );
         if (furtherEvidence > 0) notes.push(atEnd.evidenceCut(evidence.length, furtherEvidence));
-        return notes.map((note) => `${[file, branch.name ?? [], name, note].flat().join(': ')}\n`);
+        const location = branch.name === null ? file : `${file}: ${branch.name}`;
+        return notes.map((note) => `${location}: ${name}: ${note}\n`);
       }),
     )
     .join('');

@@ -87,10 +87,10 @@ function relevantStepLines(run: Run, { programReport: texts }: Messages): string
   const steps = groupBySteps(run.trace)
     .map(({ began, events }) => ({ step: began.step, lines: events.flatMap(lineOf) }))
     .filter(({ lines }) => lines.length > 0);
-  const violated = run.invariants.find(({ verdict, announced }) => verdict === 'violated' && !announced);
-  const wanted = findBugsInFailedRun(run)[0]?.step ?? violated?.evidence[0]?.step;
-  const telling = steps.find(({ step }) => step === wanted) ?? steps.at(-1);
-  return telling ? renderList(texts.statements(telling.step), telling.lines.slice(-maxLines)) : [];
+  const violated = run.invariants.find(({ verdict, announced: isExpected }) => verdict === 'violated' && !isExpected);
+  const firstProblemStep = findBugsInFailedRun(run)[0]?.step ?? violated?.evidence[0]?.step;
+  const relevantStep = steps.find(({ step }) => step === firstProblemStep) ?? steps.at(-1);
+  return relevantStep ? renderList(texts.statements(relevantStep.step), relevantStep.lines.slice(-maxLines)) : [];
 }
 
 /** Labels a statement that an external handler sent while another of its connections was in a transaction. */

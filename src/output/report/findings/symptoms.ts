@@ -32,12 +32,12 @@ export interface Symptom extends Omit<RunFinding, 'code'> {
   readonly database?: string | undefined;
 }
 
-const inFailedTransaction = '25P02';
+const inFailedTransactionCode = '25P02';
 /**
  * SQLSTATEs for an undefined table, column, function, object or schema. Each such error is one cause, however many
  * statements hit it.
  */
-const undefinedName = ['42P01', '42703', '42883', '42704', '3F000'];
+const undefinedNameCodes = ['42P01', '42703', '42883', '42704', '3F000'];
 
 /** Everything that went wrong in a run, in step order. Within a step, possible causes come first. */
 export function collectSymptoms(run: Run, file: string, wording: Wording): Symptom[] {
@@ -86,19 +86,19 @@ function sqlErrors(run: Run, file: string, steps: Steps, { failure }: Wording): 
   return notes.map(({ step, line, message }, index) => {
     const codes = codesByStep.get(step);
     // A step with `each` may have two notes: the error, and then the aborted transaction.
-    const code = (notes[index + 1]?.step === step ? codes?.[0] : codes?.at(-1)) ?? '';
+    const isFirstOfTwoNotes = notes[index + 1]?.step === step;
+    const code = (isFirstOfTwoNotes ? codes?.[0] : codes?.at(-1)) ?? '';
     const began = steps.get(step);
     const included = includedStatement(run, step, file);
+    const isKeyedByMessage = began?.action === 'run' || undefinedNameCodes.includes(code);
+    const location = included ? locationPrefix(included) : line;
     return {
       code: 'postgres',
       included,
       line,
       text: `${failure.stepLabel(step)}: ${locationPrefix(included)}${toOneLine(failure.postgresSays(message))}`,
-      kind: code === inFailedTransaction && began?.action !== 'run' ? 'aborted' : 'sql-error',
-      key:
-        began?.action === 'run' || undefinedName.includes(code)
-          ? message
-          : `${included ? locationPrefix(included) : line} ${code}`,
+      kind: code === inFailedTransactionCode && began?.action !== 'run' ? 'aborted' : 'sql-error',
+      key: isKeyedByMessage ? message : `${location} ${code}`,
       step,
       session: `${began?.actor} ${began?.subject.session}`,
     };
@@ -132,6 +132,8 @@ function databaseFinder({ trace }: Run, steps: Steps): (step: number, subject: s
   return (step, subject) => {
     const began = steps.get(step);
     const actor = began?.subject.session ? undefined : world.processes.find(({ name }) => name === began?.actor);
-    return world.databases.find(({ name }) => subject?.startsWith(`${name}.`))?.name ?? actor?.database ?? undefined;
+    const tableDatabase = world.databases.find(({ name }) => subject?.startsWith(`${name}.`));
+    if (tableDatabase) return tableDatabase.name;
+    return actor?.database ?? undefined;
   };
 }

@@ -25,33 +25,33 @@ interface Line {
 /** Renders the tables, topics and effects that a step changed, or all of them if `step` is omitted. */
 export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatMessages, step?: StepChanges): string[] {
   const since = step?.since ?? scene.at;
-  const shows = (test: (change: PictureChange) => boolean) => !step || step.changes.some(test);
+  const showsChange = (test: (change: PictureChange) => boolean) => !step || step.changes.some(test);
   const grid = (columns: readonly string[], lines: readonly Line[]) => renderGrid(columns, lines, since, words);
   const databases = cast.filter((member) => member.kind === 'database');
   const blocks: string[] = [];
   for (const topic of new Set(scene.partitions.map((log) => log.topic))) {
     const logs = scene.partitions.filter((log) => log.topic === topic);
-    const changed = (...kinds: PictureChange['kind'][]) =>
-      shows((change) => kinds.includes(change.kind) && 'topic' in change && change.topic === topic);
+    const hasTopicChange = (...kinds: PictureChange['kind'][]) =>
+      showsChange((change) => kinds.includes(change.kind) && 'topic' in change && change.topic === topic);
     const offsets = logs.flatMap(offsetLines);
     const grids = [
-      ...(changed('record', 'log-start', 'log-end') ? grid(words.recordColumns, logs.flatMap(recordLines)) : []),
-      ...(changed('committed') && (step || offsets.length > 0) ? grid(words.offsetColumns, offsets) : []),
+      ...(hasTopicChange('record', 'log-start', 'log-end') ? grid(words.recordColumns, logs.flatMap(recordLines)) : []),
+      ...(hasTopicChange('committed') && (step || offsets.length > 0) ? grid(words.offsetColumns, offsets) : []),
     ];
     if (grids.length > 0) blocks.push(`**${words.topic} ${escapeInline(topic)}**`, ...grids);
   }
   for (const { database, name, rows, deleted } of scene.tables) {
-    if (!shows((change) => change.kind === 'row' && change.database === database && change.table === name)) continue;
-    const { columns = [] } =
-      databases.find((candidate) => candidate.name === database)?.tables.find((candidate) => candidate.name === name) ??
-      {};
+    if (!showsChange((change) => change.kind === 'row' && change.database === database && change.table === name))
+      continue;
+    const tables = databases.find((candidate) => candidate.name === database)?.tables;
+    const columns = tables?.find((candidate) => candidate.name === name)?.columns ?? [];
     const title = databases.length > 1 ? `${database}.${name}` : name;
     blocks.push(
       `**${words.table} ${escapeInline(title)}**`,
       ...grid(columns, [...rows, ...deletedLines(deleted, since)]),
     );
   }
-  if (scene.effects.length > 0 && shows(({ kind }) => kind === 'effect')) {
+  if (scene.effects.length > 0 && showsChange(({ kind }) => kind === 'effect')) {
     const lines = scene.effects.map(({ effect, event, actor, at }) => ({ values: [effect, event ?? '', actor], at }));
     blocks.push(`**${words.effects}**`, ...grid(words.effectColumns, lines));
   }
@@ -95,10 +95,10 @@ function renderGrid(
     else if (before) label = words.updated;
     return [`**${label}**`, ...cells];
   });
-  const hidden = lines.length - shown.length;
+  const hiddenCount = lines.length - shown.length;
   return [
     table([...(hasChanges ? [words.change] : []), ...columns.map(escapeInline)], rows),
-    ...(hidden > 0 ? [words.moreRows(hidden)] : []),
+    ...(hiddenCount > 0 ? [words.moreRows(hiddenCount)] : []),
   ];
 }
 

@@ -1,12 +1,23 @@
 import { toOneLine } from '../../../common/model/text.js';
 import { escapeControlChars, escapeMultiline } from '../../../common/text/visible.js';
 
+const syntaxCharacter = /[\\`*[\]|#~$]/u;
+const underscoreAtWordEdge = /(?<![\p{L}\d])_|_(?![\p{L}\d])/u;
+/** The start of a list item, or the underline of a heading. */
+const blockMarker = /^[-+=]|(?<=^\d+)[.)](?= |$)/u;
+/** The `:` of `://` and the `.` of `www.`, which would start a link. */
+const autolinkMarker = /:(?=\/\/)|(?<=www)\./u;
+const markdownSyntax = new RegExp(
+  [syntaxCharacter, underscoreAtWordEdge, blockMarker, autolinkMarker].map(({ source }) => source).join('|'),
+  'gu',
+);
+
 /**
  * Collapses text to one line and escapes Markdown, so that it is safe at the start of a paragraph or in a table cell.
  */
 export function escapeInline(text: string): string {
   return escapeControlChars(toOneLine(text))
-    .replace(/[\\`*[\]|#~$]|(?<![\p{L}\d])_|_(?![\p{L}\d])|^[-+=]|(?<=^\d+)[.)](?= |$)|:(?=\/\/)|(?<=www)\./gu, '\\$&')
+    .replace(markdownSyntax, '\\$&')
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;');

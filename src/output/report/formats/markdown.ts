@@ -10,14 +10,14 @@ import { repeatsHeading } from './repeats.js';
 /** The report as GitHub Flavored Markdown, for the text of a lesson. */
 export function renderMarkdown(pictures: readonly Picture[], lang: Language): string {
   const ends = pictures.map(({ end }) => end);
-  const next = new Map(ends.flatMap((end) => end.next.map(({ command, text }) => [command, text] as const)));
+  const suggestions = new Map(ends.flatMap((end) => end.next.map(({ command, text }) => [command, text] as const)));
   const blocks = [
     `# ${escapeInline(pictures[0]?.title[lang] ?? '')}`,
     escapeInline(pictures[0]?.intro?.[lang] ?? ''),
     ...pictures.flatMap((picture) => branchBlocks(picture, lang)),
     ...new Set(ends.flatMap(({ teaches }) => quote(teaches, lang))),
-    ...(next.size > 0 ? [`## ${formatMessages[lang].next}`] : []),
-    ...[...next].flatMap(([command, text]) => [escapeInline(text[lang]), codeBlock('sh', command)]),
+    ...(suggestions.size > 0 ? [`## ${formatMessages[lang].next}`] : []),
+    ...[...suggestions].flatMap(([command, text]) => [escapeInline(text[lang]), codeBlock('sh', command)]),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
@@ -28,23 +28,23 @@ function branchBlocks(picture: Picture, lang: Language): string[] {
   const level = branchTitle ? '###' : '##';
   const scene = sceneAt(picture, 0);
   const start = stateBlocks(picture, scene, words, { since: 0, changes: initial });
-  const executed = steps.flatMap(({ index, heading }) => {
-    const own = moments.filter(({ step }) => step === index);
+  const stepBlocks = steps.flatMap(({ index, heading }) => {
+    const stepMoments = moments.filter(({ step }) => step === index);
     const since = scene.at;
-    for (const moment of own) advance(scene, moment);
+    for (const moment of stepMoments) advance(scene, moment);
     return [
       `${level} ${words.step} ${index}. ${escapeInline(heading[lang])}`,
-      ...own
+      ...stepMoments
         .flatMap((moment) => momentBlocks(moment, lang))
         .filter((block) => !repeatsHeading(block, escapeInline(heading[lang]))),
-      ...stateBlocks(picture, scene, words, { since, changes: own.flatMap(({ changes }) => changes) }),
+      ...stateBlocks(picture, scene, words, { since, changes: stepMoments.flatMap(({ changes }) => changes) }),
     ];
   });
   return [
     branchTitle ? `## ${escapeInline(branchTitle[lang])}` : '',
     escapeInline(variantSummary?.[lang] ?? ''),
     ...(start.length > 0 ? [`${level} ${words.start}`, ...start] : []),
-    ...executed,
+    ...stepBlocks,
     `${level} ${words.end}`,
     ...stateBlocks(picture, scene, words),
     ...verdictBlocks(end, lang),
@@ -103,13 +103,7 @@ function verdictMark(verdict: PictureEnd['invariants'][number]['verdict']): stri
 }
 
 function quote(text: LocalText | null | undefined, lang: Language): string[] {
-  return text
-    ? [
-        text[lang]
-          .trim()
-          .split(/\n\s*\n/)
-          .map((paragraph) => `> ${escapeInline(paragraph)}`)
-          .join('\n>\n'),
-      ]
-    : [];
+  if (!text) return [];
+  const paragraphs = text[lang].trim().split(/\n\s*\n/);
+  return [paragraphs.map((paragraph) => `> ${escapeInline(paragraph)}`).join('\n>\n')];
 }

@@ -8,6 +8,10 @@ import { classifyLegs, hasAnswered, type Legs } from '../timeline/legs.js';
 import { formatMessages } from './messages.js';
 import { repeatsHeading } from './repeats.js';
 
+const noteColumnsPerLane = 22;
+/** Mermaid needs some text in every label. */
+const encodedSpace = '#32;';
+
 interface Diagram {
   readonly lang: Language;
   /**
@@ -48,30 +52,34 @@ function indentLines(lines: readonly string[]): string[] {
 function branchLines({ cast, steps, moments }: Picture, diagram: Diagram): string[] {
   const { lang, ids } = diagram;
   const headings = new Map(steps.map(({ index, heading }) => [index, heading[lang]]));
-  const earlier = new Map<number, Message>();
+  const earlierMessages = new Map<number, Message>();
   const transactions = new Map<string, Set<string>>();
   const noteOverAll = (text: string) =>
-    ids.size > 1 ? note(`p1,p${ids.size}`, text, 22 * (ids.size - 1)) : note('p1', text);
+    ids.size > 1 ? note(`p1,p${ids.size}`, text, noteColumnsPerLane * (ids.size - 1)) : note('p1', text);
   const lines = moments.flatMap((moment, index) => {
     const { step, message, label, text } = moment;
     const client = ids.get(moment.actor ?? '');
     const server = ids.get(message?.to ?? '');
     const primary = ids.get(findReplication({ cast }, moment)?.from ?? '');
-    const own =
-      moments[index - 1]?.step === step
-        ? []
-        : [noteOverAll(`${formatMessages[lang].step} ${step}. ${headings.get(step) ?? ''}`)];
+    const startsStep = moments[index - 1]?.step !== step;
+    const momentLines = startsStep
+      ? [noteOverAll(`${formatMessages[lang].step} ${step}. ${headings.get(step) ?? ''}`)]
+      : [];
     if (message && client && server) {
-      const legs = classifyLegs(message, earlier.get(message.id));
-      earlier.set(message.id, message);
-      own.push(...messageLines(label[lang], message, legs, [client, server], lang), ...crashNotes(moment, diagram));
-    } else if (primary) own.push(`${primary}-)${client}: ${wrapLabel(label[lang])}`);
-    else if (client) own.push(note(client, text[lang]));
-    else if (!repeatsHeading(text[lang], headings.get(step) ?? '')) own.push(noteOverAll(text[lang]));
-    return [...own, ...activations(moment, transactions, diagram)];
+      const legs = classifyLegs(message, earlierMessages.get(message.id));
+      earlierMessages.set(message.id, message);
+      momentLines.push(
+        ...messageLines(label[lang], message, legs, [client, server], lang),
+        ...crashNotes(moment, diagram),
+      );
+    } else if (primary) momentLines.push(`${primary}-)${client}: ${wrapLabel(label[lang])}`);
+    else if (client) momentLines.push(note(client, text[lang]));
+    else if (!repeatsHeading(text[lang], headings.get(step) ?? '')) momentLines.push(noteOverAll(text[lang]));
+    return [...momentLines, ...activations(moment, transactions, diagram)];
   });
   // Close the remaining activation bars, because Mermaid draws a bar only when it is deactivated.
-  return [...lines, ...[...transactions].flatMap(([id, sessions]) => [...sessions].map(() => `deactivate ${id}`))];
+  const deactivations = [...transactions].flatMap(([id, sessions]) => [...sessions].map(() => `deactivate ${id}`));
+  return [...lines, ...deactivations];
 }
 
 function messageLines(
@@ -82,23 +90,24 @@ function messageLines(
   lang: Language,
 ): string[] {
   const lines: string[] = [];
-  const marked = (text: string, sign: LegendSymbol) => `${text} (${symbolLabels[sign][lang]})`;
+  const withSymbolLabel = (text: string, sign: LegendSymbol) => `${text} (${symbolLabels[sign][lang]})`;
   const replyName = `${label}: ${symbolLabels.reply[lang]}`;
-  const knows = message.clientKnows[lang];
+  const clientView = message.clientKnows[lang];
   if (request === 'arrives') lines.push(`${client}->>${server}: ${wrapLabel(label)}`);
-  else if (request === 'lost') lines.push(`${client}-x${server}: ${wrapLabel(marked(label, request))}`);
-  else if (request) lines.push(note(client, marked(label, request)));
+  else if (request === 'lost') lines.push(`${client}-x${server}: ${wrapLabel(withSymbolLabel(label, request))}`);
+  else if (request) lines.push(note(client, withSymbolLabel(label, request)));
 
-  // The point of a response is what its receiver knows.
+  // A response has no reply, so only show what its receiver knows.
   if (message.to === clientId) return [...lines, note(server, message.serverHas[lang])];
-  if (message.server === 'blocked' || (message.differs && hasAnswered(message)))
-    lines.push(note(server, message.serverHas[lang]));
+  const showsServerView = message.server === 'blocked' || (message.differs && hasAnswered(message));
+  if (showsServerView) lines.push(note(server, message.serverHas[lang]));
 
-  if (reply === 'lost') lines.push(`${server}--x${client}: ${wrapLabel(marked(replyName, reply))}`);
-  else if (reply === 'delayed') lines.push(note(server, marked(replyName, reply)));
-  else if (reply) lines.push(`${server}-->>${client}: ${wrapLabel(request ? knows : `${label}: ${knows}`)}`);
+  if (reply === 'lost') lines.push(`${server}--x${client}: ${wrapLabel(withSymbolLabel(replyName, reply))}`);
+  else if (reply === 'delayed') lines.push(note(server, withSymbolLabel(replyName, reply)));
+  else if (reply) lines.push(`${server}-->>${client}: ${wrapLabel(request ? clientView : `${label}: ${clientView}`)}`);
 
-  if (message.client === 'no-reply' || (message.client === 'ok' && !reply)) lines.push(note(client, knows));
+  const succeedsWithoutReply = message.client === 'ok' && !reply;
+  if (message.client === 'no-reply' || succeedsWithoutReply) lines.push(note(client, clientView));
   return lines;
 }
 
@@ -141,5 +150,7 @@ function wrapLabel(text: string, columns = 36): string {
 /** Writes Mermaid's syntax as character codes: comments, directives, HTML, formulas, `;` and the prefix `wrap:`. */
 function escapeMermaid(text: string): string {
   const syntax = /[#;%<>&"`${}@\\]|:(?! )|(?<=wrap):/gi;
-  return escapeControlChars(toOneLine(text)).replace(syntax, (character) => `#${character.charCodeAt(0)};`) || '#32;';
+  return (
+    escapeControlChars(toOneLine(text)).replace(syntax, (character) => `#${character.charCodeAt(0)};`) || encodedSpace
+  );
 }

@@ -10,21 +10,25 @@ import { drawLegendSample, label, SAMPLE, type Shape, type Tone } from '../timel
 
 const MARGIN = 20;
 /** The maximum row width. A longer timeline wraps, so that it stays readable in an article. */
-const MAX_ROW = 960;
+const MAX_ROW_WIDTH = 960;
 const MIN_WIDTH = 480;
-const MAX_NAME = 160;
+const MAX_NAME_WIDTH = 160;
+const NAME_GAP = 12;
 const BOLD_WIDENING = 1.15;
+const TITLE_SIZE = 18;
+const BRANCH_TITLE_SIZE = 14;
+const TEXT_SIZE = 12;
 const bold = { 'font-weight': 'bold' };
 
-const colors: Record<Tone, readonly [light: string, dark: string]> = {
-  card: ['#ffffff', '#1a1e24'],
-  ink: ['#15181c', '#eceff3'],
-  soft: ['#5b636d', '#9aa4b0'],
-  line: ['#d5d9de', '#454d59'],
-  done: ['#0a7048', '#57cf9b'],
-  lost: ['#c02a1c', '#ff8a7a'],
-  unknown: ['#8a5300', '#f5bd5a'],
-  changed: ['#1b57c4', '#8db5ff'],
+const colors: Record<Tone, { readonly light: string; readonly dark: string }> = {
+  card: { light: '#ffffff', dark: '#1a1e24' },
+  ink: { light: '#15181c', dark: '#eceff3' },
+  soft: { light: '#5b636d', dark: '#9aa4b0' },
+  line: { light: '#d5d9de', dark: '#454d59' },
+  done: { light: '#0a7048', dark: '#57cf9b' },
+  lost: { light: '#c02a1c', dark: '#ff8a7a' },
+  unknown: { light: '#8a5300', dark: '#f5bd5a' },
+  changed: { light: '#1b57c4', dark: '#8db5ff' },
 };
 
 /** Blocks are stacked from top to bottom. */
@@ -44,34 +48,35 @@ export function renderSvg(pictures: readonly Picture[], lang: Language): string 
   });
   const layouts = branches.map(({ layout }) => layout);
   const names = layouts.flatMap(({ lanes }) => lanes.flatMap(({ name, detail }) => [name, detail]));
-  const indent = Math.ceil(Math.min(MAX_NAME, Math.max(0, ...names.map(textWidth))) * BOLD_WIDENING) + 12;
-  const inner = Math.max(
+  const nameWidth = Math.min(MAX_NAME_WIDTH, Math.max(0, ...names.map(textWidth)));
+  const indent = Math.ceil(nameWidth * BOLD_WIDENING) + NAME_GAP;
+  const contentWidth = Math.max(
     MIN_WIDTH,
     ...branches.flatMap(({ rows }) => rows.map(([left, right]) => indent + right - left)),
   );
   const title = pictures[0]?.title[lang] ?? '';
   const blocks = [
-    ...paragraph(title, 18, inner),
+    ...paragraph(title, TITLE_SIZE, contentWidth),
     ...branches.flatMap(({ picture: { branchTitle, variantSummary }, layout, rows }) => [
-      ...paragraph(branchTitle?.[lang], 14, inner),
-      ...paragraph(variantSummary?.[lang], 12, inner),
+      ...paragraph(branchTitle?.[lang], BRANCH_TITLE_SIZE, contentWidth),
+      ...paragraph(variantSummary?.[lang], TEXT_SIZE, contentWidth),
       ...rows.map((row) => rowBlock(layout, row, indent)),
     ]),
-    legendBlock(layouts, inner, lang),
+    legendBlock(layouts, contentWidth, lang),
   ];
   let top = MARGIN;
   const body = blocks.map(({ height, markup }) => {
     top += height;
     return translate(MARGIN, top - height, markup);
   });
-  const width = inner + 2 * MARGIN;
+  const width = contentWidth + 2 * MARGIN;
   const height = top + MARGIN;
-  const dark = Object.entries(colors).map(([tone, [, color]]) => `.inbox-sim .${tone}{color:${color}}`);
+  const dark = Object.entries(colors).map(([tone, color]) => `.inbox-sim .${tone}{color:${color.dark}}`);
   return `<svg xmlns="http://www.w3.org/2000/svg" class="inbox-sim" role="img" xml:lang="${lang}" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="Helvetica, Arial, sans-serif" font-size="12">
 <title>${escapeXml(toOneLine(title))}</title>
 <desc>${escapeXml(describeImage(pictures, lang))}</desc>
 <style>@media (prefers-color-scheme:dark){${dark.join('')}}</style>
-<rect class="card" color="${colors.card[0]}" fill="currentColor" width="${width}" height="${height}" rx="8"/>
+<rect class="card" color="${colors.card.light}" fill="currentColor" width="${width}" height="${height}" rx="8"/>
 ${body.join('\n')}
 </svg>
 `;
@@ -92,8 +97,10 @@ function splitIntoRows({ brackets, columns, width }: Layout): Range[] {
   let start = 0;
   for (const { first, last } of brackets) {
     const step = { left: first.at === 1 ? 0 : first.left, right: last.right };
-    for (const { left, right } of step.right - step.left > MAX_ROW ? columns.slice(first.at, last.at + 1) : [step]) {
-      if (right - start <= MAX_ROW) continue;
+    const isWiderThanRow = step.right - step.left > MAX_ROW_WIDTH;
+    const pieces = isWiderThanRow ? columns.slice(first.at, last.at + 1) : [step];
+    for (const { left, right } of pieces) {
+      if (right - start <= MAX_ROW_WIDTH) continue;
       rows.push([start, left]);
       start = left;
     }
@@ -103,8 +110,8 @@ function splitIntoRows({ brackets, columns, width }: Layout): Range[] {
 
 function rowBlock(layout: Layout, [left, right]: Range, indent: number): Block {
   const names = layout.lanes.flatMap(({ name, detail, y }) => [
-    label(fitText(name, MAX_NAME), [0, y + 3], 'ink', bold),
-    label(fitText(detail, MAX_NAME), [0, y + 17], 'soft'),
+    label(fitText(name, MAX_NAME_WIDTH), [0, y + 3], 'ink', bold),
+    label(fitText(detail, MAX_NAME_WIDTH), [0, y + 17], 'soft'),
   ]);
   const drawing = translate(indent - left, 0, renderShapes(drawSection(layout, left, right)));
   return { height: layout.height + 16, markup: `${renderShapes(names)}\n${drawing}` };
@@ -113,29 +120,30 @@ function rowBlock(layout: Layout, [left, right]: Range, indent: number): Block {
 /** Renders wrapped text. Text larger than the normal size is styled as a heading. */
 function paragraph(text: string | undefined, size: number, width: number): Block[] {
   if (!text) return [];
-  const lines = wrapText(text, (width * 12) / size / BOLD_WIDENING).map((line, index) => {
-    const at = [0, size + index * (size + 5)] as const;
-    return size > 12 ? label(line, at, 'ink', { 'font-size': size, ...bold }) : label(line, at, 'soft');
+  const lineHeight = size + 5;
+  const lines = wrapText(text, (width * TEXT_SIZE) / size / BOLD_WIDENING).map((line, index) => {
+    const at = [0, size + index * lineHeight] as const;
+    return size > TEXT_SIZE ? label(line, at, 'ink', { 'font-size': size, ...bold }) : label(line, at, 'soft');
   });
-  return [{ height: lines.length * (size + 5) + 10, markup: renderShapes(lines) }];
+  return [{ height: lines.length * lineHeight + 10, markup: renderShapes(lines) }];
 }
 
 function legendBlock(layouts: readonly Layout[], width: number, lang: Language): Block {
-  const used = new Set(layouts.flatMap(({ legend }) => legend.map(({ sign }) => sign)));
+  const usedSymbols = new Set(layouts.flatMap(({ legend }) => legend.map(({ sign }) => sign)));
   let x = 0;
   let y = 0;
   const items = (Object.keys(symbolLabels) as LegendSymbol[])
-    .filter((sign) => used.has(sign))
+    .filter((sign) => usedSymbols.has(sign))
     .map((sign) => {
       const text = symbolLabels[sign][lang];
-      const room = SAMPLE.width + textWidth(text) + 22;
-      if (x + room > width) {
+      const itemWidth = SAMPLE.width + textWidth(text) + 22;
+      if (x + itemWidth > width) {
         x = 0;
         y = y + SAMPLE.height;
       }
-      x += room;
+      x += itemWidth;
       return translate(
-        x - room,
+        x - itemWidth,
         y,
         renderShapes([...drawLegendSample(sign), label(text, [SAMPLE.width + 6, 15], 'soft')]),
       );
@@ -150,7 +158,7 @@ function translate(x: number, y: number, markup: string): string {
 function renderShapes(shapes: readonly Shape[]): string {
   return shapes
     .map(({ tag, tone, attributes, text }) => {
-      const pairs = Object.entries({ class: tone, color: colors[tone][0], ...attributes });
+      const pairs = Object.entries({ class: tone, color: colors[tone].light, ...attributes });
       const head = `${tag}${pairs.map(([name, value]) => ` ${name}="${value}"`).join('')}`;
       return text === undefined ? `<${head}/>` : `<${head}>${escapeXml(text)}</${tag}>`;
     })

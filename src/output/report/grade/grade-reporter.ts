@@ -40,11 +40,18 @@ function lessonLines({ name, title, status, findings }: LessonResult, layout: La
   const { lang, paint, columns } = layout;
   const word = status === 'invalid' ? gradeMessages[lang].notRun : wordings[lang].suite.status[status];
   const note = status === 'passed' || status === 'failed' ? title : word;
-  const line = `${signs[status === 'invalid' ? 'inconclusive' : status]} ${escapeControlChars([name, note === name ? [] : (note ?? [])].flat().join(' · '))}`;
+  const sign = signs[status === 'invalid' ? 'inconclusive' : status];
+  const label = note === undefined || note === name ? name : `${name} · ${note}`;
+  const line = `${sign} ${escapeControlChars(label)}`;
   return [
     ...wrapHanging(line, 0, columns).map(statusColor(status, paint)),
     ...findings.flatMap(({ code, text }) => (code === 'note' ? textLines(text, 4, layout).map(paint.warning) : [])),
   ];
+}
+
+/** In the JSON output, a detected bug has the code `mistake`. */
+function isBugAdvice({ code }: LessonResult['findings'][number]): boolean {
+  return code === 'mistake';
 }
 
 function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
@@ -52,15 +59,18 @@ function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
   const causes = new Map<string, LessonResult[]>();
   for (const result of results.filter(({ status }) => status !== 'passed')) {
     const { causeKey, text = '' } = result.findings[0] ?? {};
-    causes.set(causeKey ?? text, [...(causes.get(causeKey ?? text) ?? []), result]);
+    const key = causeKey ?? text;
+    causes.set(key, [...(causes.get(key) ?? []), result]);
   }
   if (causes.size === 0) return [];
   const reported = new Set<string>();
   const lines = [...causes.values()].flatMap(([first, ...others]) => {
     const [reason, ...rest] = first?.findings ?? [];
-    const advice = rest.filter(({ code, text }) => code === 'mistake' && !reported.has(text) && reported.add(text));
+    const advice = new Set(rest.filter(isBugAdvice).map(({ text }) => text));
+    const newAdvice = [...advice].filter((text) => !reported.has(text));
+    for (const text of newAdvice) reported.add(text);
     return [
-      ...advice.flatMap(({ text }) => ['', ...textLines(text, 2, layout)]),
+      ...newAdvice.flatMap((text) => ['', ...textLines(text, 2, layout)]),
       '',
       ...textLines(shownIn(escapeControlChars(first?.name ?? ''), others.length), 2, layout).map(layout.paint.quiet),
       ...textLines(reason?.brief ?? reason?.text ?? '', 4, layout),
@@ -75,7 +85,7 @@ function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
  */
 function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
   if (results.some(({ status }) => status === 'failed')) return [];
-  const findings = results.flatMap((result) => result.findings).filter(({ code }) => code === 'mistake');
+  const findings = results.flatMap((result) => result.findings).filter(isBugAdvice);
   const texts = findings
     .filter(({ text }, index) => findings.findIndex((finding) => finding.text === text) === index)
     .map(({ text, brief }) => (brief ? `${text}\n${brief}` : text));
@@ -87,14 +97,16 @@ function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
 function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, paint, columns }: Layout): string[] {
   const { results, notRun, endedBy } = summary;
   const { totals, notTested } = gradeMessages[lang];
-  const count = (isTrial: boolean) => {
+  const countPassed = ({ isTrial }: { isTrial: boolean }) => {
     const isSameKind = ({ file }: { file: string }) => trials.includes(file) === isTrial;
     const passed = results.filter((result) => isSameKind(result) && result.status === 'passed').length;
     return { passed, all: [...results, ...notRun].filter(isSameKind).length };
   };
   const schedules = results.reduce((sum, result: LessonResult) => sum + (result.schedules ?? 0), 0);
+  const lessonCounts = countPassed({ isTrial: false });
+  const trialCounts = countPassed({ isTrial: true });
   return [
-    ...wrapParagraph(totals(count(false), count(true), schedules), 0, columns).map(
+    ...wrapParagraph(totals(lessonCounts, trialCounts, schedules), 0, columns).map(
       statusColor(worstStatus(results), paint),
     ),
     ...(endedBy
@@ -112,6 +124,7 @@ function textLines(text: string, indent: number, { paint, columns }: Layout): st
     if (line.startsWith('$ ')) return [paint.code(' '.repeat(indent) + line)];
     // Wrap long log lines at word boundaries.
     if (line.startsWith('  ') && indent + line.length > columns) return wrapHanging(line.trim(), indent + 2, columns);
-    return (/^[-+ ] /.test(line) ? wrapDiffLine : wrapParagraph)(line, indent, columns);
+    const isDiffLine = /^[-+ ] /.test(line);
+    return isDiffLine ? wrapDiffLine(line, indent, columns) : wrapParagraph(line, indent, columns);
   });
 }

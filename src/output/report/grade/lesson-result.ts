@@ -31,7 +31,7 @@ export interface LessonResult extends CaseResult {
 /** Log lines shown per violation. Kept small because one bug can fail every lesson; `run` shows more. */
 const violationLogLines = 5;
 
-const codes = {
+const findingCodeByFailure = {
   violation: 'invariant',
   program: 'program',
   'no-start': 'no-start',
@@ -42,15 +42,15 @@ const codes = {
 /** Converts a grade to a test case result. `commandFor` returns the shell command that shows a schedule. */
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
-  { failure, mistakes, seenIn, schedules, notCompared }: LessonGrade,
+  { failure, mistakes: bugKinds, seenIn, schedules, notCompared }: LessonGrade,
   commandFor: (variation: Variation) => string,
   lang: Language,
 ): LessonResult {
   const common = { ...lesson, schedules, snapshot: null };
   const finding = (code: Finding['code'], text: string): Finding => ({ code, line: null, frame: [], text });
   const notes = comparisonNotes(notCompared ? [notCompared] : [], wordings[lang]);
-  const others = [
-    ...buildAdvice(mistakes, failure, lang).map((text, index) => {
+  const adviceAndNotes = [
+    ...buildAdvice(bugKinds, failure, lang).map((text, index) => {
       const variation = seenIn?.[index];
       return {
         ...finding('mistake', text),
@@ -59,7 +59,7 @@ export function toLessonResult(
     }),
     ...notes.map((text) => finding('note', escapeControlChars(text))),
   ];
-  if (!failure) return { ...common, status: 'passed', findings: others };
+  if (!failure) return { ...common, status: 'passed', findings: adviceAndNotes };
   const brief = [
     ...reasonLines(failure, lang),
     ...addedFaultLines(failure, lang),
@@ -69,12 +69,12 @@ export function toLessonResult(
   ]
     .map(escapeControlChars)
     .join('\n');
-  const names = mistakes.map((kind) => bugPatternText({ kind }, lang).name);
-  const reason = { ...finding(codes[failure.kind], [...names, brief].join('. ')), brief };
+  const names = bugKinds.map((kind) => bugPatternText({ kind }, lang).name);
+  const reason = { ...finding(findingCodeByFailure[failure.kind], [...names, brief].join('. ')), brief };
   return {
     ...common,
     status: failure.kind === 'stopped' || failure.kind === 'not-judged' ? 'inconclusive' : 'failed',
-    findings: [{ ...reason, causeKey: mistakes[0] ?? identifySymptom(failure) }, ...others],
+    findings: [{ ...reason, causeKey: bugKinds[0] ?? identifySymptom(failure) }, ...adviceAndNotes],
     cannotStart: failure.kind === 'no-start',
   };
 }
@@ -83,9 +83,9 @@ export function toLessonResult(
  * Returns advice for the detected bugs, or for a violation or exit that matches no known bug. Other failures include
  * advice in their reason.
  */
-function buildAdvice(mistakes: readonly BugPatternKind[], failure: Failure | null, lang: Language): string[] {
+function buildAdvice(bugKinds: readonly BugPatternKind[], failure: Failure | null, lang: Language): string[] {
   const invariant = failure && mainViolation(failure);
-  if (mistakes.length === 0 && invariant) {
+  if (bugKinds.length === 0 && invariant) {
     const builtIn = INVARIANTS.find((name) => name === invariant.name);
     return [
       gradeMessages[lang].keep(
@@ -94,9 +94,9 @@ function buildAdvice(mistakes: readonly BugPatternKind[], failure: Failure | nul
       ),
     ];
   }
-  if (mistakes.length === 0 && failure && identifySymptom(failure) === 'exited')
+  if (bugKinds.length === 0 && failure && identifySymptom(failure) === 'exited')
     return [gradeMessages[lang].keepRunning];
-  return mistakes.map((kind) => {
+  return bugKinds.map((kind) => {
     const { name, what, advice } = bugPatternText({ kind }, lang);
     return `${name}. ${what}\n${advice}`;
   });
@@ -107,23 +107,24 @@ function buildAdvice(mistakes: readonly BugPatternKind[], failure: Failure | nul
  * resulting data loss.
  */
 function mainViolation({ violated }: Failure): CheckedInvariant | undefined {
-  const named = (wanted: string) => violated.find(({ name }) => name === wanted);
-  const match = named(matchesBuiltIn);
-  const isDirect = match?.evidence[0]?.code !== 'row-without-event';
-  return (isDirect ? match : undefined) ?? named('honest-outcome') ?? violated[0];
+  const findViolated = (wanted: string) => violated.find(({ name }) => name === wanted);
+  const builtInMismatch = findViolated(matchesBuiltIn);
+  if (builtInMismatch && builtInMismatch.evidence[0]?.code !== 'row-without-event') return builtInMismatch;
+  return findViolated('honest-outcome') ?? violated[0];
 }
 
 function identifySymptom(failure: Failure): string {
-  const [failed] = eventsOf(failure.run.trace, 'program-failed');
-  return failed?.problem.kind ?? mainViolation(failure)?.name ?? failure.kind;
+  const [programFailure] = eventsOf(failure.run.trace, 'program-failed');
+  if (programFailure) return programFailure.problem.kind;
+  return mainViolation(failure)?.name ?? failure.kind;
 }
 
 function reasonLines(failure: Failure, lang: Language): string[] {
   const wording = wordings[lang];
   const words = gradeMessages[lang];
   const { run, kind } = failure;
-  const [failed] = eventsOf(run.trace, 'program-failed');
-  if (failed) return [programFailureText(failed, wording)];
+  const [programFailure] = eventsOf(run.trace, 'program-failed');
+  if (programFailure) return [programFailureText(programFailure, wording)];
   if (kind === 'not-judged') return [words.notChecked];
   const invariant = mainViolation(failure);
   if (!invariant) {
@@ -131,9 +132,9 @@ function reasonLines(failure: Failure, lang: Language): string[] {
     return [present(stop, 'stop').text];
   }
   const { code, args, shownArgs } = present(invariant.evidence[0], 'evidence');
-  const short = (text = '') => excerpt(text, limits.report.passageChars, wording);
-  if (code !== 'row-differs') return [words.violated(invariant.name, short(wording.evidence[code](args, shownArgs)))];
-  return [words.rowDiffers(args.event ?? '', args.table ?? ''), ...rowDifference(shownArgs ?? {}).map(short)];
+  const shorten = (text = '') => excerpt(text, limits.report.passageChars, wording);
+  if (code !== 'row-differs') return [words.violated(invariant.name, shorten(wording.evidence[code](args, shownArgs)))];
+  return [words.rowDiffers(args.event ?? '', args.table ?? ''), ...rowDifference(shownArgs ?? {}).map(shorten)];
 }
 
 function addedFaultLines({ variation: { added, earlier, pausedWrite }, run }: Failure, lang: Language): string[] {
@@ -153,13 +154,14 @@ function addedFaultLines({ variation: { added, earlier, pausedWrite }, run }: Fa
 function outputLines(failure: Failure, lang: Language): string[] {
   const { trace } = failure.run;
   const words = gradeMessages[lang];
-  const [failed] = eventsOf(trace, 'program-failed');
-  if (failed) return renderList(words.lastLines, failed.log);
+  const [programFailure] = eventsOf(trace, 'program-failed');
+  if (programFailure) return renderList(words.lastLines, programFailure.log);
   const last = eventsOf(trace, 'concluded').at(-1);
   const reason = last?.outcome === 'unknown' ? last.reason : null;
-  const complaint = reason && !reasonLines(failure, lang).join().includes(reason) ? [words.lastUnknown(reason)] : [];
+  const lastErrorLines =
+    reason && !reasonLines(failure, lang).join().includes(reason) ? [words.lastUnknown(reason)] : [];
   const log = eventsOf(trace, 'program-log').flatMap(({ lines }) => lines);
-  return [...complaint, ...renderList(words.lastLines, log.slice(-violationLogLines))];
+  return [...lastErrorLines, ...renderList(words.lastLines, log.slice(-violationLogLines))];
 }
 
 function divergenceLines({ divergence }: Failure, lang: Language): string[] {

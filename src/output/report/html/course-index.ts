@@ -44,7 +44,7 @@ export function renderCourseIndex(
   course: Course,
   lang: Language,
   code: PageCode,
-  install = '',
+  installHtml = '',
   detectsLanguage = false,
 ): string {
   const { id, title, about, chapters, homework } = course;
@@ -57,9 +57,12 @@ export function renderCourseIndex(
     (chapter) =>
       `<li><a href="#${chapter.id}">${renderBilingual(chapter.title)} <small data-chapter="${chapter.id}"></small></a></li>`,
   );
-  const first = courseLessons(course)[0]?.id ?? '';
+  const firstLesson = courseLessons(course)[0]?.id ?? '';
   // Pick a lesson with a program: fault injection and exploration show little when all steps are scripted.
-  const withProgram = courseLessons(course).find(({ variants }) => variants.length > 0)?.id;
+  const lessonWithProgram = courseLessons(course).find(({ variants }) => variants.length > 0)?.id;
+  const playgroundLinks = renderPlaygroundLinks(lessonWithProgram ?? firstLesson);
+  const pathSections = path ? `${path.sections}\n${playgroundLinks}\n` : '';
+  const chapterSections = chapters.map((chapter, index) => chapterSection(chapter, index + 1));
   // Fixed element ids contain an underscore, so they cannot collide with chapter ids.
   const body = `<header${detectsLanguage ? ' data-detects-language' : ''}><b>inbox-sim</b>${buttons.join('')}</header>
 <main data-course="${id}"${path ? ' class="with-path"' : ''}>
@@ -68,9 +71,9 @@ export function renderCourseIndex(
 ${id === bundledCourseId ? renderDuplicatePicture() : ''}
 ${about ? `<p>${renderBilingual(about)}</p>` : ''}
 <p class="no-storage" role="note" hidden>${renderBilingual(labels.noStorage)}</p>
-<a class="start" data-lesson href="${lessonUrl(first)}">${renderBilingual(labels.start)}</a>
+<a class="start" data-lesson href="${lessonUrl(firstLesson)}">${renderBilingual(labels.start)}</a>
 <a class="totals" href="#your_results"></a>
-${path ? '' : renderPlaygroundLinks(withProgram ?? first)}
+${path ? '' : playgroundLinks}
 </div>
 <nav aria-labelledby="all_chapters">
 ${path?.navigation ?? `<h2 id="all_chapters">${renderBilingual(labels.chapters)}</h2>`}
@@ -78,9 +81,9 @@ ${path?.navigation ?? `<h2 id="all_chapters">${renderBilingual(labels.chapters)}
 ${homework.length > 0 ? `<a href="#homework">${renderBilingual(labels.homework)}</a>` : ''}
 <a href="#your_results">${renderBilingual(labels.results)}</a>
 </nav>
-<div>${path ? `${path.sections}\n${renderPlaygroundLinks(withProgram ?? first)}\n` : ''}${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}
+<div>${pathSections}${chapterSections.join('\n')}
 ${homework.length > 0 ? homeworkSection(course) : ''}
-${install}${resultsSection}</div>
+${installHtml}${resultsSection}</div>
 </main>`;
   return htmlDocument({ lang, title: title[lang], body, ...code });
 }

@@ -30,23 +30,23 @@ export function pathParts(course: Course): { navigation: string; sections: strin
   const { path, final, recap, chapters } = course;
   if (!path) return null;
   const title = renderMessage((words) => words.title);
-  const deeper = renderMessage((words) => words.deeper);
-  const deeperHeading = `<section id="deeper" class="deeper">
-<h2>${deeper}</h2>
+  const furtherReadingTitle = renderMessage((words) => words.deeper);
+  const furtherReadingHeading = `<section id="deeper" class="deeper">
+<h2>${furtherReadingTitle}</h2>
 <p class="audience">${renderMessage((words) => words.deeperSize(chapters.length, courseLessons({ chapters }).length))}</p>
 </section>`;
   const recapLink = recap ? `\n<a href="#recap">${renderMessage((words) => words.recap.name)}</a>` : '';
   return {
     navigation:
       chapters.length > 0
-        ? `<a href="#path">${title}</a>${recapLink}\n<h2 id="all_chapters">${deeper}</h2>`
+        ? `<a href="#path">${title}</a>${recapLink}\n<h2 id="all_chapters">${furtherReadingTitle}</h2>`
         : `<a id="all_chapters" href="#path">${title}</a>${recapLink}`,
     sections: `<section id="path" class="path">
 <h2>${title} <small>${renderMessage((words) => words.size(path.length, totalMinutes(pathStops(course))))}</small></h2>
 <ol>${path.map((stop, index) => lessonCard(course, stop, index + 1)).join('\n')}${final ? finalCard(final) : ''}</ol>
 ${recap ? recapCard(course) : ''}<p id="path_end"><b>${renderMessage((words) => words.end)}</b> <a href="#your_results">${renderBilingual(labels.save)}</a></p>
 </section>
-${chapters.length > 0 ? deeperHeading : ''}`,
+${chapters.length > 0 ? furtherReadingHeading : ''}`,
   };
 }
 
@@ -98,13 +98,13 @@ function ruleLink(course: Course, id: string | undefined): string {
   const lesson = courseLessons(course).find((entry) => entry.id === id);
   if (!lesson) return '';
   const number = (course.path ?? []).findIndex((stop) => stop.lesson.id === id) + 1;
-  const short = { en: pathWordings.en.recap.lesson(number), ru: pathWordings.ru.recap.lesson(number) };
-  return lessonLink(number > 0 ? { ...lesson, title: short } : lesson);
+  const numberedTitle = { en: pathWordings.en.recap.lesson(number), ru: pathWordings.ru.recap.lesson(number) };
+  return lessonLink(number > 0 ? { ...lesson, title: numberedTitle } : lesson);
 }
 
 /** Renders the link from a homework task to the next lesson on the learning path. */
 export function backToPath({ path = [], final }: Course, task: number): string {
-  const stop = path.findIndex(({ homework }) => homework.includes(task));
-  const next = stop < 0 ? undefined : (path[stop + 1]?.lesson ?? final?.challenges[0]);
+  const stopIndex = path.findIndex(({ homework }) => homework.includes(task));
+  const next = stopIndex < 0 ? undefined : (path[stopIndex + 1]?.lesson ?? final?.challenges[0]);
   return next ? `<p class="back-to-path">${renderBilingual(labels.back)} ${lessonLink(next)}</p>\n` : '';
 }

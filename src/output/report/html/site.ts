@@ -49,7 +49,7 @@ export const indexAddress = 'index.html';
 export function courseSite(
   contents: Course,
   { lang, detectsLanguage = false, assets, storesAllLessons, pack }: CourseOptions,
-  play: (lesson: string) => Promise<PlaygroundScenario>,
+  runLesson: (lesson: string) => Promise<PlaygroundScenario>,
 ): Site {
   const playground = buildPlayground(assets);
   const index = sharedCode('course');
@@ -71,7 +71,9 @@ export function courseSite(
       next: suggestNext(contents, id),
       ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
     });
-    site.set(lessonUrl(id), async () => playground.render(await play(id), { lang, detectsLanguage, course: course() }));
+    site.set(lessonUrl(id), async () =>
+      playground.render(await runLesson(id), { lang, detectsLanguage, course: course() }),
+    );
   }
   if (pack) site.set(packageAddress, pack);
   site.set(indexAddress, () =>
@@ -91,22 +93,28 @@ export function courseSite(
 function describePosition(course: Course, id: string, language: Language): string {
   const { path = [], chapters } = course;
   const { position, final } = pathWordings[language];
-  const isThis = (entry: { readonly id: string }) => entry.id === id;
-  if (course.final?.challenges.some(isThis)) return final;
-  const stop = path.findIndex((candidate) => stopEntries(candidate).some(isThis));
-  if (stop >= 0) return position[path[stop]?.lesson.id === id ? 'lesson' : 'challenge'](stop + 1, path.length);
-  const chapter = course.path && chapters.find(({ lessons }) => lessons.some(isThis));
+  const hasId = (entry: { readonly id: string }) => entry.id === id;
+  if (course.final?.challenges.some(hasId)) return final;
+  const stopIndex = path.findIndex((candidate) => stopEntries(candidate).some(hasId));
+  if (stopIndex >= 0) {
+    const describe = path[stopIndex]?.lesson.id === id ? position.lesson : position.challenge;
+    return describe(stopIndex + 1, path.length);
+  }
+  const chapter = course.path && chapters.find(({ lessons }) => lessons.some(hasId));
   const lessons = chapter?.lessons ?? courseLessons(course);
-  const number = lessons.findIndex(isThis) + 1;
+  const number = lessons.findIndex(hasId) + 1;
   return chapter
     ? position.chapter(chapters.indexOf(chapter) + 1, number, lessons.length)
     : position.lesson(number, lessons.length);
 }
 
 function suggestNext(course: Course, id: string): PageCourse['next'] {
-  const all = (language: Language) => [...nextOnPath(course, id, language), ...nextInChapters(course, id, language)];
-  return all('en').map(({ command }, index) => ({
-    text: sentence(({ language }) => all(language)[index]?.why ?? ''),
+  const suggestionsIn = (language: Language) => [
+    ...nextOnPath(course, id, language),
+    ...nextInChapters(course, id, language),
+  ];
+  return suggestionsIn('en').map(({ command }, index) => ({
+    text: sentence(({ language }) => suggestionsIn(language)[index]?.why ?? ''),
     command: `inbox-sim ${command}`,
     ...(command.startsWith('run ') && { lesson: command.slice('run '.length) }),
   }));

@@ -16,18 +16,17 @@ export function expectationTexts(expect: StepExpectation, subjects: SubjectWordi
   const { outcome, rows, count, tag, error, constraint, blocked, resumed, records, client, server, state } = expect;
   const errors = error && { value: error.value.length === 1 ? error.value[0] : listText(error.value) };
   const scalars = { outcome, count, tag, error: errors, constraint, client, server };
-  return [
-    ...Object.entries(scalars).flatMap(([name, expected]) => (expected ? [`${name}: ${expected.value}`] : [])),
-    ...(rows ? [`rows: ${rowsText(rows.value)}`] : []),
-    ...(records ? [`records: ${recordsText(records.value)}`] : []),
-    ...(blocked ? [`blocked: ${blocked.value.length === 0 ? 'true' : listText(blocked.value)}`] : []),
-    ...(resumed
-      ? [
-          `resumed: ${listText(resumed.value.map(({ session, rows: n }) => (n === null ? session : `${session}: ${n}`)))}`,
-        ]
-      : []),
-    ...stateTexts(state, subjects),
-  ];
+  const texts = Object.entries(scalars).flatMap(([name, expected]) => (expected ? [`${name}: ${expected.value}`] : []));
+  if (rows) texts.push(`rows: ${rowsText(rows.value)}`);
+  if (records) texts.push(`records: ${recordsText(records.value)}`);
+  if (blocked) texts.push(`blocked: ${blocked.value.length === 0 ? 'true' : listText(blocked.value)}`);
+  if (resumed) {
+    const sessions = resumed.value.map(({ session, rows: rowCount }) =>
+      rowCount === null ? session : `${session}: ${rowCount}`,
+    );
+    texts.push(`resumed: ${listText(sessions)}`);
+  }
+  return [...texts, ...stateTexts(state, subjects)];
 }
 
 /** Formats each part of an expected state in the scenario language. */
@@ -47,15 +46,17 @@ export function stateTexts(state: StateExpectation, subjects: SubjectWording): s
     ...(ledger
       ? [`ledger: ${listText(ledger.value.map(({ effect, event }) => listText([effect, valueText(event)])))}`]
       : []),
-    ...(violates
-      ? [
-          ...(Object.keys(violates.byVariant).length === 0 ? [`violates: ${listText(violates.byDefault)}`] : []),
-          ...Object.entries(violates.byVariant).map(
-            ([variant, names]) => `${subjects.violatesFor(variant)}: ${listText(names)}`,
-          ),
-        ]
-      : []),
+    ...(violates ? violatesTexts(violates, subjects) : []),
   ];
+}
+
+function violatesTexts(
+  { byDefault, byVariant }: NonNullable<StateExpectation['violates']>,
+  subjects: SubjectWording,
+): string[] {
+  const variants = Object.entries(byVariant);
+  if (variants.length === 0) return [`violates: ${listText(byDefault)}`];
+  return variants.map(([variant, names]) => `${subjects.violatesFor(variant)}: ${listText(names)}`);
 }
 
 function kafkaTexts({ paused, transactions, lastStableOffset, highWatermark, replicas }: KafkaExpectation): string[] {
@@ -71,10 +72,10 @@ function kafkaTexts({ paused, transactions, lastStableOffset, highWatermark, rep
       const parts = {
         leader,
         'in-sync': inSync && listText(inSync.map(String)),
-        'log-end': ends[0] && mappingText(ends),
+        'log-end': ends.length > 0 ? mappingText(ends) : null,
       };
-      const given = Object.entries(parts).flatMap(([name, text]) => (text ? [[name, text] as const] : []));
-      return `replicas ${topic} partition ${partition}: ${mappingText(given)}`;
+      const presentParts = Object.entries(parts).flatMap(([name, text]) => (text ? [[name, text] as const] : []));
+      return `replicas ${topic} partition ${partition}: ${mappingText(presentParts)}`;
     }),
   ];
 }

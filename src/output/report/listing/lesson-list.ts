@@ -59,7 +59,7 @@ export function renderFurtherReading(course: Course, options: ListOptions): stri
       ...(audience ? wrapParagraph(toOneLine(audience[language]), 3, columns).map(quiet) : []),
     ]),
     '',
-    ...hintLines([[courseWordings[language].list.chapter, 'list 1']], options),
+    ...hintLines([{ label: courseWordings[language].list.chapter, args: 'list 1' }], options),
   ]);
 }
 
@@ -88,13 +88,15 @@ export function renderOverview(course: Course, options: ListOptions, rows: numbe
   if (pathLayouts) return firstThatFits(pathLayouts, rows);
   const next = courseLessons(course).find(({ id }) => !options.done.includes(id));
   const current = course.chapters.filter(({ lessons }) => lessons.some((lesson) => lesson === next));
-  const layouts = [course.chapters, current, []].map((open) => overviewLines(course, open, next, options));
+  const layouts = [course.chapters, current, []].map((expandedChapters) =>
+    overviewLines(course, expandedChapters, next, options),
+  );
   return firstThatFits(layouts, rows);
 }
 
 function overviewLines(
   course: Course,
-  open: readonly Chapter[],
+  expandedChapters: readonly Chapter[],
   next: CatalogEntry | undefined,
   options: ListOptions,
 ): string[] {
@@ -102,13 +104,13 @@ function overviewLines(
   const paint = createPalette(color);
   const texts = courseWordings[language].list;
   const countDone = (lessons: readonly CatalogEntry[]) => lessons.filter(({ id }) => done.includes(id)).length;
-  const withNote = (text: string, note: string, colour = (line: string) => line) =>
-    `${colour(shorten(text, columns - note.length - 3))}${paint.quiet(` · ${note}`)}`;
-  const all = courseLessons(course);
+  const withNote = (text: string, note: string, paintText = (line: string) => line) =>
+    `${paintText(shorten(text, columns - ` · ${note}`.length))}${paint.quiet(` · ${note}`)}`;
+  const allLessons = courseLessons(course);
   const chapters = course.chapters.flatMap((chapter, index) => {
     const { title, lessons } = chapter;
     const heading = `${String(index + 1).padStart(2)}. ${toOneLine(title[language])}`;
-    if (!open.includes(chapter)) return [withNote(heading, `${countDone(lessons)}/${lessons.length}`)];
+    if (!expandedChapters.includes(chapter)) return [withNote(heading, `${countDone(lessons)}/${lessons.length}`)];
     return [
       withNote(heading, `${countDone(lessons)}/${lessons.length}`, paint.heading),
       ...lessons.map((lesson) => {
@@ -117,16 +119,20 @@ function overviewLines(
       }),
     ];
   });
-  const closed = course.chapters.findIndex((chapter) => !open.includes(chapter));
+  const firstCollapsedIndex = course.chapters.findIndex((chapter) => !expandedChapters.includes(chapter));
   const tasks = course.homework.map(({ title }) => toOneLine(title[language])).join('; ');
-  const hints: Hint[] = [
-    ...(next ? [[texts.next, `run ${next.id}`] as const] : []),
-    ...recapHints(course, options),
-    ...(closed < 0 ? [] : [[texts.chapter, `list ${closed + 1}`] as const, [texts.all, 'list --all'] as const]),
-    ...(tasks === '' ? [] : [[texts.tasks, 'list homework'] as const]),
-  ];
+  const hints: Hint[] = [];
+  if (next) hints.push({ label: texts.next, args: `run ${next.id}` });
+  hints.push(...recapHints(course, options));
+  if (firstCollapsedIndex >= 0) {
+    hints.push(
+      { label: texts.chapter, args: `list ${firstCollapsedIndex + 1}` },
+      { label: texts.all, args: 'list --all' },
+    );
+  }
+  if (tasks !== '') hints.push({ label: texts.tasks, args: 'list homework' });
   return [
-    withNote(toOneLine(course.title[language]), texts.done(countDone(all), all.length), paint.heading),
+    withNote(toOneLine(course.title[language]), texts.done(countDone(allLessons), allLessons.length), paint.heading),
     ...(course.path ? [paint.good(shorten(`✓ ${pathWordings[language].finished}`, columns))] : []),
     '',
     ...chapters,

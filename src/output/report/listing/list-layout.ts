@@ -22,7 +22,10 @@ export interface ListOptions {
 }
 
 /** A label, and the arguments of the command that it names. */
-export type Hint = readonly [label: string, args: string];
+export interface Hint {
+  readonly label: string;
+  readonly args: string;
+}
 
 export function lessonLines({ id, title, teaches }: CatalogEntry, options: ListOptions, note = ''): string[] {
   const { language, columns, done, isLong } = options;
@@ -32,8 +35,8 @@ export function lessonLines({ id, title, teaches }: CatalogEntry, options: ListO
 }
 
 export function hintLines(hints: readonly Hint[], { color, toCommand }: ListOptions): string[] {
-  const width = Math.max(0, ...hints.map(([label]) => label.length));
-  return hints.map(([label, args]) => `${padEnd(label, width)} ${createPalette(color).code(toCommand(args))}`);
+  const width = Math.max(0, ...hints.map(({ label }) => label.length));
+  return hints.map(({ label, args }) => `${padEnd(label, width)} ${createPalette(color).code(toCommand(args))}`);
 }
 
 /** Returns the first layout that fits, dropping blank lines if necessary. Falls back to the last layout. */

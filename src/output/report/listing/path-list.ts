@@ -48,10 +48,9 @@ export function renderRecap({ recap = [], chapters }: Course, options: ListOptio
   const { language, columns, color } = options;
   const texts = pathWordings[language];
   const example = recap.find(({ lesson }) => lesson)?.lesson;
-  const hints: Hint[] = [
-    ...(example ? [[texts.recap.rerun, `run ${example}`] as const] : []),
-    ...(chapters.length > 0 ? [[`${texts.deeper}:`, 'list deeper'] as const] : []),
-  ];
+  const hints: Hint[] = [];
+  if (example) hints.push({ label: texts.recap.rerun, args: `run ${example}` });
+  if (chapters.length > 0) hints.push({ label: `${texts.deeper}:`, args: 'list deeper' });
   const lines = [
     ...wrapParagraph(texts.recap.title, 0, columns).map(createPalette(color).heading),
     '',
@@ -62,7 +61,7 @@ export function renderRecap({ recap = [], chapters }: Course, options: ListOptio
 }
 
 export function recapHints({ recap }: Course, { language }: ListOptions): Hint[] {
-  return recap ? [[`${pathWordings[language].recap.name}:`, 'list recap']] : [];
+  return recap ? [{ label: `${pathWordings[language].recap.name}:`, args: 'list recap' }] : [];
 }
 
 export function furtherReadingLines({ chapters }: Course, { language, columns, color }: ListOptions): string[] {
@@ -84,37 +83,36 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
   const paint = createPalette(color);
   const texts = pathWordings[language];
   const { list } = courseWordings[language];
-  const hints: Hint[] = [
-    ...(next ? [[list.next, `run ${next.id}`] as const] : recapHints(course, options)),
-    ...(chapters.length > 0 ? [[`${texts.deeper}:`, 'list deeper'] as const] : []),
-    [list.all, 'list --all'],
-    ...(homework.length > 0 ? [[list.tasks, 'list homework'] as const] : []),
-  ];
+  const hints: Hint[] = next ? [{ label: list.next, args: `run ${next.id}` }] : recapHints(course, options);
+  if (chapters.length > 0) hints.push({ label: `${texts.deeper}:`, args: 'list deeper' });
+  hints.push({ label: list.all, args: 'list --all' });
+  if (homework.length > 0) hints.push({ label: list.tasks, args: 'list homework' });
   const stops = path.map((stop) => [
     stopLine(path, stop, next, options),
     ...tasksAt(course, stop, options).map((task) => paint.quiet(shorten(`       ${task}`, columns))),
   ]);
-  const layout = (shown: readonly string[], deeper: readonly string[]) => [
+  const layout = (shown: readonly string[], chapterTitles: readonly string[] = []) => [
     paint.heading(shorten(toOneLine(course.title[language]), columns)),
     paint.heading(shorten(formatHeading(course, options), columns)),
     ...shown,
     paint.good(shorten(next ? texts.end : texts.finished, columns)),
-    ...(chapters.length > 0 ? ['', ...furtherReadingLines(course, options), ...deeper] : []),
+    ...(chapters.length > 0 ? ['', ...furtherReadingLines(course, options), ...chapterTitles] : []),
     '',
     ...hintLines(hints, options),
   ];
   const titles = chapters.map(({ title }, index) =>
     shorten(`${String(index + 1).padStart(5)}. ${toOneLine(title[language])}`, columns),
   );
-  const at = path.findIndex((stop) => stopEntries(stop).some((entry) => entry === next));
-  const windows = path.map((_, hidden) => sliceAround(stops, at, path.length - hidden));
-  return [layout(stops.flat(), titles), ...windows.map((shown) => layout(shown, []))];
+  const nextStopIndex = path.findIndex((stop) => stopEntries(stop).some((entry) => entry === next));
+  const windows = path.map((_, hiddenCount) => sliceAround(stops, nextStopIndex, path.length - hiddenCount));
+  return [layout(stops.flat(), titles), ...windows.map((shown) => layout(shown))];
 }
 
 /** Returns the lines of `count` path entries around index `at`, with an ellipsis for omitted entries. */
 function sliceAround(stops: readonly (readonly string[])[], at: number, count: number): string[] {
-  const start = Math.max(0, Math.min(at - Math.floor((count - 1) / 2), stops.length - count));
-  const gap = (isThere: boolean) => (isThere ? ['    …'] : []);
+  const centeredStart = at - Math.floor((count - 1) / 2);
+  const start = Math.max(0, Math.min(centeredStart, stops.length - count));
+  const gap = (hasOmitted: boolean) => (hasOmitted ? ['    …'] : []);
   return [...gap(start > 0), ...stops.slice(start, start + count).flat(), ...gap(start + count < stops.length)];
 }
 
@@ -122,8 +120,8 @@ function formatHeading(course: Course, { language, done, wins = [] }: ListOption
   const texts = pathWordings[language];
   const stops = pathStops(course);
   const { hasBegun, minutesLeft } = findPathPosition(stops, { done, wins });
-  const left = hasBegun && minutesLeft > 0 ? ` · ${texts.left(minutesLeft)}` : '';
-  return `${texts.title}: ${texts.size(course.path?.length ?? 0, totalMinutes(stops))}${left}`;
+  const timeLeftNote = hasBegun && minutesLeft > 0 ? ` · ${texts.left(minutesLeft)}` : '';
+  return `${texts.title}: ${texts.size(course.path?.length ?? 0, totalMinutes(stops))}${timeLeftNote}`;
 }
 
 function tasksAt({ homework }: Course, stop: PathStop | FinalStop, { language }: ListOptions): string[] {
@@ -150,15 +148,15 @@ function stopLine(
     .join('');
   const starsLabel = /^★+$/.test(stars) ? texts.won : texts.challenge;
   const goal = stars === '' ? '' : `${stars} ${starsLabel}`;
-  const mostStars = Math.max(...path.map((chapter) => chapter.challenges.length));
+  const mostStars = Math.max(...path.map((other) => other.challenges.length));
   const finalTitles = challenges.map(({ title }) => toOneLine(title[language])).join();
   const name = lesson
     ? `${lessonSign(lesson, next, done)} ${String(path.indexOf(stop) + 1).padStart(2)}. ${toOneLine(lesson.title[language])}`
     : `      ${texts.final}: ${finalTitles}`;
   const note = `${texts.minutes(stop.minutes).padStart(7)}  ${padEnd(goal, mostStars + 1 + texts.challenge.length)}`;
-  const room = Math.max(12, Math.min(columns, maxOverviewWidth) - widthOf(note) - 1);
-  const title = shorten(` ${name}`, room);
-  return `${padEnd(title, room)} ${paint.quiet(note.trimEnd())}`;
+  const titleWidth = Math.max(12, Math.min(columns, maxOverviewWidth) - widthOf(note) - 1);
+  const title = shorten(` ${name}`, titleWidth);
+  return `${padEnd(title, titleWidth)} ${paint.quiet(note.trimEnd())}`;
 }
 
 export function lessonSign(lesson: CatalogEntry, next: CatalogEntry | undefined, done: readonly string[]): string {

@@ -39,44 +39,48 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
     ),
   );
   const actors = scenario.actors.filter(hasSettings);
-  const sections: readonly [string, readonly Entry[]][] = [
-    [script.databases, databases.map((database) => databaseEntry(database, processes, wording))],
-    [
-      script.topics,
-      topics.map(({ name, partitions, replicas, config, eventId, records = [] }) => ({
-        text: joinParts([
-          `${name}: ${script.partitions(partitions)}`,
-          ...(replicas ? [`replicas ${replicas}`] : []),
-          ...(eventId ? [`event-id ${eventId.join(' | ')}`] : []),
-          ...settings('', config),
-        ]),
-        details: records.map((record) => `${script.record} ${initialRecordText(record, events)}`),
-      })),
-    ],
-    [script.broker, Object.keys(broker).length === 0 ? [] : [entry(settings('', broker).join(', '))]],
-    [
-      script.events,
-      events.map((event) => {
-        const { value, ...rest } = eventParts(event);
-        const parts = Object.entries(rest).flatMap(([part, text]) =>
-          text === null ? [] : [`${part} ${excerpt(text, limits.report.valueChars, wording)}`],
-        );
-        return { text: `${event.name}: ${parts.join(', ')}`, details: [value ?? script.tombstone] };
-      }),
-    ],
-    [script.processes, processes.map((process) => processEntry(process, wording))],
-    [script.actors, actors.map((actor) => entry(actorText(actor, wording)))],
-    [
-      script.customInvariants,
-      [...customInvariants.values()].map(({ name, database, sql, message }) => ({
-        text: `${name} (${database}): ${message[language]}`,
-        details: [oneLine(sql)],
-      })),
-    ],
+  const section = (heading: string, entries: readonly Entry[]) =>
+    entries.length === 0 ? [] : ['', heading, ...entryLines(entries, wording, columns)];
+  const databaseEntries = databases.map((database) => databaseEntry(database, processes, wording));
+  const topicEntries = topics.map((topic) => topicEntry(topic, events, wording));
+  const brokerEntries = Object.keys(broker).length === 0 ? [] : [entry(settingTexts(broker).join(', '))];
+  const eventEntries = events.map((event) => eventEntry(event, wording));
+  const processEntries = processes.map((process) => processEntry(process, wording));
+  const actorEntries = actors.map((actor) => entry(actorText(actor, wording)));
+  const invariantEntries = [...customInvariants.values()].map(({ name, database, sql, message }) => ({
+    text: `${name} (${database}): ${message[language]}`,
+    details: [oneLine(sql)],
+  }));
+  return [
+    ...section(script.databases, databaseEntries),
+    ...section(script.topics, topicEntries),
+    ...section(script.broker, brokerEntries),
+    ...section(script.events, eventEntries),
+    ...section(script.processes, processEntries),
+    ...section(script.actors, actorEntries),
+    ...section(script.customInvariants, invariantEntries),
   ];
-  return sections.flatMap(([heading, entries]) =>
-    entries.length === 0 ? [] : ['', heading, ...entryLines(entries, wording, columns)],
+}
+
+function topicEntry(topic: Scenario['topics'][number], events: Scenario['events'], { script }: Wording): Entry {
+  const { name, partitions, replicas, config, eventId, records = [] } = topic;
+  return {
+    text: joinParts([
+      `${name}: ${script.partitions(partitions)}`,
+      ...(replicas ? [`replicas ${replicas}`] : []),
+      ...(eventId ? [`event-id ${eventId.join(' | ')}`] : []),
+      ...settingTexts(config),
+    ]),
+    details: records.map((record) => `${script.record} ${initialRecordText(record, events)}`),
+  };
+}
+
+function eventEntry(event: Scenario['events'][number], wording: Wording): Entry {
+  const { value, ...otherParts } = eventParts(event);
+  const parts = Object.entries(otherParts).flatMap(([part, text]) =>
+    text === null ? [] : [`${part} ${excerpt(text, limits.report.valueChars, wording)}`],
   );
+  return { text: `${event.name}: ${parts.join(', ')}`, details: [value ?? wording.script.tombstone] };
 }
 
 /** The schemas and the code that a branch overrides, followed by a blank line. */
@@ -112,7 +116,7 @@ function entryLines(entries: readonly Entry[], wording: Wording, columns: number
 
 /** Wraps with a hanging indent, and keeps the author's indentation. */
 function wrapIndented(text: string, indent: number, columns: number): string[] {
-  const leading = Math.min(text.length - text.trimStart().length, columns >> 2);
+  const leading = Math.min(text.length - text.trimStart().length, Math.trunc(columns / 4));
   const [first = '', ...rest] = wrapParagraph(text.trim(), indent + leading + 3, columns);
   return [' '.repeat(indent + leading) + first.trimStart(), ...rest];
 }
@@ -192,7 +196,7 @@ function processText(spec: ProcessSpec, wording: Wording): string {
     ...(database === null ? [] : [`database ${database}`]),
     ...(consumer ? consumerParts(consumer, wording) : []),
     ...(topic === null ? [] : [`topic ${topic}`]),
-    ...settings('producer ', producer),
+    ...settingTexts(producer, 'producer '),
     ...changedOptions,
   ];
   return `${name}: ${joinParts(parts)}`;
@@ -206,7 +210,7 @@ function actorText({ name, sessions, consumer, producer, memory }: ActorSpec, wo
   const parts = [
     ...databases,
     ...(consumer ? consumerParts(consumer, wording) : []),
-    ...settings('producer ', producer),
+    ...settingTexts(producer, 'producer '),
     ...(memoryEntries.length > 0 ? [`memory {${memoryEntries.join(', ')}}`] : []),
   ];
   return `${name}: ${joinParts(parts)}`;
@@ -221,11 +225,11 @@ function consumerParts(
     `group ${group}`,
     assignment,
     ...(discoversPartitions ? ['discover-partitions'] : []),
-    ...settings('consumer ', config),
+    ...settingTexts(config, 'consumer '),
   ];
 }
 
-function settings(prefix: string, config: ConfigValues): string[] {
+function settingTexts(config: ConfigValues, prefix = ''): string[] {
   return Object.entries(config).map(([name, value]) => `${prefix}${name}=${value}`);
 }
 

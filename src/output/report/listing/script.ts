@@ -17,10 +17,14 @@ import { stepText } from './step-text.js';
 /** The output of `show`: a scenario's setup and steps, without running it. */
 export function renderScript(scenario: Scenario, language: Language, columns: number): string {
   const wording = wordings[language];
-  const own = scenarioVariants(scenario).flatMap(({ name, summary }, index) =>
+  const scenarioVariantLines = scenarioVariants(scenario).flatMap(({ name, summary }, index) =>
     labeledLines(`${index === 0 ? ' * ' : '   '}${name}`, summary[language], columns),
   );
-  const variants = [...own, ...variantLines(scenario, language, columns), ...optionLines(scenario, language, columns)];
+  const variants = [
+    ...scenarioVariantLines,
+    ...variantLines(scenario, language, columns),
+    ...optionLines(scenario, language, columns),
+  ];
   const lines = [
     ...wrapParagraph(scenarioHeading(scenario, language), 0, columns),
     ...[scenario.intro, scenario.teaches].flatMap((text) => (text ? wrapParagraph(text[language], 0, columns) : [])),
@@ -50,9 +54,9 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
   const wording = wordings[language];
   // A process can combine several variants, as in `a+b`.
   const active = new Set(processes.flatMap(({ variant }) => variant.split('+')));
-  const used = programsWithChoices(processes);
-  return used.flatMap(({ name: program, summary: description, variants }) => {
-    const heading = used.length > 1 ? wrapParagraph(`${program}: ${description[language]}`, 0, columns) : [];
+  const usedPrograms = programsWithChoices(processes);
+  return usedPrograms.flatMap(({ name: program, summary: description, variants }) => {
+    const heading = usedPrograms.length > 1 ? wrapParagraph(`${program}: ${description[language]}`, 0, columns) : [];
     const lines = variants.flatMap(({ name, correct, summary }) => {
       const text = `${summary[language]}${correct ? '' : ` (${wording.deliberateBug})`}`;
       return labeledLines(`${active.has(name) ? ' * ' : '   '}${name}`, text, columns);
@@ -63,11 +67,13 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
 
 /** Lists the options of each program in the scenario, with their possible values. */
 function optionLines({ processes }: Scenario, language: Language, columns: number): string[] {
-  const used = programsWithChoices(processes);
-  const lines = used.flatMap(({ name, programOptions }) =>
+  const usedPrograms = programsWithChoices(processes);
+  const lines = usedPrograms.flatMap(({ name, programOptions }) =>
     programOptions.flatMap((option) => {
       const { range, summary } = option;
-      const heading = `${name} ${option.name}: ${summary[language]}${range.kind === 'words' || option.initial === null ? '' : ` (${formatOptionValue(option, option.initial)})`}`;
+      const defaultNote =
+        range.kind === 'words' || option.initial === null ? '' : ` (${formatOptionValue(option, option.initial)})`;
+      const heading = `${name} ${option.name}: ${summary[language]}${defaultNote}`;
       const words = range.kind === 'words' ? Object.entries(range.words) : [];
       return [
         ...wrapParagraph(heading, 3, columns),
@@ -95,8 +101,12 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
       .map((offset) => `${offset.topic ? `${offset.topic} ` : ''}${offset.partition}:${offset.offset}`)
       .join(' ');
     const rest = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
-    const parksIn = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;
-    return wrapParagraph(`${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
+    const deadLetterNote = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;
+    return wrapParagraph(
+      `${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${deadLetterNote}`,
+      3,
+      columns,
+    );
   });
   const lines = [
     ...branchOverrideLines(scenario, branch, wording, columns),

@@ -11,7 +11,7 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
     ({ operation, fault, occurrence }) =>
       `${operation}: ${faultText(fault)}${occurrence > 1 ? ` (#${occurrence})` : ''}`,
   );
-  const tail = [
+  const modifiers = [
     step.each === null ? '' : `each ${step.each}`,
     step.unless === undefined ? '' : `unless ${step.unless}`,
     step.as === null ? '' : `as ${step.as}`,
@@ -23,7 +23,7 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
     step.reads ? readsText(step.reads) : '',
     step.label === null ? '' : `label ${step.label}`,
   ].filter((part) => part !== '');
-  return [stepType(step.action).script(step, events), ...tail].join(', ');
+  return [stepType(step.action).script(step, events), ...modifiers].join(', ');
 }
 
 /**
@@ -32,8 +32,8 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
 function paramsText(step: Step): string {
   if (step.action !== 'sql') return '';
   const { source, parameters } = step.statement;
-  const given = parameters.slice(0, parameters.length - countExpressions(source));
-  return given.length === 0 ? '' : `params [${given.map(templateText).join(', ')}]`;
+  const explicitParameters = parameters.slice(0, parameters.length - countExpressions(source));
+  return explicitParameters.length === 0 ? '' : `params [${explicitParameters.map(templateText).join(', ')}]`;
 }
 
 function countExpressions(source: string): number {

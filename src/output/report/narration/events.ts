@@ -56,8 +56,8 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
     ),
   'offset-committed': (event, context) => {
     if (event.transactionalId !== undefined) return transactionOffsetMoment(event, context);
-    const { process, unasked, offset } = event;
-    if (!unasked || process === null) return null;
+    const { process, unasked: isAutomatic, offset } = event;
+    if (!isAutomatic || process === null) return null;
     return backgroundMoment(event, process, 'commit', (words, format) =>
       words.committed(process, format.partition(event), offset),
     );
@@ -119,7 +119,8 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
 
 export function eventMoment(event: OtherEvent, context: StepContext): Moment | null {
   // The builder always matches the kind, but TypeScript cannot prove it after the lookup.
-  return (momentBuilders[event.kind] as MomentBuilder<OtherEvent> | null)?.(event, context) ?? null;
+  const buildMoment = momentBuilders[event.kind] as MomentBuilder<OtherEvent> | null;
+  return buildMoment?.(event, context) ?? null;
 }
 
 export function processMoment(event: ProcessChanged, state: ProcessChanged['state'] | 'restarted'): Moment {

@@ -16,7 +16,7 @@ import { partitionNote } from './places.js';
 
 export function groupMoment(event: GroupChanged): Moment {
   const { group, state, generation, members } = event;
-  const shares = (wording: Wording) =>
+  const describeAssignments = (wording: Wording) =>
     members
       .map((member) => {
         const name = memberName(member, event);
@@ -31,7 +31,7 @@ export function groupMoment(event: GroupChanged): Moment {
     if (isRebalancing(event))
       return words.groupRebalancing(group, members.map((member) => memberName(member, event)).join(', '));
     if (members.length === 0) return state === 'Dead' ? words.groupDeleted(group) : words.groupEmpty(group);
-    return words.groupStable(group, generation, shares(wording));
+    return words.groupStable(group, generation, describeAssignments(wording));
   });
   return {
     ...moment,
@@ -39,7 +39,7 @@ export function groupMoment(event: GroupChanged): Moment {
       const words = wording.moments.group;
       if (isRebalancing(event)) return [words.rebalancing(group)];
       if (members.length === 0) return [state === 'Dead' ? words.deleted(group) : words.empty(group)];
-      return [words.stable(group, generation, shares(wording))];
+      return [words.stable(group, generation, describeAssignments(wording))];
     },
   };
 }
@@ -60,16 +60,16 @@ export function assignmentMoment(event: AssignmentChanged, { events, scenario }:
       kafka.givesUp(process, kafka.partitionsOf(topic, removed)),
     );
   // A group that reads several topics emits one assignment event per topic.
-  const index = scenario.topics.length > 1 ? events.indexOf(event) : -2;
+  const hasSeveralTopics = scenario.topics.length > 1;
   const hasSameCause = (other: (typeof events)[number] | undefined) =>
     other?.kind === event.kind && other.process === process && other.cause === cause;
-  const before = hasSameCause(events[index - 1]);
-  const after = hasSameCause(events[index + 1]);
+  const followsSameCause = hasSeveralTopics && hasSameCause(events[events.indexOf(event) - 1]);
+  const precedesSameCause = hasSeveralTopics && hasSameCause(events[events.indexOf(event) + 1]);
   if (cause === 'revoked' || cause === 'lost')
-    return before
+    return followsSameCause
       ? null
       : backgroundMoment(event, brokerId, label, (words) => words.partitionsReleased(process, cause));
-  if (added.length === 0 && (removed || before || after)) return null;
+  if (added.length === 0 && (removed || followsSameCause || precedesSameCause)) return null;
   return backgroundMoment(event, brokerId, label, (words, format) =>
     words.assigned(process, added.map((partition) => format.partition({ topic, partition }, 'alone')).join(', ')),
   );

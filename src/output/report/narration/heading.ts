@@ -80,12 +80,12 @@ export function headingMoment({ began, events }: StepEvents, heading: LocalText)
   const statement = action === 'sql' ? subject.text : undefined;
   if (statement !== undefined && subject.skippedBy !== undefined)
     return skippedStatement(began, statement, subject.skippedBy);
+  const fallbackLabel = () => (statement ? statementKeyword(statement) : action);
   return {
     kind: 'background',
     event: began,
     actor: headingRoles[action] === 'broker-action' ? brokerId : actor,
-    label: ({ wording }) =>
-      new Map(Object.entries(wording.moments.labels)).get(key) ?? (statement ? statementKeyword(statement) : action),
+    label: ({ wording }) => new Map(Object.entries(wording.moments.labels)).get(key) ?? fallbackLabel(),
     sentences: ({ wording, words, language }) => [
       action === 'check' ? wording.moments.world.check : heading[language],
       subject.skippedBy !== undefined && words.skippedBy[subject.skippedBy],

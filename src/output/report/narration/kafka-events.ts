@@ -99,16 +99,18 @@ export function replicasMoment(event: ReplicasChanged, { scenario, world }: Step
   const { change, leader, replicas } = event;
   if (change === 'progress') return null;
   const inSync = inSyncBrokers(event);
-  const minimum = Number(scenario.topics.find(({ name }) => name === event.topic)?.config['min.insync.replicas'] ?? 1);
-  const isWell = change === 'in-sync' && inSync.length === replicas.length;
-  return kafkaMoment(event, brokerId, change, isWell ? 'quiet' : 'warning', (words, format) => {
+  const minInSync = Number(
+    scenario.topics.find(({ name }) => name === event.topic)?.config['min.insync.replicas'] ?? 1,
+  );
+  const isFullyInSync = change === 'in-sync' && inSync.length === replicas.length;
+  return kafkaMoment(event, brokerId, change, isFullyInSync ? 'quiet' : 'warning', (words, format) => {
     const name = logName(event, world, format, 'alone');
     if (leader === null) return words.offline(name);
     return [
       change === 'in-sync'
         ? words.inSync(name, inSync, replicas.length)
         : words[change === 'election' ? 'elected' : 'electedUnclean'](name, leader),
-      ...(inSync.length < minimum ? [words.belowMinimum(minimum)] : []),
+      ...(inSync.length < minInSync ? [words.belowMinimum(minInSync)] : []),
     ];
   });
 }
@@ -119,22 +121,23 @@ export function replicasMoment(event: ReplicasChanged, { scenario, world }: Step
  */
 export function groupReactionsByCall(events: readonly TraceEvent[]): ReadonlyMap<OperationDone, readonly Reaction[]> {
   const reactions = new Map<OperationDone, Reaction[]>();
-  let waiting: Reaction[] = [];
+  let pendingReactions: Reaction[] = [];
   for (const event of events) {
     if (event.kind === 'operation' && TRANSACTION_OPERATIONS.some((name) => name === event.name))
-      reactions.set(event, waiting);
-    if (event.kind === 'operation' || event.kind === 'clock-advanced') waiting = [];
-    else if ('transactionalId' in event) waiting.push(event);
+      reactions.set(event, pendingReactions);
+    if (event.kind === 'operation' || event.kind === 'clock-advanced') pendingReactions = [];
+    else if ('transactionalId' in event) pendingReactions.push(event);
   }
   return reactions;
 }
 
 /** Moves each leader election before the record loss that it causes. The trace has them in the opposite order. */
 export function withElectionsFirst(events: readonly TraceEvent[]): TraceEvent[] {
-  const isPair = (at: number) => events[at]?.kind === 'log-truncated' && events[at + 1]?.kind === 'replicas-changed';
+  const isTruncationBeforeElection = (at: number) =>
+    events[at]?.kind === 'log-truncated' && events[at + 1]?.kind === 'replicas-changed';
   const swappedIndex = (at: number) => {
-    if (isPair(at)) return at + 1;
-    return isPair(at - 1) ? at - 1 : at;
+    if (isTruncationBeforeElection(at)) return at + 1;
+    return isTruncationBeforeElection(at - 1) ? at - 1 : at;
   };
   return events.map((event, at) => events[swappedIndex(at)] ?? event);
 }

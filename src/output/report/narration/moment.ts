@@ -62,7 +62,7 @@ export interface StepContext {
   /** Returns the aborted records that a fetch or a position change skipped. */
   abortedBefore(event: TraceEvent): readonly PartitionOffset[];
   /** The operations that the step itself sent. */
-  readonly own: readonly OperationDone[];
+  readonly sentOperations: readonly OperationDone[];
   /** The step's operations in one unit of work. An actor has only unit 0. */
-  unit(actor: string, unit: number): readonly OperationDone[];
+  operationsInUnit(actor: string, operationsInUnit: number): readonly OperationDone[];
 }

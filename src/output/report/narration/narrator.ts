@@ -26,14 +26,14 @@ export interface NarratedStep extends StepEvents {
 /** Converts a run's steps, in order, into moments. Every report format takes its text from these moments. */
 export class Narrator {
   /** The processes whose variant `--variant` changed. The author's texts describe the original variant. */
-  readonly #overridden: ReadonlySet<string>;
-  #hidesAuthor: boolean;
-  #asksAlways = false;
+  readonly #overriddenProcesses: ReadonlySet<string>;
+  #hidesAuthorTexts: boolean;
+  #alwaysShowsQuestions = false;
   /** After a failure, the answers of a quiz may no longer be true. */
   #hasFailed = false;
   #clock = scenarioStart;
   /** The ids of executed operations whose reply is still in flight. */
-  readonly #executed = new Set<number>();
+  readonly #executedIds = new Set<number>();
   readonly #positions = new ReadPositions();
   #violations: ViolationQueue | undefined;
   #unusedTopics: ReadonlySet<string> = new Set();
@@ -46,23 +46,26 @@ export class Narrator {
     lookahead?: Lookahead,
   ) {
     this.setLookahead(lookahead);
-    this.#overridden = overriddenProcesses(scenario, variant);
-    this.#hidesAuthor = isScenarioVariant(scenario, variant) || listExternalHandlers(scenario).size > 0;
+    this.#overriddenProcesses = overriddenProcesses(scenario, variant);
+    this.#hidesAuthorTexts = isScenarioVariant(scenario, variant) || listExternalHandlers(scenario).size > 0;
   }
 
   /** Sets the lookahead. Use it if the verdicts become available only after narration has started. */
   setLookahead(lookahead: Lookahead | undefined): void {
     this.#violations = lookahead && new ViolationQueue(lookahead);
-    this.#asksAlways = lookahead?.isQuiz === true;
+    this.#alwaysShowsQuestions = lookahead?.isQuiz === true;
     this.#unusedTopics = new Set(lookahead?.unusedTopics);
   }
 
   narrate(step: StepEvents, world: WorldState): NarratedStep {
     const moments = this.#buildMoments(step, world);
-    this.#hidesAuthor ||= eventsOf(step.events, 'operation').some(({ actor }) => this.#overridden.has(actor));
+    this.#hidesAuthorTexts ||= eventsOf(step.events, 'operation').some(({ actor }) =>
+      this.#overriddenProcesses.has(actor),
+    );
     this.#hasFailed ||= moments.some(({ kind }) => kind === 'failure');
-    const violations = this.#violations?.take(step.began.step, this.#asksAlways || !this.#hidesAuthor) ?? [];
-    if (this.#hidesAuthor) return { ...withoutAuthor(step), moments, violations };
+    const showsQuestions = this.#alwaysShowsQuestions || !this.#hidesAuthorTexts;
+    const violations = this.#violations?.take(step.began.step, showsQuestions) ?? [];
+    if (this.#hidesAuthorTexts) return { ...withoutAuthorTexts(step), moments, violations };
     const { quiz, ...withoutQuiz } = step.began;
     return { began: this.#hasFailed ? withoutQuiz : step.began, events: step.events, moments, violations };
   }
@@ -70,8 +73,8 @@ export class Narrator {
   #buildMoments(step: StepEvents, world: WorldState): Moment[] {
     const context = buildStepContext(this.scenario, step, world, this.#positions);
     const { action, subject } = step.began;
-    const endsIdle = action === 'drain' || (subject.until === 'idle' && context.own.length > 1);
-    const transient = transientGroupStates(step.events);
+    const endsIdle = action === 'drain' || (subject.until === 'idle' && context.sentOperations.length > 1);
+    const transientStates = transientGroupStates(step.events);
     const reactions = groupReactionsByCall(step.events);
     const reportedByCall = new Set<TraceEvent>([...reactions.values()].flat());
     // The trace reports an appended record before the operation that sent it.
@@ -86,18 +89,23 @@ export class Narrator {
         this.#clock = event.clock;
         return elapsed === 0 ? [] : timeMoment(event, elapsed);
       }
-      if (event.kind !== 'operation') return transient.has(event) ? [] : (eventMoment(event, context) ?? []);
-      if (endsIdle && isEmptyPoll(event) && !event.fault && !emptyFetchReason(event)) return [];
+      if (event.kind !== 'operation') return transientStates.has(event) ? [] : (eventMoment(event, context) ?? []);
+      if (endsIdle && isUneventfulPoll(event)) return [];
       const session = this.sessions?.targets.get(event.id)?.session ?? event.actor;
-      const request = { operation: event, world, session, wasExecuted: this.#executed.has(event.id), appended };
-      if (event.client === 'waiting' && event.server === 'done') this.#executed.add(event.id);
+      const request = { operation: event, world, session, wasExecuted: this.#executedIds.has(event.id), appended };
+      if (event.client === 'waiting' && event.server === 'done') this.#executedIds.add(event.id);
       appended = null;
-      const caused = (reactions.get(event) ?? []).flatMap((reaction) =>
+      const causedMoments = (reactions.get(event) ?? []).flatMap((reaction) =>
         reaction.kind === 'record-appended' ? flushMoment(reaction, context) : (eventMoment(reaction, context) ?? []),
       );
-      return operationMoment(request, context, caused);
+      return operationMoment(request, context, causedMoments);
     });
   }
+}
+
+/** Whether a poll found nothing only because there was nothing to find. */
+function isUneventfulPoll(operation: OperationDone): boolean {
+  return isEmptyPoll(operation) && !operation.fault && !emptyFetchReason(operation);
 }
 
 function buildStepContext(
@@ -109,7 +117,9 @@ function buildStepContext(
   const units = new Map<string, OperationDone[]>();
   for (const operation of eventsOf(step.events, 'operation')) {
     const key = `${operation.actor} ${operation.unit}`;
-    if (!units.get(key)?.push(operation)) units.set(key, [operation]);
+    const unit = units.get(key);
+    if (unit) unit.push(operation);
+    else units.set(key, [operation]);
   }
   return {
     scenario,
@@ -117,8 +127,8 @@ function buildStepContext(
     events: step.events,
     world,
     abortedBefore: (event) => positions.abortedBefore(event, world),
-    own: operationsSentByStep(step),
-    unit: (actor, unit) => units.get(`${actor} ${unit}`) ?? [],
+    sentOperations: operationsSentByStep(step),
+    operationsInUnit: (actor, unit) => units.get(`${actor} ${unit}`) ?? [],
   };
 }
 
@@ -126,8 +136,9 @@ function buildStepContext(
  * Removes the author's question and remark. A `say` step would then be empty, so it becomes a `check`, which shows the
  * state.
  */
-export function withoutAuthor({ began: { quiz, ...began }, events }: StepEvents): StepEvents {
-  return { began: { ...began, action: began.action === 'say' ? 'check' : began.action, ask: null, say: null }, events };
+export function withoutAuthorTexts({ began: { quiz, ...began }, events }: StepEvents): StepEvents {
+  const action = began.action === 'say' ? 'check' : began.action;
+  return { began: { ...began, action, ask: null, say: null }, events };
 }
 
 /** Whether the processes find nothing to do after the last step. */

@@ -23,9 +23,9 @@ import {
 import { describeBothViews, isOneWay } from './sides.js';
 import { sqlText, sqlValue } from './sql.js';
 
-/** Creates the moment for an operation. `caused` holds the broker events that a transactional call triggered. */
-export function operationMoment(request: Request, context: StepContext, caused: readonly Moment[]): Moment {
-  const { began, own, unit, abortedBefore } = context;
+/** Creates the moment for an operation. `causedMoments` holds the broker events that a transactional call triggered. */
+export function operationMoment(request: Request, context: StepContext, causedMoments: readonly Moment[]): Moment {
+  const { began, sentOperations, operationsInUnit, abortedBefore } = context;
   const { operation, world, session } = request;
   const { actor, name, subject, sql } = operation;
   return {
@@ -37,25 +37,27 @@ export function operationMoment(request: Request, context: StepContext, caused: 
     sentences: (format) => {
       if (name === 'respond') return [responseSentence(request, format)];
       if (isOneWay(operation)) return [format.wording.moments.does.produceOneWay(session, subject ?? '')];
-      return [(isImmediateSuccess(operation) ? successSentence : failureSentence)(request, format)];
+      return [isImmediateSuccess(operation) ? successSentence(request, format) : failureSentence(request, format)];
     },
     brief: (format) => {
       // With `each`, the statement is printed once under the heading, and each operation is identified by its values.
-      const isRepeated = operation.unit === 0 && !operation.arrived && own.length > 1;
+      const isRepeated = operation.unit === 0 && !operation.arrived && sentOperations.length > 1;
       const values = isRepeated ? sql?.values.map((value, index) => `$${index + 1} = ${sqlValue(value)}`) : [];
       return operationBrief(operation, world, format, values?.join(', '));
     },
     notes: (format) => {
-      const gap = awaitedGap(operation, unit(actor, operation.unit), began);
+      const gap = awaitedGap(operation, operationsInUnit(actor, operation.unit), began);
       const aborted = abortedBefore(operation);
-      const skipped =
+      const skippedNotes =
         aborted.length > 0
           ? [format.wording.kafka.skipsAborted(recordList(aborted, world, format), aborted.length)]
           : [];
-      const ended = abortsInlineProgram(request) ? [format.wording.moments.world.endsCode(actor)] : [];
+      const abortNotes = abortsInlineProgram(request) ? [format.wording.moments.world.endsCode(actor)] : [];
       return [
-        ...caused.flatMap(({ brief }) => brief(format)),
-        ...[...skipped, ...ended, ...recordNotes(request, format)].map((text): Line => ({ text, tone: 'quiet' })),
+        ...causedMoments.flatMap(({ brief }) => brief(format)),
+        ...[...skippedNotes, ...abortNotes, ...recordNotes(request, format)].map(
+          (text): Line => ({ text, tone: 'quiet' }),
+        ),
         ...(gap === null ? [] : [{ text: format.words.awaitsGap(actor, gap), tone: 'warning' } as const]),
       ];
     },
@@ -65,7 +67,8 @@ export function operationMoment(request: Request, context: StepContext, caused: 
 function shortLabel(operation: OperationDone): string {
   const [firstWord = ''] = operation.subject?.split(' ') ?? [];
   if (operation.name === 'respond') return `respond ${firstWord}`;
-  return (operation.name === 'effect' && firstWord) || operationKeyword(operation);
+  if (operation.name === 'effect' && firstWord) return firstWord;
+  return operationKeyword(operation);
 }
 
 /** Returns an operation's brief form, shown under the step heading. `values`, if given, replaces its name. */
@@ -79,7 +82,9 @@ function successBrief(operation: OperationDone, world: WorldState, format: Forma
   const { name, result } = operation;
   if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, format)}`;
   const summary = name === 'effect' ? '' : replyText(operation, world, format);
-  return operationName(operation) + (summary && `${statementKindOf(name) === 'marker' ? '' : ':'} ${summary}`);
+  if (summary === '') return operationName(operation);
+  const separator = statementKindOf(name) === 'marker' ? ' ' : ': ';
+  return operationName(operation) + separator + summary;
 }
 
 /** A failed, waiting or late operation: the cause, then the client's view and the server's state. */
@@ -92,23 +97,17 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
     return [{ text: words.waitsFor(name, blockedBy.join(', ')), tone: 'warning', sign, lacksActor }];
   if (client === 'not-sent') {
     const why = isSqlOperation(operation.name) ? words.connectionGone : clientRefusalText(operation, format);
-    return [
-      {
-        text: (isLocalCall(operation.name) ? words.refusedByClient : words.notSent)(name, why),
-        tone: 'warning',
-        sign,
-        lacksActor,
-      },
-    ];
+    const text = isLocalCall(operation.name) ? words.refusedByClient(name, why) : words.notSent(name, why);
+    return [{ text, tone: 'warning', sign, lacksActor }];
   }
-  let what = name;
-  if (arrived) what = resumed === undefined ? words.endsLate(name) : words.resumes(name);
+  let label = name;
+  if (arrived) label = resumed === undefined ? words.endsLate(name) : words.resumes(name);
   if (arrived && isImmediateSuccess({ ...operation, arrived: false }))
     return [
-      { text: [what, replyText(operation, world, format)].filter(Boolean).join(' → '), tone: 'plain', lacksActor },
+      { text: [label, replyText(operation, world, format)].filter(Boolean).join(' → '), tone: 'plain', lacksActor },
     ];
   const first: Line = {
-    text: [what, describeCause(operation, format)].filter(Boolean).join(': '),
+    text: [label, describeCause(operation, format)].filter(Boolean).join(': '),
     tone: 'bad',
     sign,
     lacksActor,
@@ -187,9 +186,8 @@ function failureSentence(request: Request, format: Formatter): string {
   if (arrived) {
     const isLateReply = isDelay(fault?.kind) && requestEffect === 'executed';
     const isReply = (request.wasExecuted || isLateReply) && (client === 'ok' || client === 'error');
-    const text = isReply
-      ? does.getReply(session, name)
-      : `${session}: ${(resumed === undefined ? words.endsLate : words.resumes)(name)}`;
+    const describeArrival = resumed === undefined ? words.endsLate : words.resumes;
+    const text = isReply ? does.getReply(session, name) : `${session}: ${describeArrival(name)}`;
     const result = isImmediateSuccess({ ...operation, arrived: false })
       ? summarizeReply(request, format)
       : describeCause(operation, format);
@@ -197,8 +195,10 @@ function failureSentence(request: Request, format: Formatter): string {
   }
   if (requestEffect === 'delayed') return does.delay(session, name);
   const isUnsent = requestEffect === 'unsent' || requestEffect === 'lost';
-  // The messages for the other faults already say that the server executed the request.
-  if (fault && !('connection' in fault) && (isUnsent || (server === 'done' && requestEffect !== 'refused')))
+  const isExecuted = server === 'done' && requestEffect !== 'refused';
+  // A fault's own sentence says whether the server executed the request, so it must match what happened.
+  const matchesFaultSentence = isUnsent || isExecuted;
+  if (fault && !('connection' in fault) && matchesFaultSentence)
     return faultTexts[fault.kind].sentence(session, name)[format.language];
   return `${does.send(session, name)}: ${describeCause(operation, format)}`;
 }
@@ -207,9 +207,9 @@ function failureSentence(request: Request, format: Formatter): string {
 function recordNotes({ operation, appended, world }: Request, { words, options }: Formatter): string[] {
   if (!appended || appended.event !== operation.subject) return [];
   const { record, event } = appended;
-  const copies = event === null ? [] : world.recordsOf(event);
+  const sameEventRecords = event === null ? [] : world.recordsOf(event);
   // A record from an aborted transaction does not count as a duplicate.
-  const first = copies.find(
+  const first = sameEventRecords.find(
     (copy) => copy.topic === record.topic && copy.partition === record.partition && !isAborted(world.stored(copy)),
   );
   return [

@@ -7,16 +7,19 @@ import type { LazyText, Line, Moment, StepContext } from './moment.js';
 import { errorText, operationName } from './reply.js';
 
 /** Describes a consumer's outcome for a record, and its effect on the committed offset. */
-export function outcomeMoment(event: RecordConcluded, { began, world, own, unit }: StepContext): Moment | null {
+export function outcomeMoment(
+  event: RecordConcluded,
+  { began, world, sentOperations, operationsInUnit }: StepContext,
+): Moment | null {
   if (runsInlineProgram(event.process, world)) return retryMoment(event);
   const { process, outcome, record, reason, errorFrom } = event;
-  const operations = unit(process, event.unit);
+  const operations = operationsInUnit(process, event.unit);
   const isActor = event.unit === 0;
   /** The error that the program returned, or the actor's last one. */
-  const error: LazyText<string | null> = ({ words }) => {
+  const describeError: LazyText<string | null> = ({ words }) => {
     if (errorFrom === 'other') return words.programError(reason ?? '');
     const source = isActor
-      ? own.findLast((operation) => operation.error)
+      ? sentOperations.findLast((operation) => operation.error)
       : operations.findLast(({ id }) => id === errorFrom);
     return source ? words.errorOf(operationName(source), errorText(source)) : null;
   };
@@ -24,7 +27,7 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
     const { words, wording } = format;
     if (outcome === 'unknown' && runsExternalHandler(process, world))
       return { text: wording.programReport.answersUnknown(process, reason ?? ''), tone: 'warning' };
-    if (outcome === 'unknown') return { text: words.returnsUnknown(process, error(format)), tone: 'warning' };
+    if (outcome === 'unknown') return { text: words.returnsUnknown(process, describeError(format)), tone: 'warning' };
     if (outcome === 'rejected' && !isActor) return { text: words.rejects(process, reason), tone: 'warning' };
     const text = `${isActor && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`;
     return { text, tone: 'done', lacksActor: true };
@@ -36,10 +39,11 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
     label: ({ words }) => words.outcome[outcome],
     sentences: (format) => {
       const { moments } = format.wording;
-      const returned = (!isActor && error(format)) || (reason && format.words.programError(reason));
+      const programError = isActor ? null : describeError(format);
+      const returnedError = programError || (reason && format.words.programError(reason));
       return [
         moments.outcome[outcome](process, format.record(record)),
-        returned && moments.world.returnsError(returned),
+        returnedError && moments.world.returnsError(returnedError),
       ];
     },
     brief: (format) => [brief(format)],

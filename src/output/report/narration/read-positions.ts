@@ -12,17 +12,23 @@ interface SkippedRange extends PartitionOffset {
 /** Tracks each consumer's position to find the records that it skips. */
 export class ReadPositions {
   readonly #positions = new Map<string, number>();
-  readonly #jumps = new WeakMap<TraceEvent, SkippedRange[]>();
+  readonly #skippedRanges = new WeakMap<TraceEvent, SkippedRange[]>();
 
   add(event: TraceEvent): void {
-    if (event.kind === 'position-moved') this.#move(event, event.process, event, 0, event.cause === 'skipped');
-    else if (event.kind === 'operation')
-      for (const record of fetchedRecords(event)) this.#move(event, event.actor, record, 1, true);
+    if (event.kind === 'position-moved') {
+      if (event.cause === 'skipped') this.#recordSkippedRange(event, event.process, event);
+      this.#positions.set(partitionKey(event.process, event.topic, event.partition), event.offset);
+    } else if (event.kind === 'operation') {
+      for (const record of fetchedRecords(event)) {
+        this.#recordSkippedRange(event, event.actor, record);
+        this.#positions.set(partitionKey(event.actor, record.topic, record.partition), record.offset + 1);
+      }
+    }
   }
 
   /** Returns the aborted records that a fetch or a position change skipped. */
   abortedBefore(event: TraceEvent, world: WorldState): PartitionOffset[] {
-    return (this.#jumps.get(event) ?? []).flatMap(({ topic, partition, from, offset }) =>
+    return (this.#skippedRanges.get(event) ?? []).flatMap(({ topic, partition, from, offset }) =>
       world
         .partition(topic, partition)
         .between(from, offset)
@@ -31,15 +37,14 @@ export class ReadPositions {
     );
   }
 
-  #move(event: TraceEvent, consumer: string, to: PartitionOffset, length: number, passes: boolean): void {
+  #recordSkippedRange(event: TraceEvent, consumer: string, to: PartitionOffset): void {
     const { topic, partition, offset } = to;
     const key = partitionKey(consumer, topic, partition);
     // The logs have no aborted record before the first step, so an earlier position does not matter.
     const from = this.#positions.get(key) ?? 0;
-    this.#positions.set(key, offset + length);
-    if (!passes || from >= offset) return;
-    const jumps = this.#jumps.get(event) ?? [];
-    jumps.push({ topic, partition, from, offset });
-    this.#jumps.set(event, jumps);
+    if (from >= offset) return;
+    const ranges = this.#skippedRanges.get(event) ?? [];
+    ranges.push({ topic, partition, from, offset });
+    this.#skippedRanges.set(event, ranges);
   }
 }

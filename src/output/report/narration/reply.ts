@@ -56,14 +56,9 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
   const position = (record: RecordRef) =>
     reply.offset(record.offset) + partitionNote(record, world, format) + transactionNote(record, world, format);
   if (name === 'fetch') {
-    return (
-      truncatedList(
-        fetchedRecords(operation),
-        (record) =>
-          format.words.recordAt(record.event ?? describeRecordContent(record, world, format), position(record)),
-        format,
-      ) || emptyFetchText(operation, world, format)
-    );
+    const describeRecord = (record: RecordRef) =>
+      format.words.recordAt(record.event ?? describeRecordContent(record, world, format), position(record));
+    return truncatedList(fetchedRecords(operation), describeRecord, format) || emptyFetchText(operation, world, format);
   }
   switch (result?.kind) {
     case 'record':
@@ -86,31 +81,31 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
 }
 
 function emptyFetchText(operation: OperationDone, world: WorldState, format: Formatter): string {
-  const obstacle = emptyFetchReason(operation);
+  const reason = emptyFetchReason(operation);
   const { nothingNew } = format.wording.reply;
-  return obstacle ? `${nothingNew} (${describeEmptyFetch(obstacle, world, format)})` : nothingNew;
+  return reason ? `${nothingNew} (${describeEmptyFetch(reason, world, format)})` : nothingNew;
 }
 
-function describeEmptyFetch(obstacle: EmptyFetchReason, world: WorldState, format: Formatter): string {
+function describeEmptyFetch(reason: EmptyFetchReason, world: WorldState, format: Formatter): string {
   const { words, wording } = format;
   const { emptyFetchReasons } = wording.kafka;
-  switch (obstacle.kind) {
+  switch (reason.kind) {
     case 'rebalance':
-      return words.rebalancing(obstacle.group);
+      return words.rebalancing(reason.group);
     case 'replication':
-      return words.awaitsReplication(wording.reply.offset(obstacle.offset) + partitionNote(obstacle, world, format));
+      return words.awaitsReplication(wording.reply.offset(reason.offset) + partitionNote(reason, world, format));
     case 'transaction': {
       // A seek may have moved the consumer past the last stable offset.
-      const { lastStableOffset } = world.partition(obstacle.topic, obstacle.partition);
+      const { lastStableOffset } = world.partition(reason.topic, reason.partition);
       return emptyFetchReasons.transaction(
-        Math.min(lastStableOffset, obstacle.offset),
-        partitionNote(obstacle, world, format),
+        Math.min(lastStableOffset, reason.offset),
+        partitionNote(reason, world, format),
       );
     }
     case 'pending-offset':
-      return emptyFetchReasons[obstacle.kind];
+      return emptyFetchReasons[reason.kind];
     default:
-      return emptyFetchReasons[obstacle.kind](logName(obstacle, world, format, 'inside'));
+      return emptyFetchReasons[reason.kind](logName(reason, world, format, 'inside'));
   }
 }
 
@@ -127,13 +122,15 @@ function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: 
   if (statementKindOf(name) === 'marker') return count ? words.markerNew : words.markerKnown;
   if (count === null) return '';
   if (count === 0 && !tag.startsWith('SELECT')) return words.nothingChanged;
-  if (subject !== null || count === 0 || columns.join() === '?column?') return words.rows(count);
+  const isActorStatement = subject !== null;
+  const hasOnlyUnnamedColumn = columns.join() === '?column?';
+  if (isActorStatement || count === 0 || hasOnlyUnnamedColumn) return words.rows(count);
   if (columns.length === 0) return count === 1 ? '' : words.rows(count);
   // List the rows of a program's query by id, if there is an id column.
-  const id = columns.indexOf(columns.includes('event_id') ? 'event_id' : 'id');
+  const idColumn = columns.indexOf(columns.includes('event_id') ? 'event_id' : 'id');
   const tuple = (row: Row) => `(${row.map((value) => format.value(value)).join(', ')})`;
-  if (id < 0) return `${words.rows(count)} ${truncatedList(rows, tuple, format)}`;
-  return truncatedList(rows, (row) => format.value(row[id] ?? null), format);
+  if (idColumn < 0) return `${words.rows(count)} ${truncatedList(rows, tuple, format)}`;
+  return truncatedList(rows, (row) => format.value(row[idColumn] ?? null), format);
 }
 
 /** The error code, followed by its condition name and constraint if known. */
@@ -145,17 +142,18 @@ export function errorText({ error }: OperationDone): string {
 }
 
 /** Describes an error that the Kafka client raised without sending a request, and its reason. */
-export function clientRefusalText(operation: OperationDone, { wording: { kafka } }: Formatter): string {
-  const { name, error } = operation;
+export function clientRefusalText(operation: OperationDone, { wording }: Formatter): string {
+  const reason = clientRefusalReason(operation, wording.kafka);
+  return errorText(operation) + (reason ? ` (${reason})` : '');
+}
+
+function clientRefusalReason({ name, error }: OperationDone, kafka: Formatter['wording']['kafka']): string | null {
+  if (name === 'pause' || name === 'resume') return kafka.notAssigned;
   const state = error?.producerState;
   const isAboutState =
     error?.code === 'IllegalStateException' || state === 'abortable-error' || state === 'fatal-error';
-  const stateNote =
-    state &&
-    isAboutState &&
-    (name === 'init-transactions' && state === 'ready' ? kafka.initializedTwice : kafka.producerIs[state]);
-  const why = name === 'pause' || name === 'resume' ? kafka.notAssigned : stateNote;
-  return errorText(operation) + (why ? ` (${why})` : '');
+  if (!state || !isAboutState) return null;
+  return name === 'init-transactions' && state === 'ready' ? kafka.initializedTwice : kafka.producerIs[state];
 }
 
 export function describeCause(operation: OperationDone, { words, wording, language }: Formatter): string {
@@ -167,11 +165,13 @@ export function describeCause(operation: OperationDone, { words, wording, langua
   const note = fault && faultTexts[fault.kind].note;
   if (note && !arrived) return note[language];
   if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;
-  if (server === 'refused' || (client === 'error' && server !== 'done')) {
+  const failedWithoutExecuting = client === 'error' && server !== 'done';
+  if (server === 'refused' || failedWithoutExecuting) {
     const meaning = fault ? undefined : new Map(Object.entries(wording.kafka.errors)).get(operation.error?.code ?? '');
     return wording.reply.error(errorText(operation)) + (meaning ? ` (${meaning})` : '');
   }
-  if (client === 'error' || (client === 'ok' && server === 'done')) return words.rolledBackInstead;
+  const looksSuccessful = client === 'ok' && server === 'done';
+  if (client === 'error' || looksSuccessful) return words.rolledBackInstead;
   if (server === 'nothing') return wording.background.brokerDown;
   return arrived ? '' : words.notReplicated;
 }

@@ -23,7 +23,7 @@ export interface Routine {
   readonly heading: LazyText<string>;
 }
 
-/** Matches one letter per step: Fetch, Begin, Statement, End of the transaction, Offset commit. */
+/** Matches one letter per step: Fetch, Begin, Statement, End of the transaction, Offset commit. Others are `-`. */
 const routinePattern = /F?BS+EO?|FS+O/g;
 
 const ordinaryEvents: readonly TraceEvent['kind'][] = [
@@ -54,11 +54,11 @@ export function findRoutines(trace: readonly TraceEvent[], keptSteps: readonly n
   });
   return [...new Set(steps.map(sessionOf))]
     .flatMap((session) => {
-      const own = steps.map((step, index) => (sessionOf(step) === session ? letters[index] : '-'));
-      return [...own.join('').matchAll(routinePattern)];
+      const sessionLetters = steps.map((step, index) => (sessionOf(step) === session ? letters[index] : '-'));
+      return [...sessionLetters.join('').matchAll(routinePattern)];
     })
     .sort((one, other) => one.index - other.index)
-    .map(({ index, 0: { length } }) => buildRoutine(steps.slice(index, index + length)));
+    .map((match) => buildRoutine(steps.slice(match.index, match.index + match[0].length)));
 }
 
 function sessionOf({ began: { actor, subject } }: StepEvents): string {
@@ -70,7 +70,7 @@ function isUneventful({ began, events }: StepEvents): boolean {
     !began.say &&
     !began.ask &&
     events.every(({ kind }) => ordinaryEvents.includes(kind)) &&
-    // Overlapping transactions are a race, where the order of the statements is the point.
+    // Overlapping transactions are a race, so the reader must see the order of the statements.
     eventsOf(events, 'step-ended').every(({ uncommitted }) =>
       uncommitted.every(({ session }) => session === sessionOf({ began, events })),
     ) &&
@@ -78,6 +78,9 @@ function isUneventful({ began, events }: StepEvents): boolean {
     eventsOf(events, 'operation').every((operation) => isImmediateSuccess(operation) && !operation.fault)
   );
 }
+
+const selectOrUpdate = /\b(?:SELECT|UPDATE)\b/i;
+const singleKeyword = /^\w+;?$/;
 
 function classifyStep({ began: { action, subject }, events }: StepEvents, seenStatements: ReadonlySet<string>): string {
   const operations = eventsOf(events, 'operation');
@@ -88,7 +91,7 @@ function classifyStep({ began: { action, subject }, events }: StepEvents, seenSt
   const { text = '' } = subject;
   const { verb } = summarizeSql(text);
   // A summary omits the SQL. That is enough for a plain INSERT, but the reader must see any other statement once.
-  const isPlain = verb === 'insert' ? !/\b(?:SELECT|UPDATE)\b/i.test(text) : /^\w+;?$/.test(text);
+  const isPlain = verb === 'insert' ? !selectOrUpdate.test(text) : singleKeyword.test(text);
   if (!isPlain && !seenStatements.has(text)) return '-';
   if (verb === 'begin') return 'B';
   return verb === 'commit' || verb === 'rollback' ? 'E' : 'S';

@@ -53,8 +53,8 @@ function clientSide({ actor, client, error, name, server }: OperationDone, { wor
 
 function serverSide({ name, server, result }: OperationDone, { words }: Formatter): string {
   const serverName = isKafkaOperation(name) ? words.broker : words.server.name;
-  if (isCommit(name) && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
-    return words.server.done(serverName, 'rollback');
+  const repliedRollback = result?.kind === 'sql' && result.tag === 'ROLLBACK';
+  if (isCommit(name) && (server === 'refused' || repliedRollback)) return words.server.done(serverName, 'rollback');
   if (server !== 'done' && !isLocalCall(name)) return words.server[server](serverName);
   return result?.kind === 'offset'
     ? words.server.offset(serverName, result.offset)
@@ -73,7 +73,7 @@ export function viewsDiffer(operation: OperationDone): boolean {
   return effectOnRequest(fault?.kind) !== 'unsent';
 }
 
-export function clientKnows(facts: OperationFacts, format: Formatter): string {
+export function describeClientView(facts: OperationFacts, format: Formatter): string {
   const { operation } = facts;
   const words = format.wording.moments;
   const { client } = words;
@@ -108,7 +108,7 @@ function knownReply(facts: OperationFacts, words: Messages, format: Formatter): 
   return isRead(operation) ? words.client.got(readText(facts, words, format)) : resultText(facts, words, format);
 }
 
-export function serverHas(facts: OperationFacts, format: Formatter): string {
+export function describeServerView(facts: OperationFacts, format: Formatter): string {
   const words = format.wording.moments;
   const { name, server, blockedBy = [] } = facts.operation;
   if (isEmptyTransaction(facts.operation)) return format.wording.kafka.nothingToSend;
@@ -130,9 +130,8 @@ export function serverHas(facts: OperationFacts, format: Formatter): string {
 }
 
 function isRead({ name, result }: OperationDone): boolean {
-  return (
-    name === 'fetch' || name === 'read-changes' || (result?.kind === 'sql' && /^(?:SELECT|FETCH) /.test(result.tag))
-  );
+  if (name === 'fetch' || name === 'read-changes') return true;
+  return result?.kind === 'sql' && /^(?:SELECT|FETCH) /.test(result.tag);
 }
 
 /** Describes a read result. A batch is only counted, because the moment's sentence already lists its records. */

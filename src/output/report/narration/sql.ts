@@ -6,11 +6,16 @@ import { outsideParentheses, summarizeSql, withoutComments } from '../../../simu
 /** Formats a statement on one line, without comments, and substitutes its values for `$1`, `$2`, ... */
 export function sqlText({ text, values }: SentSql): string {
   const parts = withoutComments(text).map((token, index, tokens) => {
-    const value = token.kind === 'parameter' ? values[Number(token.text.slice(1)) - 1] : undefined;
+    const value = token.kind === 'parameter' ? values[parameterIndex(token.text)] : undefined;
     const blank = index > 0 && tokens[index - 1]?.end !== token.start ? ' ' : '';
     return blank + (value === undefined ? token.text.replace(/[\n\t]/g, ' ') : sqlValue(value));
   });
   return parts.join('');
+}
+
+/** 0 for `$1`. */
+function parameterIndex(placeholder: string): number {
+  return Number(placeholder.slice('$'.length)) - 1;
 }
 
 /** Names a statement in a few words, such as `INSERT INTO inbox`, `WITH … UPDATE stock` or `SAVEPOINT`. */

@@ -6,17 +6,17 @@ import { topicsOf } from '../../../simulator/trace/world-event.js';
 export function findUnusedTopics({ trace, world }: Pick<Run, 'trace' | 'world'>): string[] {
   const appended = eventsOf(trace, 'record-appended');
   const operations = eventsOf(trace, 'operation');
-  const stored = new Set(appended.map(({ event }) => event));
+  const storedEvents = new Set(appended.map(({ event }) => event));
   // The trace does not record the topic of a send that never succeeded.
   const hasUnknownTopic = operations.some(
-    ({ name, server, subject }) => name === 'produce' && server !== 'done' && !stored.has(subject),
+    ({ name, server, subject }) => name === 'produce' && server !== 'done' && !storedEvents.has(subject),
   );
   if (appended.length === 0 || hasUnknownTopic) return [];
-  const acting = new Set(operations.map(({ actor }) => world.processes.get(actor)?.group));
-  const used = new Set([
+  const activeGroups = new Set(operations.map(({ actor }) => world.processes.get(actor)?.group));
+  const usedTopics = new Set([
     ...appended.map(({ record }) => record.topic),
     ...eventsOf(trace, 'offset-committed').map(({ topic }) => topic),
-    ...[...world.groups.values()].filter(({ name }) => acting.has(name)).flatMap(topicsOf),
+    ...[...world.groups.values()].filter(({ name }) => activeGroups.has(name)).flatMap(topicsOf),
   ]);
-  return [...world.partitions.keys()].filter((topic) => !used.has(topic));
+  return [...world.partitions.keys()].filter((topic) => !usedTopics.has(topic));
 }

@@ -15,7 +15,7 @@ export interface Violation {
   readonly invariant: string;
   /** The step that caused the violation. It may be reported in a later step. */
   readonly step: number;
-  readonly breaches: readonly LocatedViolation[];
+  readonly occurrences: readonly LocatedViolation[];
   /** A sentence that names the invariant. */
   readonly text: LazyText<string>;
 }
@@ -37,8 +37,10 @@ export interface Lookahead {
 
 export function buildLookahead(run: Run): Lookahead {
   // `drained` checks only the final state, so no single step violates it.
-  const checked = new Set(run.invariants.flatMap(({ name, applies }) => (applies && name !== 'drained' ? name : [])));
-  const breaches = locateViolations(run).filter(({ invariant, step }) => step > 0 && checked.has(invariant));
+  const checkedInvariants = new Set(
+    run.invariants.flatMap(({ name, applies }) => (applies && name !== 'drained' ? name : [])),
+  );
+  const breaches = locateViolations(run).filter(({ invariant, step }) => step > 0 && checkedInvariants.has(invariant));
   const violatingSteps = breaches.map(({ step }) => step);
   return {
     breaches,
@@ -61,37 +63,38 @@ const deferredInvariant = 'no-lost-event';
 export class ViolationQueue {
   #waiting: readonly LocatedViolation[];
   readonly #lastQuestion: number;
-  readonly #from: number;
+  readonly #firstShownStep: number;
 
   constructor({ breaches, questions, from = 0 }: Lookahead) {
     this.#waiting = breaches;
     this.#lastQuestion = questions.reduce((last, step) => Math.max(last, step), 0);
-    this.#from = from;
+    this.#firstShownStep = from;
   }
 
   take(reportedAt: number, showsQuestions: boolean): Violation[] {
-    if (reportedAt < this.#from) return [];
-    const mayForetell = !showsQuestions || reportedAt >= this.#lastQuestion;
+    if (reportedAt < this.#firstShownStep) return [];
+    const mayRevealAnswers = !showsQuestions || reportedAt >= this.#lastQuestion;
     const isDue = ({ invariant, step }: LocatedViolation) =>
-      step <= reportedAt && (mayForetell || invariant !== deferredInvariant);
+      step <= reportedAt && (mayRevealAnswers || invariant !== deferredInvariant);
     const groups = new Map<string, LocatedViolation[]>();
-    for (const breach of this.#waiting.filter(isDue)) {
-      const key = `${breach.step} ${breach.invariant}`;
-      groups.set(key, [...(groups.get(key) ?? []), breach]);
+    for (const violation of this.#waiting.filter(isDue)) {
+      const key = `${violation.step} ${violation.invariant}`;
+      groups.set(key, [...(groups.get(key) ?? []), violation]);
     }
-    this.#waiting = this.#waiting.filter((breach) => !isDue(breach));
+    this.#waiting = this.#waiting.filter((violation) => !isDue(violation));
     return [...groups.values()].map((breaches) => buildViolation(breaches, reportedAt));
   }
 }
 
-function buildViolation(breaches: readonly LocatedViolation[], reportedAt: number): Violation {
-  const first = present(breaches[0], 'breach');
+function buildViolation(occurrences: readonly LocatedViolation[], reportedAt: number): Violation {
+  const first = present(occurrences[0], 'breach');
   const { invariant, step } = first;
-  const text: LazyText<string> = (format) =>
-    format.truncate(
-      format.words.breaks(invariant, step === reportedAt ? null : step, describeViolation(first, format)),
-    ) + (breaches.length > 1 ? ` ${format.wording.furtherItems(breaches.length - 1)}` : '');
-  return { invariant, step, breaches, text };
+  const earlierStep = step === reportedAt ? null : step;
+  const text: LazyText<string> = (format) => {
+    const sentence = format.truncate(format.words.breaks(invariant, earlierStep, describeViolation(first, format)));
+    return occurrences.length > 1 ? `${sentence} ${format.wording.furtherItems(occurrences.length - 1)}` : sentence;
+  };
+  return { invariant, step, occurrences, text };
 }
 
 /**

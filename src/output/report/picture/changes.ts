@@ -24,10 +24,10 @@ export function applyEvent(event: TraceEvent, world: WorldState): PictureChange[
   let consumer = '';
   if (event.kind === 'process') consumer = event.name;
   else if (event.kind === 'assignment-changed') consumer = event.process;
-  return [...changes, ...assignments(consumer, world), ...lastStableOffset(event, world)];
+  return [...changes, ...assignmentChanges(consumer, world), ...lastStableOffsetChanges(event, world)];
 }
 
-function assignments(consumer: string, world: WorldState): PictureChange[] {
+function assignmentChanges(consumer: string, world: WorldState): PictureChange[] {
   const group = world.groupOf(consumer);
   return (group ? topicsOf(group) : []).map((topic) => ({
     kind: 'assignment',
@@ -37,10 +37,24 @@ function assignments(consumer: string, world: WorldState): PictureChange[] {
   }));
 }
 
-function lastStableOffset(event: TraceEvent, world: WorldState): PictureChange[] {
-  const kinds = ['marker-appended', 'log-start-moved', 'log-truncated', 'log-compacted', 'replicas-changed'];
-  const place =
-    event.kind === 'record-appended' ? event.record : kinds.includes(event.kind) && 'partition' in event && event;
+/** Returns the partition whose log or replicas the event changes, if any. */
+function changedPartition(event: TraceEvent): { readonly topic: string; readonly partition: number } | null {
+  switch (event.kind) {
+    case 'record-appended':
+      return event.record;
+    case 'marker-appended':
+    case 'log-start-moved':
+    case 'log-truncated':
+    case 'log-compacted':
+    case 'replicas-changed':
+      return event;
+    default:
+      return null;
+  }
+}
+
+function lastStableOffsetChanges(event: TraceEvent, world: WorldState): PictureChange[] {
+  const place = changedPartition(event);
   if (!place || world.transactions.size === 0) return [];
   const { topic, partition } = place;
   const log = world.partition(topic, partition);
@@ -105,11 +119,11 @@ function toPictureChanges(event: TraceEvent, before: WorldState): PictureChange[
       const { name, state } = event;
       if (state === 'started') return [{ kind: 'participant', name, state: 'running' }];
       const group = before.groupOf(name);
-      const lost = (group ? topicsOf(group) : []).flatMap((topic) => lostPositions(name, topic, [], before));
+      const lost = (group ? topicsOf(group) : []).flatMap((topic) => lostPositions(name, topic, before));
       return [{ kind: 'participant', name, state }, ...lost];
     }
     case 'assignment-changed':
-      return lostPositions(event.process, event.topic, event.partitions, before);
+      return lostPositions(event.process, event.topic, before, event.partitions);
     case 'position-moved':
       return [{ kind: 'position', consumer: event.process, ...offsetOf(event) }];
     case 'operation':
@@ -162,8 +176,15 @@ function brokerChanges(
   }
 }
 
-function lostPositions(consumer: string, topic: string, kept: readonly number[], world: WorldState): PictureChange[] {
+function lostPositions(
+  consumer: string,
+  topic: string,
+  world: WorldState,
+  keptPartitions: readonly number[] = [],
+): PictureChange[] {
   return (world.partitions.get(topic) ?? [])
-    .filter(({ partition }) => world.position(consumer, topic, partition) !== null && !kept.includes(partition))
+    .filter(
+      ({ partition }) => world.position(consumer, topic, partition) !== null && !keptPartitions.includes(partition),
+    )
     .map(({ partition }) => ({ kind: 'position', consumer, topic, partition, offset: null }));
 }

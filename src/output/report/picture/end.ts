@@ -47,33 +47,34 @@ function buildVerdict(
   run: Run,
   hasExternalHandler: boolean,
 ): PictureEnd['invariants'][number] {
-  const { name, verdict, announced } = invariant;
+  const { name, verdict, announced: expectsViolation } = invariant;
   const text =
     verdict === 'not-exercised' ? sentence(({ words }) => words.notExercised(name)) : verdictText(name, verdict, run);
   const skipped = invariant.columns?.skipped.join(', ') ?? '';
   const evidence = sentences((format) => [
     ...evidenceTexts(invariant, format, run, { isMessageShown: true }),
     verdict === 'not-exercised' && explainNotExercised(invariant, format.wording),
-    hasExternalHandler && announced && format.wording.programReport.unavoidable(name),
+    hasExternalHandler && expectsViolation && format.wording.programReport.unavoidable(name),
     skipped && format.words.skippedColumns(skipped),
     ...(name === 'no-lost-event' ? deadLetterTexts(run.world, format) : []),
   ]);
-  return { name, verdict, expected: (verdict === 'violated') === announced, text, evidence };
+  return { name, verdict, expected: (verdict === 'violated') === expectsViolation, text, evidence };
 }
 
 /** Builds the suggested commands. A page contains every branch, so none of them switches branches. */
 function buildSuggestions({ scenario, runs, options }: Report): PictureEnd['next'] {
   // The trace must not depend on the platform, or on the folder that the file is in.
-  const report = { scenario, runs, options: { ...options, target: options.target.replace(/^.*[\\/]/, '') } };
-  const all = {
+  const fileName = options.target.replace(/^.*[\\/]/, '');
+  const report = { scenario, runs, options: { ...options, target: fileName } };
+  const suggestions = {
     en: suggestionsFor(report, runs, formats.en, quoteForPosix),
     ru: suggestionsFor(report, runs, formats.ru, quoteForPosix),
   };
-  return all.en.map(({ command }, index) => {
+  return suggestions.en.map(({ command }, index) => {
     const lesson = /^run (\S+)$/.exec(command)?.[1];
     const variant = /^compare .* (\S+)$/.exec(command)?.[1];
     return {
-      text: sentence(({ language }) => all[language][index]?.why ?? ''),
+      text: sentence(({ language }) => suggestions[language][index]?.why ?? ''),
       command: `inbox-sim ${command}`,
       ...(lesson && { lesson }),
       ...(variant && { lesson: scenario.id, variant }),

@@ -28,11 +28,15 @@ export function sentences(write: LazyText<readonly (string | null | false)[]>): 
   return lists.en.flatMap((text, index) => (text ? sentence(({ language }) => lists[language][index] || '') : []));
 }
 
+const ordinaryOpenings = [
+  /^[а-я]/,
+  /^(?:the|group|every|no|delayed|replication|steps?|line|nothing|queued for|a commit|a follower|compaction removes) /,
+  /^(?:broker|record) \d/,
+  /^topic \S+(?::| has no leader)/,
+];
+
 /** Capitalizes known opening words only. Many texts start with a name from the scenario, which must keep its case. */
 function capitalize(text: string): string {
-  const startsWithWord =
-    /^(?:[а-я]|(?:the|group|every|no|delayed|replication|steps?|line|nothing|queued for|a commit|a follower) |compaction removes |(?:broker|record) \d|topic \S+(?::| has no leader))/.test(
-      text,
-    );
+  const startsWithWord = ordinaryOpenings.some((opening) => opening.test(text));
   return startsWithWord ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }

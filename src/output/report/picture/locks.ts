@@ -17,7 +17,8 @@ export function inferLockedRows(
   database: string,
 ): Message['locks'] {
   if (!sql || result?.kind !== 'sql' || !lockingClause.test(sql.text)) return undefined;
-  const table = world.databases.get(database)?.get(lockingSelect.exec(sql.text)?.[1]?.toLowerCase() ?? '');
+  const [, tableName = ''] = lockingSelect.exec(sql.text) ?? [];
+  const table = world.databases.get(database)?.get(tableName.toLowerCase());
   const indexes = result.columns.map((column) => table?.info.columns.indexOf(column) ?? -1);
   if (!table || indexes.includes(-1) || result.rows.length === 0) return undefined;
   const returned = new Set(result.rows.map((row) => JSON.stringify(row)));

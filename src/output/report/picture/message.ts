@@ -7,7 +7,14 @@ import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { serverOf } from '../../picture/nodes.js';
 import type { Message } from '../../picture/picture.js';
 import { operationName } from '../narration/reply.js';
-import { clientKnows, isOneWay, type OperationFacts, serverHas, serverView, viewsDiffer } from '../narration/sides.js';
+import {
+  describeClientView,
+  describeServerView,
+  isOneWay,
+  type OperationFacts,
+  serverView,
+  viewsDiffer,
+} from '../narration/sides.js';
 import { sqlText } from '../narration/sql.js';
 import { shownValue } from './changes.js';
 import { formats, localText } from './local-text.js';
@@ -31,8 +38,8 @@ export function buildMessage(facts: OperationFacts, database: string): Message {
     fault: fault && faultText(fault),
     client,
     server: serverView(facts),
-    clientKnows: localText((format) => clientKnows(facts, format)),
-    serverHas: localText((format) => serverHas(facts, format)),
+    clientKnows: localText((format) => describeClientView(facts, format)),
+    serverHas: localText((format) => describeServerView(facts, format)),
     differs: isOneWay(operation) || viewsDiffer(operation),
     ...(blockedBy && { blockedBy }),
     ...(isOneWay(operation) && { oneWay: true }),

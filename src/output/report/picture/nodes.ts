@@ -8,17 +8,17 @@ import { findUnusedTopics } from '../narration/unused-topics.js';
 
 /** Lists the participants and servers, omitting participants that do nothing in this branch. */
 export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: readonly Moment[]): PictureNode[] {
-  const servers = new Map<string, Set<string>>();
+  const serversByActor = new Map<string, Set<string>>();
   for (const { actor, message } of moments) {
     if (actor === null) continue;
-    const used = servers.get(actor) ?? new Set();
-    servers.set(actor, message ? used.add(message.to) : used);
+    const serverIds = serversByActor.get(actor) ?? new Set();
+    serversByActor.set(actor, message ? serverIds.add(message.to) : serverIds);
   }
-  const participants = [...servers].flatMap(([name, used]) => {
+  const participants = [...serversByActor].flatMap(([name, serverIds]) => {
     const info = world.processes.get(name);
     if (!info) return [];
     const { group, variant, program, readsCommitted } = info;
-    const role = group === null ? inferRole(program, used) : 'consumer';
+    const role = group === null ? inferRole(program, serverIds) : 'consumer';
     return {
       id: name,
       name,
@@ -30,14 +30,15 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
     } as const;
   });
   const withRole = (...roles: string[]) => participants.filter(({ role }) => roles.includes(role));
-  const uses = (users: readonly PictureNode[], server: string) => users.some(({ id }) => servers.get(id)?.has(server));
+  const anySendsTo = (users: readonly PictureNode[], server: string) =>
+    users.some(({ id }) => serversByActor.get(id)?.has(server));
   const senders = withRole('service', 'producer', 'relay');
   const consumers = withRole('consumer');
   const clients = withRole('client');
   const databases = buildDatabaseNodes(world);
-  const sources = databases.filter(({ name, replicaOf }) => {
+  const sourceDatabases = databases.filter(({ name, replicaOf }) => {
     const id = databaseId(replicaOf ?? name);
-    return uses(senders, id) || (uses(clients, id) && !uses(consumers, id));
+    return anySendsTo(senders, id) || (anySendsTo(clients, id) && !anySendsTo(consumers, id));
   });
   const groups = [...world.groups.values()].flatMap((group) =>
     topicsOf(group).map((topic) => ({ name: group.name, topic })),
@@ -47,23 +48,23 @@ export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, momen
     .filter(({ compacted, replicas }) => compacted || replicas)
     .map(({ name, compacted = false, minInSync = null }) => ({ name, compacted, minInSync }));
   const unusedTopics = findUnusedTopics({ world, trace });
-  const broker = { id: brokerId, name: 'Kafka', kind: 'broker', groups } as const;
-  const ordered: PictureNode[] = [
-    ...(uses(participants, clientId) ? [{ id: clientId, name: 'client', kind: 'outside' } as const] : []),
-    ...withRole('service'),
-    ...clients.filter((client) => sources.some(({ id }) => uses([client], id))),
-    ...sources,
-    ...senders,
-    ...(world.partitions.size > 0 || servers.has(brokerId)
-      ? [{ ...broker, ...(topics.length > 0 && { topics }), ...(unusedTopics.length > 0 && { unusedTopics }) }]
-      : []),
-    ...consumers,
-    ...databases,
-    ...clients,
-    ...(uses(participants, externalSystemId)
-      ? [{ id: externalSystemId, name: 'outside', kind: 'outside' } as const]
-      : []),
-  ];
+  const broker: PictureNode = {
+    id: brokerId,
+    name: 'Kafka',
+    kind: 'broker',
+    groups,
+    ...(topics.length > 0 && { topics }),
+    ...(unusedTopics.length > 0 && { unusedTopics }),
+  };
+  const sourceClients = clients.filter((client) => sourceDatabases.some(({ id }) => anySendsTo([client], id)));
+  // A node that is added twice keeps its first position.
+  const ordered: PictureNode[] = [];
+  if (anySendsTo(participants, clientId)) ordered.push({ id: clientId, name: 'client', kind: 'outside' });
+  ordered.push(...withRole('service'), ...sourceClients, ...sourceDatabases, ...senders);
+  if (world.partitions.size > 0 || serversByActor.has(brokerId)) ordered.push(broker);
+  ordered.push(...consumers, ...databases, ...clients);
+  if (anySendsTo(participants, externalSystemId))
+    ordered.push({ id: externalSystemId, name: 'outside', kind: 'outside' });
   return [...new Set(ordered)];
 }
 

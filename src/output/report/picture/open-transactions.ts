@@ -2,6 +2,9 @@ import type { OperationDone } from '../../../simulator/trace/event.js';
 import type { TransactionChange } from '../../../simulator/trace/session-history.js';
 import type { OperationFacts } from '../narration/sides.js';
 
+/** As in `billing (2)`. */
+const sessionNumberSuffix = / \(\d+\)$/;
+
 /** Tracks the state of each session's transaction after each operation. */
 export class OpenTransactions {
   /** The latest change of each session. An ended transaction stays until the session's next operation. */
@@ -10,7 +13,7 @@ export class OpenTransactions {
   readonly #executed = new Map<number, OperationFacts['transaction']>();
 
   add(change: TransactionChange): void {
-    const connection = change.session.replace(/ \(\d+\)$/, '');
+    const connection = change.session.replace(sessionNumberSuffix, '');
     const latest = this.#latest.get(connection);
     // The end of an old, disconnected session does not affect the new session.
     if (change.rows || latest?.session === change.session) this.#latest.set(connection, change);
@@ -20,10 +23,15 @@ export class OpenTransactions {
   after({ id, name, client, server }: OperationDone, session: string, isLost: boolean): OperationFacts['transaction'] {
     const latest = this.#latest.get(session);
     if (!latest?.rows) this.#latest.delete(session);
-    if (isLost && !(name === 'commit' && server === 'done')) return 'lost';
-    const latestEnd = latest ? 'ended' : 'none';
-    const state = this.#executed.get(id) ?? (latest?.rows ? 'open' : latestEnd);
+    const isCommitted = name === 'commit' && server === 'done';
+    if (isLost && !isCommitted) return 'lost';
+    const state = this.#executed.get(id) ?? stateAfter(latest);
     if (client === 'waiting' && server === 'done') this.#executed.set(id, state);
     return state;
   }
+}
+
+function stateAfter(change: TransactionChange | undefined): OperationFacts['transaction'] {
+  if (!change) return 'none';
+  return change.rows ? 'open' : 'ended';
 }

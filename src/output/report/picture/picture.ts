@@ -14,7 +14,7 @@ import { collapsesRoutines, summarizeRoutineStep } from '../narration/routines.j
 import { buildLookahead } from '../narration/violation.js';
 import type { Report } from '../report.js';
 import { branchTitle } from '../run-report/branches.js';
-import { withAuthor } from './author.js';
+import { withAuthorTexts } from './author.js';
 import { applyEvent } from './changes.js';
 import { buildPictureEnd } from './end.js';
 import { EvictionTracker } from './evictions.js';
@@ -41,11 +41,11 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
   const steps = groupBySteps(run.trace).map((events) => {
     const step = narrator.narrate(events, state.world);
     const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
-    const built = new StepMoments(step, heading, state).build();
-    const all = built.map(({ moment }) => moment);
+    const momentsWithEvents = new StepMoments(step, heading, state).build();
+    const all = momentsWithEvents.map(({ moment }) => moment);
     const isIdle = isIdleDrain(step) && step.began.subject.count !== 0;
-    const moments = isIdle ? [idleMoment(step, all)] : withAuthor(all, step.began);
-    const origins = isIdle ? [step.began] : built.map(({ event }) => event);
+    const moments = isIdle ? [idleMoment(step, all)] : withAuthorTexts(all, step.began);
+    const origins = isIdle ? [step.began] : momentsWithEvents.map(({ event }) => event);
     return { step, heading, moments, origins };
   });
   const moments = attachViolations(steps, run);
@@ -62,8 +62,8 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
     moments,
     end: buildPictureEnd(report, run),
   };
-  const collapsed = collapsesRoutines(report.scenario, report.options) ? (lookahead.routines ?? []) : [];
-  const routines = collapsed.map(({ firstStep, lastStep, heading }) => ({
+  const collapsedRoutines = collapsesRoutines(report.scenario, report.options) ? (lookahead.routines ?? []) : [];
+  const routines = collapsedRoutines.map(({ firstStep, lastStep, heading }) => ({
     first: moments.findIndex(({ step }) => step === firstStep) + 1,
     last: moments.findLastIndex(({ step }) => step === lastStep) + 1,
     text: sentence(heading),
@@ -93,16 +93,19 @@ function idleMoment({ began }: StepEvents, moments: readonly Moment[]): Moment {
 }
 
 function variantSummary({ scenario, options }: Report, cast: ReadonlySet<string>): LocalText | null {
-  const own = scenarioVariants(scenario)
+  const selectedScenarioVariants = scenarioVariants(scenario)
     .filter(({ name }) => name === options.variant)
     .map((variant) => ({ variant, processes: [] }));
-  const named = scenario.processes.flatMap(({ name, program }) =>
+  const shownProcesses = scenario.processes.flatMap(({ name, program }) =>
     cast.has(name) && !isInlineProgram(program) ? name : [],
   );
   const running = runningVariants(scenario, options.variant)
-    .map(({ variant, processes }) => ({ variant, processes: processes.filter((name) => named.includes(name)) }))
+    .map(({ variant, processes }) => ({
+      variant,
+      processes: processes.filter((name) => shownProcesses.includes(name)),
+    }))
     .filter(({ processes }) => processes.length > 0);
-  const all = [...own, ...running];
+  const all = [...selectedScenarioVariants, ...running];
   const notable = all.filter(({ variant }) => !variant.correct || variant.name === options.variant);
   const texts = sentences(({ wording, language }) =>
     (notable.length > 0 ? notable : all).map(({ variant, processes }) =>

@@ -37,7 +37,7 @@ interface Draft extends Pick<PictureMoment, 'actor' | 'label' | 'message' | 'out
 export class StepMoments {
   readonly #drafts: Draft[] = [];
   /** Changes buffered until their operation's moment, because they precede the operation in the trace. */
-  #pending: PictureChange[] = [];
+  #pendingChanges: PictureChange[] = [];
   /** The virtual time before the most recent clock advance. */
   #clockBefore = 0;
   #hasGroupChanged = false;
@@ -57,30 +57,41 @@ export class StepMoments {
     for (const event of withElectionsFirst(events)) this.#addEvent(event, byEvent.get(event));
     const last = this.#drafts.at(-1) ?? this.#addHeading();
     const showsLag = began.action === 'check' || events.some(({ kind }) => kind === 'rows-committed');
-    this.#extend(last, [
+    this.#appendNotesAndChanges(last, [
       ...(showsLag ? sentences((format) => lagTexts(this.state.world, format)) : []),
       ...moments.filter(({ kind }) => kind === 'failure').flatMap(localizeMoment),
     ]);
     const isStopped = events.some(({ kind }) => kind === 'run-stopped');
-    return this.#drafts.map(({ event, actor, label, texts: [text = this.heading, ...notes], changes, ...rest }) => ({
-      event,
-      moment: {
-        step: began.step,
-        actor,
-        label,
-        text: event === began && began.action === 'say' ? this.heading : text,
-        ...rest,
-        ...(notes.length > 0 && { notes }),
-        ...(isStopped && changes === last.changes && { stopped: true }),
-        changes,
-      },
-    }));
+    return this.#drafts.map((draft) => {
+      const { event, actor, label, texts, changes, ...messageAndOutcome } = draft;
+      const [text = this.heading, ...notes] = texts;
+      const isRemark = event === began && began.action === 'say';
+      return {
+        event,
+        moment: {
+          step: began.step,
+          actor,
+          label,
+          text: isRemark ? this.heading : text,
+          ...messageAndOutcome,
+          ...(notes.length > 0 && { notes }),
+          ...(isStopped && draft === last && { stopped: true }),
+          changes,
+        },
+      };
+    });
   }
 
   #addHeading(): Draft {
     const { action, actor } = this.step.began;
-    if (actor !== null && (action === 'freeze' || action === 'thaw') && this.step.events[0]?.kind !== 'step-skipped')
-      this.#pending.push({ kind: 'participant', name: actor, state: action === 'freeze' ? 'frozen' : 'running' });
+    const freezesOrThaws = action === 'freeze' || action === 'thaw';
+    const isSkipped = this.step.events[0]?.kind === 'step-skipped';
+    if (actor !== null && freezesOrThaws && !isSkipped)
+      this.#pendingChanges.push({
+        kind: 'participant',
+        name: actor,
+        state: action === 'freeze' ? 'frozen' : 'running',
+      });
     const moment = headingMoment(this.step, this.heading);
     // The word `broker` alone does not say which one stops or starts.
     const isVague = action === 'broker' && localText(moment.label).en === action;
@@ -94,14 +105,16 @@ export class StepMoments {
     let actor: string | null = null;
     if (event.kind === 'process') actor = event.name;
     else if ('actor' in event) actor = event.actor;
-    const lost = transactions.filter(
-      ({ sessionEnded, owner }) => sessionEnded && owner === actor && !('resumed' in event),
-    );
-    for (const change of transactions) this.#addTransaction(change, event, lost.includes(change));
-    this.#pending.push(...this.state.evictions.track(event, world));
-    for (const change of applyEvent(event, world)) this.#pending.push(change);
+    // An operation that resumes after a wait is not what ended its actor's session.
+    const isResumed = 'resumed' in event;
+    const lostTransactions = isResumed
+      ? []
+      : transactions.filter(({ sessionEnded, owner }) => sessionEnded && owner === actor);
+    for (const change of transactions) this.#addTransaction(change, event, lostTransactions.includes(change));
+    this.#pendingChanges.push(...this.state.evictions.track(event, world));
+    for (const change of applyEvent(event, world)) this.#pendingChanges.push(change);
     if (event.kind === 'operation') {
-      if (moment?.request) this.#addOperation(moment, moment.request, lost);
+      if (moment?.request) this.#addOperation(moment, moment.request, lostTransactions);
       return;
     }
     if (moment && event.kind === 'process') this.#addProcess(moment, event);
@@ -109,18 +122,18 @@ export class StepMoments {
     else if (moment && event.kind === 'concluded') this.#add(moment, { outcome: event.outcome });
     else this.#addBackground(event, moment);
     const last = this.#drafts.at(-1);
-    if (last) for (const change of lost) this.#noteRollback(last, change);
+    if (last) for (const change of lostTransactions) this.#noteRollback(last, change);
   }
 
   /** Records a transaction state change. `isExplained` is true if the event itself explains why the session ended. */
   #addTransaction(change: TransactionChange, event: TraceEvent, isExplained: boolean): void {
     this.state.transactions.add(change);
-    const shown = transactionChange(change);
+    const pictureChange = transactionChange(change);
     const last = this.#drafts.at(-1);
     if (change.sessionEnded && !isExplained) {
       const isCrash =
         last?.actor === change.owner && (last.event.kind === 'process' || last.message?.client === 'crashed');
-      this.#pending.push(shown);
+      this.#pendingChanges.push(pictureChange);
       if (isCrash) this.#noteRollback(last, change);
       else this.#add(rollbackMoment(event, change));
       return;
@@ -132,51 +145,58 @@ export class StepMoments {
             ({ actor, message }) => actor === change.owner && message?.to === databaseId(change.database),
           )
         : undefined;
-    (writer?.changes ?? this.#pending).push(shown);
+    if (writer) writer.changes.push(pictureChange);
+    else this.#pendingChanges.push(pictureChange);
   }
 
   #noteRollback(draft: Draft, change: TransactionChange): void {
     const { message } = draft;
-    this.#extend(draft, localizeMoment(rollbackMoment(draft.event, change)));
-    if (message?.to !== databaseId(change.database) || (isCommit(message.operation) && message.server === 'done'))
-      return;
+    this.#appendNotesAndChanges(draft, localizeMoment(rollbackMoment(draft.event, change)));
+    if (message?.to !== databaseId(change.database)) return;
+    const isCommitted = isCommit(message.operation) && message.server === 'done';
+    if (isCommitted) return;
     Object.assign(message, { serverHas: localText(({ wording }) => wording.moments.server.rolledBack) });
   }
 
-  #addOperation(moment: Moment, request: Request, lost: readonly TransactionChange[]): void {
+  #addOperation(moment: Moment, request: Request, lostTransactions: readonly TransactionChange[]): void {
     const { world, sessions, transactions } = this.state;
     const { operation } = request;
     const { id, actor, name } = operation;
     const target = sessions.targets.get(id);
-    const database = target?.database ?? world.processes.get(actor)?.database ?? '';
-    const transaction = transactions.after(operation, target?.session ?? '', lost.length > 0 && target !== undefined);
+    const database = target?.database ?? world.processes.get(actor)?.database;
+    const isSessionLost = lostTransactions.length > 0 && target !== undefined;
+    const transaction = transactions.after(operation, target?.session ?? '', isSessionLost);
     // In the trace, the group change precedes the request that causes it.
     const isMembership = name === 'join' || name === 'leave';
-    const reaction = isMembership && this.#drafts.at(-1)?.actor === brokerId ? this.#drafts.pop() : undefined;
-    if (reaction) this.#pending = [...reaction.changes, ...this.#pending];
-    const { texts } = this.#add(moment, { message: buildMessage({ ...request, transaction }, database) });
-    texts.push(...returnedRows(operation), ...(reaction?.texts ?? []));
+    const groupChange = isMembership && this.#drafts.at(-1)?.actor === brokerId ? this.#drafts.pop() : undefined;
+    if (groupChange) this.#pendingChanges = [...groupChange.changes, ...this.#pendingChanges];
+    const { texts } = this.#add(moment, { message: buildMessage({ ...request, transaction }, database ?? '') });
+    texts.push(...returnedRows(operation), ...(groupChange?.texts ?? []));
     if (transaction === 'lost')
-      texts.push(...lost.flatMap((change) => localizeMoment(rollbackMoment(operation, change))));
+      texts.push(...lostTransactions.flatMap((change) => localizeMoment(rollbackMoment(operation, change))));
   }
 
   /** Merges a crash into the operation that it interrupts, and a start into the preceding stop. */
   #addProcess(moment: Moment, event: ProcessChanged): void {
     const last = this.#drafts.at(-1);
-    const isSame = last?.actor === event.name;
-    if (isSame && event.state === 'crashed' && last.message?.client === 'crashed') this.#extend(last, []);
-    else if (isSame && event.state === 'started' && last.event.kind === 'process') {
+    const isSameProcess = last?.actor === event.name;
+    if (isSameProcess && event.state === 'crashed' && last.message?.client === 'crashed') {
+      this.#flushPendingChanges(last);
+    } else if (isSameProcess && event.state === 'started' && last.event.kind === 'process') {
       this.#drafts.pop();
-      this.#pending = [...last.changes, ...this.#pending];
-      this.#add(processMoment(event, 'restarted')).texts.push(...last.texts.slice(1));
-    } else this.#add(moment);
+      this.#pendingChanges = [...last.changes, ...this.#pendingChanges];
+      const [, ...notes] = last.texts;
+      this.#add(processMoment(event, 'restarted')).texts.push(...notes);
+    } else {
+      this.#add(moment);
+    }
   }
 
   #addTime(moment: Moment, event: ClockAdvanced, before: number): void {
     const last = this.#drafts.at(-1);
     if (last?.event.kind === 'clock-advanced' && last.actor === null) {
       this.#drafts.pop();
-      this.#pending = [...last.changes.filter(({ kind }) => kind !== 'clock'), ...this.#pending];
+      this.#pendingChanges = [...last.changes.filter(({ kind }) => kind !== 'clock'), ...this.#pendingChanges];
       this.#add(timeMoment(event, event.clock - this.#clockBefore));
     } else {
       this.#clockBefore = before;
@@ -190,31 +210,45 @@ export class StepMoments {
     const isAssigned = event.kind === 'assignment-changed' && event.cause === 'assigned' && this.#hasGroupChanged;
     this.#hasGroupChanged ||= event.kind === 'group-changed';
     const last = this.#drafts.at(-1);
-    if (last && (isAssigned || event.kind === 'broker-changed' || event.kind === 'partitions-added'))
-      this.#extend(last, []);
+    const isAlreadyDescribed = isAssigned || event.kind === 'broker-changed' || event.kind === 'partitions-added';
+    if (last && isAlreadyDescribed) this.#flushPendingChanges(last);
     const texts = moment?.kind === 'background' && !isAssigned ? localizeMoment(moment) : [];
     if (!moment || texts.length === 0) return;
-    const isSameKind = last && (last.event.kind === event.kind || (isAboutGroup(last.event) && isAboutGroup(event)));
-    const isRelated =
-      last?.actor === moment.actor &&
-      !last.message &&
-      (isSameKind || last.event.kind === 'step-began' || last.event.kind === 'process');
-    if (isRelated && event.kind !== 'rows-committed') this.#extend(last, texts);
+    if (last && continuesDraft(last, event, moment.actor)) this.#appendNotesAndChanges(last, texts);
     else this.#add(moment, { texts });
   }
 
-  #add(moment: Moment, more: Partial<Draft> = {}): Draft {
+  #add(moment: Moment, overrides: Partial<Draft> = {}): Draft {
     const { event, actor } = moment;
-    const { texts = localizeMoment(moment) } = more;
-    const draft = { ...more, event, actor, label: localText(moment.label), texts, changes: this.#pending.splice(0) };
+    const { texts = localizeMoment(moment) } = overrides;
+    const draft = {
+      ...overrides,
+      event,
+      actor,
+      label: localText(moment.label),
+      texts,
+      changes: this.#pendingChanges.splice(0),
+    };
     this.#drafts.push(draft);
     return draft;
   }
 
-  #extend(draft: Draft, notes: readonly LocalText[]): void {
+  #appendNotesAndChanges(draft: Draft, notes: readonly LocalText[]): void {
     draft.texts.push(...notes);
-    for (const change of this.#pending.splice(0)) draft.changes.push(change);
+    this.#flushPendingChanges(draft);
   }
+
+  #flushPendingChanges(draft: Draft): void {
+    for (const change of this.#pendingChanges.splice(0)) draft.changes.push(change);
+  }
+}
+
+/** Whether a background event of `actor` belongs in the same frame as the preceding draft. */
+function continuesDraft(draft: Draft, event: TraceEvent, actor: string | null): boolean {
+  if (draft.actor !== actor || draft.message || event.kind === 'rows-committed') return false;
+  const { kind } = draft.event;
+  if (kind === event.kind || kind === 'step-began' || kind === 'process') return true;
+  return isAboutGroup(draft.event) && isAboutGroup(event);
 }
 
 function localizeMoment(moment: Moment): LocalText[] {

@@ -32,19 +32,19 @@ export function collectTerms({ intro, variantSummary, cast, initial, moments, en
       question?.text,
       question?.quiz?.because,
       ...(question?.quiz?.answers ?? []),
-      ...breaches.flatMap((breach) => [breach.text, ...breach.evidence]),
+      ...breaches.flatMap((violation) => [violation.text, ...violation.evidence]),
     ]),
   ];
   const mentioned = LANGUAGES.flatMap((language) =>
     [...new Set(texts.map((text) => text?.[language] ?? ''))].flatMap((text) => termsInSentence(text, language)),
   );
-  const drawn = [
+  const drawnKinds = [
     ...[...initial, ...moments.flatMap(({ changes }) => changes)].map(({ kind }) => kind),
     ...cast.flatMap((member) => (member.kind === 'participant' ? member.role : [])),
   ];
   const used = new Set<GlossaryTerm>([
     ...mentioned.map(({ term }) => term),
-    ...drawn.flatMap((kind) => drawnTerms[kind] ?? []),
+    ...drawnKinds.flatMap((kind) => drawnTerms[kind] ?? []),
   ]);
   if (end.invariants.length > 0) used.add('invariant');
   if (cast.some((member) => member.kind === 'participant' && member.readsCommitted)) used.add('read_committed');
@@ -54,6 +54,6 @@ export function collectTerms({ intro, variantSummary, cast, initial, moments, en
 function toPictureTerm(term: GlossaryTerm): PictureTerm {
   const en = glossaries.en[term];
   const ru = glossaries.ru[term];
-  const both = (key: 'name' | 'text'): LocalText => ({ en: en[key], ru: ru[key] });
-  return { term, name: both('name'), text: both('text'), forms: { en: en.forms, ru: ru.forms } };
+  const bilingual = (key: 'name' | 'text'): LocalText => ({ en: en[key], ru: ru[key] });
+  return { term, name: bilingual('name'), text: bilingual('text'), forms: { en: en.forms, ru: ru.forms } };
 }

@@ -33,20 +33,25 @@ export interface DrawnStep {
 export function attachViolations(steps: readonly DrawnStep[], run: Run): Moment[] {
   const { trace } = run;
   const moments = steps.flatMap((step) => step.moments);
-  const firstOf = (drawn: DrawnStep) => moments.findIndex(({ step }) => step === drawn.step.began.step);
+  const firstMomentIndex = (drawn: DrawnStep) => moments.findIndex(({ step }) => step === drawn.step.began.step);
   const byMoment = new Map<number, PictureViolation[]>();
-  for (const reported of steps) {
-    for (const violation of reported.step.violations) {
-      const cause = steps.find(({ step }) => step.began.step === violation.step) ?? reported;
-      const first = firstOf(cause);
-      const starts = cause.origins.map((event) => trace.indexOf(event));
-      const causes = violation.breaches.map((breach) => first + findMomentIndex(breach, starts, trace));
-      const asked = moments.findLastIndex(({ step, question }) => question && step <= reported.step.began.step);
-      for (const at of new Set(causes)) {
-        const pieces = { ...violation, breaches: violation.breaches.filter((_, index) => causes[index] === at) };
-        const index = Math.max(at, asked);
-        const breach = toPictureViolation(pieces, moments[index]?.step, run);
-        const earlier = index > at && { at: at + 1, evidence: formatEvidence(pieces, violation.step) };
+  for (const reportingStep of steps) {
+    for (const violation of reportingStep.step.violations) {
+      const causingStep = steps.find(({ step }) => step.began.step === violation.step) ?? reportingStep;
+      const first = firstMomentIndex(causingStep);
+      const starts = causingStep.origins.map((event) => trace.indexOf(event));
+      const causeIndexes = violation.occurrences.map((breach) => first + findMomentIndex(breach, starts, trace));
+      const lastQuestionIndex = moments.findLastIndex(
+        ({ step, question }) => question && step <= reportingStep.step.began.step,
+      );
+      for (const at of new Set(causeIndexes)) {
+        const partialViolation: Violation = {
+          ...violation,
+          occurrences: violation.occurrences.filter((_, index) => causeIndexes[index] === at),
+        };
+        const index = Math.max(at, lastQuestionIndex);
+        const breach = toPictureViolation(partialViolation, moments[index]?.step, run);
+        const earlier = index > at && { at: at + 1, evidence: formatEvidence(partialViolation, violation.step) };
         byMoment.set(index, [...(byMoment.get(index) ?? []), earlier ? { ...breach, earlier } : breach]);
       }
     }
@@ -59,28 +64,31 @@ export function attachViolations(steps: readonly DrawnStep[], run: Run): Moment[
 
 /** Finds the index of a violation's moment within its step. `starts` holds each moment's position in the trace. */
 function findMomentIndex({ at }: LocatedViolation, starts: readonly number[], trace: readonly TraceEvent[]): number {
-  const next = earlyEventKinds.some((kind) => kind === trace[at]?.kind) ? starts.findIndex((start) => start >= at) : -1;
-  return Math.max(0, next >= 0 ? next : starts.findLastIndex((start) => start <= at));
+  const precedesItsOperation = earlyEventKinds.some((kind) => kind === trace[at]?.kind);
+  const nextIndex = precedesItsOperation ? starts.findIndex((start) => start >= at) : -1;
+  if (nextIndex >= 0) return nextIndex;
+  const previousIndex = starts.findLastIndex((start) => start <= at);
+  return Math.max(0, previousIndex);
 }
 
-function formatEvidence({ step, breaches }: Violation, reportedAt: number | undefined): LocalText[] {
-  const shown = breaches.slice(0, maxEvidenceItems);
+function formatEvidence({ step, occurrences }: Violation, reportedAt: number | undefined): LocalText[] {
+  const shown = occurrences.slice(0, maxEvidenceItems);
   return sentences((format) => [
     ...shown
       .map((violation) => describeFoundRow(violation.evidence, format) ?? describeViolation(violation, format))
       .map((text) => (step === reportedAt ? text : format.wording.step.ofStep(step, text))),
-    breaches.length > shown.length && format.wording.furtherItems(breaches.length - shown.length),
+    occurrences.length > shown.length && format.wording.furtherItems(occurrences.length - shown.length),
   ]);
 }
 
 function toPictureViolation(violation: Violation, reportedAt: number | undefined, run: Run): PictureViolation {
-  const { invariant, step, breaches } = violation;
+  const { invariant, step, occurrences } = violation;
   return {
     invariant,
     step,
     text: verdictText(invariant, 'violated', run),
     evidence: formatEvidence(violation, reportedAt),
-    subjects: breaches.flatMap(({ rows, records, calls }): ViolationSubject[] => [
+    subjects: occurrences.flatMap(({ rows, records, calls }): ViolationSubject[] => [
       ...rows.map(({ database, table, values }) => ({ kind: 'row', database, table, row: values }) as const),
       ...records.map(({ topic, partition, offset }) => ({ kind: 'record', topic, partition, offset }) as const),
       ...calls.map((index) => ({ kind: 'call', index }) as const),

@@ -25,6 +25,7 @@ export interface Question {
   readonly place?: RecordRef | PartitionRef;
   /** The possible answers, as message keys or numbers. */
   readonly options: readonly string[];
+  /** The correct one among `options`. */
   readonly right: string;
   /** Whether this question rephrases the step's `ask`. */
   readonly matchesAsk: boolean;
@@ -48,11 +49,11 @@ interface StateBefore {
 export function generateQuestions(runs: readonly Run[]): Question[][] {
   const timesAsked = new Map<QuestionKind, number>();
   return runs.map(({ trace }) =>
-    candidatesByStep(trace).flatMap((possible) => {
-      const [rarest] = possible.toSorted(
+    candidatesByStep(trace).flatMap((candidates) => {
+      const [rarest] = candidates.toSorted(
         (one, other) => (timesAsked.get(one.kind) ?? 0) - (timesAsked.get(other.kind) ?? 0),
       );
-      const question = possible.find(({ matchesAsk }) => matchesAsk) ?? rarest;
+      const question = candidates.find(({ matchesAsk }) => matchesAsk) ?? rarest;
       if (question) timesAsked.set(question.kind, (timesAsked.get(question.kind) ?? 0) + 1);
       return question ?? [];
     }),
@@ -63,22 +64,22 @@ export function generateQuestions(runs: readonly Run[]): Question[][] {
 function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
   const steps = groupBySteps(trace).filter(({ began }) => began.line !== null);
   const keySteps = steps.filter(isKeyStep);
-  const chosen = keySteps.length > 0 ? keySteps : steps.filter(({ began }) => began.action === 'run');
-  const fetches = new Map(steps.flatMap((step) => (step.began.action === 'fetch' ? [[step.began.step, step]] : [])));
+  const questionSteps = keySteps.length > 0 ? keySteps : steps.filter(({ began }) => began.action === 'run');
+  const fetches = new Map(steps.filter(({ began }) => began.action === 'fetch').map((step) => [step.began.step, step]));
   const world = new WorldState();
   let before: StateBefore = { rows: new Map(), records: 0, committed: null, hasUncommitted: false };
   let hasUncommitted = false;
   return trace.flatMap((event) => {
     const step =
       event.kind === 'step-began' || event.kind === 'step-ended'
-        ? chosen.find(({ began }) => began.step === event.step)
+        ? questionSteps.find(({ began }) => began.step === event.step)
         : undefined;
     if (step && event.kind === 'step-began') before = { ...captureCounts(world, step), hasUncommitted };
     world.apply(event);
     if (event.kind === 'step-ended') hasUncommitted = event.uncommitted.length > 0;
     if (event.kind !== 'step-ended') return [];
-    const reading = fetches.get(event.step);
-    const fetchQuestions = reading ? fetchedQuestion(reading, world) : [];
+    const fetchStep = fetches.get(event.step);
+    const fetchQuestions = fetchStep ? fetchedQuestion(fetchStep, world) : [];
     if (fetchQuestions.length > 0) return [fetchQuestions.map((question) => ({ ...question, matchesAsk: false }))];
     return step ? [candidatesFor(step, before, world)] : [];
   });
@@ -126,12 +127,12 @@ const askPatterns: Readonly<Partial<Record<QuestionKind, RegExp>>> = {
 };
 
 function inboxQuestion({ events }: StepEvents, operations: readonly OperationDone[]): QuestionBody[] {
-  const found = operations.find(
+  const inboxCheck = operations.find(
     ({ name, client, result }) => statementKindOf(name) === 'marker' && client === 'ok' && result?.kind === 'sql',
   );
   const [record] = events.flatMap(fetchedRecords);
-  if (found?.result?.kind !== 'sql' || !record) return [];
-  const right = found.result.rows.length > 0 ? 'true' : 'false';
+  if (inboxCheck?.result?.kind !== 'sql' || !record) return [];
+  const right = inboxCheck.result.rows.length > 0 ? 'true' : 'false';
   return [{ kind: 'try-inbox', subject: '', place: record, options: ['true', 'false'], right }];
 }
 
@@ -147,15 +148,12 @@ function sqlQuestions(
   if (server === 'blocked') right = 'waits';
   else if (client === 'error') right = 'error';
   const count = result?.kind === 'sql' && client === 'ok' ? parseRowCount(result.tag) : null;
-  const subject = '';
-  return [
-    ...(hasUncommitted || right === 'error'
-      ? [{ kind: 'waits', subject, options: ['at-once', 'waits', 'error'], right } as const]
-      : []),
-    ...(count === null
-      ? []
-      : [{ kind: 'count', subject, options: numberOptions(0, 1, 2, count), right: String(count) } as const]),
-  ];
+  const questions: QuestionBody[] = [];
+  if (hasUncommitted || right === 'error')
+    questions.push({ kind: 'waits', subject: '', options: ['at-once', 'waits', 'error'], right });
+  if (count !== null)
+    questions.push({ kind: 'count', subject: '', options: numberOptions(0, 1, 2, count), right: String(count) });
+  return questions;
 }
 
 /** Builds questions about a lost request or reply, after which the client's and the server's views may differ. */
@@ -164,12 +162,12 @@ function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
   const faulted = operations.find(({ name, fault }) => name !== 'respond' && isLoss(fault?.kind));
   if (!faulted?.fault) return [];
   const { name: subject, server, client } = faulted;
-  let known: 'done' | 'refused' | 'nothing' = 'nothing';
-  if (client === 'ok') known = 'done';
-  else if (client === 'error') known = 'refused';
+  let clientBelief: 'done' | 'refused' | 'nothing' = 'nothing';
+  if (client === 'ok') clientBelief = 'done';
+  else if (client === 'error') clientBelief = 'refused';
   return [
     { kind: 'server', subject, options: ['done', 'nothing'], right: server === 'done' ? 'done' : 'nothing' },
-    { kind: 'client', subject, options: ['done', 'refused', 'nothing'], right: known },
+    { kind: 'client', subject, options: ['done', 'refused', 'nothing'], right: clientBelief },
   ];
 }
 
@@ -195,10 +193,12 @@ function rowsQuestion({ began, events }: StepEvents, { rows }: StateBefore, worl
   );
   const group = world.processes.get(began.actor ?? '')?.group ?? null;
   const groupTables = group === null ? [] : world.effectTablesOf(group).map(nameOf);
-  const effects = world.tablesOf('effect').map((effectTable) => [nameOf(effectTable), effectTable.table.size] as const);
-  const [subject, size] =
-    effects.find(([name]) => changed.includes(name)) ?? effects.find(([name]) => groupTables.includes(name)) ?? [];
-  if (subject === undefined || size === undefined) return [];
+  const effectTables = world.tablesOf('effect');
+  const findAmong = (names: readonly string[]) => effectTables.find((candidate) => names.includes(nameOf(candidate)));
+  const effectTable = findAmong(changed) ?? findAmong(groupTables);
+  if (!effectTable) return [];
+  const subject = nameOf(effectTable);
+  const { size } = effectTable.table;
   const before = rows.get(subject) ?? 0;
   return [{ kind: 'rows', subject, options: numberOptions(before, before + 1, before + 2, size), right: String(size) }];
 }
@@ -227,13 +227,13 @@ function recordsIn(partitions: readonly PartitionState[]): number {
 }
 
 function offsetQuestion(step: StepEvents, { committed }: StateBefore, world: WorldState): QuestionBody[] {
-  const read = recordFetchedIn(step, world);
-  if (!read) return [];
-  const { group, topic, partition, offset } = read;
-  const now = world.committed(group, topic, partition);
+  const fetchedRecord = recordFetchedIn(step, world);
+  if (!fetchedRecord) return [];
+  const { group, topic, partition, offset } = fetchedRecord;
+  const committedAfter = world.committed(group, topic, partition);
   const options = [
-    ...(committed === null || now === null ? ['none'] : []),
-    ...numberOptions(committed ?? offset, offset, offset + 1, now ?? offset),
+    ...(committed === null || committedAfter === null ? ['none'] : []),
+    ...numberOptions(committed ?? offset, offset, offset + 1, committedAfter ?? offset),
   ];
   return [
     {
@@ -241,7 +241,7 @@ function offsetQuestion(step: StepEvents, { committed }: StateBefore, world: Wor
       subject: group,
       place: { topic, partition },
       options,
-      right: now === null ? 'none' : String(now),
+      right: committedAfter === null ? 'none' : String(committedAfter),
     },
   ];
 }
@@ -256,10 +256,10 @@ function recordFetchedIn({ began, events }: StepEvents, world: WorldState) {
 }
 
 function captureCounts(world: WorldState, step: StepEvents): Omit<StateBefore, 'hasUncommitted'> {
-  const read = recordFetchedIn(step, world);
+  const fetchedRecord = recordFetchedIn(step, world);
   return {
     rows: new Map(world.tablesOf('effect').map((effectTable) => [nameOf(effectTable), effectTable.table.size])),
     records: recordsIn([...world.partitions.values()].flat()),
-    committed: read && world.committed(read.group, read.topic, read.partition),
+    committed: fetchedRecord && world.committed(fetchedRecord.group, fetchedRecord.topic, fetchedRecord.partition),
   };
 }

@@ -35,22 +35,24 @@ export interface QuizQuestion {
  */
 export function buildQuiz(report: RunReport, runs: readonly Run[]): QuizQuestion[][] {
   const { scenario, options, format } = report;
-  const isAsWritten =
+  const isOriginalLesson =
     runsAsWritten(scenario, options.variant) && runs.every(({ verdict }) => verdict !== 'not-as-announced');
-  const written = runs.map((run) => authoredQuestions(run, format));
-  const all = isAsWritten && written.flat().length > 0 ? written : generatedQuestions(report, runs);
+  const authored = runs.map((run) => authoredQuestions(run, format));
+  const all = isOriginalLesson && authored.flat().length > 0 ? authored : generatedQuestions(report, runs);
   const asked = new Set<string>();
   return all.map((questions, index) =>
     questions.filter(({ step, text, right }) => {
       const key = JSON.stringify([runs[index]?.branch.steps[step - 1]?.line, text, right]);
-      return !asked.has(key) && asked.add(key);
+      if (asked.has(key)) return false;
+      asked.add(key);
+      return true;
     }),
   );
 }
 
 function authoredQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
   const { language } = format;
-  return groupBySteps(trace).flatMap((stepEvents) => {
+  return groupBySteps(trace).flatMap((stepEvents): QuizQuestion[] => {
     const { step, ask, quiz } = stepEvents.began;
     if (!ask || !quiz) return [];
     const options = quiz.answers.map((answer, index) => ({ code: String(index + 1), words: answer[language] }));
@@ -92,19 +94,19 @@ function formatSubject(subject: string, place: NonNullable<Question['place']>, f
     : `${format.words.ofGroup(subject)}, ${format.partition(place, 'alone')}`;
 }
 
-/** Renders the feedback for an answer. `given` is the answer code, or null if the user did not answer. */
+/** Renders the feedback for an answer. `userAnswer` is the answer code, or null if the user did not answer. */
 export function feedbackLines(
   { options, right, because }: QuizQuestion,
-  given: string | null,
+  userAnswer: string | null,
   format: Formatter,
 ): string[] {
   const {
     wording: { prediction },
     paint,
   } = format;
-  if (given === right) return format.prose(`✓ ${prediction.right} ${toSentence(because)}`).map(paint.good);
+  if (userAnswer === right) return format.prose(`✓ ${prediction.right} ${toSentence(because)}`).map(paint.good);
   const answer = toSentence(options.find(({ code }) => code === right)?.words ?? right);
   const solution = `${prediction.correctAnswer(answer)} ${toSentence(because)}`;
-  if (given === null) return format.prose(`○ ${solution}`).map(paint.warning);
+  if (userAnswer === null) return format.prose(`○ ${solution}`).map(paint.warning);
   return [...format.prose(`✗ ${prediction.wrong}`).map(paint.bad), ...format.prose(solution)];
 }

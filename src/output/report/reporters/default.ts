@@ -22,10 +22,10 @@ export const signs: Readonly<Record<CaseStatus, string>> = {
 /** The human-readable report: a line per case, then the failures in detail, then totals. */
 export function defaultReporter(
   wording: Wording,
-  { columns: wanted, color, wraps }: Pick<TextOptions, 'columns' | 'color'> & Pick<DiagnosticLayout, 'wraps'>,
+  { columns: requestedColumns, color, wraps }: Pick<TextOptions, 'columns' | 'color'> & Pick<DiagnosticLayout, 'wraps'>,
 ): SuiteReporter {
   const paint = createPalette(color);
-  const columns = Math.max(limits.minimumColumns, wanted);
+  const columns = Math.max(limits.minimumColumns, requestedColumns);
   // A pipe has no width limit, and a diff is easier to read unwrapped.
   const layout: Layout = { wording, paint, columns, differenceColumns: wraps ? columns : Infinity };
   return {
@@ -36,8 +36,8 @@ export function defaultReporter(
 }
 
 function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, paint: Palette): string {
-  const done = snapshot === 'written' || snapshot === 'updated' ? suite[snapshot] : '';
-  const word = status === 'passed' ? done : suite.status[status];
+  const snapshotNote = snapshot === 'written' || snapshot === 'updated' ? suite[snapshot] : '';
+  const word = status === 'passed' ? snapshotNote : suite.status[status];
   const line = `${signs[status]} ${escapeControlChars(name)}`;
   return statusColor(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
 }
@@ -48,9 +48,14 @@ function noteLines({ status, findings }: CaseResult, { paint, columns }: Layout)
 }
 
 export function statusColor(status: CaseStatus, paint: Palette): (text: string) => string {
-  return { passed: paint.good, inconclusive: paint.warning, failed: paint.bad, invalid: paint.bad, bug: paint.bad }[
-    status
-  ];
+  const colors = {
+    passed: paint.good,
+    inconclusive: paint.warning,
+    failed: paint.bad,
+    invalid: paint.bad,
+    bug: paint.bad,
+  };
+  return colors[status];
 }
 
 interface Layout {
@@ -66,21 +71,24 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
   const { results, notRun, endedBy, obsolete, pruned, pruneCommand } = summary;
   const failures = results.filter(({ status }) => status !== 'passed');
   const counts = statusCounts(results);
-  const [written, updated] = (['written', 'updated'] as const).map(
-    (kind) => results.filter(({ snapshot }) => snapshot === kind).length,
-  ) as [number, number];
+  const writtenCount = results.filter(({ snapshot }) => snapshot === 'written').length;
+  const updatedCount = results.filter(({ snapshot }) => snapshot === 'updated').length;
   const names = obsolete.map((name) => `  ${escapeControlChars(name)}`);
   const color = statusColor(worstStatus(results), paint);
-  return [
-    ...(failures.length > 0 ? ['', paint.heading(suite.failures)] : []),
+  const failureSection = [
+    '',
+    paint.heading(suite.failures),
     ...failures.flatMap((result) => ['', ...failureLines(result, layout)]),
-    ...(obsolete.length > 0
-      ? ['', ...wrapParagraph((pruned ? suite.pruned : suite.obsolete)(obsolete.length), 0, columns), ...names]
-      : []),
+  ];
+  const describeObsolete = pruned ? suite.pruned : suite.obsolete;
+  const obsoleteSection = ['', ...wrapParagraph(describeObsolete(obsolete.length), 0, columns), ...names];
+  return [
+    ...(failures.length > 0 ? failureSection : []),
+    ...(obsolete.length > 0 ? obsoleteSection : []),
     ...(pruneCommand ? [paint.code(`$ ${pruneCommand}`)] : []),
     '',
     ...wrapParagraph(suite.totals(counts, notRun.length), 0, columns).map(color),
-    ...(written + updated > 0 ? [suite.snapshots(written, updated)] : []),
+    ...(writtenCount + updatedCount > 0 ? [suite.snapshots(writtenCount, updatedCount)] : []),
     ...(endedBy ? wrapParagraph(suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
   ];
 }
@@ -111,6 +119,8 @@ function causeLines({ finding, consequences }: Cause<Finding>, file: string, lay
   ];
 }
 
+const diffSign = /^[-+ ](?= )/;
+
 function messageLines(text: string, indent: number, { paint, columns, differenceColumns }: Layout): string[] {
   const [first = '', ...rest] = text.split('\n');
   const paintBySign = { '-': paint.removed, '+': paint.added, ' ': paint.quiet };
@@ -120,7 +130,7 @@ function messageLines(text: string, indent: number, { paint, columns, difference
       // Never wrap a command, so that the user can copy it.
       if (line.startsWith('$ ')) return [paint.code(' '.repeat(indent) + escapeControlChars(line))];
       if (isHunkLabel(line)) return wrapHanging(line, indent, differenceColumns).map(paint.heading);
-      const [sign = ''] = /^[-+ ](?= )/.exec(line) ?? [];
+      const [sign = ''] = diffSign.exec(line) ?? [];
       const lines = wrapDiffLine(line, indent, sign === '' ? columns : differenceColumns).map((part) => part.trimEnd());
       return sign === '' ? lines : lines.map(paintBySign[sign as keyof typeof paintBySign]);
     }),

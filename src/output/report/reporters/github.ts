@@ -24,13 +24,15 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
         const place = { file: toRepositoryPath(file), line: line === null ? null : String(line) };
         return formatCommand('error', { ...place, title }, causeText(cause, wording));
       });
-      const unused = suite.isObsolete + (pruneCommand ? `\n$ ${pruneCommand}` : '');
+      const obsoleteMessage = suite.isObsolete + (pruneCommand ? `\n$ ${pruneCommand}` : '');
       return [
         ...errors,
         ...skipped.map(({ name, file, text }) =>
           formatCommand('warning', { file: toRepositoryPath(file), title: name }, text),
         ),
-        ...(pruned ? [] : obsolete.map((file) => formatCommand('warning', { file: toRepositoryPath(file) }, unused))),
+        ...(pruned
+          ? []
+          : obsolete.map((file) => formatCommand('warning', { file: toRepositoryPath(file) }, obsoleteMessage))),
         ...(endedBy ? [formatCommand('warning', {}, suite.notRun[endedBy](notRun.length))] : []),
       ].join('');
     },

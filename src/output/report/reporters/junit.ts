@@ -42,7 +42,7 @@ function renderSuite(file: string, summary: SuiteSummary, words: StatusLabels): 
       ]),
     ),
     ...notRun.map(({ name }) =>
-      element('testcase', { name, classname: file, file, time: seconds(0) }, [element('skipped', {}, [])]),
+      element('testcase', { name, classname: file, file, time: seconds(0) }, [element('skipped', {})]),
     ),
   ]);
 }
@@ -68,7 +68,7 @@ function seconds(milliseconds: number): string {
 
 function renderCase({ name, file, status, durationMs = 0, findings }: CaseResult, words: StatusLabels): string {
   const attributes = { name, classname: file, file, time: seconds(durationMs) };
-  if (status === 'passed') return element('testcase', attributes, []);
+  if (status === 'passed') return element('testcase', attributes);
   const kind = status === 'failed' ? 'failure' : 'error';
   const lines = findings.flatMap(({ line, text, frame }) => [
     line === null ? file : `${file}:${line}`,
@@ -84,7 +84,7 @@ function renderCase({ name, file, status, durationMs = 0, findings }: CaseResult
   ]);
 }
 
-function element(name: string, attributes: Readonly<Record<string, string>>, children: readonly string[]): string {
+function element(name: string, attributes: Readonly<Record<string, string>>, children: readonly string[] = []): string {
   const head = `<${name}${attributesText(attributes)}`;
   if (children.length === 0) return `${head}/>`;
   return `${head}>\n${children.join('\n')}\n</${name}>`;

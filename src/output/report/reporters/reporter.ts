@@ -22,6 +22,7 @@ export interface SuiteSummary {
   readonly results: readonly CaseResult[];
   /** Cases skipped because the suite ended early; `endedBy` says why. */
   readonly notRun: readonly Pick<CaseResult, 'name' | 'file'>[];
+  /** Part of the JSON output. `obstacle` is a setup error in `verify`. */
   readonly endedBy: 'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle' | null;
   /** Used only by `verify`. Skipped cases count as planned, but are not in `results`. */
   readonly skipped?: readonly SkippedCase[];

@@ -36,6 +36,7 @@ export interface Finding extends LinkedFinding<FindingCode> {
   readonly frame: readonly string[];
 }
 
+/** The codes are part of the JSON output. `mistake` is a bug in the user's handler, and `bug` is one in inbox-sim. */
 export type FindingCode =
   | RunFinding['code']
   | 'postgres'
@@ -120,10 +121,11 @@ function invalidSqlWarnings({ acceptedFailures = [] }: ExecutedCase, wording: Wo
 function violatesHint({ scenario, variant }: SuiteCase, { runs }: ExecutedCase, { suite }: Wording): string | null {
   const violated = runs
     .map(({ invariants }) => invariants.filter(({ verdict }) => verdict === 'violated'))
-    .find((invariants) => invariants.some(({ announced }) => !announced));
+    .find((invariants) => invariants.some(({ announced: isExpected }) => !isExpected));
   if (!violated || listExternalHandlers(scenario).size > 0) return null;
   const list = `[${violated.map(({ name }) => name).join(', ')}]`;
-  return escapeControlChars(suite.violatesHint(`violates: ${variant === null ? list : `{${variant}: ${list}}`}`));
+  const yamlValue = variant === null ? list : `{${variant}: ${list}}`;
+  return escapeControlChars(suite.violatesHint(`violates: ${yamlValue}`));
 }
 
 function determineStatus({ runs, snapshot, mismatch }: ExecutedCase): CaseStatus {
@@ -156,12 +158,12 @@ function snapshotFinding(
     case 'differs': {
       const stored = splitLines(snapshot.stored);
       const found = splitLines(text);
-      const first = found.findIndex((line, index) => line !== stored[index]);
+      const firstDifferentIndex = found.findIndex((line, index) => line !== stored[index]);
       const diff = snapshotDiff(stored, found, wording, fullDiff ? Infinity : limits.report.differences);
       const lines = [differs(name), ...diff, ...advice];
-      const number = first < 0 ? found.length : first + 1;
-      const line = scenarioLine(suiteCase, runs, number);
-      // After an SQL error, the diff would only bury PostgreSQL's message.
+      const snapshotLine = firstDifferentIndex < 0 ? found.length : firstDifferentIndex + 1;
+      const line = scenarioLine(suiteCase, runs, snapshotLine);
+      // After an SQL error, the diff would distract from PostgreSQL's message.
       const brief = cause?.code === 'postgres' && !canUpdate && !fullDiff ? { brief: differsToo(name) } : {};
       return {
         code: 'snapshot',

@@ -4,16 +4,16 @@ import type { SuiteReporter } from './reporter.js';
 
 /** TAP version 14 (https://testanything.org/tap-version-14-specification.html), with findings in YAML blocks. */
 export function tapReporter({ suite }: Wording): SuiteReporter {
-  let number = 0;
+  let caseNumber = 0;
   return {
     begin: (planned) => `TAP version 14\n1..${planned}\n`,
     caseEnded: ({ name, file, status, findings }) => {
-      number++;
-      if (status === 'passed') return `ok ${number} - ${escapeName(name)}\n`;
+      caseNumber++;
+      if (status === 'passed') return `ok ${caseNumber} - ${escapeName(name)}\n`;
       const details = findings.map(({ code, line, text }) => ({ code, line, text }));
       // JSON is valid YAML, and its escaping keeps a value from ending the block.
       return [
-        `not ok ${number} - ${escapeName(name)}`,
+        `not ok ${caseNumber} - ${escapeName(name)}`,
         '  ---',
         `  message: ${toEscapedJson(suite.status[status])}`,
         `  severity: ${status === 'inconclusive' ? 'todo' : 'fail'}`,
@@ -25,7 +25,9 @@ export function tapReporter({ suite }: Wording): SuiteReporter {
     },
     end: ({ endedBy, notRun, obsolete, skipped = [] }) => {
       const lines = [
-        ...skipped.map(({ name, code }) => `ok ${++number} - ${escapeName(name)} # SKIP ${code}\n`),
+        ...skipped.map(
+          ({ name, code }, index) => `ok ${caseNumber + index + 1} - ${escapeName(name)} # SKIP ${code}\n`,
+        ),
         ...obsolete.map((name) => `# ${escapeName(name)}: ${suite.isObsolete}\n`),
       ].join('');
       return endedBy ? `${lines}Bail out! ${suite.notRun[endedBy](notRun.length)}\n` : lines;

@@ -27,9 +27,9 @@ export function renderResultsCsv(
     ...(challenges > 0 ? [outOf(columns.won, challenges)] : []),
     columns.checkPassed,
     columns.checkTotal,
-    ...lessons.flatMap(({ id, questions: { length } }) => [
-      `${id}: ${columns.read}`,
-      ...(length > 0 ? [`${id}: ${outOf(columns.right, length)}`] : []),
+    ...lessons.flatMap((lesson) => [
+      `${lesson.id}: ${columns.read}`,
+      ...(lesson.questions.length > 0 ? [`${lesson.id}: ${outOf(columns.right, lesson.questions.length)}`] : []),
     ]),
   ];
   const rows = students.map((student): Cell[] => [

@@ -8,6 +8,9 @@ import type { CheckScore } from '../../../simulator/course/progress.js';
 import type { WrongAnswer } from '../../../simulator/course/wrong-answers.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 
+const columnGap = '  ';
+const minFirstColumnWidth = 12;
+
 interface Display {
   readonly columns: number;
   readonly color: ColorLevel;
@@ -35,7 +38,7 @@ export function renderClassTable(
   const lessons = courseLessons(course)
     .map(({ id }, index) => ({ id, results: students.flatMap((student) => student.lessons[index] ?? []) }))
     .filter(({ results }) => results.some(({ isCounted, isRead, answered }) => isCounted || isRead || answered > 0));
-  const counted = countLessons(students[0]);
+  const countedLessons = countLessons(students[0]);
   const hasChallenges = students.some(({ challenges }) => challenges > 0);
   const studentHeading = [
     columns.name,
@@ -66,32 +69,37 @@ export function renderClassTable(
     return wrong && wrongAnswer(toOneLine(wrong.question[language]), toOneLine(wrong.answer[language]), wrong.chosenBy);
   });
   return paragraphs([
-    [...titleLines(course, language, display), size(students.length, counted, students[0]?.questions ?? 0)],
+    [...titleLines(course, language, display), size(students.length, countedLessons, students[0]?.questions ?? 0)],
     table(studentHeading, byStudent, display),
     table([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display, notes),
-    lessons.length > counted ? wrapParagraph(notCounted, 0, display.columns) : [],
+    lessons.length > countedLessons ? wrapParagraph(notCounted, 0, display.columns) : [],
   ]);
 }
 
-export function renderOwnResults(course: Course, own: CourseResult, language: Language, display: Display): string {
+export function renderOwnResults(
+  course: Course,
+  ownResult: CourseResult,
+  language: Language,
+  display: Display,
+): string {
   const { columns, ...texts } = courseWordings[language].results;
-  const rows = own.lessons
+  const rows = ownResult.lessons
     .filter(({ isRead, answered }) => isRead || answered > 0)
     .map(({ id, isRead, answered, questions, right }) => [id, isRead ? '✓' : null, `${answered}/${questions}`, right]);
   const totals = [
-    texts.own(own.read, countLessons(own), own.answered, own.questions, own.right),
-    ...(own.challenges > 0 ? [texts.ownWins(own.wins.length, own.challenges)] : []),
-    ...(own.check ? [texts.ownCheck(own.check.passed, own.check.total)] : []),
+    texts.own(ownResult.read, countLessons(ownResult), ownResult.answered, ownResult.questions, ownResult.right),
+    ...(ownResult.challenges > 0 ? [texts.ownWins(ownResult.wins.length, ownResult.challenges)] : []),
+    ...(ownResult.check ? [texts.ownCheck(ownResult.check.passed, ownResult.check.total)] : []),
   ];
   return paragraphs([
     titleLines(course, language, display),
     table([columns.lesson, columns.read, columns.answered, columns.right], rows, display),
     table(
       [columns.challenge, columns.won],
-      own.wins.map((id) => [id, '✓']),
+      ownResult.wins.map((id) => [id, '✓']),
       display,
     ),
-    (isEmpty(own) ? [texts.nothingYet] : totals).flatMap((line) => wrapParagraph(line, 0, display.columns)),
+    (isEmpty(ownResult) ? [texts.nothingYet] : totals).flatMap((line) => wrapParagraph(line, 0, display.columns)),
   ]);
 }
 
@@ -128,13 +136,17 @@ function table(
 ): string[] {
   if (rows.length === 0) return [];
   const all = [heading, ...rows].map((row) => row.map((cell) => escapeControlChars(String(cell ?? '-'))));
-  const [natural = 0, ...widths] = heading.map((_, index) =>
+  const [naturalWidth = 0, ...widths] = heading.map((_, index) =>
     all.reduce((widest, row) => Math.max(widest, widthOf(row[index] ?? '')), 0),
   );
-  const first = Math.min(natural, Math.max(12, columns - widths.reduce((sum, width) => sum + width + 2, 0)));
+  const numbersWidth = widths.reduce((sum, width) => sum + columnGap.length + width, 0);
+  const firstColumnWidth = Math.min(naturalWidth, Math.max(minFirstColumnWidth, columns - numbersWidth));
   return all.flatMap(([text = '', ...numbers], row) => {
-    const [start = '', ...rest] = wrap(text, first);
-    const line = [padEnd(start, first), ...numbers.map((cell, index) => cell.padStart(widths[index] ?? 0))].join('  ');
+    const [start = '', ...rest] = wrap(text, firstColumnWidth);
+    const line = [
+      padEnd(start, firstColumnWidth),
+      ...numbers.map((cell, index) => cell.padStart(widths[index] ?? 0)),
+    ].join(columnGap);
     const { quiet } = createPalette(color);
     const note = notes[row - 1];
     return [

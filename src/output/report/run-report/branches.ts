@@ -8,6 +8,10 @@ import { finalStateDifferences } from './final-states.js';
 /** Table cells do not wrap at this space. */
 const noBreakSpace = '\u00a0';
 
+/** A fact may wrap only before `=` or `(`. */
+const unbreakableSpace = / (?![=(])/g;
+const finalStateColumn = 2;
+
 /** Returns the branch's 1-based number. */
 export function branchNumber({ branches }: Scenario, { name }: BranchSpec): number {
   return branches.findIndex((branch) => branch.name === name) + 1;
@@ -32,20 +36,23 @@ export function branchHeading(scenario: Scenario, branch: BranchSpec, format: Fo
  */
 export function branchTable(scenario: Scenario, runs: readonly Run[], format: Formatter): string[] {
   const { words, paint, columns } = format;
-  const ends = finalStateDifferences(scenario, runs, format);
+  const differencesByRun = finalStateDifferences(scenario, runs, format);
   const rows = scenario.branches.map((branch, index) => {
-    const named = [String(index + 1), escapeControlChars(branchTitle(branch, format))];
+    const numberAndTitle = [String(index + 1), escapeControlChars(branchTitle(branch, format))];
     const at = runs.findIndex((candidate) => candidate.branch.name === branch.name);
     const run = runs[at];
-    if (!run) return { cells: [...named, '', words.branchVerdict.refused], paint: paint.bad };
-    const facts = (ends[at] ?? [])
-      .map((fact) => escapeControlChars(fact).replace(/ (?![=(])/g, noBreakSpace))
+    if (!run) return { cells: [...numberAndTitle, '', words.branchVerdict.refused], paint: paint.bad };
+    const facts = (differencesByRun[at] ?? [])
+      .map((fact) => escapeControlChars(fact).replace(unbreakableSpace, noBreakSpace))
       .join('\n');
-    const cells = [...named, facts, verdictCell(run, format)];
+    const cells = [...numberAndTitle, facts, verdictCell(run, format)];
     return run.verdict === 'as-announced' ? { cells } : { cells, paint: paint.bad };
   });
   const all = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];
-  const shown = ends.flat().length > 0 ? all : all.map((row) => ({ ...row, cells: row.cells.toSpliced(2, 1) }));
+  const shown =
+    differencesByRun.flat().length > 0
+      ? all
+      : all.map((row) => ({ ...row, cells: row.cells.toSpliced(finalStateColumn, 1) }));
   return renderTextTable(shown, 1, columns).map((line) => line.replaceAll(noBreakSpace, ' '));
 }
 

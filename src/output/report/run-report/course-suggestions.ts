@@ -23,13 +23,16 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
   const index = stops.findIndex((stop) => stopEntries(stop).some((entry) => entry.id === id));
   const stop = stops[index];
   if (!stop) return [];
-  const challenge = stop.challenges[stop.challenges.findIndex((entry) => entry.id === id) + 1];
+  // After the lesson itself the index is -1, so the first challenge comes next.
+  const challengeIndex = stop.challenges.findIndex((entry) => entry.id === id);
+  const challenge = stop.challenges[challengeIndex + 1];
   if (challenge) return [{ command: `run ${challenge.id}`, why: texts.challenge[challenge.challenge] }];
   // Homework is optional, so the path comes first.
   const homework = path[index]?.homework.length ? [{ command: 'list homework', why: texts.homework }] : [];
   const following = path[index + 1];
+  const followingNumber = index + 2;
   if (following)
-    return [{ command: `run ${following.lesson.id}`, why: texts.lesson(index + 2, path.length) }, ...homework];
+    return [{ command: `run ${following.lesson.id}`, why: texts.lesson(followingNumber, path.length) }, ...homework];
   const finalChallenge = stop === final ? undefined : final?.challenges[0];
   if (finalChallenge) return [{ command: `run ${finalChallenge.id}`, why: texts.final }, ...homework];
   const recap = course.recap ? [{ command: 'list recap', why: texts.recap }] : [];
@@ -41,15 +44,18 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
 export function nextInChapters(course: Course, id: string, language: Language): Suggestion[] {
   const { suggestions } = wordings[language].runReport;
   const lessons = courseLessons({ chapters: course.chapters }).map((lesson) => lesson.id);
-  const twin = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
-  const offerTwin = (isNext: boolean) => (twin ? [{ command: `run ${twin}`, why: suggestions.twin(isNext) }] : []);
-  if (!lessons.includes(id))
-    return nextOnPath(course, id, language).some(({ command }) => command === `run ${twin}`) ? [] : offerTwin(false);
+  const companion = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
+  const suggestCompanion = ({ isNext }: { isNext: boolean }) =>
+    companion ? [{ command: `run ${companion}`, why: suggestions.twin(isNext) }] : [];
+  if (!lessons.includes(id)) {
+    const isAlreadySuggested = nextOnPath(course, id, language).some(({ command }) => command === `run ${companion}`);
+    return isAlreadySuggested ? [] : suggestCompanion({ isNext: false });
+  }
   const next = lessons[lessons.indexOf(id) + 1];
   return [
-    ...offerTwin(twin === next),
+    ...suggestCompanion({ isNext: companion === next }),
     ...(next === undefined ? [afterCourse(course, language)] : []),
-    ...(next && next !== twin ? [{ command: `run ${next}`, why: suggestions.next }] : []),
+    ...(next && next !== companion ? [{ command: `run ${next}`, why: suggestions.next }] : []),
   ];
 }
 

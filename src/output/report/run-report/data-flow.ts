@@ -46,11 +46,11 @@ function buildFlowGraph({ processes, actors, databases }: Scenario, branches: re
   const actorByName = new Map(actors.map((actor) => [actor.name, actor]));
   const processByName = new Map(processes.map((process) => [process.name, process]));
   /** The first access sets the direction. If it is a read, data flows from the database, as for a relay. */
-  const connect = (actor: string, database: string, reads: boolean) => {
+  const connect = (actor: string, database: string, isRead: boolean) => {
     const actorNode = `actor ${actor}`;
     const databaseNode = `database ${database}`;
     if (flows.get(actorNode)?.has(databaseNode) || flows.get(databaseNode)?.has(actorNode)) return;
-    if (reads) add(databaseNode, actorNode);
+    if (isRead) add(databaseNode, actorNode);
     else add(actorNode, databaseNode);
   };
   for (const step of steps) {
@@ -87,30 +87,33 @@ function splitIntoChains(flows: Flows): Stage[][] {
   const sources: Flows = new Map();
   for (const [from, targets] of flows)
     for (const to of targets) sources.set(to, (sources.get(to) ?? new Set()).add(from));
+  const neighbors = (edges: Flows, node: string) => [...(edges.get(node) ?? [])].sort();
   const stages = new Map<string, Stage>();
   const stageOf = new Map<string, Stage>();
   for (const node of new Set([...flows.keys(), ...sources.keys()])) {
-    const key = node.startsWith('actor')
-      ? JSON.stringify([sources, flows].map((edges) => [...(edges.get(node) ?? [])].sort()))
-      : node;
+    const key = node.startsWith('actor') ? JSON.stringify([neighbors(sources, node), neighbors(flows, node)]) : node;
     const stage = stages.get(key) ?? [];
     stage.push(node);
     stages.set(key, stage);
     stageOf.set(node, stage);
   }
-  const unusedTargets = new Map(
-    [...stages.values()].map((stage) => [
-      stage,
-      [...new Set([...(flows.get(stage[0] ?? '') ?? [])].map((to) => stageOf.get(to) ?? []))],
-    ]),
-  );
+  // All nodes of a stage have the same targets, so the first node stands for the stage.
+  const targetStagesOf = ([node = '']: Stage) => {
+    const targets = [...(flows.get(node) ?? [])];
+    return [...new Set(targets.map((target) => stageOf.get(target) ?? []))];
+  };
+  const unusedTargets = new Map([...stages.values()].map((stage) => [stage, targetStagesOf(stage)]));
+  const takeTarget = (stage: Stage) => unusedTargets.get(stage)?.shift();
   const hasSource = ([node = '']: readonly string[]) => Number(sources.has(node));
   const chains: Stage[][] = [];
   for (const start of [...stages.values()].sort((one, other) => hasSource(one) - hasSource(other))) {
     while (unusedTargets.get(start)?.length) {
       const chain = [start];
-      for (let stage = unusedTargets.get(start)?.shift(); stage; stage = unusedTargets.get(stage)?.shift())
+      let stage = takeTarget(start);
+      while (stage) {
         chain.push(stage);
+        stage = takeTarget(stage);
+      }
       chains.push(chain);
     }
   }

@@ -19,17 +19,13 @@ export function deadLetterTexts(world: WorldState, format: Formatter): string[] 
 
 /** Suggests the `dead-letter` key if an unexpectedly lost event was actually forwarded to another topic. */
 export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatter): string[] {
-  const losses = invariants.flatMap(({ evidence, announced }) => (announced ? [] : evidence));
+  const losses = invariants.flatMap(({ evidence, announced: isExpected }) => (isExpected ? [] : evidence));
   const advice = losses.flatMap(({ code, args: { event = '', group: name = '' } }) => {
     const group = world.groups.get(name);
     const topic = world.recordsOf(event).at(-1)?.topic;
-    if (
-      code !== 'lost-behind-offset' ||
-      topic === undefined ||
-      group?.deadLetter ||
-      (group && topicsOf(group).includes(topic))
-    )
-      return [];
+    if (code !== 'lost-behind-offset' || topic === undefined || group?.deadLetter) return [];
+    const isInGroupTopic = group && topicsOf(group).includes(topic);
+    if (isInGroupTopic) return [];
     return words.maybeParked(event, topic, name);
   });
   return advice.slice(0, 1);

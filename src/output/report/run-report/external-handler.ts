@@ -24,12 +24,12 @@ export function commandNotes(scenario: Scenario, { wording }: Formatter): string
 export function exemptionLines({ invariants, trace, world }: Run, format: Formatter): string[] {
   if (externalHandlerProcesses(world).length === 0) return [];
   const { unavoidable, faultUnused } = format.wording.programReport;
-  const excused = invariants.filter(({ announced }) => announced).map(({ name }) => name);
-  const unused = eventsOf(trace, 'fault-unfired').filter(isOptionalOperation);
+  const expectedViolations = invariants.filter(({ announced: isExpected }) => isExpected).map(({ name }) => name);
+  const untriggeredFaults = eventsOf(trace, 'fault-unfired').filter(isOptionalOperation);
   return [
-    ...(excused.length > 0 ? [unavoidable(excused.join(', '))] : []),
+    ...(expectedViolations.length > 0 ? [unavoidable(expectedViolations.join(', '))] : []),
     ...comparisonNotes(invariants, format.wording),
-    ...unused.map(({ step, operation, fault }) => faultUnused(step, operation, fault)),
+    ...untriggeredFaults.map(({ step, operation, fault }) => faultUnused(step, operation, fault)),
   ].flatMap((text) => format.item(text).map(format.paint.warning));
 }
 
@@ -37,12 +37,12 @@ export function exemptionLines({ invariants, trace, world }: Run, format: Format
 export function diagnosisLines(runs: readonly Run[], format: Formatter): string[] {
   const { wording, paint, columns } = format;
   const log = runs.map((run) => logLines(run, wording)).find((lines) => lines.length > 0) ?? [];
-  const mistakes = runs.flatMap((run) => {
+  const bugTexts = runs.flatMap((run) => {
     const { name } = run.branch;
     return describeHandlerBugs(run, wording).map((text) => (name === null ? text : wording.atEnd.inBranch(name, text)));
   });
   return [
     ...(log.length > 0 ? ['', ...log.flatMap((line) => wrapDiffLine(line, indent, columns))] : []),
-    ...mistakes.flatMap((text) => ['', ...format.prose(text).map(paint.warning)]),
+    ...bugTexts.flatMap((text) => ['', ...format.prose(text).map(paint.warning)]),
   ];
 }

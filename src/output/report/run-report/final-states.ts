@@ -15,17 +15,22 @@ type Facts = ReadonlyMap<string, string>;
 
 /** For each run, the facts that distinguish its final state. If no fact differs, compares the last outcomes. */
 export function finalStateDifferences(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
-  const stores = differingStores(scenario, runs, format);
-  return stores.flat().length > 0 ? stores : differences(runs.map((run) => lastOutcome(run, format)));
+  const storeDifferences = differingStores(scenario, runs, format);
+  return storeDifferences.flat().length > 0
+    ? storeDifferences
+    : pickDifferingFacts(runs.map((run) => lastOutcome(run, format)));
 }
 
 export function differingStores(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
-  const updated = updatedColumns(runs);
-  const foreign = foreignTopics(runs);
-  return differences(
+  const updatedColumnNames = updatedColumns(runs);
+  const substituteTopics = findSubstituteTopics(runs);
+  return pickDifferingFacts(
     runs.map(
       (run, index) =>
-        new Map([...tableFacts(scenario, run, updated, format), ...kafkaFacts(run, foreign[index] ?? [], format)]),
+        new Map([
+          ...tableFacts(scenario, run, updatedColumnNames, format),
+          ...kafkaFacts(run, substituteTopics[index] ?? [], format),
+        ]),
     ),
   );
 }
@@ -34,19 +39,22 @@ export function differingStores(scenario: Scenario, runs: readonly Run[], format
  * Returns, for each run, the topics that other runs use in place of its topics. Topics that they use in addition, such
  * as a dead-letter topic, are not included, so the report still shows them as empty.
  */
-function foreignTopics(runs: readonly Run[]): string[][] {
-  const unused = runs.map(findUnusedTopics);
-  const usesMore = (other: string[], own: string[]) => other.every((topic) => own.includes(topic));
-  return unused.map((own) =>
-    own.filter((topic) => !unused.some((other) => !other.includes(topic) && usesMore(other, own))),
-  );
+function findSubstituteTopics(runs: readonly Run[]): string[][] {
+  const unusedByRun = runs.map(findUnusedTopics);
+  return unusedByRun.map((ownUnused) => {
+    // A run uses all of this run's topics if it leaves no other topic unused.
+    const supersetRuns = unusedByRun.filter((unused) => unused.every((topic) => ownUnused.includes(topic)));
+    const isUsedInAddition = (topic: string) => supersetRuns.some((unused) => !unused.includes(topic));
+    return ownUnused.filter((topic) => !isUsedInAddition(topic));
+  });
 }
 
-function differences(ends: readonly Facts[]): string[][] {
-  const differs = (key: string) => new Set(ends.flatMap((end) => end.get(key) ?? [])).size > 1;
-  const keys = new Set([...new Set(ends.flatMap((end) => [...end.keys()]))].filter(differs));
-  return ends.map((end) => {
-    const facts = [...end].filter(([key, fact]) => keys.has(key) && fact !== '').map(([, fact]) => fact);
+function pickDifferingFacts(finalStates: readonly Facts[]): string[][] {
+  const differs = (key: string) => new Set(finalStates.flatMap((finalState) => finalState.get(key) ?? [])).size > 1;
+  const allKeys = new Set(finalStates.flatMap((finalState) => [...finalState.keys()]));
+  const keys = new Set([...allKeys].filter(differs));
+  return finalStates.map((finalState) => {
+    const facts = [...finalState].filter(([key, fact]) => keys.has(key) && fact !== '').map(([, fact]) => fact);
     return facts.length > maxFacts + 1 ? [...facts.slice(0, maxFacts), '…'] : facts;
   });
 }
@@ -70,7 +78,7 @@ function updatedColumns(runs: readonly Run[]): ReadonlySet<string> {
 function tableFacts(
   scenario: Scenario,
   { world, branch }: Run,
-  updated: ReadonlySet<string>,
+  updatedColumnNames: ReadonlySet<string>,
   format: Formatter,
 ): Facts {
   const facts = new Map([['effects', format.words.effects(world.ledger.length)]]);
@@ -79,14 +87,14 @@ function tableFacts(
     const [row] = table.size === 1 ? table.rows() : [];
     for (const [index, column] of table.info.columns.entries()) {
       const value = format.value(row?.values[index] ?? null);
-      if (row && updated.has(`${table.info.name}.${column}`) && value.length <= maxValueLength)
+      if (row && updatedColumnNames.has(`${table.info.name}.${column}`) && value.length <= maxValueLength)
         facts.set(`column ${name} ${column}`, `${name}.${column} = ${value}`);
     }
   }
   return facts;
 }
 
-function kafkaFacts({ world }: Run, foreign: readonly string[], format: Formatter): Facts {
+function kafkaFacts({ world }: Run, substituteTopics: readonly string[], format: Formatter): Facts {
   const { words } = format;
   const logs = [...world.partitions.values()].flat();
   const offsets = [...world.groups.values()].flatMap((group) =>
@@ -98,7 +106,7 @@ function kafkaFacts({ world }: Run, foreign: readonly string[], format: Formatte
     [...world.partitions].map(([topic, partitions]): [string, string] => {
       const records = partitions.reduce((sum, log) => sum + log.records.length, 0);
       const size = world.partitions.size > 1 ? words.logSize(topic, records) : words.inKafka(records);
-      return [`records ${topic}`, foreign.includes(topic) ? '' : size + uncommittedNote(partitions, format)];
+      return [`records ${topic}`, substituteTopics.includes(topic) ? '' : size + uncommittedNote(partitions, format)];
     }),
   );
   // Omit the offsets if there are several: the cell has no room for their groups and partitions.

@@ -31,22 +31,23 @@ export function logLines(
   const all = log.recordsAndMarkers;
   const shown = all.slice(-limits.report.records);
   const hasTransactions = shown.some((entry) => !('record' in entry) || entry.transaction);
+  const header = hasTransactions ? [...headers.log, 'TRANSACTION'] : headers.log;
   const rows = shown.map(
     (entry): ShownRow => ({
       sign: entry.step === step && step > 0 ? '+' : '',
-      values: toCells(entry, format).slice(0, hasTransactions ? 4 : 3),
-      isCulprit: violating.hasRecord(log, offsetOfEntry(entry)),
+      values: toCells(entry, format).slice(0, header.length),
+      isViolating: violating.hasRecord(log, offsetOfEntry(entry)),
     }),
   );
-  const ends = [
+  const offsetNotes = [
     ...(log.lastStableOffset < log.highWatermark ? [kafka.lastStableOffset(log.lastStableOffset)] : []),
     ...(log.replicas ? [kafka.highWatermark(log.highWatermark)] : []),
   ];
   const title = logName(log, world, format, 'alone');
   return [
-    ...format.item(ends.length > 0 ? `${title}: ${ends.join(', ')}` : title),
+    ...format.item(offsetNotes.length > 0 ? `${title}: ${offsetNotes.join(', ')}` : title),
     ...omittedNote(all.length - shown.length, rowsAbove, format),
-    ...drawTable(hasTransactions ? [...headers.log, 'TRANSACTION'] : headers.log, rows, format),
+    ...drawTable(header, rows, format),
     ...(log.replicas ? replicaLines(log.replicas, format) : []),
   ];
 }
@@ -54,7 +55,8 @@ export function logLines(
 function toCells(entry: StoredRecord | StoredMarker, { wording: { kafka } }: Formatter): (string | null)[] {
   if (!('record' in entry)) return [String(entry.offset), '', kafka.markerCell(entry.outcome), ''];
   const { record, event, transaction } = entry;
-  const content = event ?? record.value ?? (record.key === null ? null : kafka.tombstoneCell);
+  const nullValueCell = record.key === null ? null : kafka.tombstoneCell;
+  const content = event ?? record.value ?? nullValueCell;
   return [String(record.offset), record.key, content, transaction ? kafka.transactionCell[transaction.state] : ''];
 }
 

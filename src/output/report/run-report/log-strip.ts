@@ -84,49 +84,50 @@ function stripLines(log: PartitionState, pointers: readonly Pointer[], world: Wo
     isPartitioned(log, world) ? log.partition : null,
   );
   const hasNewEntry = log.latest(1)[0]?.step === world.step;
-  const focus = hasNewEntry ? log.end : (pointers.find(({ hasMoved }) => hasMoved)?.offset ?? log.end);
-  const nearby = cellsAround(log, focus, world.step, format);
+  const focusOffset = hasNewEntry ? log.end : (pointers.find(({ hasMoved }) => hasMoved)?.offset ?? log.end);
+  const nearby = cellsAround(log, focusOffset, world.step, format);
   if (nearby.length === 0) return format.item(`${title}: ${words.emptyLog}`);
   const countFitting = (start: number) =>
-    fitCells(nearby, focus, columns - start).filter(({ text }) => text !== ellipsis).length;
+    fitCells(nearby, focusOffset, columns - start).filter(({ text }) => text !== ellipsis).length;
   // The title gets its own line if that makes room for the whole log, or if only one record would fit beside it.
-  const wanted = countFitting(indent + 2) === nearby.length ? nearby.length : Math.min(2, nearby.length);
-  const isBesideTitle = countFitting(indent + widthOf(title) + 2) >= wanted;
-  const lead = isBesideTitle ? `${' '.repeat(indent)}${title}  ` : ' '.repeat(indent + 2);
-  const cells = fitCells(nearby, focus, columns - widthOf(lead));
+  const minCellCount = countFitting(indent + 2) === nearby.length ? nearby.length : Math.min(2, nearby.length);
+  const isBesideTitle = countFitting(indent + widthOf(title) + 2) >= minCellCount;
+  const linePrefix = isBesideTitle ? `${' '.repeat(indent)}${title}  ` : ' '.repeat(indent + 2);
+  const cells = fitCells(nearby, focusOffset, columns - widthOf(linePrefix));
   const heading = isBesideTitle ? [] : format.item(title);
-  const strip = lead + cells.map(({ text, isNew }) => (isNew ? paint.added(text) : text)).join(' ');
-  const [only, second] = pointers;
+  const strip = linePrefix + cells.map(({ text, isNew }) => (isNew ? paint.added(text) : text)).join(' ');
+  const onlyPointer = pointers.length === 1 ? pointers[0] : undefined;
   // With a single record there is little to point at, so the offset shares its line.
-  if (only && !second && cells.length === 1 && widthOf(`${lead}${cells[0]?.text} · ${only.text}`) <= columns)
-    return [...heading, `${strip} · ${pointerPaint(only, format)(only.text)}`];
+  if (onlyPointer && cells.length === 1 && widthOf(`${linePrefix}${cells[0]?.text} · ${onlyPointer.text}`) <= columns)
+    return [...heading, `${strip} · ${pointerPaint(onlyPointer, format)(onlyPointer.text)}`];
   return [
     ...heading,
     strip,
     ...pointers.slice(0, limits.report.positions).flatMap((pointer) => {
-      const passed = cells.filter(({ offset }) => offset < pointer.offset);
-      const signColumns = cells[passed.length]?.isNew ? 1 : 0;
-      return pointerLines(pointer, widthOf(lead) + stripWidth(passed) + signColumns, format);
+      const cellsBefore = cells.filter(({ offset }) => offset < pointer.offset);
+      const signColumns = cells[cellsBefore.length]?.isNew ? 1 : 0;
+      return pointerLines(pointer, widthOf(linePrefix) + stripWidth(cellsBefore) + signColumns, format);
     }),
   ];
 }
 
-/** More cells on each side of `focus` than a line can hold, without reading the whole of a long log. */
-function cellsAround(log: PartitionState, focus: number, step: number, format: Formatter): Cell[] {
-  const reach = Math.ceil(format.columns / minCellColumns);
-  const around = <Entry>(entries: readonly Entry[], at: number) => entries.slice(Math.max(0, at - reach), at + reach);
+/** More cells on each side of `focusOffset` than a line can hold, without reading the whole of a long log. */
+function cellsAround(log: PartitionState, focusOffset: number, step: number, format: Formatter): Cell[] {
+  const cellsPerSide = Math.ceil(format.columns / minCellColumns);
+  const around = <Entry>(entries: readonly Entry[], at: number) =>
+    entries.slice(Math.max(0, at - cellsPerSide), at + cellsPerSide);
   const entries = [
-    ...around(log.records, log.countBelow(focus, offsetOfEntry)),
-    ...around(log.markers, log.markers.findLastIndex(({ offset }) => offset < focus) + 1),
+    ...around(log.records, log.countBelow(focusOffset, offsetOfEntry)),
+    ...around(log.markers, log.markers.findLastIndex(({ offset }) => offset < focusOffset) + 1),
   ].sort((one, other) => offsetOfEntry(one) - offsetOfEntry(other));
-  const toCell = (offset: number, text: string, isNew: boolean): Cell => ({
+  const toCell = (offset: number, text: string, isNew = false): Cell => ({
     offset,
     text: `${isNew ? '+' : ''}[${shorten(text, format.columns - columnsAroundCell)}]`,
     isNew,
   });
   const deleted = `${log.start > 1 ? '0–' : ''}${log.start - 1}: ${format.words.deletedRecords}`;
   return [
-    ...(log.start > 0 ? [toCell(log.start - 1, deleted, false)] : []),
+    ...(log.start > 0 ? [toCell(log.start - 1, deleted)] : []),
     ...entries.map((entry) => {
       const offset = offsetOfEntry(entry);
       return toCell(offset, `${offset}: ${describeEntry(entry, format)}`, entry.step === step);
@@ -143,8 +144,8 @@ function describeEntry(entry: StoredRecord | StoredMarker, { wording: { kafka } 
   return name + tombstone + (state === 'committed' ? '' : kafka.recordIn[state]);
 }
 
-/** Keeps the cells nearest to `focus`, and replaces the others on each side with an ellipsis. */
-function fitCells(cells: readonly Cell[], focus: number, columns: number): Cell[] {
+/** Keeps the cells nearest to `focusOffset`, and replaces the others on each side with an ellipsis. */
+function fitCells(cells: readonly Cell[], focusOffset: number, columns: number): Cell[] {
   const between = (from: number, to: number): Cell[] => [
     ...(from > 0 ? [{ offset: cells[from - 1]?.offset ?? 0, text: ellipsis, isNew: false }] : []),
     ...cells.slice(from, to),
@@ -152,13 +153,14 @@ function fitCells(cells: readonly Cell[], focus: number, columns: number): Cell[
   ];
   // A pointer past the last cell needs a column too.
   const fits = (from: number, to: number) => stripWidth(between(from, to)) < columns;
-  let from = cells.filter(({ offset }) => offset < focus).length;
+  let from = cells.filter(({ offset }) => offset < focusOffset).length;
   let to = from;
-  for (let size = -1; size < to - from; ) {
-    size = to - from;
+  let previousSize: number;
+  do {
+    previousSize = to - from;
     if (to < cells.length && fits(from, to + 1)) to++;
     if (from > 0 && fits(from - 1, to)) from--;
-  }
+  } while (to - from > previousSize);
   return between(from, to);
 }
 

@@ -32,17 +32,19 @@ export function momentLines(
   for (const moment of moments) {
     const unit = unitOf(moment.event);
     if (unit !== null) isHiding = !shownUnits.has(unit);
+    const isHiddenPositionChange = isHiding && moment.event.kind === 'position-moved';
     if (unit !== null && isHiding) hidden.push(moment.event);
-    else if (!(isHiding && moment.event.kind === 'position-moved')) writer.add(moment, unit);
+    else if (!isHiddenPositionChange) writer.add(moment, unit);
   }
   const { total, list } = countOutcomes(hidden, format.words.outcome);
-  const rest = total > 0 ? format.wording.furtherUnits(total, list) : format.wording.furtherOperations(hidden.length);
-  return [...writer.finish(), ...(hidden.length > 0 ? format.item(rest).map(format.paint.quiet) : [])];
+  const hiddenSummary =
+    total > 0 ? format.wording.furtherUnits(total, list) : format.wording.furtherOperations(hidden.length);
+  return [...writer.finish(), ...(hidden.length > 0 ? format.item(hiddenSummary).map(format.paint.quiet) : [])];
 }
 
 /** Renders a single operation while its step is still in progress. */
 export function operationLines(operation: OperationDone, world: WorldState, format: Formatter): string[] {
-  return operationBrief(operation, world, format).flatMap((line) => layOut(line, '', format));
+  return operationBrief(operation, world, format).flatMap((line) => layOut(line, format));
 }
 
 /** Packs the successes of a unit of work into one line, and prints everything else on separate lines. */
@@ -65,18 +67,22 @@ class MomentWriter {
   add({ kind, event, actor, brief, notes, request }: Moment, unit: string | null): void {
     const { format } = this;
     // The records that an actor sends in one step share a line too.
-    const lineKey = event.kind === 'operation' && event.unit === 0 && !event.sql ? event.actor : unit;
+    const isActorRequest = event.kind === 'operation' && event.unit === 0 && !event.sql;
+    const lineKey = isActorRequest ? event.actor : unit;
     if (lineKey !== null && lineKey !== this.#lineKey) this.#endLine();
     this.#lineKey = lineKey ?? this.#lineKey;
     const lines = brief(format);
     if (kind === 'background' && (lines.length === 0 || !this.#showsBackground(event))) return;
     for (const line of lines) {
-      if (line.tone !== 'done') this.#addLines(layOut(line, line.lacksActor ? this.#prefix(actor) : '', format));
-      else if (!this.inHeading.has(event))
-        this.#successes.push(format.truncate((this.#successes.length === 0 ? this.#prefix(actor) : '') + line.text));
+      if (line.tone !== 'done') {
+        this.#addLines(layOut(line, format, line.lacksActor ? this.#prefix(actor) : ''));
+      } else if (!this.inHeading.has(event)) {
+        const prefix = this.#successes.length === 0 ? this.#prefix(actor) : '';
+        this.#successes.push(format.truncate(prefix + line.text));
+      }
     }
     if (request) this.#addLines([...sqlLines(request, format), ...returnedRowLines(request.operation, format)]);
-    for (const line of notes?.(format) ?? []) this.#addLines(layOut(line, '', format));
+    for (const line of notes?.(format) ?? []) this.#addLines(layOut(line, format));
   }
 
   finish(): string[] {
@@ -118,7 +124,7 @@ class MomentWriter {
   }
 }
 
-function layOut({ text, tone, sign }: Line, prefix: string, format: Formatter): string[] {
+function layOut({ text, tone, sign }: Line, format: Formatter, prefix = ''): string[] {
   const { paint, columns } = format;
   const margin = ' '.repeat(indent);
   if (tone === 'frame') return [`${margin}  ${paint.quiet(text)}`];
@@ -137,7 +143,9 @@ function layOut({ text, tone, sign }: Line, prefix: string, format: Formatter): 
  */
 function sqlLines({ operation: { actor, unit, sql, arrived }, world }: Request, format: Formatter): string[] {
   const isWanted = format.options.sql || runsExternalHandler(actor, world) || runsInlineProgram(actor, world);
-  return isWanted && unit > 0 && sql?.text.includes(' ') && !arrived ? format.sql(sqlText(sql), indent + 2) : [];
+  const isSentByProgram = unit > 0 && !arrived;
+  if (!isWanted || !isSentByProgram) return [];
+  return sql?.text.includes(' ') ? format.sql(sqlText(sql), indent + 2) : [];
 }
 
 /** A table of the rows that an actor's statement returned. */

@@ -14,7 +14,8 @@ export function renderText({ scenario, runs, options }: Report, textOptions: Tex
   const report = new RunReport(scenario, options, textOptions);
   let text = '';
   for (const run of runs.filter(({ branch }) => report.shows(branch))) {
-    text = (text || report.header(run.world)) + report.beginBranch(run.branch);
+    if (text === '') text = report.header(run.world);
+    text += report.beginBranch(run.branch);
     report.setLookahead(buildLookahead(run));
     const world = new WorldState();
     for (const event of run.trace) {
@@ -30,15 +31,15 @@ export function renderText({ scenario, runs, options }: Report, textOptions: Tex
 export function renderStep(
   { scenario, runs, options }: Report,
   textOptions: TextOptions,
-  number: number,
-  foresight?: Lookahead,
+  stepNumber: number,
+  lookahead?: Lookahead,
 ): string {
   const report = new RunReport(scenario, options, textOptions);
-  report.setLookahead(foresight);
+  report.setLookahead(lookahead);
   const world = new WorldState();
   for (const event of runs[0]?.trace ?? []) {
     world.apply(event);
-    const text = world.step === number ? report.addEvent(event, world).join('') : '';
+    const text = world.step === stepNumber ? report.addEvent(event, world).join('') : '';
     if (text !== '') return text;
   }
   return '';

@@ -52,7 +52,7 @@ export class RunReport {
   readonly #termHints: TermHints | null;
   /** The Kafka state, captured when the first step begins and printed above it. */
   #initialKafka: string[] = [];
-  readonly #shared = new SharedSteps();
+  readonly #sharedSteps = new SharedSteps();
   readonly #routines: RoutineLines | null;
   /** The databases that the current branch uses; null in a scenario without branches. */
   #databases: ReadonlySet<string> | null = null;
@@ -77,24 +77,31 @@ export class RunReport {
 
   /** Whether a branch is shown in full; the others are rows of a table. */
   shows(branch: BranchSpec): boolean {
-    const { tables, branch: wanted = tables === 'all' ? 'all' : undefined } = this.format.options;
-    if (wanted === undefined) return branch.isAlwaysShown ?? this.scenario.branches[0]?.name === branch.name;
-    return wanted === 'all' || this.scenario.branches[wanted - 1]?.name === branch.name;
+    const { options } = this.format;
+    const selectedBranch = options.branch ?? (options.tables === 'all' ? 'all' : undefined);
+    if (selectedBranch === undefined) return branch.isAlwaysShown ?? this.scenario.branches[0]?.name === branch.name;
+    return selectedBranch === 'all' || this.scenario.branches[selectedBranch - 1]?.name === branch.name;
   }
 
   /** Renders the title, the overview, and a note for each deliberately buggy or user-selected variant. */
   header(world: WorldState): string {
     const { scenario, options, format } = this;
     const variants = runningVariants(scenario, options.variant)
-      .filter(
-        ({ variant, processes }) =>
-          (!variant.correct || variant.name === options.variant) && processes.some((name) => this.#hasShownStep(name)),
-      )
+      .filter(({ variant }) => !variant.correct || variant.name === options.variant)
+      .filter(({ processes }) => processes.some((name) => this.#hasShownStep(name)))
       .map(({ variant, processes }) =>
         format.words.variant(processes.join(', '), variant.name, variant.correct, variant.summary[options.lang]),
       );
-    const own = scenarioVariants(scenario).find(({ name }) => name === options.variant);
-    if (own) variants.push(format.words.variant(scenario.id, own.name, own.correct, own.summary[options.lang]));
+    const scenarioVariant = scenarioVariants(scenario).find(({ name }) => name === options.variant);
+    if (scenarioVariant)
+      variants.push(
+        format.words.variant(
+          scenario.id,
+          scenarioVariant.name,
+          scenarioVariant.correct,
+          scenarioVariant.summary[options.lang],
+        ),
+      );
     const notes = [
       ...commandNotes(scenario, format),
       ...variants,
@@ -145,17 +152,19 @@ export class RunReport {
     const { heading, body } = stepLines(step, world, format);
     const question = ask ? format.prose(wording.question(ask[language])).map(paint.question) : [];
     const answer = quiz ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
-    const broken = violationLines(step.violations, format);
-    const stores = storeLines(step, world, this.#databases, format, broken, this.#unusedNames);
-    const folds = typeof format.options.branch !== 'number' && format.options.tables !== 'all';
-    const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body, ...broken].join('\n')) : 0;
-    if (folded === null) return emptyStep;
+    const violations = violationLines(step.violations, format);
+    const stateLines = storeLines(step, world, this.#databases, format, violations, this.#unusedNames);
+    const foldsSharedSteps = typeof format.options.branch !== 'number' && format.options.tables !== 'all';
+    const foldedCount = foldsSharedSteps
+      ? this.#sharedSteps.foldedBefore(step.began, [...heading, ...body, ...violations].join('\n'))
+      : 0;
+    if (foldedCount === null) return emptyStep;
     const routine = this.#routines?.find(step.began.step, this.#lookahead);
-    const collapsed = routine && this.#routines?.add(routine, step, stores, world);
-    const lines = collapsed ?? [...heading, ...body, ...stores, ...answer];
+    const collapsed = routine && this.#routines?.add(routine, step, stateLines, world);
+    const lines = collapsed ?? [...heading, ...body, ...stateLines, ...answer];
     // A question opens its step's paragraph.
     const text = block(lines).slice(ask ? 1 : 0);
-    const shared = folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : [];
+    const shared = foldedCount > 0 ? format.prose(words.sharedSteps(foldedCount)).map(paint.quiet) : [];
     const before = block([...this.#initialKafka.splice(0), ...shared]);
     return [before, this.#noteTerms(block(question)), this.#noteTerms(text)];
   }
@@ -177,7 +186,8 @@ export class RunReport {
     const heading = step
       ? [...headingLines(step, format).map(format.paint.heading), ...statementLines(step, format)]
       : [];
-    const last = (othersContinue ? format.words.branchStopped : format.wording.atEnd.aborted)(step?.began.step ?? null);
+    const describeStop = othersContinue ? format.words.branchStopped : format.wording.atEnd.aborted;
+    const last = describeStop(step?.began.step ?? null);
     return block([...heading, ...[...format.prose(reason), '', ...format.prose(last, 0)].map(format.paint.bad)]);
   }
 
@@ -199,32 +209,30 @@ export class RunReport {
     const verdictText = this.#hasExternalHandler
       ? wording.programReport.verdict[verdict]
       : runVerdictText(runs, wording);
+    const showsTakeaway = isExpected && overriddenProcesses(scenario, options.variant).size === 0;
     const conclusion = [
-      ...(isExpected && scenario.teaches && overriddenProcesses(scenario, options.variant).size === 0
-        ? format.prose(scenario.teaches[options.lang])
-        : []),
+      ...(showsTakeaway && scenario.teaches ? format.prose(scenario.teaches[options.lang]) : []),
       ...this.#verdictLines(runs, isExpected ? verdictText : null),
     ];
     const shown = runs.filter(({ branch }) => this.shows(branch));
     // Do not wrap a command, so that the user can copy it.
-    const next = suggestionsFor({ scenario, runs, options }, shown, format, quoteArgument).flatMap(
+    const suggestionLines = suggestionsFor({ scenario, runs, options }, shown, format, quoteArgument).flatMap(
       ({ command, why }) => [
         paint.code(' '.repeat(indent) + (format.options.toCommand?.(command) ?? `inbox-sim ${command}`)),
         ...format.prose(why, indent + 2).map(paint.quiet),
       ],
     );
     const summary = this.#noteTerms(this.#section(words.whatYouSaw, conclusion));
-    const advice = next.length === 0 ? [] : [paint.heading(words.tryNext), ...next];
+    const advice = suggestionLines.length === 0 ? [] : [paint.heading(words.tryNext), ...suggestionLines];
     const text = summary + block([...advice, ...(this.#termHints?.hintLines() ?? [])]);
     if (isExpected) return text;
     const { variant } = options;
+    const lacksExpectations = variant !== null && !this.#hasExternalHandler && !hasExpectationsFor(scenario, variant);
     const reasons = [
       ...format
         .prose(verdictText, 0)
         .map((line) => paint.heading(verdict === 'inconclusive' ? paint.warning(line) : paint.bad(line))),
-      ...(variant === null || this.#hasExternalHandler || hasExpectationsFor(scenario, variant)
-        ? []
-        : format.prose(wording.noExpectationsFor(variant))),
+      ...(lacksExpectations ? format.prose(wording.noExpectationsFor(variant)) : []),
       ...runs.flatMap((run) => reasonLines(run, format)),
       ...diagnosisLines(runs, format),
     ];

@@ -7,8 +7,8 @@ import type { Wording } from '../../wording/wordings.js';
  */
 export function runVerdictText(runs: readonly Run[], wording: Wording): string {
   const verdict = overallVerdict(runs);
-  const isBroken = runs.some(({ invariants }) =>
+  const hasViolation = runs.some(({ invariants }) =>
     invariants.some((invariant) => invariant.applies && invariant.verdict === 'violated'),
   );
-  return verdict === 'as-announced' && isBroken ? wording.brokenOnPurpose : wording.run[verdict];
+  return verdict === 'as-announced' && hasViolation ? wording.brokenOnPurpose : wording.run[verdict];
 }

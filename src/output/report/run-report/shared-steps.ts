@@ -4,16 +4,16 @@ import type { StepBegan } from '../../../simulator/trace/event.js';
 export class SharedSteps {
   /** The source line and text last seen for each step number. */
   readonly #texts = new Map<number, string>();
-  #folded = 0;
+  #foldedCount = 0;
 
   /** Returns null if this step is folded. Otherwise returns the number of folded steps directly before it. */
   foldedBefore({ step, line }: StepBegan, text: string): number | null {
-    if (step === 1) this.#folded = 0;
+    if (step === 1) this.#foldedCount = 0;
     const isSame = this.#texts.get(step) === `${line} ${text}`;
     this.#texts.set(step, `${line} ${text}`);
-    if (this.#folded !== step - 1) return 0;
-    if (!isSame) return this.#folded;
-    this.#folded++;
+    if (this.#foldedCount !== step - 1) return 0;
+    if (!isSame) return this.#foldedCount;
+    this.#foldedCount++;
     return null;
   }
 }

@@ -62,10 +62,11 @@ export function statementLines(step: StepEvents, format: Formatter): string[] {
   const [first, second] = operationsSentByStep(step);
   const sql = first?.sql ?? { text: subject.text ?? '', values: [] };
   const text = sqlText(second ? { ...sql, values: [] } : sql);
-  return /^\w+;?$/.test(text) && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
+  const isOneWord = /^\w+;?$/.test(text);
+  return isOneWord && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
 }
 
-/** Returns the key because of which the step sent nothing. */
+/** Returns the YAML key that made the step send nothing. */
 function findSkipReason(step: StepEvents): 'each' | 'unless' | undefined {
   // A late reply may fill the variable after the step begins.
   return operationsSentByStep(step).length === 0 ? step.began.subject.skippedBy : undefined;
@@ -96,13 +97,9 @@ function buildHeadingResult(step: NarratedStep, world: WorldState, format: Forma
     );
   } else if (action !== 'run' && operation && others.length === 0) {
     events.push(operation);
-    parts.push(
-      isImmediateSuccess(operation)
-        ? replyText(operation, world, format)
-        : format.words.failed[
-            isLocalCall(operation.name) && operation.client === 'not-sent' ? 'error' : operation.client
-          ],
-    );
+    const isRejectedLocally = isLocalCall(operation.name) && operation.client === 'not-sent';
+    const clientView = isRejectedLocally ? 'error' : operation.client;
+    parts.push(isImmediateSuccess(operation) ? replyText(operation, world, format) : format.words.failed[clientView]);
   }
   const outcomes = eventsOf(step.events, 'concluded').filter(
     ({ process }) => process === actor && !runsInlineProgram(process, world),

@@ -27,11 +27,12 @@ export function tableCounts(
     const writers = uncommitted.filter(
       (open) => open.database === database && open.changes.some(({ table }) => table === info.name),
     );
-    const { length } = writers
+    const inserts = writers
       .flatMap(({ changes }) => changes)
       .filter(({ table, kind }) => table === info.name && kind === 'insert');
     const isCapped = writers.some(({ changes }) => changes.length >= maxUncommittedRows);
-    const text = length === 0 ? words.size(name, size) : words.sizeWithUncommitted(name, size, length, isCapped);
+    const text =
+      inserts.length === 0 ? words.size(name, size) : words.sizeWithUncommitted(name, size, inserts.length, isCapped);
     return { log: null, key: `table ${name}`, text, value: size };
   });
 }
@@ -39,10 +40,11 @@ export function tableCounts(
 /** Returns a count for each partition that ever had a record, followed by its groups' offsets. */
 export function kafkaCounts(world: WorldState, format: Formatter): StoreCount[] {
   return [...world.partitions].flatMap(([topic, logs]) => {
-    const used = logs.filter(({ end }) => end > 0);
-    if (used.length === 0) return [{ log: '', key: `topic ${topic}`, text: format.words.logSize(topic, 0), value: 0 }];
-    return used.flatMap((log) =>
-      logCounts(log, used.length > 1 ? `${format.partition(log, 'alone')}:` : topic, world, format),
+    const nonEmptyLogs = logs.filter(({ end }) => end > 0);
+    if (nonEmptyLogs.length === 0)
+      return [{ log: '', key: `topic ${topic}`, text: format.words.logSize(topic, 0), value: 0 }];
+    return nonEmptyLogs.flatMap((log) =>
+      logCounts(log, nonEmptyLogs.length > 1 ? `${format.partition(log, 'alone')}:` : topic, world, format),
     );
   });
 }
@@ -98,9 +100,10 @@ export function withChanges(
 ): StoreCount[] {
   const earlier = new Map(before.map(({ key, value }) => [key, value]));
   return now.map((count) => {
-    const was = earlier.has(count.key) || count.key.startsWith('group ') ? earlier.get(count.key) : 0;
-    return before.length === 0 || count.value === undefined || was === undefined || was === count.value
-      ? count
-      : { ...count, text: `${count.text} (${words.was(was)})` };
+    if (before.length === 0 || count.value === undefined) return count;
+    const isNewStore = !earlier.has(count.key) && !count.key.startsWith('group ');
+    const previous = isNewStore ? 0 : earlier.get(count.key);
+    if (previous === undefined || previous === count.value) return count;
+    return { ...count, text: `${count.text} (${words.was(previous)})` };
   });
 }

@@ -5,7 +5,7 @@ import { type Formatter, indent } from '../formatter.js';
 
 export interface ShownRow extends StoreRow {
   /** Whether the row or record violates an invariant in this step. */
-  readonly isCulprit?: boolean;
+  readonly isViolating?: boolean;
 }
 
 export function omittedNote(omitted: number, text: (count: number) => string, format: Formatter): string[] {
@@ -19,10 +19,10 @@ export function drawTable(header: readonly string[], rows: readonly ShownRow[], 
 export function gridRows(header: readonly string[], rows: readonly ShownRow[], format: Formatter): GridRow[] {
   const { added, changed, removed, quiet, bad } = format.paint;
   const paints = { '+': added, '~': changed, '-': removed };
-  const body = rows.map(({ sign, values, isCulprit }) => {
+  const body = rows.map(({ sign, values, isViolating }) => {
     // Keep a row without columns visible.
     const cells = values.length === 0 ? ['()'] : values.map((value) => format.value(value));
-    if (isCulprit) return { sign: '✗', cells, paint: bad };
+    if (isViolating) return { sign: '✗', cells, paint: bad };
     return sign === '' ? { cells } : { sign, cells, paint: paints[sign] };
   });
   return [{ cells: header.map(escapeControlChars), paint: quiet }, ...body];

@@ -39,7 +39,7 @@ function tableName({ databases }: WorldState, database: string, table: string): 
 
 /**
  * Renders the state after a step: the rows of each changed table, the row counts of the other tables in `databases`,
- * and each changed Kafka log. `remarks` go directly below the rows. An empty table listed in `unused` is shown only for
+ * and each changed Kafka log. `remarks` go directly below the rows. An empty table listed in `unusedNames` is shown only for
  * a `check` step.
  */
 export function storeLines(
@@ -48,7 +48,7 @@ export function storeLines(
   databases: ReadonlySet<string> | null,
   format: Formatter,
   remarks: readonly string[],
-  unused: ReadonlySet<string> = new Set(),
+  unusedNames: ReadonlySet<string> = new Set(),
 ): string[] {
   const { began, events } = step;
   const isCheck = began.action === 'check';
@@ -62,16 +62,15 @@ export function storeLines(
     .flatMap(({ database, table }) => tableLines(database, table.info.name, events, violating, world, format));
   const sizes = namedTables(world, databases)
     .filter((table) => !isChanged(table))
-    .filter(({ table }) => isCheck || table.size > 0 || !unused.has(table.info.name))
+    .filter(({ table }) => isCheck || table.size > 0 || !unusedNames.has(table.info.name))
     .map(({ name, table }) => format.words.size(name, table.size));
   if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, violating, format));
   const logs = isCheck ? [...world.partitions.values()].flat().filter(needsTable).slice(0, shownCounts.partitions) : [];
   lines.push(...logs.flatMap((log) => logLines(log, world, violating, format)));
+  const showsRowCounts = isCheck || lines.length > 0 || events.some(mayHaveWritten);
   const summaries = [
-    ...(isCheck || lines.length > 0 || events.some(mayHaveWritten)
-      ? labeledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format)
-      : []),
-    ...(isCheck ? kafkaLines('Kafka', kafkaCounts(world, format), rebalancingFacts(world, format), format) : []),
+    ...(showsRowCounts ? labeledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format) : []),
+    ...(isCheck ? kafkaLines('Kafka', kafkaCounts(world, format), format, rebalancingFacts(world, format)) : []),
     ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
   ];
   return [
@@ -99,7 +98,7 @@ export function labeledList(label: string, all: readonly string[], { wording, co
 export function initialKafkaLines(world: WorldState, format: Formatter): string[] {
   const isEmpty = [...world.partitions.values()].flat().every(({ end }) => end === 0);
   if (isEmpty || format.options.tables === 'none') return [];
-  return kafkaLines(format.words.initialKafka, kafkaCounts(world, format), [], format).map(format.paint.quiet);
+  return kafkaLines(format.words.initialKafka, kafkaCounts(world, format), format).map(format.paint.quiet);
 }
 
 function rebalancingFacts({ memberships }: WorldState, { words }: Formatter): string[] {
@@ -109,20 +108,23 @@ function rebalancingFacts({ memberships }: WorldState, { words }: Formatter): st
 /** Renders the status lines for `--step`. */
 export function countLines(counts: readonly StoreCount[], format: Formatter): string[] {
   const tables = counts.flatMap(({ log, text }) => (log === null ? text : []));
-  return [...labeledList(format.words.tables, tables, format), ...kafkaLines('Kafka', counts, [], format)];
+  return [...labeledList(format.words.tables, tables, format), ...kafkaLines('Kafka', counts, format)];
 }
 
 /** Renders a list for each partition that has records. Empty topics and `others` follow the last list. */
 function kafkaLines(
   label: string,
   counts: readonly StoreCount[],
-  others: readonly string[],
   format: Formatter,
+  others: readonly string[] = [],
 ): string[] {
   const byLog = new Map<string, string[]>();
-  for (const { log, text } of counts) if (log && !byLog.get(log)?.push(text)) byLog.set(log, [text]);
+  for (const { log, text } of counts) {
+    if (log) byLog.set(log, [...(byLog.get(log) ?? []), text]);
+  }
   const lists = [...byLog.values()].slice(0, shownCounts.partitions);
-  const last = [...(lists.pop() ?? []), ...counts.flatMap(({ log, text }) => (log === '' ? text : [])), ...others];
+  const emptyTopics = counts.filter(({ log }) => log === '').map(({ text }) => text);
+  const last = [...(lists.pop() ?? []), ...emptyTopics, ...others];
   return [
     ...[...lists, last].flatMap((texts) => labeledList(label, texts, format)),
     ...omittedNote(byLog.size - shownCounts.partitions, format.wording.furtherPartitions, format),
@@ -162,14 +164,14 @@ export function allStoreLines(
   violating = new ViolationSubjects([]),
   transactions = openTransactions(events),
 ): string[] {
-  const touched = changedPartitions(world, events);
+  const changedLogs = changedPartitions(world, events);
   const replicas = replicaRows(world, eventsOf(events, 'rows-committed'));
   return [
     ...eventsOf(events, 'clock-advanced')
       .slice(-1)
       .flatMap(({ clock }) => format.item(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
-    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world, violating, format)),
-    ...omittedNote(touched.length - shownCounts.partitions, format.wording.furtherPartitions, format),
+    ...changedLogs.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world, violating, format)),
+    ...omittedNote(changedLogs.length - shownCounts.partitions, format.wording.furtherPartitions, format),
     ...[...world.databases].flatMap(([database, tables]) =>
       [...tables.keys()].flatMap((table) => tableLines(database, table, events, violating, world, format)),
     ),
@@ -195,7 +197,7 @@ function tableLines(
   if (all.length === 0) return format.item(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
   const marked = limitRows(all, shownCounts.rows).map((row) => ({
     ...row,
-    isCulprit: row.sign !== '' && violating.hasRow(database, name, row.values),
+    isViolating: row.sign !== '' && violating.hasRow(database, name, row.values),
   }));
   const rows = withFoldedPayloads(table.info.columns, marked, format);
   return [
@@ -258,9 +260,11 @@ export function uncommittedLines(
 }
 
 function ledgerLines(world: WorldState, violating: ViolationSubjects, format: Formatter): string[] {
-  const rows = ledgerRows(world, shownCounts.rows).map((row, index, { length }) => ({
+  const lastRows = ledgerRows(world, shownCounts.rows);
+  const firstCallIndex = world.ledger.length - lastRows.length;
+  const rows = lastRows.map((row, index) => ({
     ...row,
-    isCulprit: row.sign !== '' && violating.hasCall(world.ledger.length - length + index),
+    isViolating: row.sign !== '' && violating.hasCall(firstCallIndex + index),
   }));
   return [
     ...format.item(format.wording.ledger),
@@ -276,12 +280,13 @@ function groupLines(events: readonly TraceEvent[], world: WorldState, format: Fo
     ...(member.formerPartitions ? [] : memberPartitions(member, topic)),
   ]);
   if (all.length === 0) return world.groups.size > 0 ? format.item(wording.nothingCommitted).map(paint.quiet) : [];
-  const rows = gridRows(headers.groups, limitRows(all, shownCounts.rows), format);
+  const shownRows = limitRows(all, shownCounts.rows);
+  const rows = gridRows(headers.groups, shownRows, format);
   const withoutConsumer = rows.map((row) => ({ ...row, cells: row.cells.slice(0, -1) }));
   return [
     ...format.item(format.words.groups),
     ...renderTextTable(tableFits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
-    ...omittedNote(all.length - (rows.length - 1), wording.furtherPartitions, format),
+    ...omittedNote(all.length - shownRows.length, wording.furtherPartitions, format),
     ...unchangedGroups(world, events).flatMap((group) =>
       groupMoment(group)
         .brief(format)

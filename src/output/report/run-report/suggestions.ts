@@ -18,32 +18,32 @@ export function suggestionsFor(
   const { suggestions } = format.words;
   const target = quote(options.target);
   const rerun = `run ${target}${options.variant === null ? '' : ` --variant ${options.variant}`}`;
-  const branch = (run: Run) => ({
+  const suggestBranch = (run: Run) => ({
     command: `${rerun} --branch ${branchNumber(scenario, run.branch)}`,
     why: branchTitle(run.branch, format),
   });
   // `--step` accepts no replay token, so it would run different steps.
-  const stepping = format.options.isReplay ? [] : [{ command: `${rerun} --step`, why: suggestions.step }];
-  const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
-  const replaced = scenario.processes.find(({ externalHandler }) => externalHandler);
-  if (replaced) {
+  const stepModeSuggestions = format.options.isReplay ? [] : [{ command: `${rerun} --step`, why: suggestions.step }];
+  const failedRun = runs.find(({ verdict }) => verdict !== 'as-announced');
+  const externalProcess = scenario.processes.find(({ externalHandler }) => externalHandler);
+  if (externalProcess) {
     if (format.options.isReplay) return [];
     // Any other command would hit the same failure.
     if (shown.some(({ trace }) => trace.some(({ kind }) => kind === 'program-failed'))) return [];
-    const { defaultVariant } = programOf(replaced);
+    const { defaultVariant } = programOf(externalProcess);
     const why = format.wording.programReport.compare(defaultVariant);
-    if (failed && !shown.includes(failed)) return [branch(failed)];
-    return [...(failed ? [{ command: `compare ${target} ${defaultVariant}`, why }] : []), ...stepping];
+    if (failedRun && !shown.includes(failedRun)) return [suggestBranch(failedRun)];
+    return [...(failedRun ? [{ command: `compare ${target} ${defaultVariant}`, why }] : []), ...stepModeSuggestions];
   }
-  if (failed) return shown.includes(failed) ? stepping : [branch(failed)];
-  const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
+  if (failedRun) return shown.includes(failedRun) ? stepModeSuggestions : [suggestBranch(failedRun)];
+  const nextHiddenRun = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
   const isNamedById = options.target === scenario.id;
   const all = [
     ...(isNamedById ? nextOnPath(currentCourse(), scenario.id, format.language) : []),
-    ...(later ? [branch(later)] : suggestComparison(scenario, target, options.variant, format)),
+    ...(nextHiddenRun ? [suggestBranch(nextHiddenRun)] : suggestComparison(scenario, target, options.variant, format)),
     ...(isNamedById ? nextInChapters(currentCourse(), scenario.id, format.language) : []),
   ];
-  return all.length > 0 ? all : stepping;
+  return all.length > 0 ? all : stepModeSuggestions;
 }
 
 /**
@@ -56,7 +56,7 @@ function suggestComparison(
   override: string | null,
   { words, language }: Formatter,
 ): Suggestion[] {
-  const breaking = scenario.branches.flatMap(({ end }) =>
+  const violatingVariants = scenario.branches.flatMap(({ end }) =>
     Object.entries(end.violates?.byVariant ?? {}).flatMap(([name, violated]) => (violated.length > 0 ? [name] : [])),
   );
   const running = runningVariants(scenario, override).sort(
@@ -67,8 +67,8 @@ function suggestComparison(
   for (const { program, variant } of running) {
     const { variants, defaultVariant } = programOf({ program });
     const fixedVariants = canSwitchVariant ? [defaultVariant] : [];
-    const wanted = variant.correct ? breaking : fixedVariants;
-    const [other] = wanted.flatMap((name) =>
+    const candidateNames = variant.correct ? violatingVariants : fixedVariants;
+    const [other] = candidateNames.flatMap((name) =>
       variants.filter((candidate) => candidate.name === name && candidate.correct !== variant.correct),
     );
     if (!other || !variants.some(({ name }) => name === variant.name)) continue;

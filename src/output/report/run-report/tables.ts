@@ -12,10 +12,10 @@ export interface NamedTable {
 
 /** The databases of the participants that take a step in the branch. */
 export function findUsedDatabases({ processes, actors }: Scenario, { steps }: BranchSpec): ReadonlySet<string> {
-  const acting = new Set(steps.flatMap((step) => ('actor' in step ? [step.actor] : [])));
+  const activeNames = new Set(steps.flatMap((step) => ('actor' in step ? [step.actor] : [])));
   return new Set([
-    ...processes.flatMap(({ name, database }) => (acting.has(name) && database !== null ? [database] : [])),
-    ...actors.flatMap(({ name, sessions }) => (acting.has(name) ? Object.values(sessions) : [])),
+    ...processes.flatMap(({ name, database }) => (activeNames.has(name) && database !== null ? [database] : [])),
+    ...actors.flatMap(({ name, sessions }) => (activeNames.has(name) ? Object.values(sessions) : [])),
   ]);
 }
 
@@ -29,8 +29,8 @@ export function namesOfOtherBranches({ processes, branches }: Scenario, branch: 
     steps
       .flatMap((step) => (step.action === 'sql' ? tokenize(step.statement.source) : []))
       .flatMap((token) => (token.kind === 'word' || token.kind === 'identifier' ? token.value : []));
-  const own = new Set(namesIn(branch));
-  return new Set(branches.flatMap(namesIn).filter((name) => !own.has(name)));
+  const ownNames = new Set(namesIn(branch));
+  return new Set(branches.flatMap(namesIn).filter((name) => !ownNames.has(name)));
 }
 
 /** The tables of the given databases, or of all databases for null. */

@@ -24,12 +24,12 @@ const basicTerms = [
 ] as const;
 
 /** The terms that each lesson explains in its own text. Later lessons in the course show no hints for them. */
-const explainedIn: Readonly<Record<string, readonly GlossaryTerm[]>> = {
-  'kafka-from-zero': [...basicTerms, 'committed offset', 'marker', 'invariant'],
-  'order-without-event': ['dual write'],
-  'outbox-keeps-the-order': ['outbox', 'relay'],
-  'poison-record': ['poison record', 'lag'],
-};
+const explainedIn = new Map<string, readonly GlossaryTerm[]>([
+  ['kafka-from-zero', [...basicTerms, 'committed offset', 'marker', 'invariant']],
+  ['order-without-event', ['dual write']],
+  ['outbox-keeps-the-order', ['outbox', 'relay']],
+  ['poison-record', ['poison record', 'lag']],
+]);
 
 /** A newcomer may run these before any other lesson. */
 const entryLessons = ['kafka-from-zero', 'duplicate-900'];
@@ -39,10 +39,12 @@ function termsIntroducedBefore(id: string): GlossaryTerm[] {
   const course = currentCourse();
   const ids = courseLessons(course).map((lesson) => lesson.id);
   const earlier = ids.slice(0, Math.max(0, ids.indexOf(id)));
-  const isLater = course.chapters.slice(1).some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
+  const isAfterFirstChapter = course.chapters
+    .slice(1)
+    .some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
   return [
-    ...(isLater ? basicTerms : []),
-    ...earlier.flatMap((concept) => (Object.hasOwn(explainedIn, concept) && explainedIn[concept]) || []),
+    ...(isAfterFirstChapter ? basicTerms : []),
+    ...earlier.flatMap((lessonId) => explainedIn.get(lessonId) ?? []),
   ];
 }
 

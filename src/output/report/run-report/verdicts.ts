@@ -32,7 +32,7 @@ export function invariantLines(run: Run, format: Formatter): string[] {
   const holding = withVerdict('holds');
   const unexercised = withVerdict('not-exercised').filter(({ name }) => name !== matchesBuiltIn);
   const listsNames = format.options.tables === 'all' || holding.length <= 2;
-  const holds = listsNames
+  const holdingText = listsNames
     ? words.holdingNames(names(holding), holding.length)
     : words.holdingCount(holding.length, violated.length + unexercised.length === 0);
   return [
@@ -42,7 +42,7 @@ export function invariantLines(run: Run, format: Formatter): string[] {
       ...evidenceTexts(invariant, format, run).flatMap((text) => format.prose(text, indent + 2)),
     ]),
     ...exemptionLines(run, format),
-    ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
+    ...(holding.length > 0 ? format.item(`✓ ${holdingText}`).map(paint.good) : []),
     ...holding.flatMap((invariant) => columnLines(invariant, format)),
     ...[...missingIdTexts(run, format), ...deadLetterAdvice(run, format)].flatMap((text) =>
       format.item(escapeControlChars(text)).map(paint.warning),
@@ -85,10 +85,10 @@ export function evidenceTexts(
   const { wording } = format;
   const shown = evidence.slice(0, shownCounts.evidence);
   const stepsByText = new Map<string, Set<number>>();
-  for (const piece of shown) {
-    const { code, args, shownArgs } = piece;
-    const step = findViolatingStep(name, piece, run);
-    const row = isMessageShown || piece !== shown[0] ? describeFoundRow(piece, format) : null;
+  for (const evidenceItem of shown) {
+    const { code, args, shownArgs } = evidenceItem;
+    const step = findViolatingStep(name, evidenceItem, run);
+    const row = isMessageShown || evidenceItem !== shown[0] ? describeFoundRow(evidenceItem, format) : null;
     const text = format.truncate(row ?? wording.evidence[code](args, shownArgs));
     stepsByText.set(text, (stepsByText.get(text) ?? new Set<number>()).add(step));
   }
@@ -102,10 +102,10 @@ export function evidenceTexts(
 }
 
 /** Returns the step that the report identified as violating the invariant, or 0 if there is none. */
-export function findViolatingStep(name: string, piece: CheckedInvariant['evidence'][number], run: Run): number {
+export function findViolatingStep(name: string, evidenceItem: CheckedInvariant['evidence'][number], run: Run): number {
   return name === 'drained'
-    ? piece.step
-    : (locateViolations(run).find(({ evidence }) => evidence === piece)?.step ?? piece.step);
+    ? evidenceItem.step
+    : (locateViolations(run).find(({ evidence }) => evidence === evidenceItem)?.step ?? evidenceItem.step);
 }
 
 /** Explains why a run did not end as expected. */
@@ -144,14 +144,16 @@ export function invariantReasons(run: Run, format: Formatter): string[] {
   const { wording, words } = format;
   // The unexercised invariants of a stopped run say nothing about the scenario.
   const isStopped = trace.some(({ kind }) => kind === 'run-stopped');
-  const unexercised = invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed && !isStopped);
+  const unexercised = invariants.filter(
+    ({ verdict, needed: isRequired }) => verdict === 'not-exercised' && isRequired && !isStopped,
+  );
   const hasExternalHandler = [...world.processes.values()].some(
     ({ variant }) => variant === externalHandlerVariantName,
   );
   const unexpected = invariants.flatMap((invariant) => {
-    const { name, verdict, announced } = invariant;
-    if (verdict === 'holds' && announced) return [words.expectedViolated(name)];
-    return verdict === 'violated' && !announced
+    const { name, verdict, announced: expectsViolation } = invariant;
+    if (verdict === 'holds' && expectsViolation) return [words.expectedViolated(name)];
+    return verdict === 'violated' && !expectsViolation
       ? [`${words.expectedToHold(name)} ${evidenceTexts(invariant, format, run)[0] ?? ''}`]
       : [];
   });

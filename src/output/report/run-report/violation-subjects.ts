@@ -7,8 +7,8 @@ export class ViolationSubjects {
   readonly #keys: ReadonlySet<string>;
 
   constructor(violations: readonly Violation[]) {
-    const keys = violations.flatMap(({ breaches }) =>
-      breaches.flatMap(({ rows, records, calls }) => [
+    const keys = violations.flatMap(({ occurrences }) =>
+      occurrences.flatMap(({ rows, records, calls }) => [
         ...rows.map(({ database, table, values }) => [database, table, values]),
         ...records.map(({ topic, partition, offset }) => [topic, partition, offset]),
         ...calls,

@@ -32,45 +32,45 @@ export function describeBrokerEvent(
   const { facts, places } = words;
   const formatPartition = (place: PartitionRef, form: PhraseForm = 'alone') =>
     places.partition(truncateTopicName(place), form);
-  const one = (sign: string, tone: Tone, text: () => string) => (): LogEntry[] => [[sign, text(), tone]];
+  const lazyEntry = (sign: string, tone: Tone, text: () => string) => (): LogEntry[] => [[sign, text(), tone]];
   switch (event.kind) {
     case 'batch-appended':
       return () => recordTexts(event, words).map((text) => ['+', text, 'added']);
     case 'batch-repeated':
-      return one('=', 'warning', () =>
+      return lazyEntry('=', 'warning', () =>
         words.repeated(nameText(event.clientId), places.records(truncateTopicName(event), event.baseOffset)),
       );
     case 'topic-created':
-      return one('+', 'plain', () => words.topicCreated(event.topic, event.partitions, senderOf(event)));
+      return lazyEntry('+', 'plain', () => words.topicCreated(event.topic, event.partitions, senderOf(event)));
     case 'topic-deleted':
-      return one('-', 'removed', () => words.topicDeleted(event.topic, senderOf(event)));
+      return lazyEntry('-', 'removed', () => words.topicDeleted(event.topic, senderOf(event)));
     case 'partitions-added':
-      return one('+', 'plain', () => words.partitionsAdded(event.topic, event.from, event.to));
+      return lazyEntry('+', 'plain', () => words.partitionsAdded(event.topic, event.from, event.to));
     case 'log-start-moved':
-      return one('-', 'removed', () => facts.logStart(formatPartition(event), event.from, event.to, event.cause));
+      return lazyEntry('-', 'removed', () => facts.logStart(formatPartition(event), event.from, event.to, event.cause));
     case 'log-truncated':
-      return one('-', 'removed', () => facts.truncated(formatPartition(event), event.to));
+      return lazyEntry('-', 'removed', () => facts.truncated(formatPartition(event), event.to));
     case 'offset-committed': {
       const { group, offset, previous } = event;
       // Auto-commit repeatedly commits the same offset.
       if (offset === previous) return null;
-      const backFrom = previous !== null && previous > offset ? previous : null;
-      return one('✓', backFrom === null ? 'plain' : 'warning', () =>
-        words.committed(nameText(group), formatPartition(event, 'inside'), offset, senderOf(event), backFrom),
+      const rewoundFrom = previous !== null && previous > offset ? previous : null;
+      return lazyEntry('✓', rewoundFrom === null ? 'plain' : 'warning', () =>
+        words.committed(nameText(group), formatPartition(event, 'inside'), offset, senderOf(event), rewoundFrom),
       );
     }
     case 'offset-expired':
-      return one('-', 'removed', () =>
+      return lazyEntry('-', 'removed', () =>
         facts.expired(nameText(event.group), formatPartition(event, 'inside'), event.offset),
       );
     case 'member-joined': {
       const name = names.of(event);
-      return one('·', 'quiet', () => words.joins(name, nameText(event.group)));
+      return lazyEntry('·', 'quiet', () => words.joins(name, nameText(event.group)));
     }
     case 'member-removed': {
       const name = names.remove(event);
       const tone = event.cause === 'left' ? 'plain' : 'warning';
-      return one('-', tone, () => facts.removed(name, nameText(event.group), event.cause));
+      return lazyEntry('-', tone, () => facts.removed(name, nameText(event.group), event.cause));
     }
     case 'transaction-began':
       return null;
@@ -81,7 +81,7 @@ export function describeBrokerEvent(
     case 'transactional-id-expired':
       return () => [transactionLine(event, words)];
     case 'log-compacted':
-      return one('-', 'removed', () => words.compacted(formatPartition(event), countByCause(event.removed)));
+      return lazyEntry('-', 'removed', () => words.compacted(formatPartition(event), countByCause(event.removed)));
     case 'node-changed':
       // The command that changed it prints a confirmation.
       return null;
@@ -90,10 +90,10 @@ export function describeBrokerEvent(
       return line && (() => [line]);
     }
     case 'group-changed': {
-      if (event.state === 'Dead') return one('-', 'removed', () => words.groupDeleted(nameText(event.group)));
+      if (event.state === 'Dead') return lazyEntry('-', 'removed', () => words.groupDeleted(nameText(event.group)));
       if (event.state !== 'Stable') return null;
-      const handedOver = names.recordAssignments(event);
-      return one('·', 'plain', () => groupText(event, handedOver, names, words));
+      const revoked = names.recordAssignments(event);
+      return lazyEntry('·', 'plain', () => groupText(event, revoked, names, words));
     }
   }
 }
@@ -132,16 +132,16 @@ function recordTexts(event: EventOf<'batch-appended'>, words: ServeWording): str
   return [line(first, last, words.batch(records.length, contentOf(first)))];
 }
 
-function groupText(view: GroupView, handedOver: Assignment, names: MemberNames, words: ServeWording): string {
+function groupText(view: GroupView, revoked: Assignment, names: MemberNames, words: ServeWording): string {
   const { group, generation, members, protocolType } = view;
-  const shares = members.map((member) => {
+  const assignmentTexts = members.map((member) => {
     const name = names.of({ ...member, group });
     return protocolType === consumerProtocolType
       ? words.share(name, formatAssignment(decodeAssignment(member.assignment)))
       : name;
   });
-  if (handedOver.size > 0) shares.push(words.handedOver(formatAssignment(handedOver)));
-  return words.rebalanced(nameText(group), generation, shares.join('; '));
+  if (revoked.size > 0) assignmentTexts.push(words.handedOver(formatAssignment(revoked)));
+  return words.rebalanced(nameText(group), generation, assignmentTexts.join('; '));
 }
 
 function formatAssignment(assignment: Assignment): string {

@@ -13,8 +13,9 @@ import { nameText } from './shown-text.js';
 
 type FaultEvent = Extract<ProxyEvent, { kind: 'fault' | 'released' }>;
 
-const shownWrites = 6;
-const shownRowLength = 60;
+const maxShownWrites = 6;
+const maxRowLength = 60;
+const bytesPerMiB = 1024 * 1024;
 
 export function describeCommit(rows: readonly RowChange[], { postgres }: ServeWording): LogEntry[] {
   const groups = new Map<string, { first: RowChange; count: number }>();
@@ -23,9 +24,9 @@ export function describeCommit(rows: readonly RowChange[], { postgres }: ServeWo
     groups.set(key, { first: groups.get(key)?.first ?? row, count: (groups.get(key)?.count ?? 0) + 1 });
   }
   const writes = [...groups]
-    .slice(0, shownWrites)
+    .slice(0, maxShownWrites)
     .map(([write, { first, count }]) => write + (count > 1 ? ` (${postgres.rows(count)})` : valuesText(first)));
-  if (groups.size > shownWrites || rows.length >= reportLimits.rows) writes.push('…');
+  if (groups.size > maxShownWrites || rows.length >= reportLimits.rows) writes.push('…');
   return [['✓', `COMMIT: ${writes.join('; ')}`, 'plain']];
 }
 
@@ -34,14 +35,14 @@ export function describeConfirm({ name, unconfirmed }: SlotState, { postgres }: 
 }
 
 function valuesText({ before, after }: RowChange): string {
-  const text = (after ?? before)?.map((value) => value?.slice(0, shownRowLength + 1) ?? 'NULL').join(', ');
+  const text = (after ?? before)?.map((value) => value?.slice(0, maxRowLength + 1) ?? 'NULL').join(', ');
   if (text === undefined) return '';
-  return ` (${text.length > shownRowLength ? `${text.slice(0, shownRowLength)}…` : text})`;
+  return ` (${text.length > maxRowLength ? `${text.slice(0, maxRowLength)}…` : text})`;
 }
 
 export function describeCommitFault(event: FaultEvent, words: ServeWording, lang: Language): LogEntry[] {
   const tables = [...new Set(event.rows.map(({ table }) => nameText(table)))];
-  const shown = tables.length > shownWrites ? [...tables.slice(0, shownWrites), '…'] : tables;
+  const shown = tables.length > maxShownWrites ? [...tables.slice(0, maxShownWrites), '…'] : tables;
   return describeBothViews(event, `commit (${shown.join(', ')})`, serverSide(event, words, lang), words, lang);
 }
 
@@ -57,6 +58,6 @@ export function proxyRefusalText(refusal: ProxyRefusal, { postgres, refusals }: 
     return postgres.refusals[refusal.reason](nameText(refusal.name), refusal.known.join(', '));
   if (refusal.reason !== 'limit') return postgres.refusals[refusal.reason];
   if (refusal.limit === 'connections') return refusals.limits.connections(proxyLimits.connections);
-  if (refusal.limit === 'messageBytes') return postgres.refusals.messageBytes(proxyLimits.messageBytes / 2 ** 20);
+  if (refusal.limit === 'messageBytes') return postgres.refusals.messageBytes(proxyLimits.messageBytes / bytesPerMiB);
   return refusals.limits.requestMilliseconds(proxyLimits.startupMilliseconds / 1000);
 }

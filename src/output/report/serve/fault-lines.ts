@@ -33,10 +33,10 @@ export function describeBothViews(
   lang: Language,
 ): LogEntry[] {
   const { fault } = event.rule;
-  const sides: LogEntry = ['▶', `${clientSide(event, words)}; ${server}`, 'alarm'];
-  if (event.kind === 'released') return [['…', words.holdEnds(request, fault.kind === 'delay'), 'warning'], sides];
+  const bothViews: LogEntry = ['▶', `${clientSide(event, words)}; ${server}`, 'alarm'];
+  if (event.kind === 'released') return [['…', words.holdEnds(request, fault.kind === 'delay'), 'warning'], bothViews];
   const text = `${request}: ${faultNote(fault, words, lang)}`;
-  return ['milliseconds' in fault ? ['…', text, 'warning'] : ['✗', text, 'bad'], sides];
+  return ['milliseconds' in fault ? ['…', text, 'warning'] : ['✗', text, 'bad'], bothViews];
 }
 
 function requestText(request: RequestSummary, words: ServeWording): string {
@@ -80,8 +80,9 @@ function brokerSide({ kind, rule, request, broker }: FaultEvent, words: ServeWor
     return words.storedOnly(partitionsText({ ...request, partitions: stored }, words));
   }
   if (broker.did === 'applied') {
-    const [only, ...others] = request.partitions;
-    const offset = request.operation === 'commit-offset' && others.length === 0 ? (only?.offset ?? null) : null;
+    const [firstPartition, ...others] = request.partitions;
+    const offset =
+      request.operation === 'commit-offset' && others.length === 0 ? (firstPartition?.offset ?? null) : null;
     return offset === null ? `${name} ${builtInOperations[request.operation].done[lang]}` : server.offset(name, offset);
   }
   if ('code' in rule.fault) return server.refused(name);

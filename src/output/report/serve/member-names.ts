@@ -36,20 +36,20 @@ export class MemberNames {
    * reassigned yet.
    */
   recordAssignments({ group, members, protocolName }: GroupView): Assignment {
-    const handedOver = new Map<string, number[]>();
-    if (protocolName !== 'cooperative-sticky') return handedOver;
+    const revoked = new Map<string, number[]>();
+    if (protocolName !== 'cooperative-sticky') return revoked;
     const pairsOf = (bytes: Uint8Array = new Uint8Array()) =>
       [...decodeAssignment(bytes)].flatMap(([topic, numbers]) => numbers.map((number) => [topic, number] as const));
     const owned = new Set(members.flatMap(({ assignment }) => pairsOf(assignment).map(String)));
     for (const member of members) {
-      const named = this.#entryFor({ ...member, group });
-      for (const [topic, number] of pairsOf(named.assignment).filter((pair) => !owned.has(String(pair)))) {
-        if (!handedOver.has(topic)) handedOver.set(topic, []);
-        handedOver.get(topic)?.push(number);
+      const entry = this.#entryFor({ ...member, group });
+      for (const [topic, number] of pairsOf(entry.assignment).filter((pair) => !owned.has(String(pair)))) {
+        if (!revoked.has(topic)) revoked.set(topic, []);
+        revoked.get(topic)?.push(number);
       }
-      named.assignment = member.assignment;
+      entry.assignment = member.assignment;
     }
-    return handedOver;
+    return revoked;
   }
 
   #entryFor(member: GroupMember): MemberEntry {
@@ -58,11 +58,11 @@ export class MemberNames {
 
   #add({ group, memberId, clientId }: GroupMember): MemberEntry {
     const members = this.#groups.get(group) ?? new Map<string, MemberEntry>();
-    const namesakes = [...members.values()].filter((member) => member.clientId === clientId);
-    for (const namesake of namesakes) namesake.isShared = true;
-    const last = namesakes.at(-1)?.number ?? 0;
-    const named = { clientId, number: last + 1, isShared: last > 0 };
-    this.#groups.set(group, members.set(memberId, named));
-    return named;
+    const sameIdMembers = [...members.values()].filter((member) => member.clientId === clientId);
+    for (const sameIdMember of sameIdMembers) sameIdMember.isShared = true;
+    const last = sameIdMembers.at(-1)?.number ?? 0;
+    const entry = { clientId, number: last + 1, isShared: last > 0 };
+    this.#groups.set(group, members.set(memberId, entry));
+    return entry;
   }
 }

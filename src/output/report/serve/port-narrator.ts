@@ -47,7 +47,8 @@ export class PortNarrator {
   }
 
   line(sign: string, text: string, tone: Tone): ServeLine {
-    return { stamp: { time: new Date(this.options.now()).toTimeString().slice(0, 8), sign }, text, tone };
+    const time = new Date(this.options.now()).toTimeString().slice(0, 'HH:MM:SS'.length);
+    return { stamp: { time, sign }, text, tone };
   }
 
   #describe(event: PortEvent): (() => LogEntry[]) | null {
@@ -74,7 +75,8 @@ export class PortNarrator {
   /** Returns a warning, or null if the same warning was logged recently. */
   warn(text: string, key = text): (() => LogEntry[]) | null {
     const now = this.options.now();
-    if (now - (this.#lastWarnedAt.get(key) ?? -Infinity) < warningIntervalMilliseconds) return null;
+    const lastWarnedAt = this.#lastWarnedAt.get(key);
+    if (lastWarnedAt !== undefined && now - lastWarnedAt < warningIntervalMilliseconds) return null;
     this.#lastWarnedAt.delete(key);
     this.#lastWarnedAt.set(key, now);
     const [oldest = ''] = this.#lastWarnedAt.keys();

@@ -10,7 +10,8 @@ export function ruleText(rule: ServeRule): string {
   const conditions = listConditions(rule).flatMap(([word, value]) =>
     value === undefined ? [] : ` ${word} ${quoteName(String(value))}`,
   );
-  return `${operation}${conditions.join('')}: ${faultText(fault)}${times > 1 && times < Infinity ? ` ${times} times` : ''}`;
+  const repetition = times > 1 && times < Infinity ? ` ${times} times` : '';
+  return `${operation}${conditions.join('')}: ${faultText(fault)}${repetition}`;
 }
 
 function listConditions(rule: ServeRule): [word: string, value: string | number | undefined][] {
@@ -37,5 +38,6 @@ function faultText(fault: ServeRule['fault']): string {
 }
 
 function quoteName(name: string): string {
-  return /^[^\s:"]+$/.test(name) ? name : `"${name.replace(/["\\]/g, '\\$&')}"`;
+  const isPlainWord = /^[^\s:"]+$/.test(name);
+  return isPlainWord ? name : `"${name.replace(/["\\]/g, '\\$&')}"`;
 }

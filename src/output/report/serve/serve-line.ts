@@ -31,7 +31,8 @@ export function renderServeLine(
   const shown = escapeControlChars(text.length > maxLineLength ? `${text.slice(0, maxLineLength)}…` : text);
   if (!stamp) return wrap(shown, 0).map(color);
   const { time, sign } = stamp;
-  return wrap(shown, time.length + 3).map((row, index) =>
+  const signWidth = ' ✓ '.length;
+  return wrap(shown, time.length + signWidth).map((row, index) =>
     index === 0 ? `${paint.quiet(time)} ${color(`${sign} ${row}`)}` : ' '.repeat(time.length + 1) + color(`  ${row}`),
   );
 }

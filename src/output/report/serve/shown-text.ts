@@ -5,6 +5,8 @@ import { bytesToHex } from '../../../servers/kafka/protocol/record-text.js';
 
 /** Kafka's maximum topic name length. Client and group ids may be much longer. */
 const maxNameLength = 249;
+/** The control characters below the tab do not occur in text. */
+const tabByte = 0x09;
 
 export function nameText(name: string): string {
   if (name === '') return '""';
@@ -29,7 +31,7 @@ export function bytesText(bytes: Uint8Array, limit: number, size: (bytes: number
  */
 function decodePrefix(bytes: Uint8Array, limit: number): string | null {
   const start = bytes.subarray(0, limit);
-  if (start.some((byte) => byte < 9)) return null;
+  if (start.some((byte) => byte < tabByte)) return null;
   try {
     // Streaming mode holds back a character that was split by the truncation.
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(start, { stream: bytes.length > limit });

@@ -39,7 +39,8 @@ export function outlineSnapshot(lines: readonly string[]): SnapshotOutline {
   for (const [index, paragraph] of paragraphs.entries()) {
     const [first = ''] = paragraph;
     const [, title] = /^branch \d+ of \d+: ?(.*)/.exec(first) ?? [];
-    if (first.startsWith(`   ${storedWords.question('')}`) && isStep(paragraphs[index + 1])) {
+    const isQuestion = first.startsWith(`   ${storedWords.question('')}`);
+    if (isQuestion && isStep(paragraphs[index + 1])) {
       question = [...paragraph, ''];
       continue;
     }
@@ -49,7 +50,8 @@ export function outlineSnapshot(lines: readonly string[]): SnapshotOutline {
     } else if (isStep(paragraph)) {
       const { steps } = currentBranch();
       section = question.splice(0);
-      steps.push({ ...parseHeading(first, (steps.at(-1)?.number ?? 0) + 1), lines: section });
+      const expectedNumber = (steps.at(-1)?.number ?? 0) + 1;
+      steps.push({ ...parseHeading(first, expectedNumber), lines: section });
     } else if (first === storedWords.end) section = currentBranch().end;
     else if (first.startsWith(' ')) section.push('');
     else section = verdict;

@@ -12,17 +12,20 @@ interface Comparable<T> {
   readonly content: ReadonlySet<string>;
 }
 
-export function pairBranches(stored: readonly BranchOutline[], found: readonly BranchOutline[]): Pair<BranchOutline>[] {
+export function pairBranches(
+  stored: readonly BranchOutline[],
+  actual: readonly BranchOutline[],
+): Pair<BranchOutline>[] {
   const describe = (item: BranchOutline) => ({
     item,
     name: item.title ?? '',
     kind: '',
     content: new Set(item.steps.map(({ heading }) => heading)),
   });
-  return pairBySimilarity(stored.map(describe), found.map(describe));
+  return pairBySimilarity(stored.map(describe), actual.map(describe));
 }
 
-export function pairSteps(stored: readonly StepOutline[], found: readonly StepOutline[]): Pair<StepOutline>[] {
+export function pairSteps(stored: readonly StepOutline[], actual: readonly StepOutline[]): Pair<StepOutline>[] {
   const describe = (item: StepOutline) => {
     const first = headingLine(item);
     return {
@@ -33,24 +36,24 @@ export function pairSteps(stored: readonly StepOutline[], found: readonly StepOu
       content: new Set(item.lines.filter((line) => line !== first)),
     };
   };
-  return pairBySimilarity(stored.map(describe), found.map(describe));
+  return pairBySimilarity(stored.map(describe), actual.map(describe));
 }
 
 const sameNameScore = 100;
 const sameContentScore = 50;
 
 /** Equal ends are paired first, so that one edit in a very long scenario still gets a small diff. */
-function pairBySimilarity<T>(stored: readonly Comparable<T>[], found: readonly Comparable<T>[]): Pair<T>[] {
+function pairBySimilarity<T>(stored: readonly Comparable<T>[], actual: readonly Comparable<T>[]): Pair<T>[] {
   const isSame = (one: Comparable<T>, other: Comparable<T>) =>
     similarity(one, other) === sameNameScore + sameContentScore;
-  const [start, end] = commonAffixLengths(stored, found, isSame);
+  const [start, end] = commonAffixLengths(stored, actual, isSame);
   const byPosition = (left: readonly Comparable<T>[], right: readonly Comparable<T>[]) =>
     left.map((one, index) => ({ left: one, right: right[index] }));
   const middle = (list: readonly Comparable<T>[]) => list.slice(start, list.length - end);
   return [
-    ...byPosition(stored.slice(0, start), found),
-    ...align(middle(stored), middle(found), similarity, limits.report.comparedPairs),
-    ...byPosition(stored.slice(stored.length - end), found.slice(found.length - end)),
+    ...byPosition(stored.slice(0, start), actual),
+    ...align(middle(stored), middle(actual), similarity, limits.report.comparedPairs),
+    ...byPosition(stored.slice(stored.length - end), actual.slice(actual.length - end)),
   ].map(({ left, right }) => ({ left: left?.item ?? null, right: right?.item ?? null }));
 }
 

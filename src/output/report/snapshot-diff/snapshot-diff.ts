@@ -21,23 +21,23 @@ type StepNumbers = ReadonlyMap<number, number>;
  */
 export function snapshotDiff(
   storedLines: readonly string[],
-  foundLines: readonly string[],
+  actualLines: readonly string[],
   wording: Wording,
   maxLines: number,
 ): string[] {
   const { diff } = wording.suite;
   const stored = outlineSnapshot(storedLines);
-  const found = outlineSnapshot(foundLines);
+  const actual = outlineSnapshot(actualLines);
   const hunks = [
-    { branches: [], place: diff.header, lines: diffLines(stored.header, found.header, wording) },
-    ...mergeRepeated(pairBranches(stored.branches, found.branches).flatMap((pair) => branchHunks(pair, wording))),
-    { branches: [], place: diff.verdict, lines: diffLines(stored.verdict, found.verdict, wording) },
+    { branches: [], place: diff.header, lines: diffLines(stored.header, actual.header, wording) },
+    ...mergeRepeated(pairBranches(stored.branches, actual.branches).flatMap((pair) => branchHunks(pair, wording))),
+    { branches: [], place: diff.verdict, lines: diffLines(stored.verdict, actual.verdict, wording) },
   ].filter(({ lines }) => lines.length > 0);
   // A file that was edited by hand may differ only in its numbers or empty lines.
   const lines =
     hunks.length > 0
       ? hunks.flatMap((hunk) => [labelHunk(hunk, wording), ...hunk.lines])
-      : diffLines(storedLines, foundLines, wording);
+      : diffLines(storedLines, actualLines, wording);
   if (lines.length <= maxLines) return lines;
   const count = isHunkLabel(lines[maxLines - 1] ?? '') ? maxLines - 1 : maxLines;
   return [...lines.slice(0, count), diff.truncated(lines.length - count)];
@@ -54,20 +54,20 @@ function labelHunk({ branches, place }: Hunk, { suite: { diff } }: Wording): str
   return `@@ ${branches.length > 1 ? diff.branches(numbers) : diff.branch(first.number, first.title)} · ${place} @@`;
 }
 
-function branchHunks({ left: stored, right: found }: Pair<BranchOutline>, wording: Wording): Hunk[] {
+function branchHunks({ left: stored, right: actual }: Pair<BranchOutline>, wording: Wording): Hunk[] {
   const { diff } = wording.suite;
-  const branch = found ?? stored;
+  const branch = actual ?? stored;
   if (!branch) return [];
   const toHunk = (place: string, lines: readonly string[]) => ({ branches: [branch], place, lines });
   if (!stored) return [toHunk(diff.addedBranch, diffLines([], branchLines(branch), wording))];
-  if (!found) return [toHunk(diff.removedBranch, diffLines(branchLines(branch), [], wording))];
-  const pairs = pairSteps(stored.steps, found.steps);
+  if (!actual) return [toHunk(diff.removedBranch, diffLines(branchLines(branch), [], wording))];
+  const pairs = pairSteps(stored.steps, actual.steps);
   const numbers = new Map(pairs.flatMap(({ left, right }) => (left && right ? [[left.number, right.number]] : [])));
   const titleLines = ({ title }: BranchOutline) => (title === null ? [] : [title]);
   return [
-    toHunk(diff.title, diffLines(titleLines(stored), titleLines(found), wording)),
+    toHunk(diff.title, diffLines(titleLines(stored), titleLines(actual), wording)),
     ...pairs.map((pair) => toHunk(describeStep(pair, wording), diffStep(pair, numbers, wording))),
-    toHunk(diff.end, diffLines(renumber(stored.end, found.end, numbers), found.end, wording)),
+    toHunk(diff.end, diffLines(renumber(stored.end, actual.end, numbers), actual.end, wording)),
   ].filter(({ lines }) => lines.length > 0);
 }
 
@@ -87,17 +87,21 @@ function diffStep({ left, right }: Pair<StepOutline>, numbers: StepNumbers, word
   const heading = headingLine(right);
   const stored = left.lines.map((line) => (line === storedHeading && left.heading === right.heading ? heading : line));
   const lines = diffLines(renumber(stored, right.lines, numbers), right.lines, wording);
-  if (lines.length === 0 || lines.some((line) => line.slice(2) === heading)) return lines;
+  if (lines.length === 0 || lines.some((line) => withoutDiffSign(line) === heading)) return lines;
   // The heading says what the step does, so it is shown even if the change is far from it.
   return [`  ${heading}`, ...lines];
+}
+
+function withoutDiffSign(line: string): string {
+  return line.slice('+ '.length);
 }
 
 /** The number in "(step 4)" at the end of a line, or in "step 4: " at its start. */
 const stepReference = /(?<=\(step )\d+(?=\)$)|(?<=^ {5}step )\d+(?=: )/;
 
 /** Gives a stored line the new number of the step that it refers to, if this run printed exactly that. */
-function renumber(stored: readonly string[], found: readonly string[], numbers: StepNumbers): string[] {
-  const printed = new Set(found);
+function renumber(stored: readonly string[], actual: readonly string[], numbers: StepNumbers): string[] {
+  const printed = new Set(actual);
   return stored.map((line) => {
     const moved = line.replace(stepReference, (number) => String(numbers.get(Number(number)) ?? number));
     return printed.has(moved) ? moved : line;
@@ -105,9 +109,9 @@ function renumber(stored: readonly string[], found: readonly string[], numbers: 
 }
 
 /** Returns no lines if both sides are equal. */
-function diffLines(stored: readonly string[], found: readonly string[], wording: Wording): string[] {
-  if (stored.length === found.length && stored.every((line, index) => line === found[index])) return [];
-  return lineDifference(stored, found, wording, { ...limits.report, differences: Infinity });
+function diffLines(stored: readonly string[], actual: readonly string[], wording: Wording): string[] {
+  if (stored.length === actual.length && stored.every((line, index) => line === actual[index])) return [];
+  return lineDifference(stored, actual, wording, { ...limits.report, differences: Infinity });
 }
 
 /** A change in the steps that all branches share is shown once. */

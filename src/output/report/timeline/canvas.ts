@@ -68,7 +68,7 @@ export class Canvas {
   }
 
   /** The first of `heights` without an open span of this stroke. If all are taken, spans overlap. */
-  freeHeight(stroke: Stroke, heights: readonly [number, ...number[]]): number {
+  findFreeY(stroke: Stroke, heights: readonly [number, ...number[]]): number {
     const taken = [...this.openSpans.values()].filter((span) => span.stroke === stroke);
     return heights.find((y) => taken.every((span) => span.y !== y)) ?? heights[0];
   }

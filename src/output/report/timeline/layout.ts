@@ -13,9 +13,12 @@ import { label, line, type Tone } from './shapes.js';
 
 /** The height of the step header row. */
 export const HEADER = 26;
-const LANE_GAP = { least: 32, most: 44 };
-const MIN_COLUMN = 52;
-const MAX_LABEL = 170;
+const FIRST_LANE_Y = HEADER + 28;
+const LANE_GAP = { min: 32, max: 44 };
+/** The vertical distance from a lane to the baseline of a label. */
+const LABEL_OFFSET = { above: 13, below: 20 };
+const MIN_COLUMN_WIDTH = 52;
+const MAX_LABEL_WIDTH = 170;
 
 export interface Layout {
   readonly width: number;
@@ -48,54 +51,56 @@ interface Bracket {
 
 /**
  * Lays out a timeline. Lane spacing shrinks, as far as the labels allow, to keep the first and last lanes within
- * `depth` of each other.
+ * `maxLaneDistance` of each other.
  */
-export function layOut(picture: Picture, lang: Language, depth = Infinity): Layout {
+export function layOut(picture: Picture, lang: Language, maxLaneDistance = Infinity): Layout {
   const cast = activeNodes(picture);
-  const gap = Math.max(LANE_GAP.least, Math.min(LANE_GAP.most, Math.floor(depth / (cast.length - 1))));
-  const harmful = findViolatingMoments(picture.moments);
+  const fittingGap = Math.floor(maxLaneDistance / (cast.length - 1));
+  const gap = Math.max(LANE_GAP.min, Math.min(LANE_GAP.max, fittingGap));
+  const violatingMoments = findViolatingMoments(picture.moments);
   const lanes = cast.map((member, index) => ({
     id: member.id,
     ...laneTitle(member, lang),
-    y: HEADER + 28 + index * gap,
+    y: FIRST_LANE_Y + index * gap,
   }));
-  const heights = new Map(lanes.map(({ id, y }) => [id, y]));
+  const laneYs = new Map(lanes.map(({ id, y }) => [id, y]));
   const height = (lanes.at(-1)?.y ?? HEADER) + 32;
   const headings = new Map(picture.steps.map(({ index, heading }) => [index, heading[lang]]));
   const abandoned = abandonedWaits(picture.moments);
-  const earlier = new Map<number, Message>();
+  const earlierMessages = new Map<number, Message>();
   const brackets: Bracket[] = [];
   const canvas = new Canvas(gap);
   for (const { id, y } of lanes) canvas.open(laneKey(id), 'running', [0, y]);
-  drawChanges(canvas, picture.initial, heights, false);
+  drawChanges(canvas, picture.initial, laneYs, { hasMessage: false });
 
   for (const moment of picture.moments) {
     const { step, actor, message } = moment;
-    const text = fitText(moment.label[lang], MAX_LABEL);
-    canvas.addColumn(Math.max(MIN_COLUMN, textWidth(text) + 10));
+    const text = fitText(moment.label[lang], MAX_LABEL_WIDTH);
+    canvas.addColumn(Math.max(MIN_COLUMN_WIDTH, textWidth(text) + 10));
     const { column } = canvas;
-    const actorY = heights.get(actor ?? '');
-    const serverY = heights.get(message?.to ?? '');
-    const eventY = actorY ?? heights.get(findAffectedServer(moment)) ?? HEADER + 28;
-    let labelY = eventY - 13;
+    const actorY = laneYs.get(actor ?? '');
+    const serverY = laneYs.get(message?.to ?? '');
+    const eventY = actorY ?? laneYs.get(findAffectedServer(moment)) ?? FIRST_LANE_Y;
+    let labelY = eventY - LABEL_OFFSET.above;
     if (message && actorY !== undefined && serverY !== undefined) {
-      drawMessage(canvas, message, earlier.get(message.id), [actorY, serverY]);
-      earlier.set(message.id, message);
-      if (serverY < actorY) labelY = actorY + 20;
+      drawMessage(canvas, message, earlierMessages.get(message.id), [actorY, serverY]);
+      earlierMessages.set(message.id, message);
+      if (serverY < actorY) labelY = actorY + LABEL_OFFSET.below;
     }
-    const primaryY = heights.get(findReplication(picture, moment)?.from ?? '');
+    const primaryY = laneYs.get(findReplication(picture, moment)?.from ?? '');
     if (primaryY !== undefined && actorY !== undefined) {
       canvas.arrow('replication', [column.middle - LEG_WIDTH, primaryY], [column.middle, actorY]);
-      if (primaryY < actorY) labelY = actorY + 20;
+      if (primaryY < actorY) labelY = actorY + LABEL_OFFSET.below;
     }
     for (const wait of abandoned.get(moment) ?? []) canvas.close(messageKey(wait), column.middle + LEG_WIDTH);
-    drawChanges(canvas, moment.changes, heights, message !== undefined);
-    const isHarmful = harmful.has(moment);
-    if (!message && !(isHarmful && moment.outcome)) drawEvent(canvas, moment, actorY, height);
+    drawChanges(canvas, moment.changes, laneYs, { hasMessage: message !== undefined });
+    const isViolating = violatingMoments.has(moment);
+    const isViolatingOutcome = isViolating && moment.outcome;
+    if (!message && !isViolatingOutcome) drawEvent(canvas, moment, actorY, height);
     if (moment.breaches) canvas.mark('breach', [column.middle, serverY ?? eventY]);
-    else if (isHarmful && actorY !== undefined) canvas.mark('event', [column.middle, actorY]);
+    else if (isViolating && actorY !== undefined) canvas.mark('event', [column.middle, actorY]);
     column.shapes.push(
-      label(text, [column.middle, labelY], isHarmful ? 'lost' : chooseTone(moment), { 'text-anchor': 'middle' }),
+      label(text, [column.middle, labelY], isViolating ? 'lost' : chooseTone(moment), { 'text-anchor': 'middle' }),
     );
 
     const bracket = brackets.at(-1);
@@ -147,7 +152,7 @@ function drawEvent(canvas: Canvas, { outcome, changes }: Moment, y: number | und
     else if (shapes.length === 0) canvas.mark('event', [middle, y]);
   } else if (changes.some(({ kind }) => kind === 'clock')) {
     canvas.add('clock', line('clock', [middle, HEADER + 20], [middle, height - 12]));
-    canvas.mark('clock', [middle, HEADER + 28]);
+    canvas.mark('clock', [middle, FIRST_LANE_Y]);
   }
 }
 

@@ -19,7 +19,8 @@ export function classifyLegs(message: Message, earlier: Message | undefined): Le
   let request: Legs['request'] = 'arrives';
   if (server === 'pending') request = 'delayed';
   else if (server === 'nothing') request = 'lost';
-  return { request: earlier && earlier.server !== 'pending' ? null : request, reply: classifyReply(message) };
+  const isRequestSettled = earlier !== undefined && earlier.server !== 'pending';
+  return { request: isRequestSettled ? null : request, reply: classifyReply(message) };
 }
 
 export function hasAnswered({ server }: Message): boolean {

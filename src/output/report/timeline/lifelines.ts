@@ -2,47 +2,49 @@ import type { PictureChange } from '../../picture/picture.js';
 import type { Canvas } from './canvas.js';
 import { LEG_WIDTH } from './messages.js';
 
+/** Separates two state changes of one participant in the same column, such as a stop and a start. */
+const RESTART_SHIFT = 12;
+
 export const laneKey = (id: string) => `lane ${id}`;
 
 /** Draws what the changes of one moment do to the lanes: crashes, restarts, freezes, pauses, outages and transactions. */
 export function drawChanges(
   canvas: Canvas,
   changes: readonly PictureChange[],
-  heights: ReadonlyMap<string, number>,
-  hasMessage: boolean,
+  laneYs: ReadonlyMap<string, number>,
+  { hasMessage }: { readonly hasMessage: boolean },
 ): void {
   const { middle } = canvas.column;
   for (const change of changes) {
     if (change.kind === 'participant') {
-      const y = heights.get(change.name);
-      const own = changes.filter((other) => other.kind === 'participant' && other.name === change.name);
+      const y = laneYs.get(change.name);
+      const participantChanges = changes.filter((other) => other.kind === 'participant' && other.name === change.name);
       // A line starts before the moment's message and ends after it.
-      let aside = 0;
-      if (hasMessage) aside = change.state === 'running' ? -LEG_WIDTH : LEG_WIDTH;
-      let shift = aside;
-      if (own.length > 1) shift = own[0] === change ? -12 : 12;
+      let shift = 0;
+      if (participantChanges.length > 1) shift = participantChanges[0] === change ? -RESTART_SHIFT : RESTART_SHIFT;
+      else if (hasMessage) shift = change.state === 'running' ? -LEG_WIDTH : LEG_WIDTH;
       if (y !== undefined) drawState(canvas, change, middle + shift, y);
     } else if (change.kind === 'eviction') {
       const key = `eviction ${change.consumer}`;
-      const y = heights.get(change.consumer);
+      const y = laneYs.get(change.consumer);
       if (change.isEvicted && y !== undefined) canvas.open(key, 'evicted', [middle, y + 4]);
       else canvas.close(key, middle);
     } else if (change.kind === 'broker') {
-      const y = heights.get(':kafka');
+      const y = laneYs.get(':kafka');
       if (y !== undefined) canvas.open(laneKey(':kafka'), change.isUp ? 'running' : 'outage', [middle, y]);
     } else if (change.kind === 'transaction') {
-      const y = heights.get(`db:${change.database}`);
+      const y = laneYs.get(`db:${change.database}`);
       if (y !== undefined)
         drawTransaction(canvas, JSON.stringify([change.database, change.session]), change.rows !== null, y);
     } else if (change.kind === 'kafka-transaction') {
-      const y = heights.get(':kafka');
+      const y = laneYs.get(':kafka');
       if (y !== undefined) drawTransaction(canvas, `transaction ${change.transaction}`, change.state === 'open', y);
-      const fencedY = heights.get(change.fenced ?? '');
+      const fencedY = laneYs.get(change.fenced ?? '');
       if (change.state === 'ready') canvas.close(`of ${change.producer} fenced`, middle);
       if (fencedY !== undefined) canvas.open(`of ${change.fenced} fenced`, 'fenced', [middle, fencedY - 5]);
     } else if (change.kind === 'paused') {
       const key = `of ${change.consumer} paused ${change.topic}`;
-      const y = heights.get(change.consumer);
+      const y = laneYs.get(change.consumer);
       if (change.partitions.length > 0 && y !== undefined) canvas.open(key, 'paused', [middle, y + 4]);
       else canvas.close(key, middle);
     }
@@ -53,7 +55,7 @@ function drawTransaction(canvas: Canvas, key: string, isOpen: boolean, y: number
   const { middle } = canvas.column;
   if (!isOpen) canvas.close(key, middle);
   else if (!canvas.openSpans.has(key))
-    canvas.open(key, 'transaction', [middle, canvas.freeHeight('transaction', [y, y + 11, y + 22, y - 11])]);
+    canvas.open(key, 'transaction', [middle, canvas.findFreeY('transaction', [y, y + 11, y + 22, y - 11])]);
 }
 
 function drawState(
@@ -68,7 +70,9 @@ function drawState(
     for (const other of canvas.openSpans.keys()) if (other.startsWith(`of ${name} `)) canvas.close(other, x);
     return;
   }
-  if (state === 'running' && canvas.openSpans.get(key)?.stroke !== 'frozen' && canvas.column.at > 0) {
+  const wasFrozen = canvas.openSpans.get(key)?.stroke === 'frozen';
+  const isInitialState = canvas.column.at === 0;
+  if (state === 'running' && !wasFrozen && !isInitialState) {
     // Restarting a running process also ends its previous lifeline.
     const end = canvas.close(key, x - 18);
     if (end) canvas.mark('stopped', end);

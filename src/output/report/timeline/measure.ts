@@ -11,11 +11,17 @@ export function textWidth(text: string): number {
   return Math.ceil(width);
 }
 
+const narrowCharacter = /[ ijlftr.,:;'()-]/;
+const wideLetter = /[mwMW@%жмфшщыюЖМФШЩЫЮ]/;
+const uppercaseLetter = /\p{Lu}/u;
+/** From here on, characters may be full-width, as in CJK scripts. */
+const firstFullWidthCharacter = '\u1100';
+
 function characterWidth(character: string): number {
-  if (/[ ijlftr.,:;'()-]/.test(character)) return 4.25;
-  if (/[mwMW@%жмфшщыюЖМФШЩЫЮ]/.test(character)) return 10.5;
-  if (/\p{Lu}/u.test(character)) return 8.5;
-  return character < '\u1100' ? 7 : 13;
+  if (narrowCharacter.test(character)) return 4.25;
+  if (wideLetter.test(character)) return 10.5;
+  if (uppercaseLetter.test(character)) return 8.5;
+  return character < firstFullWidthCharacter ? 7 : 13;
 }
 
 /** The text on one line, cut with an ellipsis if it is wider than `width`. */
@@ -23,10 +29,10 @@ export function fitText(text: string, width: number): string {
   const line = escapeControlChars(toOneLine(text));
   if (textWidth(line) <= width) return line;
   let kept = '';
-  let room = width - characterWidth('…');
+  let remainingWidth = width - characterWidth('…');
   for (const character of line) {
-    room -= characterWidth(character);
-    if (room < 0) break;
+    remainingWidth -= characterWidth(character);
+    if (remainingWidth < 0) break;
     kept += character;
   }
   return `${kept.trimEnd()}…`;

@@ -18,34 +18,34 @@ export function drawMessage(
   const { request, reply } = classifyLegs(message, earlier);
   const { middle } = canvas.column;
   const key = messageKey(message);
-  const down = Math.sign(serverY - clientY);
+  const direction = Math.sign(serverY - clientY);
   const server: Point = [middle, serverY];
   const receiver: Point = [middle + LEG_WIDTH, clientY];
   // An undelivered message stops in the last gap before its destination, because the exact midpoint could lie on
   // another lane.
-  const beforeServer: Point = [middle - 7, serverY - (down * canvas.laneGap) / 2];
-  const beforeClient: Point = [middle + 10, clientY + (down * canvas.laneGap) / 2];
-  const stop = (how: 'lost' | 'delayed', from: Point, [x, y]: Point) => {
-    const end: Point = [x, canvas.freeHeight('delayed', [y, y + 4, y - 4])];
-    canvas.add(how, line(how, from, end));
-    if (how === 'lost') canvas.mark(how, end);
-    else canvas.open(key, how, end);
+  const beforeServer: Point = [middle - 7, serverY - (direction * canvas.laneGap) / 2];
+  const beforeClient: Point = [middle + 10, clientY + (direction * canvas.laneGap) / 2];
+  const drawUndelivered = (status: 'lost' | 'delayed', from: Point, [x, y]: Point) => {
+    const end: Point = [x, canvas.findFreeY('delayed', [y, y + 4, y - 4])];
+    canvas.add(status, line(status, from, end));
+    if (status === 'lost') canvas.mark(status, end);
+    else canvas.open(key, status, end);
   };
 
-  const waited = canvas.close(key, request ? middle - LEG_WIDTH : middle);
-  const sender: Point = waited ?? [middle - LEG_WIDTH, clientY];
-  if (request === 'unsent') canvas.mark(request, [middle, clientY + down * 12]);
+  const waitEnd = canvas.close(key, request ? middle - LEG_WIDTH : middle);
+  const sender: Point = waitEnd ?? [middle - LEG_WIDTH, clientY];
+  if (request === 'unsent') canvas.mark(request, [middle, clientY + direction * 12]);
   else if (request === 'arrives') canvas.arrow('request', sender, server);
-  else if (request) stop(request, sender, beforeServer);
+  else if (request) drawUndelivered(request, sender, beforeServer);
 
   const answeredEarlier = earlier !== undefined && hasAnswered(earlier);
-  const replier = (answeredEarlier && waited) || server;
-  if (reply === 'lost' || reply === 'delayed') stop(reply, replier, beforeClient);
-  else if (reply) canvas.arrow(reply === 'error' ? reply : 'reply', replier, receiver);
+  const replyStart = answeredEarlier && waitEnd ? waitEnd : server;
+  if (reply === 'lost' || reply === 'delayed') drawUndelivered(reply, replyStart, beforeClient);
+  else if (reply) canvas.arrow(reply === 'error' ? reply : 'reply', replyStart, receiver);
 
   if (message.server === 'blocked') {
-    const y = serverY - down * 9;
-    canvas.open(key, 'blocked', [middle, canvas.freeHeight('blocked', [y, y - down * 6, y - down * 12])]);
+    const y = serverY - direction * 9;
+    canvas.open(key, 'blocked', [middle, canvas.findFreeY('blocked', [y, y - direction * 6, y - direction * 12])]);
   } else if (request !== 'unsent' && hasAnswered(message) && !answeredEarlier) {
     canvas.mark(message.server === 'done' ? 'done' : 'error', server);
   }

@@ -16,28 +16,32 @@ export interface Shape {
 }
 
 const strokes = {
-  running: ['soft', 1.5],
-  guide: ['line', 1.5],
-  request: ['ink', 1.75],
-  reply: ['ink', 1.25, '4 2'],
-  error: ['lost', 1.75, '4 2'],
-  lost: ['lost', 2],
-  delayed: ['unknown', 2, '7 3'],
-  blocked: ['unknown', 4, '2 3'],
-  transaction: ['line', 9],
-  frozen: ['changed', 8, '1.5 3'],
-  outage: ['lost', 2, '2 6'],
-  evicted: ['lost', 2, '8 3 2 3'],
-  fenced: ['lost', 3, '3 3'],
-  paused: ['unknown', 3, '10 4'],
-  replication: ['changed', 3],
-  clock: ['line', 1],
+  running: { tone: 'soft', width: 1.5 },
+  guide: { tone: 'line', width: 1.5 },
+  request: { tone: 'ink', width: 1.75 },
+  reply: { tone: 'ink', width: 1.25, dashes: '4 2' },
+  error: { tone: 'lost', width: 1.75, dashes: '4 2' },
+  lost: { tone: 'lost', width: 2 },
+  delayed: { tone: 'unknown', width: 2, dashes: '7 3' },
+  blocked: { tone: 'unknown', width: 4, dashes: '2 3' },
+  transaction: { tone: 'line', width: 9 },
+  frozen: { tone: 'changed', width: 8, dashes: '1.5 3' },
+  outage: { tone: 'lost', width: 2, dashes: '2 6' },
+  evicted: { tone: 'lost', width: 2, dashes: '8 3 2 3' },
+  fenced: { tone: 'lost', width: 3, dashes: '3 3' },
+  paused: { tone: 'unknown', width: 3, dashes: '10 4' },
+  replication: { tone: 'changed', width: 3 },
+  clock: { tone: 'line', width: 1 },
 } satisfies Record<string, StrokeStyle>;
 
-type StrokeStyle = readonly [tone: Tone, width: number, dashes?: string];
+interface StrokeStyle {
+  readonly tone: Tone;
+  readonly width: number;
+  readonly dashes?: string;
+}
 export type Stroke = keyof typeof strokes;
 
-function strokePath(d: string, [tone, width, dashes]: StrokeStyle): Shape {
+function strokePath(d: string, { tone, width, dashes }: StrokeStyle): Shape {
   const pen = { stroke: 'currentColor', 'stroke-width': width, ...(dashes && { 'stroke-dasharray': dashes }) };
   return { tag: 'path', tone, attributes: { d, fill: 'none', ...pen } };
 }
@@ -56,15 +60,17 @@ export function line(stroke: Stroke, ...points: Point[]): Shape {
 
 /** Draws an arrow. Its tip stops short of `to`, to leave room for a mark there. */
 export function arrow(stroke: Stroke, from: Point, to: Point): Shape[] {
-  const dx = to[0] - from[0];
-  const dy = to[1] - from[1];
+  const [fromX, fromY] = from;
+  const [toX, toY] = to;
+  const dx = toX - fromX;
+  const dy = toY - fromY;
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
-  const near = (back: number, aside: number): Point => [
-    to[0] - (dx * back + dy * aside) / length,
-    to[1] - (dy * back - dx * aside) / length,
+  const offsetFromTip = (back: number, aside: number): Point => [
+    toX - (dx * back + dy * aside) / length,
+    toY - (dy * back - dx * aside) / length,
   ];
-  const head = `${pathThrough([near(3, 0), near(11, 3.5), near(11, -3.5)])}z`;
-  return [line(stroke, from, near(10, 0)), fillPath(head, strokes[stroke][0])];
+  const head = `${pathThrough([offsetFromTip(3, 0), offsetFromTip(11, 3.5), offsetFromTip(11, -3.5)])}z`;
+  return [line(stroke, from, offsetFromTip(10, 0)), fillPath(head, strokes[stroke].tone)];
 }
 
 export function label(text: string, [x, y]: Point, tone: Tone, style: Shape['attributes'] = {}): Shape {
@@ -77,18 +83,21 @@ const circle = (r: number) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1
 const marks = {
   done: (at) => [fillPath(at + circle(4), 'done')],
   error: (at) => [fillPath(`${at}m-4-4h8v8h-8z`, 'lost')],
-  lost: (at) => [strokePath(`${at}m-5-5l10 10m0-10l-10 10`, ['lost', 2.5])],
-  unsent: (at) => [strokePath(`${at}${circle(5)}m1.5 3.5l7-7`, ['lost', 1.5])],
+  lost: (at) => [strokePath(`${at}m-5-5l10 10m0-10l-10 10`, { tone: 'lost', width: 2.5 })],
+  unsent: (at) => [strokePath(`${at}${circle(5)}m1.5 3.5l7-7`, { tone: 'lost', width: 1.5 })],
   unknown: (at) => [
     fillPath(at + circle(7.5), 'unknown'),
-    strokePath(`${at}m-2.5-2a2.5 2.3 0 1 1 3.5 2q-1 .5-1 2m0 1.2v1.8`, ['card', 1.6]),
+    strokePath(`${at}m-2.5-2a2.5 2.3 0 1 1 3.5 2q-1 .5-1 2m0 1.2v1.8`, { tone: 'card', width: 1.6 }),
   ],
-  handled: (at) => [fillPath(at + circle(7.5), 'done'), strokePath(`${at}m-4 0l3 3l5-6`, ['card', 1.8])],
-  breach: (at) => [fillPath(at + circle(8), 'lost'), strokePath(`${at}m0-5v6m0 1.8v2.2`, ['card', 2.2])],
+  handled: (at) => [fillPath(at + circle(7.5), 'done'), strokePath(`${at}m-4 0l3 3l5-6`, { tone: 'card', width: 1.8 })],
+  breach: (at) => [fillPath(at + circle(8), 'lost'), strokePath(`${at}m0-5v6m0 1.8v2.2`, { tone: 'card', width: 2.2 })],
   crashed: (at) => [fillPath(`${at}m4-11l-10 13h5l-3 9l10-13h-5z`, 'lost')],
-  stopped: (at) => [strokePath(`${at}m0-7v14`, ['ink', 3])],
-  restart: (at) => [fillPath(at + circle(5), 'card'), strokePath(at + circle(5), ['ink', 2])],
-  clock: (at) => [fillPath(at + circle(7), 'card'), strokePath(`${at}${circle(7)}m7-4v4h3.5`, ['soft', 1.5])],
+  stopped: (at) => [strokePath(`${at}m0-7v14`, { tone: 'ink', width: 3 })],
+  restart: (at) => [fillPath(at + circle(5), 'card'), strokePath(at + circle(5), { tone: 'ink', width: 2 })],
+  clock: (at) => [
+    fillPath(at + circle(7), 'card'),
+    strokePath(`${at}${circle(7)}m7-4v4h3.5`, { tone: 'soft', width: 1.5 }),
+  ],
   event: (at) => [fillPath(`${at}m0-4l4 4l-4 4l-4-4z`, 'soft')],
 } satisfies Record<string, (at: string) => Shape[]>;
 
