@@ -25,7 +25,9 @@ export function cliMessages(): CliWording {
 /** Formats a connection error. The URL is omitted, because it may contain a password. */
 export function serverErrorText({ reason, place, detail }: ServerUnavailable): string {
   const { problems, url } = cliMessages().server;
-  return `${place === '' ? url : escapeControlChars(place)}: ${problems[reason]}${detail === null ? '' : ` (${escapeControlChars(detail)})`}`;
+  const server = place === '' ? url : escapeControlChars(place);
+  const suffix = detail === null ? '' : ` (${escapeControlChars(detail)})`;
+  return `${server}: ${problems[reason]}${suffix}`;
 }
 
 /** Describes a file system error without the paths in its original message. */

@@ -22,31 +22,41 @@ export function currentCourseSite(
 ): Site {
   let previous: Promise<unknown> = Promise.resolve();
   return courseSite(currentCourse(), options, (lesson) => {
-    const executed = previous.then(async () => {
+    const lessonRun = previous.then(async () => {
       const loaded = loadFile(readScenario(lesson), options.lang);
       const reports = await runVariants(loaded, await engine, declaredVariants(loaded.scenario));
       const refusal = reports.find((report) => report.refusal)?.refusal;
       if (refusal) warn(`${refusal.message}\n`);
       else if (reports.some(({ runs }) => overallVerdict(runs) !== 'as-announced'))
         warn(`${courseMessages().unexpectedEnd(loaded.file.name)}\n`);
-      return toPlaygroundScenario(loaded, reports, true);
+      const startsWithoutVariant = true;
+      return toPlaygroundScenario(loaded, reports, startsWithoutVariant);
     });
-    previous = executed.catch(() => {});
-    return executed;
+    previous = lessonRun.catch(() => {});
+    return lessonRun;
   });
 }
 
-/** A challenge that is opened with a variant is an ordinary scenario. */
+/**
+ * `startsWithoutVariant` means that the first report is of the unmodified scenario. A challenge that is opened with a
+ * variant is an ordinary scenario.
+ */
 export function toPlaygroundScenario(
   loaded: LoadedScenario,
   reports: readonly Report[],
-  asWritten: boolean,
+  startsWithoutVariant: boolean,
 ): PlaygroundScenario {
   const traces = reports.map(traceDocument);
   const [first] = reports;
-  const challenge = asWritten && first && toPageChallenge(loaded, first, traces[0]?.picture);
+  const challenge = startsWithoutVariant && first && toPageChallenge(loaded, first, traces[0]?.picture);
   const variants = listVariantNames(loaded.scenario);
-  return { traces, source: toPlaygroundSource(loaded), variants, asWritten, ...(challenge && { challenge }) };
+  return {
+    traces,
+    source: toPlaygroundSource(loaded),
+    variants,
+    asWritten: startsWithoutVariant,
+    ...(challenge && { challenge }),
+  };
 }
 
 /** The playground already includes the bundled lessons. Any other scenario is embedded in its page. */

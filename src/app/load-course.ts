@@ -15,7 +15,7 @@ import { currentLanguage } from './cli-messages.js';
 import { courseMessages } from './course-messages.js';
 import { UsageError } from './errors.js';
 import { parseFile } from './load.js';
-import { readScenario, relativeFileReader, type ScenarioFile } from './scenario-files.js';
+import { looksLikePath, readScenario, relativeFileReader, type ScenarioFile } from './scenario-files.js';
 
 const { files } = platform;
 
@@ -36,13 +36,15 @@ export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'tex
   const read = relativeFileReader(path);
   const folder = path.replace(/[^/\\]*$/, '');
   const lessons: CustomLesson[] = [];
-  const load = (written: string): CatalogEntry | LessonProblem => {
+  const load = (listedPath: string): CatalogEntry | LessonProblem => {
     // A course that was written on Windows must also build elsewhere.
-    const name = written.replaceAll('\\', '/').replace(/^(?:\.\/)+/, '');
+    const name = listedPath.replaceAll('\\', '/').replace(/^(?:\.\/)+/, '');
     const found = read(name);
     if ('problem' in found) return found.problem;
     if (!['scenario', 'unknown'].includes(detectFileKind(found.text))) return 'not-lesson';
-    const lessonPath = (folder || (name.startsWith('-') ? './' : '')) + name;
+    // In a suggested command, such a path would be read as a flag.
+    const looksLikeFlag = folder === '' && name.startsWith('-');
+    const lessonPath = looksLikeFlag ? `./${name}` : folder + name;
     const file = { target: lessonPath, path: lessonPath, name: escapeControlChars(lessonPath), text: found.text };
     const parsed = parseFile(file);
     if (parsed.kind === 'diagnostics') {
@@ -64,7 +66,7 @@ export function loadCourseOrFail(given: string, layout: DiagnosticLayout): Custo
   const isFolder = files.exists(given) && files.stat(given).kind === 'folder';
   const path = isFolder ? `${given.replace(/[/\\]+$/, '')}/course.yaml` : given;
   if (!files.exists(path)) throw new UsageError(texts.noCourseFile(escapeControlChars(path)));
-  const file = readScenario(/[/\\]|\.ya?ml$/i.test(path) ? path : `./${path}`);
+  const file = readScenario(looksLikePath(path) ? path : `./${path}`);
   const kind = detectFileKind(file.text);
   if (kind !== 'course' && /^(?:steps|branches|processes):/m.test(file.text))
     throw new UsageError(texts.notCourse(file.name));
@@ -79,6 +81,7 @@ export function loadCourseOrFail(given: string, layout: DiagnosticLayout): Custo
       text: normalizeSource(text),
       diagnostics: errors,
       problem: null,
+      // The summary then counts files, not scenarios.
       isOtherKind: true,
     }),
   );

@@ -65,8 +65,8 @@ export function parseServiceFile(
   { path, text }: Pick<ScenarioFile, 'path' | 'text'>,
   purpose: 'run' | 'check',
 ): LoadedService {
-  const surroundings = createLoaderHost(files.resolve('.', `${path}/..`));
-  return loadService(path, text, purpose === 'run' ? surroundings : { ...surroundings, hasVariable: () => true });
+  const host = createLoaderHost(files.resolve('.', `${path}/..`));
+  return loadService(path, text, purpose === 'run' ? host : { ...host, hasVariable: () => true });
 }
 
 /**

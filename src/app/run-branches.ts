@@ -40,9 +40,10 @@ export async function runSupportedBranches(
   try {
     return { runs: await runLoadedScenario(loaded, server, { withViolationSteps: true, ...options }), refusal: null };
   } catch (error) {
-    if (!(error instanceof UsageError && error.cause instanceof BranchesRefused && error.cause.runs.length > 0))
-      throw error;
-    return { runs: error.cause.runs, refusal: error };
+    if (!(error instanceof UsageError)) throw error;
+    const runs = error.cause instanceof BranchesRefused ? error.cause.runs : [];
+    if (runs.length === 0) throw error;
+    return { runs, refusal: error };
   }
 }
 

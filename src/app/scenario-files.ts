@@ -25,13 +25,18 @@ export interface ScenarioFile {
   readonly attached?: Readonly<Record<string, string>>;
 }
 
+/** A target with a slash or a YAML extension is a path. Any other is an id. */
+export function looksLikePath(target: string): boolean {
+  return /[/\\]|\.ya?ml$/i.test(target);
+}
+
 /** Reads a lesson or a challenge by its id, or any scenario by its path. @throws UsageError */
 export function readScenario(target: string): ScenarioFile {
-  if (/[/\\]|\.ya?ml$/i.test(target))
+  if (looksLikePath(target))
     return { target, path: target, name: escapeControlChars(target), text: readText(target, target) };
-  const own = customCourse()?.lessonPaths;
-  const ownPath = own?.get(target);
-  if (ownPath !== undefined) return { ...readScenario(ownPath), target };
+  const customPaths = customCourse()?.lessonPaths;
+  const customPath = customPaths?.get(target);
+  if (customPath !== undefined) return { ...readScenario(customPath), target };
   const entry = catalog().find(({ id }) => id === target);
   if (entry || trials.includes(target)) {
     const name = entry ? bundledPath(entry) : `trials/${target}.yaml`;
@@ -39,10 +44,10 @@ export function readScenario(target: string): ScenarioFile {
     return { target, path, name, text: readText(path, name) };
   }
   const known = catalog().map(({ id }) => id);
-  const near = findSimilarNames(target, [...new Set([...(own?.keys() ?? []), ...known])]);
+  const similarNames = findSimilarNames(target, [...new Set([...(customPaths?.keys() ?? []), ...known])]);
   const path = files.exists(target) ? `./${escapeControlChars(target)}` : null;
   const hint = hasUnusedLocalCourse() ? `\n${courseMessages().maybeOwn}` : '';
-  throw new UsageError(cliMessages().noScenario(escapeControlChars(target), near.join(', '), path) + hint);
+  throw new UsageError(cliMessages().noScenario(escapeControlChars(target), similarNames.join(', '), path) + hint);
 }
 
 /** Whether the working directory contains a course, although the command is using the bundled one. */
@@ -121,7 +126,8 @@ function decodeFile(bytes: Uint8Array): ReturnType<ReadFile> {
   // Strip zero bytes and the BOM, to also detect an archive that PowerShell re-encoded.
   const start = String.fromCharCode(...bytes.subarray(0, 20).filter((byte) => byte > 0 && byte < 0x80));
   if (/^(PGDMP|toc\.dat)/.test(start)) return { problem: 'dump-archive' };
-  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return { problem: 'compressed' };
+  const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
+  if (isGzip) return { problem: 'compressed' };
   const text = decodeText(bytes);
   const isUtf16 = detectEncoding(bytes) !== 'utf-8' && text?.includes('\0') === false;
   if (bytes.length > limits.scenarioBytes && !isUtf16) return { problem: 'too-large' };

@@ -14,8 +14,8 @@ export function checkVariant(scenario: Scenario, variant: string | undefined): v
   if (variant === undefined) return;
   const known = listVariantNames(scenario);
   if (known.includes(variant)) return;
-  const near = findSimilarNames(variant, known);
-  throw new UsageError(cliMessages().noVariant(escapeControlChars(variant), near.join(', '), known.join(', ')));
+  const similarNames = findSimilarNames(variant, known);
+  throw new UsageError(cliMessages().noVariant(escapeControlChars(variant), similarNames.join(', '), known.join(', ')));
 }
 
 /** @throws UsageError if neither the scenario nor one of its programs has the variant. */
@@ -32,19 +32,20 @@ export function findVariantPair(
   target: string,
 ): [VariantInfo, VariantInfo] {
   const own = { variants: scenarioVariants(scenario) };
-  const used = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
-  if (used.length + own.variants.length === 0)
+  const usedPrograms = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
+  if (usedPrograms.length + own.variants.length === 0)
     throw new UsageError(cliMessages().nothingToCompare(quoteArgument(target)));
   for (const name of [left, right]) {
-    const elsewhere = programs.find((program) => !used.includes(program) && findVariant(program, name));
-    if (elsewhere && used.length > 0 && ![own, ...used].some((program) => findVariant(program, name))) {
-      const names = used.map((program) => program.name).join(', ');
-      throw new UsageError(cliMessages().variantOfOtherProgram(escapeControlChars(name), elsewhere.name, names));
+    const otherProgram = programs.find((program) => !usedPrograms.includes(program) && findVariant(program, name));
+    const isInScenario = [own, ...usedPrograms].some((program) => findVariant(program, name));
+    if (otherProgram && usedPrograms.length > 0 && !isInScenario) {
+      const names = usedPrograms.map((program) => program.name).join(', ');
+      throw new UsageError(cliMessages().variantOfOtherProgram(escapeControlChars(name), otherProgram.name, names));
     }
     checkVariant(scenario, name);
   }
   if (left === right) throw new UsageError(cliMessages().variantTwice(escapeControlChars(left)));
-  for (const program of [own, ...used]) {
+  for (const program of [own, ...usedPrograms]) {
     const one = findVariant(program, left);
     const other = findVariant(program, right);
     if (one && other) return [one, other];

@@ -42,7 +42,7 @@ export type AttackResult =
       readonly branch: string | null;
       readonly isOtherInput: boolean;
     })
-  /** The code cannot run. `line` is 1-based within the part. */
+  /** The student's code has an error and cannot run. `line` is 1-based within the part. */
   | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }
   /** Neither won nor lost. */
   | { readonly kind: 'undecided'; readonly why: LocalText };
@@ -56,7 +56,7 @@ export interface AttackOptions {
 }
 
 /** Limits on the number of schedules. After an attack succeeds, the search only looks for a shorter one. */
-const searchLimits = { played: 30_000, afterViolation: 150 };
+const searchLimits = { total: 30_000, afterViolation: 150 };
 const progressMilliseconds = 80;
 
 /** Runs each branch without faults, and then explores it. Each branch has different input. */
@@ -79,8 +79,8 @@ export async function attack(
     const error = thrown instanceof ScenarioFailed && edited ? toCodeError(thrown, edited.scenario) : thrown;
     if (error instanceof StudentCodeError)
       return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
-    if (error instanceof StepRefused || error instanceof EngineRefusal) return cannotRun;
-    if (error instanceof SetupStopped || error instanceof LimitExceeded) return endless;
+    if (error instanceof StepRefused || error instanceof EngineRefusal) return cannotRunResult;
+    if (error instanceof SetupStopped || error instanceof LimitExceeded) return endlessResult;
     throw error;
   }
 }
@@ -106,12 +106,12 @@ async function attackWithBlockingLocks(
   return options.signal?.aborted ? { kind: 'undecided', why: challengeTexts.stopped } : null;
 }
 
-const cannotRun: AttackResult = { kind: 'undecided', why: challengeTexts.cannotRun };
-const endless: AttackResult = { kind: 'undecided', why: challengeTexts.endless };
+const cannotRunResult: AttackResult = { kind: 'undecided', why: challengeTexts.cannotRun };
+const endlessResult: AttackResult = { kind: 'undecided', why: challengeTexts.endless };
 
 function requireExercised({ invariants }: Run): AttackResult | null {
-  const idle = invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
-  return idle ? { kind: 'undecided', why: challengeTexts.unchecked(idle.name) } : null;
+  const unexercised = invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
+  return unexercised ? { kind: 'undecided', why: challengeTexts.unchecked(unexercised.name) } : null;
 }
 
 type SearchLimits = Pick<BaseScenario, 'processes' | 'instances'> & { readonly maxFaults: number };
@@ -144,13 +144,13 @@ class Attacker {
 
   /** A loss in a later branch counts even if an earlier one is undecided. */
   async attackAllBranches(): Promise<AttackResult> {
-    let open: AttackResult | null = null;
+    let firstUndecided: AttackResult | null = null;
     for (const branch of this.edited.scenario.branches) {
       const end = await this.#attackBranch(branch);
       if (end?.kind === 'lost') return end;
-      open ??= end;
+      firstUndecided ??= end;
     }
-    if (open) return open;
+    if (firstUndecided) return firstUndecided;
     const tried = describeCoverage(this.edited.scenario, {
       runs: this.#faultFreeRuns,
       faults: [...this.#firedFaults],
@@ -166,21 +166,24 @@ class Attacker {
   async #attackBranch(branch: BranchSpec): Promise<AttackResult | null> {
     const { source, scenario } = this.edited;
     // `violates` describes the author's starting code, not the student's.
-    const [withoutFaults, stuck] = await this.#run(scenario, { ...branch, end: { ...branch.end, violates: null } });
-    if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return endless;
+    const { run: withoutFaults, whyStuck } = await this.#run(scenario, {
+      ...branch,
+      end: { ...branch.end, violates: null },
+    });
+    if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return endlessResult;
     const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
     const isViolated = withoutFaults.invariants.some(({ verdict }) => verdict === 'violated');
     if (lacksWork || isViolated || (await sendsForever(withoutFaults, scenario, this.#challenge)))
-      return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, stuck);
+      return this.#toLoss(branch, { source, branch: branch.name }, withoutFaults, whyStuck);
     this.#faultFreeRuns.push(withoutFaults);
     if (this.#challenge.scripted.some((name) => name === branch.name)) return requireExercised(withoutFaults);
-    let open: AttackResult | null = null;
+    let firstUndecided: AttackResult | null = null;
     for (const limits of planSearches(this.#challenge, branch)) {
       const end = await this.#search(branch, limits);
       if (end?.kind === 'lost') return end;
-      open ??= end;
+      firstUndecided ??= end;
     }
-    return open ?? requireExercised(withoutFaults);
+    return firstUndecided ?? requireExercised(withoutFaults);
   }
 
   /** Returns null if the search is complete, and every schedule passes. */
@@ -201,12 +204,12 @@ class Attacker {
     this.skipsInnerRaces ||= search.skipsInnerRaces;
     const failure = search.counterexample ?? search.stall;
     if (failure) {
-      const [run, whyStuck] = await this.#run(failure.scenario, failure.run.branch);
+      const { run, whyStuck } = await this.#run(failure.scenario, failure.run.branch);
       return this.#toLoss(branch, { source: failure.text, branch: null }, run, whyStuck);
     }
     const [refusal] = search.refused.keys();
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
-    if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotRun;
+    if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotRunResult;
     return search.complete ? null : { kind: 'undecided', why: challengeTexts.tooLarge };
   }
 
@@ -227,16 +230,16 @@ class Attacker {
   }
 
   /** @throws StudentCodeError */
-  async #run(scenario: Scenario, branch: BranchSpec): Promise<[Run, whyStuck: LocalText | null]> {
+  async #run(scenario: Scenario, branch: BranchSpec): Promise<{ run: Run; whyStuck: LocalText | null }> {
     let messages: ReadonlyMap<number, string> = new Map();
     const run = await runBranch(scenario, branch, this.server, {
       onStart: (world) => {
         messages = world.recorder.serverMessages;
       },
     });
-    const mistake = findCodeError(run, messages, this.edited.scenario);
-    if (mistake) throw mistake;
-    return [run, explainStuckRun(run, messages, this.edited.scenario)];
+    const codeError = findCodeError(run, messages, this.edited.scenario);
+    if (codeError) throw codeError;
+    return { run, whyStuck: explainStuckRun(run, messages, this.edited.scenario) };
   }
 
   #createStopCheck(): (progress: Progress) => Promise<boolean> {
@@ -250,7 +253,7 @@ class Attacker {
       }
       return (
         this.options.signal?.aborted === true ||
-        played >= Math.min(searchLimits.played, foundAt + searchLimits.afterViolation)
+        played >= Math.min(searchLimits.total, foundAt + searchLimits.afterViolation)
       );
     };
   }

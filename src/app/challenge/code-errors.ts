@@ -40,15 +40,15 @@ export const lineAt = (text: string, offset: number) => text.slice(0, offset).sp
 
 /** A remark for code that leaves a transaction open. Such code wins only because the program rolls back after it. */
 export function openTransactionRemark({ processes }: Scenario): LocalText | null {
-  const open = processes.find(
+  const leakingProcess = processes.find(
     ({ programOptions: { code }, program }) =>
       code !== undefined && leavesTransactionOpen(parseCode(code, program as CodeRole)),
   );
-  return open ? challengeTexts.openTransaction(open.name) : null;
+  return leakingProcess ? challengeTexts.openTransaction(leakingProcess.name) : null;
 }
 
-export function asSchemaMessage({ en, ru }: LocalText): LocalText {
-  return { en: challengeTexts.needed(en, false), ru: challengeTexts.needed(ru, true) };
+export function asSchemaMessage(problem: LocalText): LocalText {
+  return challengeTexts.keepTables(problem);
 }
 
 /** Builds the error for a failure that stopped a run or a search. */
@@ -67,10 +67,11 @@ function setupCodeError({ subject, problem, statement }: ScenarioFailed, { datab
   const { sql } = database.schema;
   const start = statement ? sql.indexOf(statement.text) : -1;
   const offset = statement && start >= 0 ? start + textOffset(statement.text, statement.position ?? 1) : null;
-  const last = sql.replace(/\s*;\s*--\s*$/, '').length;
+  // `applyPartTexts` appends a semicolon and an empty comment.
+  const studentTextEnd = sql.replace(/\s*;\s*--\s*$/, '').length;
   return new StudentCodeError(
     `schema:${database.name}`,
-    offset === null ? null : lineAt(sql, Math.min(offset, last)),
+    offset === null ? null : lineAt(sql, Math.min(offset, studentTextEnd)),
     (offset !== null && explainParameterInSchema(sql, offset)) || why,
   );
 }
@@ -92,12 +93,11 @@ export function explainStuckRun({ trace, invariants }: Run, messages: Messages, 
   const operations = eventsOf(trace, 'operation');
   const statements = operations.filter(({ name }) => name === 'sql');
   const failed = statements.findLast(({ error, fault }) => error && !fault);
-  const tries = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
+  const attempts = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
   const code = failed && findProcessCode(failed.actor, scenario)?.code;
-  const failsAgain = failed && tries.at(-1) === failed && tries.at(-2)?.error;
+  const failsAgain = failed && attempts.at(-1) === failed && attempts.at(-2)?.error;
   // An `on` section does not catch errors raised inside it.
-  const isCaught =
-    code && findErrorSection(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
+  const isCaught = code && findErrorSection(failed.error?.code ?? '', code) && isInMainSection(failed, code);
   const codeError = failsAgain && !isCaught ? codeErrorAt(failed, messages, scenario) : null;
   if (failed && codeError?.line)
     return challengeTexts.failsAgain(codeError.line, failed.actor, asSentence(codeError.why));
@@ -122,6 +122,13 @@ function statementAt({ sql }: OperationDone, code: Code) {
   return findStatement(code, sql?.text ?? '');
 }
 
+/** Whether the statement is outside the code's `on` sections. */
+function isInMainSection(operation: OperationDone, code: Code): boolean {
+  return Boolean(statementAt(operation, { ...code, catches: [] }));
+}
+
+const noActiveTransaction = '25P01';
+
 function codeErrorAt(failed: OperationDone, messages: Messages, scenario: Scenario): StudentCodeError | null {
   const process = findProcessCode(failed.actor, scenario);
   if (!failed.sql || !process) return null;
@@ -131,11 +138,11 @@ function codeErrorAt(failed: OperationDone, messages: Messages, scenario: Scenar
   const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
   const sqlState = failed.error?.code ?? '';
   const message = messages.get(failed.id) ?? sqlState;
-  const details = { written: statement?.text ?? text, sent: text, offset, message };
+  const details = { sourceText: statement?.text ?? text, sentText: text, offset, message };
   const isLateRollback =
-    sqlState === '25P01' &&
+    sqlState === noActiveTransaction &&
     statement?.savepoint === 'rollback-to' &&
-    !statementAt(failed, { ...process.code, catches: [] });
+    !isInMainSection(failed, process.code);
   const why = isLateRollback
     ? codeTexts.lateRollbackTo
     : (explainParameterError(details, availableFields(process.name, scenario)) ?? challengeTexts.postgres(message));

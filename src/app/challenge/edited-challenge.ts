@@ -24,13 +24,15 @@ const pathOf = ({ kind, of }: ChallengePart) => [kind === 'code' ? 'processes' :
 
 /** Undoes the typographic quotes, dashes and spaces that phones and word processors insert. */
 export function normalizeTypography(text: string): string {
+  const otherWhitespace = /[^\S\n]/g;
+  const invisibleCharacters = /[^\P{C}\n]/gu;
   return text
     .replace(/\r\n?/g, '\n')
     .replace(/[‘’]/g, "'")
     .replace(/[“”«»]/g, '"')
     .replace(/(?<=^|\s)—/g, '--')
-    .replace(/[^\S\n]/g, ' ')
-    .replace(/[^\P{C}\n]/gu, '');
+    .replace(otherWhitespace, ' ')
+    .replace(invisibleCharacters, '');
 }
 
 /** @throws StudentCodeError */
@@ -52,9 +54,11 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
   const why = { en: diagnosticSentence(problem, 'en'), ru: diagnosticSentence(problem, 'ru') };
   for (const part of parts) {
     const [start, end] = findSourceRange(source, pathOf(part));
-    const { start: at } = problem.span;
-    if (at >= start && at < end)
-      throw new StudentCodeError(part.id, lineAt(source, at) - lineAt(source, start) || null, why);
+    const problemStart = problem.span.start;
+    if (problemStart < start || problemStart >= end) continue;
+    // Line 0 is the `|` that opens the block.
+    const lineInPart = lineAt(source, problemStart) - lineAt(source, start);
+    throw new StudentCodeError(part.id, lineInPart === 0 ? null : lineInPart, why);
   }
   throw new StudentCodeError(null, null, asSchemaMessage(why));
 }

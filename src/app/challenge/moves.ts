@@ -33,9 +33,9 @@ export async function runWithoutMoves({ scenario, file }: LoadedScenario, server
 export function findMoveTargets({ points, scenario }: EditedRun, { faults }: Pick<Challenge, 'faults'>): MoveTarget[] {
   return points.flatMap(({ at, operation }) => {
     if (at === 'end' || !operation || operation.fault) return [];
-    const own = possibleFaults(operation.name).filter((kind) => faults.includes(kind));
-    return own.length > 0 && scenario.processes.some(({ name }) => name === operation.actor)
-      ? { at, operation, faults: own }
+    const allowedFaults = possibleFaults(operation.name).filter((kind) => faults.includes(kind));
+    return allowedFaults.length > 0 && scenario.processes.some(({ name }) => name === operation.actor)
+      ? { at, operation, faults: allowedFaults }
       : [];
   });
 }
@@ -55,15 +55,15 @@ export function scoreMoves(
   edited: EditedRun,
   challenge: BreakChallenge,
 ): { readonly isWon: boolean; readonly moves: number } {
-  const made = edited.edits.flatMap(({ edit, leftOut }) => (leftOut === null ? edit : []));
-  const isFair = made.every(
+  const appliedEdits = edited.edits.flatMap(({ edit, leftOut }) => (leftOut === null ? edit : []));
+  const isFair = appliedEdits.every(
     (edit) =>
       edit.kind === 'fault' &&
       (edit.fault === null || challenge.faults.includes(edit.fault)) &&
       edited.scenario.processes.some(({ name }) => name === edit.at.actor),
   );
   const faults = new Set(edited.points.flatMap(({ operation }) => (operation?.fault ? operation.id : [])));
-  return { isWon: isFair && violatesGoal(edited.run, challenge), moves: Math.min(faults.size, made.length) };
+  return { isWon: isFair && violatesGoal(edited.run, challenge), moves: Math.min(faults.size, appliedEdits.length) };
 }
 
 /** Searches for at most `count` additional moves that win. Returns null if there are none. */
@@ -74,7 +74,8 @@ export async function winningMoves(
   server: DatabaseServer,
 ): Promise<FaultEdit[] | null> {
   if (violatesGoal(from.run, challenge)) return [];
-  for (const { at, faults } of count > 0 ? findMoveTargets(from, challenge) : [])
+  if (count <= 0) return null;
+  for (const { at, faults } of findMoveTargets(from, challenge))
     for (const fault of faults) {
       const edit: FaultEdit = { kind: 'fault', at, fault };
       const rest = await winningMoves(await withEdit(from, edit, server), challenge, count - 1, server);

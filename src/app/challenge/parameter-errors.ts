@@ -31,31 +31,33 @@ const messages = {
 const commandsWithoutParameters = /^(?:do|lock|release|rollback|savepoint|set|truncate)$/;
 
 export interface FailedStatement {
-  readonly written: string;
+  /** The statement in the student's code, with its `:name` parameters. */
+  readonly sourceText: string;
   /** The text that PostgreSQL received, with `$1` in place of each parameter that has a value. */
-  readonly sent: string;
-  /** Where PostgreSQL located the error in `sent`. */
+  readonly sentText: string;
+  /** Where PostgreSQL located the error in `sentText`. */
   readonly offset: number;
   readonly message: string;
 }
 
 /** Returns null if no parameter caused the error. `fields` are the names that the code can use. */
 export function explainParameterError(statement: FailedStatement, fields: readonly string[]): LocalText | null {
-  const { written, sent, offset, message } = statement;
-  const tokens = tokenize(sent);
+  const { sourceText, sentText, offset, message } = statement;
+  const tokens = tokenize(sentText);
   const command = tokens[0]?.value ?? '';
   const token = tokens.find(({ end }) => offset < end);
-  const known = fields.map((field) => `:${field}`);
-  const index = [...sent.matchAll(placeholders)].findIndex((match) => match.index === offset);
-  const name = parameterAt(written.match(placeholders)?.[index] ?? '', 0);
+  const knownParameters = fields.map((field) => `:${field}`);
+  const index = [...sentText.matchAll(placeholders)].findIndex((match) => match.index === offset);
+  const name = parameterAt(sourceText.match(placeholders)?.[index] ?? '', 0);
   if (token?.kind === 'string' || token?.kind === 'dollar-string' || token?.kind === 'identifier') {
     if (name && command === 'do') return messages.inDo(name);
     const quoted =
-      offset === token.start && token.text.match(placeholders)?.find((placeholder) => known.includes(placeholder));
+      offset === token.start &&
+      token.text.match(placeholders)?.find((placeholder) => knownParameters.includes(placeholder));
     return quoted ? messages.inQuotes(quoted) : null;
   }
   if (!name) return null;
-  if (token?.kind !== 'parameter') return explainMissingValue(name, known);
+  if (token?.kind !== 'parameter') return explainMissingValue(name, knownParameters);
   if (commandsWithoutParameters.test(command)) return messages.inCommand(name, command.toUpperCase());
   return message.startsWith('syntax error') ? messages.misplaced(name) : null;
 }
@@ -70,8 +72,8 @@ function parameterAt(text: string, offset: number): string | undefined {
   return /^:\w+/.exec(text.slice(offset))?.[0];
 }
 
-function explainMissingValue(name: string, known: readonly string[]): LocalText {
+function explainMissingValue(name: string, knownParameters: readonly string[]): LocalText {
   // Other records may have a field that this one lacks.
-  const others = known.filter((knownName) => knownName !== name).join(', ');
+  const others = knownParameters.filter((knownName) => knownName !== name).join(', ');
   return others ? challengeTexts.noValue(name.slice(1), others) : challengeTexts.noField(name.slice(1));
 }

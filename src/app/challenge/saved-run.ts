@@ -1,6 +1,8 @@
 import { withoutEntry } from '../../common/yaml/rewrite.js';
 import { type LoadedScenario, parseFile } from '../load.js';
 
+const blockHeaderWithPadding = /^( +(?:code|schema): \|\d?\n)(?: *\n)+/gm;
+
 /**
  * Prepares a failing run's YAML for saving. Removes the empty lines that pad a solution file's texts, the other
  * branches, and their events, which would cause warnings.
@@ -10,7 +12,7 @@ export function formatSavedRun(
   branch: string | null,
   { file: challenge, scenario }: LoadedScenario,
 ): string {
-  const unpadded = source.replace(/^( +(?:code|schema): \|\d?\n)(?: *\n)+/gm, '$1');
+  const unpadded = source.replace(blockHeaderWithPadding, '$1');
   const others = scenario.branches.flatMap(({ name }) => (name === null || name === branch ? [] : name));
   const text = others.reduce((rest, name) => withoutEntry(rest, ['branches'], name), unpadded);
   const parsed = parseFile({ ...challenge, text });

@@ -100,20 +100,22 @@ function locateSolution(solution: Solution, parsed: ParsedSolution, source: Line
     for (const { name, value } of parsed[kind] ?? []) {
       if (!value) continue;
       const id = `${kind}:${name.value}`;
-      const written = source.text.slice(value.span.start, value.span.end);
-      const isBlock = written.startsWith('|');
-      const lines = lineLayout(written, isBlock);
+      const rawText = source.text.slice(value.span.start, value.span.end);
+      const isBlock = rawText.startsWith('|');
+      const lines = lineLayout(rawText, isBlock);
       locations.set(id, { name: name.value, keyLine: source.at(name.span.start).line, lines });
-      if (lines === 'same') texts[id] = '\n'.repeat(source.at(value.span.start).line - (isBlock ? 0 : 1)) + texts[id];
+      // A block's text starts on the line after its `|`.
+      const firstLine = source.at(value.span.start).line + (isBlock ? 1 : 0);
+      if (lines === 'same') texts[id] = '\n'.repeat(firstLine - 1) + texts[id];
     }
   const moveLines = (parsed.moves?.value ?? []).map(({ span }) => source.at(span.start).line);
   return { ...solution, texts, source, locations, moveLines };
 }
 
-function lineLayout(written: string, isBlock: boolean): 'same' | 'escaped' | 'joined' {
+function lineLayout(rawText: string, isBlock: boolean): 'same' | 'escaped' | 'joined' {
   if (isBlock) return 'same';
-  if (written.includes('\\n')) return 'escaped';
-  return written.includes('\n') ? 'joined' : 'same';
+  if (rawText.includes('\\n')) return 'escaped';
+  return rawText.includes('\n') ? 'joined' : 'same';
 }
 
 export function locateCodeError(

@@ -39,21 +39,25 @@ async function checkTestSolutions(
   const problems: LocalText[] = [];
   for (const solution of testSolutions) {
     const { name, mustWin } = solution;
-    const end = await grade(solution);
+    const result = await grade(solution);
     const path = `${mustWin ? 'must-win' : 'must-lose'}.${name}`;
-    if (end.kind !== (mustWin ? 'won' : 'lost'))
-      problems.push(withReason(solutionMessages.unexpectedResult(path, end.kind), end));
+    if (result.kind !== (mustWin ? 'won' : 'lost'))
+      problems.push(withReason(solutionMessages.unexpectedResult(path, result.kind), result));
   }
   return problems;
 }
 
-function withReason(text: LocalText, end: AttackResult | MovesResult): LocalText {
-  if (!('why' in end)) return text;
-  if ('what' in end)
-    return { en: `${text.en}\n${end.what.en} ${end.why.en}`, ru: `${text.ru}\n${end.what.ru} ${end.why.ru}` };
+function withReason(text: LocalText, result: AttackResult | MovesResult): LocalText {
+  if (!('why' in result)) return text;
+  if ('what' in result)
+    return {
+      en: `${text.en}\n${result.what.en} ${result.why.en}`,
+      ru: `${text.ru}\n${result.what.ru} ${result.why.ru}`,
+    };
   let place = '';
-  if ('part' in end && end.part) place = end.line === null ? `${end.part}: ` : `${end.part}:${end.line}: `;
-  return { en: `${text.en}\n${place}${end.why.en}`, ru: `${text.ru}\n${place}${end.why.ru}` };
+  if ('part' in result && result.part)
+    place = result.line === null ? `${result.part}: ` : `${result.part}:${result.line}: `;
+  return { en: `${text.en}\n${place}${result.why.en}`, ru: `${text.ru}\n${place}${result.why.ru}` };
 }
 
 async function validateBreakChallenge(loaded: LoadedScenario, challenge: BreakChallenge, server: DatabaseServer) {
@@ -62,11 +66,11 @@ async function validateBreakChallenge(loaded: LoadedScenario, challenge: BreakCh
   const solved = await gradeMoves(start, challenge.solution, challenge, server);
   if (solved.kind !== 'won') return [withReason(challengeTexts.solutionLoses, solved)];
   const shorter = await winningMoves(start, challenge, challenge.solution.length - 1, server);
-  const written = shorter?.map(
+  const shorterMoveTexts = shorter?.map(
     ({ at, fault }) => `{ step: ${at.step}, operation: ${at.operation}, occurrence: ${at.nth}, fault: ${fault} }`,
   );
   return [
-    ...(written ? [challengeTexts.shorter(written.join(', '))] : []),
+    ...(shorterMoveTexts ? [challengeTexts.shorter(shorterMoveTexts.join(', '))] : []),
     ...(await checkTestSolutions(challenge, ({ moves }) => gradeMoves(start, moves, challenge, server))),
   ];
 }

@@ -47,11 +47,10 @@ export const challengeTexts = {
     en: `Line ${line} fails on every attempt that ${process} makes. ${why.en}`,
     ru: `Строка ${line} в ${process} падает при каждой попытке. ${why.ru}`,
   }),
-  needed: (problem: string, isRussian: boolean) =>
-    isRussian
-      ? `таблицы, по которым проверяется решение, нужно сохранить: ${problem}`
-      : `keep the tables that the challenge checks: ${problem}`,
-
+  keepTables: (problem: { readonly en: string; readonly ru: string }) => ({
+    en: `keep the tables that the challenge checks: ${problem.en}`,
+    ru: `таблицы, по которым проверяется решение, нужно сохранить: ${problem.ru}`,
+  }),
   startWins: { en: 'The challenge is won without any changes.', ru: 'Задача решена без единого изменения.' },
   startCannotRun: {
     en: 'The unmodified challenge gets no verdict.',

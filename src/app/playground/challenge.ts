@@ -40,8 +40,8 @@ export async function playMoves(
   const edits = moves.map((move) => ({ kind: 'fault' as const, ...move }));
   const executed = await executeSpec({ source, variant: null, branch: null, edits }, context);
   const { edited, loaded } = executed;
-  const own = loaded.scenario.challenge;
-  const challenge = present(own?.kind === 'break' ? own : null, 'challenge to break');
+  const declaredChallenge = loaded.scenario.challenge;
+  const challenge = present(declaredChallenge?.kind === 'break' ? declaredChallenge : null, 'challenge to break');
   const picture = toDisplayPicture(executed);
   const operations = listFaultableOperations(edited, challenge, picture);
   return { ...scoreMoves(edited, challenge), picture, operations, notices: skippedEditNotices(edited) };
@@ -78,7 +78,8 @@ export async function attackCode(
   if (end.kind === 'won')
     return { end, picture: await runAndDraw(loaded, applyPartTexts(loaded, texts).scenario, null, engine) };
   if (end.kind !== 'lost') return { end, picture: null };
-  const { scenario } = loadSource({ ...('text' in source && source), text: end.source }, lang);
+  const replaySource = 'text' in source ? { ...source, text: end.source } : { text: end.source };
+  const { scenario } = loadSource(replaySource, lang);
   return { end, picture: await runAndDraw(loaded, scenario, end.branch, engine) };
 }
 

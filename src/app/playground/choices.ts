@@ -42,7 +42,8 @@ export interface Choices {
     readonly moment: number | null;
     /** The fault that the operation had before. */
     readonly replaces: FaultKind | null;
-    readonly leftOut: LocalText | null;
+    /** Why the edit was skipped; null if it was applied. */
+    readonly skipReason: LocalText | null;
   }[];
   /** Null if nothing is changed. */
   readonly verdict: EditVerdict | null;
@@ -72,12 +73,12 @@ export function listEditChoices(executed: SpecResult, picture: Picture): Choices
       text: describeEdit(applied),
       moment,
       replaces: applied.operation?.fault?.kind ?? null,
-      leftOut: explainSkippedEdit(applied),
+      skipReason: explainSkippedEdit(applied),
     };
   });
   const violated = picture.end.invariants.filter((invariant) => invariant.verdict === 'violated');
-  const earlier = invariantNames(executed.original, 'violated');
-  const violation = (violated.find(({ name }) => !earlier.includes(name)) ?? violated[0])?.text ?? null;
+  const originalViolations = invariantNames(executed.original, 'violated');
+  const violation = (violated.find(({ name }) => !originalViolations.includes(name)) ?? violated[0])?.text ?? null;
   const verdict = isChanged(edited) ? evaluateEdits(executed) : null;
   return { branch: edited.base.branch, targets, gaps, changes, verdict, violation, notes: scriptNotes(executed) };
 }

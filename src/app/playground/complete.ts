@@ -8,7 +8,7 @@ export interface Suggestion extends Word {
   readonly kind: 'key' | 'value';
   readonly description: string;
   /** The text to insert before the cursor, and after it. */
-  readonly insert: readonly [string, string];
+  readonly insert: readonly [beforeCursor: string, afterCursor: string];
 }
 
 export interface Completion {
@@ -40,28 +40,29 @@ export async function complete(
   return { from, to: offset + cursor.after.length, suggestions: [...suggestions.values()] };
 }
 
-function listCandidates(at: CompletionContext, style: Style): Candidate[] {
-  const types = allowedTypes(at.place);
-  const written = new Set(at.node.children.map(({ key }) => key));
-  const isList = written.has(ITEM);
-  const isMapping = style.slot === 'key' || (written.size > 0 && !isList);
-  const values = types.has('scalar') && !isList && !isMapping ? valuesAt(at) : [];
-  const keys = types.has('object') && !isList ? keysAt(at).filter(({ label }) => !written.has(label)) : [];
+function listCandidates(context: CompletionContext, style: Style): Candidate[] {
+  const types = allowedTypes(context.place);
+  const existingKeys = new Set(context.node.children.map(({ key }) => key));
+  const isList = existingKeys.has(ITEM);
+  const isMapping = style.slot === 'key' || (existingKeys.size > 0 && !isList);
+  const values = types.has('scalar') && !isList && !isMapping ? valuesAt(context) : [];
+  const keys = types.has('object') && !isList ? keysAt(context).filter(({ label }) => !existingKeys.has(label)) : [];
   return [
     ...values.map((word): Candidate => ({ ...word, kind: 'value', insert: [word.label, ''] })),
-    ...keys.map((word) => keyCandidate(word, childSchema(at.place, word.label), style)),
-    ...(types.has('array') && !isMapping ? itemCandidates(at, style) : []),
+    ...keys.map((word) => keyCandidate(word, childSchema(context.place, word.label), style)),
+    ...(types.has('array') && !isMapping ? itemCandidates(context, style) : []),
   ];
 }
 
 /** Builds the completion for a key, including the start of the mapping or list that must follow it. */
-function keyCandidate(word: Word, below: SchemaNode, style: Style): Candidate {
+function keyCandidate(word: Word, valueSchema: SchemaNode, style: Style): Candidate {
   if (style.slot === 'value')
-    return wrap('{ ', keyCandidate(word, below, { ...style, slot: 'key', isInFlow: true }), ' }');
+    return wrap('{ ', keyCandidate(word, valueSchema, { ...style, slot: 'key', isInFlow: true }), ' }');
   const key = (rest: string, after = ''): Candidate => ({ ...word, kind: 'key', insert: [word.label + rest, after] });
   if (style.hasColon) return key('');
-  const types = allowedTypes(below);
-  if (types.size !== 1 || types.has('scalar')) return key(': ');
+  const types = allowedTypes(valueSchema);
+  const mustBeCollection = types.size === 1 && !types.has('scalar');
+  if (!mustBeCollection) return key(': ');
   if (style.isInFlow) return types.has('array') ? key(': [', ']') : key(': { ', ' }');
   return key(`:\n${' '.repeat(style.column + 2)}${types.has('array') ? '- ' : ''}`);
 }
@@ -75,5 +76,6 @@ function itemCandidates({ root, node: parent, place }: CompletionContext, style:
 }
 
 function wrap(opening: string, candidate: Candidate, closing: string): Candidate {
-  return { ...candidate, insert: [opening + candidate.insert[0], candidate.insert[1] + closing] };
+  const [beforeCursor, afterCursor] = candidate.insert;
+  return { ...candidate, insert: [opening + beforeCursor, afterCursor + closing] };
 }

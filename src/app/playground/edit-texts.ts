@@ -27,16 +27,15 @@ export function describeEdit({ edit, operation }: AppliedEdit): LocalText {
   });
 }
 
-export function explainSkippedEdit({ leftOut }: AppliedEdit): LocalText | null {
-  return (
-    leftOut &&
-    editText(({ why }, lang) => (typeof leftOut === 'string' ? why[leftOut] : explainStepFailure(leftOut, lang)))
-  );
+export function explainSkippedEdit({ leftOut: skipReason }: AppliedEdit): LocalText | null {
+  if (!skipReason) return null;
+  if (typeof skipReason === 'string') return editText((words) => words.why[skipReason]);
+  return editText((_, lang) => explainStepFailure(skipReason, lang));
 }
 
 export function skippedEditNotices({ edits }: EditedRun): LocalText[] {
   return edits.flatMap((edit) => {
     const why = explainSkippedEdit(edit);
-    return why ? editText(({ leftOut }, lang) => leftOut(describeEdit(edit)[lang], why[lang])) : [];
+    return why ? editText((words, lang) => words.leftOut(describeEdit(edit)[lang], why[lang])) : [];
   });
 }

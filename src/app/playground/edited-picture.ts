@@ -35,9 +35,9 @@ export function evaluateEdits({ original, edited: { run } }: SpecResult): EditVe
   const before = invariantNames(original, 'violated');
   const violated = invariantNames(run, 'violated');
   const held = invariantNames(run, 'holds');
-  const known = violationKeys(original);
+  const originalKeys = violationKeys(original);
   if (violated.length > 0)
-    return violationKeys(run).every((harm) => known.includes(harm)) ? 'still-violated' : 'violated';
+    return violationKeys(run).every((harm) => originalKeys.includes(harm)) ? 'still-violated' : 'violated';
   if (isStopped(run)) return 'stopped';
   if (held.length === 0) return 'unchecked';
   return before.length > 0 && before.every((name) => held.includes(name)) ? 'fixed' : 'holds';
@@ -74,9 +74,11 @@ export function scriptNotes(executed: SpecResult): LocalText[] {
  * names it.
  */
 function scriptedActors({ scenario, run, edits }: EditedRun): string[] {
-  const named = edits.map(({ edit }) => (edit.kind === 'fault' ? edit.at.actor : 'process' in edit && edit.process));
+  const editedActors = edits.map(({ edit }) =>
+    edit.kind === 'fault' ? edit.at.actor : 'process' in edit && edit.process,
+  );
   const active = eventsOf(run.trace, 'operation').flatMap(({ name, actor }) => (name === 'produce' ? [] : actor));
-  return scenario.actors.map(({ name }) => name).filter((name) => named.includes(name) || active.includes(name));
+  return scenario.actors.map(({ name }) => name).filter((name) => editedActors.includes(name) || active.includes(name));
 }
 
 function describeRunProblems({ trace }: Run): LocalText[] {

@@ -44,24 +44,27 @@ export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Pr
   if (index < 0 && edits.length > 0) throw new UsageError(words.noBranch(escapeControlChars(String(spec.branch))));
   const { server, about } = await context.engine();
   const key = JSON.stringify([scenario.hash, variant]);
-  const known = cache?.key === key ? cache : null;
+  const matchingCache = cache?.key === key ? cache : null;
   const runs =
-    known?.runs ?? (await runLoadedScenario(loaded, server, { variant: variant ?? undefined, withPicture: true }));
+    matchingCache?.runs ??
+    (await runLoadedScenario(loaded, server, { variant: variant ?? undefined, withPicture: true }));
   const original = present(runs[Math.max(0, index)], 'run');
   const base = { source: file.text, scenario, branch: original.branch.name, variant, processes: 1 };
   let edited = uneditedRun(base, original);
   const chain: EditedRun[] = [];
-  let isKnown = known?.chain[0]?.base.branch === base.branch;
+  let isPrefixCached = matchingCache?.chain[0]?.base.branch === base.branch;
   for (const [number, stored] of edits.entries()) {
     const edit = renameInEdit(stored, (name) => toCurrentName(name, scenario));
     if (signal.aborted) throw new UsageError(words.cancelled);
-    const cached = known?.chain[number];
-    isKnown &&= JSON.stringify(cached?.edits[number]?.edit) === JSON.stringify(edit);
-    edited = (isKnown && cached) || (await withExplainedErrors(withEdit(edited, edit, server), loaded));
+    const cached = matchingCache?.chain[number];
+    isPrefixCached &&= JSON.stringify(cached?.edits[number]?.edit) === JSON.stringify(edit);
+    if (isPrefixCached && cached) edited = cached;
+    else edited = await withExplainedErrors(withEdit(edited, edit, server), loaded);
     chain.push(edited);
   }
   // Do not cache a run that hit a time or memory limit, because it may succeed next time.
-  if (!isKnown && ![...runs, ...chain.map(({ run }) => run)].some(isStopped)) cache = { key, runs, chain };
+  const allRuns = [...runs, ...chain.map(({ run }) => run)];
+  if (!isPrefixCached && !allRuns.some(isStopped)) cache = { key, runs, chain };
   const report = { scenario, runs, options: { target: file.target, variant, lang, server: about } };
   return { loaded, report, original, edited, server };
 }

@@ -54,10 +54,9 @@ function allBranchesResult(executed: SpecResult): Pick<PlaygroundRunResult, 'tra
   const trace = traceDocument(executed.report);
   const choices = executed.report.runs.map((original, index) => {
     const edited = uneditedRun({ ...executed.edited.base, branch: original.branch.name }, original);
-    return listEditChoices(
-      { ...executed, original, edited },
-      present((trace.branches[index - 1] ?? trace).picture, 'picture'),
-    );
+    // The first branch is at the top level of the trace, and `branches` holds the others.
+    const branchTrace = trace.branches[index - 1] ?? trace;
+    return listEditChoices({ ...executed, original, edited }, present(branchTrace.picture, 'picture'));
   });
   return { trace, choices };
 }

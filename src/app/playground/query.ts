@@ -75,19 +75,21 @@ function truncateValue(value: SqlValue): SqlValue {
 function countShownEvents(trace: readonly TraceEvent[], { moments }: Picture, at: number): number {
   const shown = moments.slice(0, Math.max(0, at));
   const step = shown.at(-1)?.step ?? 1;
-  const after = (kind: 'step-began' | 'step-ended') =>
-    trace.findIndex((event) => event.kind === kind && event.step === step) + 1 || trace.length;
-  if (shown.length > 0 && moments[at]?.step !== step) return after('step-ended');
+  const lengthThrough = (kind: 'step-began' | 'step-ended') => {
+    const index = trace.findIndex((event) => event.kind === kind && event.step === step);
+    return index < 0 ? trace.length : index + 1;
+  };
+  if (shown.length > 0 && moments[at]?.step !== step) return lengthThrough('step-ended');
   const inStep = shown.filter((moment) => moment.step === step);
   const changes = inStep.flatMap((moment) => moment.changes);
-  const operations = inStep.flatMap(({ message }) => message?.id ?? []).reverse();
-  let rows = changes.filter(({ kind }) => kind === 'row').length;
+  const operationsLeft = inStep.flatMap(({ message }) => message?.id ?? []).reverse();
+  let rowsLeft = changes.filter(({ kind }) => kind === 'row').length;
   let elapsed = changes.findLast((change) => change.kind === 'clock')?.elapsed ?? null;
-  let length = after('step-began');
-  while (length < trace.length && (operations.length > 0 || rows > 0 || elapsed !== null)) {
+  let length = lengthThrough('step-began');
+  while (length < trace.length && (operationsLeft.length > 0 || rowsLeft > 0 || elapsed !== null)) {
     const event = trace[length++];
-    if (event?.kind === 'operation' && event.id === operations.at(-1)) operations.pop();
-    if (event?.kind === 'rows-committed') rows -= event.changes.length;
+    if (event?.kind === 'operation' && event.id === operationsLeft.at(-1)) operationsLeft.pop();
+    if (event?.kind === 'rows-committed') rowsLeft -= event.changes.length;
     if (event?.kind === 'clock-advanced' && event.clock - scenarioStart === elapsed) elapsed = null;
   }
   return length;

@@ -104,18 +104,19 @@ function withoutAuthorHints(exploration: Exploration): Exploration {
 function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
   if (violatedInvariants(exploration).length > 0) return 'breaks';
   const { complete, ends, expected } = exploration;
-  return complete && ends.length > 0 && !hasCoverageGaps(exploration) && expected !== 'breaks' ? 'holds' : 'open';
+  const isExhaustive = complete && ends.length > 0 && !hasCoverageGaps(exploration);
+  return isExhaustive && expected !== 'breaks' ? 'holds' : 'open';
 }
 
 /**
  * Picks a buggy variant to suggest. Prefers one that the branch expects to fail, unless it fails even without faults.
  */
 function findBuggyVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['buggyVariant'] {
-  const wrong = [
+  const buggyVariants = [
     ...scenarioVariants(scenario),
     ...scenario.processes.flatMap((spec) => programOf(spec).variants),
   ].filter(({ name, correct }) => !correct && name !== variant);
-  const expected = wrong.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0);
-  const found = expected && expected.name !== variantFailingWithoutFaults ? expected : wrong[0];
+  const expected = buggyVariants.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0);
+  const found = expected && expected.name !== variantFailingWithoutFaults ? expected : buggyVariants[0];
   return found ? { name: found.name, summary: found.summary } : null;
 }

@@ -39,9 +39,9 @@ export function loadSource(source: Source, lang: Language): LoadedScenario {
     return loadFile(file, lang);
   } catch (error) {
     const parsed = parseFile(file);
-    const rest = parsed.kind === 'diagnostics' && withoutStaleExpectations(file, parsed.diagnostics);
-    if (!rest) throw error;
-    return loadFile(rest, lang);
+    const repairedFile = parsed.kind === 'diagnostics' && withoutStaleExpectations(file, parsed.diagnostics);
+    if (!repairedFile) throw error;
+    return loadFile(repairedFile, lang);
   }
 }
 

@@ -11,6 +11,6 @@ import type { ScenarioFile } from '../scenario-files.js';
 export function withoutStaleExpectations(file: ScenarioFile, diagnostics: readonly Diagnostic[]): ScenarioFile | null {
   const errors = diagnostics.filter(({ code }) => !isWarning(code)).map(({ span }) => span);
   const source = normalizeSource(file.text);
-  const rest = { ...file, text: blankExpectations(source, errors) };
-  return rest.text !== source && parseFile(rest).kind === 'scenario' ? rest : null;
+  const repairedFile = { ...file, text: blankExpectations(source, errors) };
+  return repairedFile.text !== source && parseFile(repairedFile).kind === 'scenario' ? repairedFile : null;
 }

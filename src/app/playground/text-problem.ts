@@ -40,17 +40,24 @@ export function findFailureSpan(text: string, { line, statement }: FailureLocati
 
 /** YAML folds lines and escapes quotes, so the search skips these characters on both sides. */
 const ignoredChars = /[\s'"\\]/g;
+const leadingWordOrSymbol = /^(?:[\p{L}\p{N}_]+|.)/u;
 
 function findWord(text: string, from: number, { text: sql, position }: FailedStatement): Span | null {
   if (position === null) return null;
-  const squeezed = sql.replace(ignoredChars, '');
-  const found = text.slice(from).replace(ignoredChars, '').indexOf(squeezed);
+  const compactSql = sql.replace(ignoredChars, '');
+  const found = text.slice(from).replace(ignoredChars, '').indexOf(compactSql);
   if (found < 0) return null;
   const before = sql.slice(0, textOffset(sql, position)).replace(ignoredChars, '').length;
-  let left = found + Math.min(before, squeezed.length - 1);
+  let charsToSkip = found + Math.min(before, compactSql.length - 1);
   for (let start = from; start < text.length; start++) {
-    if (text.charAt(start).search(ignoredChars) === 0 || left-- > 0) continue;
-    return { start, end: start + (/^(?:[\p{L}\p{N}_]+|.)/u.exec(text.slice(start))?.[0].length ?? 0) };
+    const isIgnored = text.charAt(start).search(ignoredChars) === 0;
+    if (isIgnored) continue;
+    if (charsToSkip > 0) {
+      charsToSkip--;
+      continue;
+    }
+    const word = leadingWordOrSymbol.exec(text.slice(start))?.[0] ?? '';
+    return { start, end: start + word.length };
   }
   return null;
 }

@@ -16,21 +16,22 @@ export function align<T>(
   maxPairs: number,
 ): Pair<T>[] {
   const scoreAt = (i: number, j: number) => score(left[i] as T, right[j] as T);
-  const isSearched = left.length * right.length <= maxPairs;
+  const canOptimize = left.length * right.length <= maxPairs;
   const width = right.length + 1;
-  const totals = new Int32Array(isSearched ? (left.length + 1) * width : 0);
+  const totals = new Int32Array(canOptimize ? (left.length + 1) * width : 0);
   /** The best total score for aligning `left.slice(i)` with `right.slice(j)`. */
   const best = (i: number, j: number) => totals[i * width + j] ?? 0;
-  for (let i = left.length - 1; isSearched && i >= 0; i--)
+  for (let i = left.length - 1; canOptimize && i >= 0; i--)
     for (let j = right.length - 1; j >= 0; j--)
       totals[i * width + j] = Math.max(best(i + 1, j), best(i, j + 1), best(i + 1, j + 1) + scoreAt(i, j));
   const pairs: Pair<T>[] = [];
   let i = 0;
   let j = 0;
+  const shouldPair = () => (canOptimize ? best(i, j) === best(i + 1, j + 1) + scoreAt(i, j) : scoreAt(i, j) >= 0);
+  const shouldSkipLeft = () => (canOptimize ? best(i, j) === best(i + 1, j) : i <= j);
   while (i < left.length && j < right.length) {
-    if (isSearched ? best(i, j) === best(i + 1, j + 1) + scoreAt(i, j) : scoreAt(i, j) >= 0)
-      pairs.push({ left: left[i++] as T, right: right[j++] as T });
-    else if (isSearched ? best(i, j) === best(i + 1, j) : i <= j) pairs.push({ left: left[i++] as T, right: null });
+    if (shouldPair()) pairs.push({ left: left[i++] as T, right: right[j++] as T });
+    else if (shouldSkipLeft()) pairs.push({ left: left[i++] as T, right: null });
     else pairs.push({ left: null, right: right[j++] as T });
   }
   const rest = [
@@ -45,7 +46,7 @@ export function commonAffixLengths<T>(
   left: readonly T[],
   right: readonly T[],
   isSame: (one: T, other: T) => boolean,
-): [number, number] {
+): [prefix: number, suffix: number] {
   const shorter = Math.min(left.length, right.length);
   let start = 0;
   let end = 0;

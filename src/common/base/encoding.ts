@@ -9,6 +9,8 @@ export function decodeText(bytes: Uint8Array): string | null {
 
 /** JSON, YAML and SQL start with an ASCII character, so a zero byte indicates UTF-16 even without a BOM. */
 export function detectEncoding([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
+  const hasLittleEndianBom = first === 0xff && second === 0xfe;
+  const hasBigEndianBom = first === 0xfe && second === 0xff;
+  if (hasLittleEndianBom || second === 0) return 'utf-16le';
+  return hasBigEndianBom || first === 0 ? 'utf-16be' : 'utf-8';
 }

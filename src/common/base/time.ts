@@ -25,19 +25,24 @@ export function parseDuration(text: string): number | null {
   return Number(match[1]) * unitMilliseconds[match[2] as keyof typeof unitMilliseconds];
 }
 
-const isoUnitMilliseconds = [86_400_000, 3_600_000, 60_000, 1000] as const;
-
 /** Parses an ISO 8601 duration to milliseconds, as `java.time.Duration.parse` does; null if invalid. */
 export function parseIsoDuration(text: string): number | null {
   const pattern =
     /^([+-])?P(?=.)(?:([+-]?\d+)D)?(?:T(?=.)(?:([+-]?\d+)H)?(?:([+-]?\d+)M)?(?:([+-]?\d+(?:[.,]\d{0,9})?)S)?)?$/i;
   const match = pattern.exec(text);
   if (!match) return null;
-  const milliseconds = isoUnitMilliseconds.reduce(
-    (sum, unit, index) => sum + Math.round(Number((match[index + 2] ?? '0').replace(',', '.')) * unit),
-    0,
-  );
-  return match[1] === '-' ? 0 - milliseconds : milliseconds;
+  const [, sign, days = '0', hours = '0', minutes = '0', seconds = '0'] = match;
+  const toMilliseconds = (amount: string, unit: keyof typeof unitMilliseconds) =>
+    Math.round(Number(amount.replace(',', '.')) * unitMilliseconds[unit]);
+  const parts = [
+    toMilliseconds(days, 'd'),
+    toMilliseconds(hours, 'h'),
+    toMilliseconds(minutes, 'min'),
+    toMilliseconds(seconds, 's'),
+  ];
+  const milliseconds = parts.reduce((sum, part) => sum + part, 0);
+  // Subtracting from 0 avoids -0.
+  return sign === '-' ? 0 - milliseconds : milliseconds;
 }
 
 /** Returns the earliest instant. Null means "never", both in the list and in the result. */

@@ -124,7 +124,7 @@ export interface ErrorArgs {
     readonly reason: NotSimulatedReason;
   };
   readonly 'conflicting-settings': { readonly conflict: SettingConflict };
-  /** `knob` and `other` have the form `name: value`. */
+  /** Two program options conflict. `knob` (the stored word for an option) and `other` have the form `name: value`. */
   readonly 'knobs-conflict': {
     readonly program: string;
     readonly knob: string;
@@ -191,6 +191,7 @@ export interface WarningArgs {
   readonly 'transaction-order': { readonly actor: string; readonly action: string; readonly why: TransactionPhase };
   readonly 'never-compacted': { readonly topic: string };
   readonly 'no-steps': NoArgs;
+  /** The scenario checks nothing: it has no invariants or expectations. */
   readonly 'nothing-judged': NoArgs;
 }
 

@@ -40,12 +40,16 @@ export function withEventId<R extends RecordContent>(
   return { ...record, headers: last < 0 ? [...record.headers, [name, id]] : record.headers.with(last, [name, id]) };
 }
 
+const maxGuessDepth = 3;
+const endsInEventId = /[._-](event|message|msg|ce)[._-]?(uu)?id$/i;
+const endsInPlainId = /\.(uu)?id$/i;
+
 /** Finds a location that appears to hold an event id, for use in a hint. Returns null if there is none. */
 export function guessEventIdPath(record: RecordContent): string | null {
   const headers = record.headers.map(([name]) => `header.${name}`);
-  const places = [...listPaths(parseOrNull(record.value), 'value', 3), ...headers];
+  const places = [...listPaths(parseOrNull(record.value), 'value', maxGuessDepth), ...headers];
   const matching = (pattern: RegExp) => places.find((place) => pattern.test(place) && eventIdPathPattern.test(place));
-  return matching(/[._-](event|message|msg|ce)[._-]?(uu)?id$/i) ?? matching(/\.(uu)?id$/i) ?? null;
+  return matching(endsInEventId) ?? matching(endsInPlainId) ?? null;
 }
 
 function listPaths(value: unknown, prefix: string, depth: number): string[] {

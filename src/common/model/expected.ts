@@ -142,6 +142,7 @@ export const NAME_KINDS = [
   'operation',
   'fault',
   'outcome',
+  /** A value of a program option. */
   'knob-value',
   'end-of-run',
   'broker-change',

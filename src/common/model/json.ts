@@ -27,16 +27,20 @@ function propertyOf(value: unknown, name: string): unknown {
     : undefined;
 }
 
+const maxExactDigits = 15;
+const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+
 /**
  * Parses JSON, keeping long numbers as text because JavaScript would round a 64-bit id. Returns undefined for invalid
  * JSON.
  */
 export function parseLossless(text: string): unknown {
-  const keepDigits = (token: string) => (token.startsWith('"') || token.length <= 15 ? token : `"${token}"`);
+  const keepDigits = (token: string) =>
+    token.startsWith('"') || token.length <= maxExactDigits ? token : `"${token}"`;
   try {
-    // The pattern below is only right for valid JSON.
+    // The pattern is only right for valid JSON.
     JSON.parse(text);
-    return JSON.parse(text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, keepDigits));
+    return JSON.parse(text.replace(stringOrNumber, keepDigits));
   } catch {
     return undefined;
   }

@@ -28,7 +28,9 @@ export function toRecords(row: OutboxRow, publishing: PublishOptions, newId?: ()
   if (records === 'fan-out' && Array.isArray(payload))
     return payload.map((element) => toRecord(elementRow(row, element, eventId), element, publishing, newId));
   const record = toRecord(row, payload, publishing, newId);
-  return records === 'with-tombstone' && fieldsOf(payload).op === 'd' ? [record, { ...record, value: null }] : [record];
+  // Debezium marks a deletion with `op: d`.
+  const isDeletion = fieldsOf(payload).op === 'd';
+  return records === 'with-tombstone' && isDeletion ? [record, { ...record, value: null }] : [record];
 }
 
 /** Builds one record. Its key is the ticket or order id, so all events of an aggregate go to one partition. */
@@ -48,11 +50,11 @@ function toRecord(
 /** A fan-out element inherits its row's event id and key, unless it sets them itself. */
 function elementRow(row: OutboxRow, element: unknown, places: EventIdPaths | undefined): OutboxRow {
   const fields = fieldsOf(element);
-  const own = ['event_id', 'ticket_id' in row ? 'ticket_id' : 'aggregate_id']
+  const overrides = ['event_id', 'ticket_id' in row ? 'ticket_id' : 'aggregate_id']
     .filter((column) => ['string', 'number'].includes(typeof fields[column]))
     .map((column) => [column, String(fields[column])]);
   const id = extractEventId({ key: null, value: JSON.stringify(fields), headers: [] }, places);
-  return { ...row, ...Object.fromEntries(own), ...(id !== null && { event_id: id }) };
+  return { ...row, ...Object.fromEntries(overrides), ...(id !== null && { event_id: id }) };
 }
 
 function fieldsOf(payload: unknown): Readonly<Record<string, unknown>> {

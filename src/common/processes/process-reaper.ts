@@ -37,6 +37,8 @@ export type JobReport<Result> = { readonly result: Result } | { readonly failure
  * its work regardless.
  */
 const exitMilliseconds = 3000;
+const pollMilliseconds = 10;
+const removalRetries = 5;
 
 /** All reapers share one `exit` listener, because Node prints a warning at more than ten. */
 const exitCleanups = new Set<() => void>();
@@ -50,20 +52,20 @@ function runExitCleanups(): void {
  * cleanup.
  */
 export class ProcessReaper {
-  readonly #plan: ReaperConfig;
+  readonly #config: ReaperConfig;
   /** The registered process trees, each with its directory, if any. */
   readonly #trees = new Map<ProcessTree, string | null>();
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #ended: Promise<unknown>;
   readonly #id = randomBytes(4).toString('hex');
-  #marks = 0;
+  #markCount = 0;
   /** When to stop waiting for the job; null until shutdown is requested. */
   #deadline: number | null = null;
 
-  constructor(plan: ReaperConfig = {}, secret?: string) {
-    this.#plan = plan;
+  constructor(config: ReaperConfig = {}, secret?: string) {
+    this.#config = config;
     const script = fileURLToPath(new URL('./reaper-process.js', import.meta.url));
-    this.#child = spawn(process.execPath, [script, JSON.stringify(plan)], {
+    this.#child = spawn(process.execPath, [script, JSON.stringify(config)], {
       cwd: '/',
       env: { ...process.env, NODE_OPTIONS: '', [secretVariable]: secret },
       stdio: ['pipe', 'pipe', 'ignore'],
@@ -73,7 +75,7 @@ export class ProcessReaper {
     });
     this.#ended = new Promise((done) => this.#child.on('exit', done).on('error', done));
     this.#child.stdin.on('error', () => {});
-    if (!plan.job) this.#unref();
+    if (!config.job) this.#unref();
     if (exitCleanups.size === 0) process.on('exit', runExitCleanups);
     exitCleanups.add(this.#onExit);
   }
@@ -90,7 +92,7 @@ export class ProcessReaper {
   }
 
   newMark(): string {
-    return `inbox-sim-${this.#id}-${++this.#marks}`;
+    return `inbox-sim-${this.#id}-${++this.#markCount}`;
   }
 
   /**
@@ -115,7 +117,7 @@ export class ProcessReaper {
     await this.#ended;
     exitCleanups.delete(this.#onExit);
     if (exitCleanups.size === 0) process.off('exit', runExitCleanups);
-    removeFolder(this.#plan.folder);
+    removeFolder(this.#config.folder);
   }
 
   /** Ends the reaper without stopping its job, because the caller has done that cleanup itself. */
@@ -139,7 +141,7 @@ export class ProcessReaper {
       tree.signal('SIGKILL');
       removeFolder(folder);
     }
-    const { job, folder = '' } = this.#plan;
+    const { job, folder = '' } = this.#config;
     if (job) this.#waitForJob(folder);
     else removeFolder(folder);
   };
@@ -148,14 +150,15 @@ export class ProcessReaper {
   #waitForJob(folder: string): void {
     this.#child.stdin.destroy();
     const deadline = this.#deadline ?? performance.now() + exitMilliseconds;
-    const never = new Int32Array(new SharedArrayBuffer(4));
-    while (existsSync(folder) && performance.now() < deadline) Atomics.wait(never, 0, 0, 10);
+    // Nothing notifies this cell, so each wait is a synchronous sleep.
+    const sleepCell = new Int32Array(new SharedArrayBuffer(4));
+    while (existsSync(folder) && performance.now() < deadline) Atomics.wait(sleepCell, 0, 0, pollMilliseconds);
   }
 }
 
 export function removeFolder(folder: string | null | undefined): void {
   try {
-    if (folder) removeRecursively(folder, 5);
+    if (folder) removeRecursively(folder, removalRetries);
   } catch {
     // A leftover folder must not fail the run.
   }

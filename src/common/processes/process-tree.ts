@@ -21,7 +21,7 @@ interface ProcessEntry {
   readonly session: number;
   readonly started: number;
   /** The CPU time used by the process and its exited children, in ticks. */
-  readonly used: number;
+  readonly cpuTicks: number;
   /** Whether the process has exited and closed its files and ports, even if its parent has not reaped it yet. */
   readonly hasEnded: boolean;
   readonly isStopped: boolean;
@@ -70,14 +70,14 @@ export class ProcessTree {
     // Search first: a child cannot be traced to a parent that has died.
     let members = this.#search();
     sendSignal(-this.root.pid, signal);
-    const reached = new Set<number>();
+    const signaledPids = new Set<number>();
     for (let round = 0; round < searchRounds; round++) {
-      const strays = members.filter(({ pid, group }) => group !== this.root.pid && !reached.has(pid));
-      for (const { pid } of strays) {
-        reached.add(pid);
+      const outsideGroup = members.filter(({ pid, group }) => group !== this.root.pid && !signaledPids.has(pid));
+      for (const { pid } of outsideGroup) {
+        signaledPids.add(pid);
         sendSignal(pid, signal);
       }
-      if (strays.length === 0) return;
+      if (outsideGroup.length === 0) return;
       members = this.#search();
     }
   }
@@ -87,7 +87,8 @@ export class ProcessTree {
    * process group.
    */
   cpuTime(): number {
-    if (this.root.started !== null) return this.#search().reduce((sum, { used }) => sum + tickMilliseconds * used, 0);
+    if (this.root.started !== null)
+      return this.#search().reduce((sum, { cpuTicks }) => sum + tickMilliseconds * cpuTicks, 0);
     const { stdout } = spawnSync('ps', ['-A', '-o', 'pgid=', '-o', 'time='], {
       encoding: 'utf8',
       timeout: toolMilliseconds,
@@ -202,15 +203,37 @@ function readProc(pid: number, file: string): string {
   }
 }
 
-/** Parses the fields described in proc_pid_stat(5). The process name before them may contain spaces and parentheses. */
+/** The field numbers in proc_pid_stat(5). */
+const statFields = {
+  state: 3,
+  ppid: 4,
+  pgrp: 5,
+  session: 6,
+  utime: 14,
+  stime: 15,
+  cutime: 16,
+  cstime: 17,
+  num_threads: 20,
+  starttime: 22,
+};
+
+/** Parses the fields from `state` on. The process name before them may contain spaces and parentheses. */
 function readProcessEntry(pid: number): ProcessEntry | null {
   const stat = readProc(pid, 'stat');
   if (stat === '') return null;
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const field = (number: number) => Number(fields[number - 3]);
-  // The main thread is a zombie before the other threads have ended.
-  const hasEnded = /^[ZX]$/.test(fields[0] ?? '') && field(20) <= 1;
-  const isStopped = fields[0] === 'T';
-  const used = field(14) + field(15) + field(16) + field(17);
-  return { pid, parent: field(4), group: field(5), session: field(6), started: field(22), used, hasEnded, isStopped };
+  const field = (name: keyof typeof statFields) => Number(fields[statFields[name] - statFields.state]);
+  const [state] = fields;
+  const isZombieOrDead = state === 'Z' || state === 'X';
+  return {
+    pid,
+    parent: field('ppid'),
+    group: field('pgrp'),
+    session: field('session'),
+    started: field('starttime'),
+    cpuTicks: field('utime') + field('stime') + field('cutime') + field('cstime'),
+    // The main thread is a zombie before the other threads have ended.
+    hasEnded: isZombieOrDead && field('num_threads') <= 1,
+    isStopped: state === 'T',
+  };
 }

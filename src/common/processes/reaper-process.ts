@@ -14,9 +14,9 @@ import {
 } from './process-reaper.js';
 import { ProcessTree } from './process-tree.js';
 
-const plan: ReaperConfig = JSON.parse(process.argv[2] ?? '');
+const config: ReaperConfig = JSON.parse(process.argv[2] ?? '');
 const registered = new Map<string, { readonly tree: ProcessTree; readonly folder: string | null }>();
-const ending = new AbortController();
+const shutdown = new AbortController();
 
 // A signal sent to every process in a CI job or container must not stop the reaper before inbox-sim exits.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
@@ -24,7 +24,7 @@ process.stdout.on('error', () => {});
 
 async function startJob({ module, argument }: NonNullable<ReaperConfig['job']>): Promise<ReaperJob> {
   const job: ReaperJob = (await import(module)).createJob(argument);
-  const report: JobReport<unknown> = await job.start(ending.signal).then(
+  const report: JobReport<unknown> = await job.start(shutdown.signal).then(
     (result) => ({ result }),
     ({ message }: Error) => ({ failure: message }),
   );
@@ -32,7 +32,7 @@ async function startJob({ module, argument }: NonNullable<ReaperConfig['job']>):
   return job;
 }
 
-const job = plan.job && startJob(plan.job);
+const job = config.job && startJob(config.job);
 try {
   for await (const line of createInterface(process.stdin)) {
     // The last line may be truncated.
@@ -42,11 +42,11 @@ try {
     else if (command) registered.delete(command.forget);
   }
 } finally {
-  ending.abort();
+  shutdown.abort();
   // Windows has already terminated inbox-sim's children, and may have reused their process ids.
   if (process.platform !== 'win32') await Promise.all([...registered.values()].map(({ tree }) => tree.kill()));
   await (await job)?.stop();
-  for (const { folder } of [...registered.values(), plan]) removeFolder(folder);
+  for (const { folder } of [...registered.values(), config]) removeFolder(folder);
 }
 // A job that timed out may still have open connections.
 process.exit();

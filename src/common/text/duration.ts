@@ -1,13 +1,22 @@
 import type { Language } from '../model/text.js';
 
-const sizes = [86_400_000, 3_600_000, 60_000, 1000, 1];
-const units = { en: ['d', 'h', 'min', 's', 'ms'], ru: ['сут', 'ч', 'мин', 'с', 'мс'] };
+const second = { size: 1000, en: 's', ru: 'с' };
+const units = [
+  { size: 86_400_000, en: 'd', ru: 'сут' },
+  { size: 3_600_000, en: 'h', ru: 'ч' },
+  { size: 60_000, en: 'min', ru: 'мин' },
+  second,
+  { size: 1, en: 'ms', ru: 'мс' },
+];
 
 /** Formats a duration, for example `7 d 5 min`. */
 export function durationText(milliseconds: number, lang: Language): string {
-  const parts = sizes.flatMap((size, index) => {
-    const count = Math.floor((milliseconds % (sizes[index - 1] ?? Infinity)) / size);
-    return count > 0 ? `${count} ${units[lang][index]}` : [];
-  });
-  return parts.join(' ') || `0 ${units[lang][3]}`;
+  const parts: string[] = [];
+  let remainder = milliseconds;
+  for (const unit of units) {
+    const count = Math.floor(remainder / unit.size);
+    if (count > 0) parts.push(`${count} ${unit[lang]}`);
+    remainder %= unit.size;
+  }
+  return parts.join(' ') || `0 ${second[lang]}`;
 }

@@ -18,6 +18,9 @@ function segmentText(text: string): Intl.Segments {
 /** `Intl.Segmenter` copies its whole input for each grapheme, so it gets the text in chunks of this length. */
 const chunkLength = 500;
 
+/** The width that a text keeps, however deeply it is indented. */
+const minTextColumns = 10;
+
 /** The width of `text` in terminal columns. Most texts take the fast path, without Unicode lookups. */
 export function widthOf(text: string): number {
   if (oneColumnEach.test(text)) return text.length;
@@ -62,12 +65,14 @@ export function wrap(text: string, columns: number): string[] {
   return wrapWords(withFlagsJoined(text.split(/ +|\n/), columns), columns);
 }
 
+const longFlag = /^[("«]?--[a-z][a-z-]*$/;
+
 /** Keeps a flag on one line with the word after it, which may be its value. */
 function withFlagsJoined(words: readonly string[], columns: number): string[] {
   const joined: string[] = [];
   for (const word of words) {
     const last = joined.at(-1) ?? '';
-    const isValue = /^[("«]?--[a-z][a-z-]*$/.test(last) && !word.startsWith('--');
+    const isValue = longFlag.test(last) && !word.startsWith('--');
     if (isValue && widthOf(`${last} ${word}`) <= columns) joined[joined.length - 1] = `${last} ${word}`;
     else joined.push(word);
   }
@@ -126,7 +131,7 @@ function wrapWords(words: readonly string[], columns: number): string[] {
 
 /** Escapes, wraps and indents `text`. `columns` includes the indent. */
 export function wrapParagraph(text: string, indent: number, columns: number): string[] {
-  return wrap(escapeControlChars(text), Math.max(10, columns - indent)).map((line) =>
+  return wrap(escapeControlChars(text), Math.max(minTextColumns, columns - indent)).map((line) =>
     (' '.repeat(indent) + line).trimEnd(),
   );
 }
@@ -159,7 +164,7 @@ export function packItems(items: readonly string[], separator: string, indent: n
 export function wrapDiffLine(line: string, indent: number, columns: number): string[] {
   const [sign] = /^(?:[-+] | {2})/.exec(line) ?? [];
   if (sign === undefined) return wrapParagraph(line, indent, columns);
-  const width = Math.max(10, columns - indent - sign.length);
+  const width = Math.max(minTextColumns, columns - indent - sign.length);
   const lines = [''];
   for (const segment of splitGraphemes(escapeControlChars(line.slice(sign.length)))) {
     const last = lines.length - 1;

@@ -1,6 +1,10 @@
 import { textOffset } from '../model/sql.js';
 import { blankUnsafe } from './visible.js';
 
+const minWidth = 20;
+/** A long line is cut so that this many columns remain before the caret. */
+const contextColumns = 10;
+
 /** The SQL line with the error, and a caret under it. `position` comes from PostgreSQL and counts characters from 1. */
 export function statementFrame(statement: string, position: number, columns: number): string[] {
   const offset = textOffset(statement, position);
@@ -8,9 +12,9 @@ export function statementFrame(statement: string, position: number, columns: num
   const end = statement.indexOf('\n', offset);
   // Tabs and invisible characters become spaces, to keep the caret aligned.
   const line = blankUnsafe(statement.slice(start, end < 0 ? statement.length : end));
-  const width = Math.max(20, columns - 2);
+  const width = Math.max(minWidth, columns - 2);
   const column = offset - start;
-  const from = column > width - 10 ? column - 10 : 0;
+  const from = column > width - contextColumns ? column - contextColumns : 0;
   const trimmed = line.slice(from, from + width).trimEnd();
   return [trimmed, `${' '.repeat(column - from)}^`];
 }

@@ -39,17 +39,18 @@ const style = { head: [], border: [], 'padding-left': 0, 'padding-right': 0, com
  * break, each row becomes a list of header and value pairs instead.
  */
 export function renderTextTable(rows: readonly GridRow[], indent: number, columns: number): string[] {
-  const natural = columnWidths(rows, longestLine);
-  if (natural.length === 0) return [];
-  const available = availableWidth(natural.length, indent, columns);
-  const widths = natural.length === 1 ? [available] : shrinkToFit(natural, columnWidths(rows, longestWord), available);
+  const naturalWidths = columnWidths(rows, longestLine);
+  if (naturalWidths.length === 0) return [];
+  const available = availableWidth(naturalWidths.length, indent, columns);
+  const widths =
+    naturalWidths.length === 1 ? [available] : shrinkToFit(naturalWidths, columnWidths(rows, longestWord), available);
   return widths ? drawTable(rows, widths, indent) : drawAsList(rows, indent, columns);
 }
 
 /** Whether the table fits without wrapping any cell. */
 export function tableFits(rows: readonly GridRow[], indent: number, columns: number): boolean {
-  const natural = columnWidths(rows, longestLine);
-  return sum(natural) <= availableWidth(natural.length, indent, columns);
+  const naturalWidths = columnWidths(rows, longestLine);
+  return sum(naturalWidths) <= availableWidth(naturalWidths.length, indent, columns);
 }
 
 /** The cells are wrapped here, because cli-table3 cuts a word that is longer than its column. */
@@ -104,9 +105,13 @@ function availableWidth(cells: number, indent: number, columns: number): number 
 }
 
 /** Shrinks the widest columns until the table fits. Returns null if even `minWidths` do not fit. */
-function shrinkToFit(natural: readonly number[], minWidths: readonly number[], available: number): number[] | null {
+function shrinkToFit(
+  naturalWidths: readonly number[],
+  minWidths: readonly number[],
+  available: number,
+): number[] | null {
   if (sum(minWidths) > available) return null;
-  const widths = natural.map((width) => Math.min(width, available));
+  const widths = naturalWidths.map((width) => Math.min(width, available));
   while (sum(widths) > available) {
     const shrinkable = widths.map((width, column) => (width > (minWidths[column] ?? 0) ? width : 0));
     const widest = Math.max(...shrinkable);

@@ -11,11 +11,11 @@ export function blankUnsafe(text: string): string {
 
 /** Escapes control, text-direction and invisible characters as `\u{...}`, so that the text is safe to print. */
 export function escapeControlChars(text: string): string {
-  return text.replace(unsafeCharacters, (character, at: number) =>
-    (character === '\u200d' || character === '\ufe0f') && endsInEmoji.test(text.slice(Math.max(0, at - 2), at))
-      ? character
-      : `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`,
-  );
+  return text.replace(unsafeCharacters, (character, at: number) => {
+    const isJoinerOrSelector = character === '\u200d' || character === '\ufe0f';
+    if (isJoinerOrSelector && endsInEmoji.test(text.slice(Math.max(0, at - 2), at))) return character;
+    return `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
+  });
 }
 
 /** Quotes one argument for a POSIX shell on every platform. For a command that we print, use `quoteArgument`. */

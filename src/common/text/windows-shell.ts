@@ -6,10 +6,12 @@
  */
 export function quoteForWindows(text: string): string {
   if (/^[\p{L}\p{N}_./\\:+=-]+$/u.test(text)) return text;
+  const backslashesBeforeQuote = /\\+(?="|$)/g;
+  const specialInPowerShell = /[`“”„]|\$(?=[\p{L}\p{N}_?^$:{(])/gu;
   const escaped = text
-    .replace(/\\+(?="|$)/g, '$&$&')
+    .replace(backslashesBeforeQuote, '$&$&')
     .replaceAll('"', '""')
-    .replace(/[`“”„]|\$(?=[\p{L}\p{N}_?^$:{(])/gu, '`$&');
+    .replace(specialInPowerShell, '`$&');
   return `"${escaped}"`;
 }
 
@@ -34,7 +36,6 @@ export function toSingleQuotes(command: string): string {
 
 /** Skips apostrophes inside a word or inside double quotes. */
 function toDoubleQuotes(text: string): string {
-  return text.replace(/"[^"]*"|(?<=^|[\s=])'([^'"]*)'(?![\p{L}\p{N}])/gu, (match, quoted?: string) =>
-    quoted === undefined ? match : `"${quoted}"`,
-  );
+  const quotedArgument = /"[^"]*"|(?<=^|[\s=])'([^'"]*)'(?![\p{L}\p{N}])/gu;
+  return text.replace(quotedArgument, (match, quoted?: string) => (quoted === undefined ? match : `"${quoted}"`));
 }

@@ -127,7 +127,7 @@ export function mapping<F extends Fields>(
     read: (node, reader) => {
       if (!isMap(node)) return reader.wrongType(node, expects);
       const values = new Map<string, unknown>();
-      const misspelt = new Set<string>();
+      const misspelledKeys = new Set<string>();
       for (const pair of pairsOf(node)) {
         const key = text.read(pair.key, reader);
         if (!key) continue;
@@ -145,13 +145,14 @@ export function mapping<F extends Fields>(
         }
         reader.unknownKey(key, names);
         for (const name of namesIn(valueNode(pair))) reader.markBroken(name);
-        for (const name of findSimilarNames(key.value, names)) misspelt.add(name);
+        for (const name of findSimilarNames(key.value, names)) misspelledKeys.add(name);
       }
       let isComplete = true;
       for (const [name, field] of Object.entries(fields)) {
         if (!field.required || values.get(name) !== undefined) continue;
         // A misspelled key has already been reported as unknown.
-        if (!values.has(name) && !misspelt.has(name)) reader.report('missing-key', startOf(node), { keys: [name] });
+        if (!values.has(name) && !misspelledKeys.has(name))
+          reader.report('missing-key', startOf(node), { keys: [name] });
         if (field.fallback === undefined) isComplete = false;
         else values.set(name, field.fallback);
       }

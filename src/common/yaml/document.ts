@@ -18,10 +18,14 @@ export function openDocument(source: string): OpenedDocument {
   const { document, lines, diagnostics, lost } = parseYaml(text);
   if (diagnostics.length > 0) {
     // Stray pasted characters are the likely cause of the parser's errors, so report them instead.
-    const odd = diagnostics.some(({ code }) => code === 'too-deep') ? [] : findOddCharacters(text);
-    return { kind: 'diagnostics', diagnostics: sortAndDeduplicate([...(odd.length > 0 ? odd : diagnostics), ...lost]) };
+    const oddCharacters = diagnostics.some(({ code }) => code === 'too-deep') ? [] : findOddCharacters(text);
+    return {
+      kind: 'diagnostics',
+      diagnostics: sortAndDeduplicate([...(oddCharacters.length > 0 ? oddCharacters : diagnostics), ...lost]),
+    };
   }
-  if (!document?.contents || (document.contents as Node).range?.[0] === (document.contents as Node).range?.[1]) {
+  const [start, end] = document?.contents?.range ?? [];
+  if (!document?.contents || start === end) {
     return { kind: 'diagnostics', diagnostics: [{ code: 'empty', args: {}, span: { start: 0, end: 0 } }] };
   }
   const reader = new Reader(text, (offset) => lines.linePos(offset).line);
@@ -30,10 +34,10 @@ export function openDocument(source: string): OpenedDocument {
 
 /** Reports stray pasted characters. Each replaces all other diagnostics on its line. */
 export function reportOddCharacters(text: string, reader: Reader): void {
-  const odd = findOddCharacters(text);
-  const lines = new Set(odd.map(({ span }) => reader.lineOf({ span })));
+  const oddCharacters = findOddCharacters(text);
+  const lines = new Set(oddCharacters.map(({ span }) => reader.lineOf({ span })));
   const others = reader.diagnostics.filter(({ span }) => !lines.has(reader.lineOf({ span })));
-  reader.diagnostics.splice(0, Infinity, ...others, ...odd);
+  reader.diagnostics.splice(0, Infinity, ...others, ...oddCharacters);
 }
 
 /**

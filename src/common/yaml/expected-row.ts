@@ -8,9 +8,10 @@ const printedValue: typeof sqlValue = {
   ...sqlValue,
   read: (node, reader) => {
     const read = sqlValue.read(node, reader);
-    const right = read?.sql != null && isScalar(node) && node.type === 'PLAIN' ? toPostgresSpelling(read.sql) : null;
-    if (read?.sql != null && right !== null)
-      reader.report('postgres-spelling', spanOf(node), { found: read.sql, right });
+    const isUnquoted = isScalar(node) && node.type === 'PLAIN';
+    if (read?.sql == null || !isUnquoted) return read;
+    const spelling = toPostgresSpelling(read.sql);
+    if (spelling !== null) reader.report('postgres-spelling', spanOf(node), { found: read.sql, right: spelling });
     return read;
   },
 };

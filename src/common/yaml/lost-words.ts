@@ -51,7 +51,8 @@ export function isLexerMarker(lexeme: string): boolean {
 /** Whether the key before `at` has its value on the following lines. */
 function hasValueBelow(text: string, at: number): boolean {
   const line = text.slice(text.lastIndexOf('\n', at - 1) + 1, at);
-  const [, nextIndent = '', dash] = /\n(?:[ \t]*(?:#.*)?\n)*( *)(- )?(?=\S)/.exec(text.slice(at)) ?? [];
+  const nextContentLine = /\n(?:[ \t]*(?:#.*)?\n)*( *)(- )?(?=\S)/;
+  const [, nextIndent = '', dash] = nextContentLine.exec(text.slice(at)) ?? [];
   const keyIndent = /^ */.exec(line)?.[0].length ?? 0;
   return nextIndent.length > keyIndent || (dash !== undefined && nextIndent.length === keyIndent);
 }

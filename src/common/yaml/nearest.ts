@@ -12,14 +12,18 @@ export function findSimilarNames(name: string, known: readonly string[]): string
   return known
     .slice(0, maxCandidates)
     .map((candidate) => ({ candidate, contained: typed.length >= 3 && candidate.toLowerCase().includes(typed) }))
-    .filter(({ candidate, contained }) => {
+    .filter(({ candidate, contained: containsName }) => {
       // The length difference is a cheap lower bound on the edit distance.
-      return contained || Math.abs(typed.length - candidate.length) <= maxDistance(typed, candidate);
+      return containsName || Math.abs(typed.length - candidate.length) <= maxDistance(typed, candidate);
     })
-    .map(({ candidate, contained }) => ({ candidate, contained, edits: distance(typed, candidate.toLowerCase()) }))
-    .filter(({ candidate, contained, edits }) => {
+    .map(({ candidate, contained: containsName }) => ({
+      candidate,
+      contained: containsName,
+      edits: distance(typed, candidate.toLowerCase()),
+    }))
+    .filter(({ candidate, contained: containsName, edits }) => {
       const length = Math.max(typed.length, candidate.length);
-      return contained || (edits < length && edits <= maxDistance(typed, candidate));
+      return containsName || (edits < length && edits <= maxDistance(typed, candidate));
     })
     .sort((first, second) => first.edits - second.edits || first.candidate.localeCompare(second.candidate, 'en'))
     .slice(0, 3)

@@ -11,6 +11,7 @@ const candidates = new RegExp(`${blank}+|${invisible}+|${colon}|${dash}|^ *(?:\`
 const afterPunctuation = /(?:^ *(?:- *)?|[:,{[] *)$/;
 const beforeColon = /^[\w.-]*:(?:\s|$)/;
 const afterKey = /(?:^ *(?:- *)?|[{,] *)[\w.-]+ ?$/;
+const insideKeyOrAfterColon = /(?:^ *(?:- *)?|[{,] *)[\w.-]*$|:$/;
 
 /** How many characters of context to examine on each side. */
 const contextChars = 200;
@@ -37,11 +38,11 @@ export function findOddCharacters(text: string): Diagnostic<'odd-character'>[] {
 }
 
 function classifyCharacters(characters: string, before: string, after: string): OddCharacter | null {
-  const is = (set: string) => new RegExp(`^${set}`).test(characters);
+  const startsWithAny = (set: string) => new RegExp(`^${set}`).test(characters);
   if (/^ *[`~]/.test(characters)) return 'fence';
-  if (is(colon)) return afterKey.test(before) ? 'colon' : null;
-  if (is(dash)) return /^ *$/.test(before) && /^\s/.test(after) ? 'dash' : null;
-  if (is(blank)) return afterPunctuation.test(before) || beforeColon.test(after) ? 'blank' : null;
+  if (startsWithAny(colon)) return afterKey.test(before) ? 'colon' : null;
+  if (startsWithAny(dash)) return /^ *$/.test(before) && /^\s/.test(after) ? 'dash' : null;
+  if (startsWithAny(blank)) return afterPunctuation.test(before) || beforeColon.test(after) ? 'blank' : null;
   // After a colon and a space, the character is part of a value.
-  return beforeColon.test(after) || /(?:^ *(?:- *)?|[{,] *)[\w.-]*$|:$/.test(before) ? 'unseen' : null;
+  return beforeColon.test(after) || insideKeyOrAfterColon.test(before) ? 'unseen' : null;
 }

@@ -167,9 +167,10 @@ export class Reader {
     if (this.isAtLimit('wrong-expression')) return span;
     const wanted = value.slice(piece.start, piece.end);
     const source = this.text.slice(span.start, span.end);
-    let toSkip = countOccurrences(value.slice(0, piece.start), wanted);
+    const earlierOccurrences = countOccurrences(value.slice(0, piece.start), wanted);
     let at = source.indexOf(wanted);
-    while (toSkip-- > 0 && at >= 0) at = source.indexOf(wanted, at + wanted.length);
+    for (let skipped = 0; skipped < earlierOccurrences && at >= 0; skipped++)
+      at = source.indexOf(wanted, at + wanted.length);
     return wanted === '' || at < 0 ? span : { start: span.start + at, end: span.start + at + wanted.length };
   }
 

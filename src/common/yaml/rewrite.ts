@@ -42,8 +42,10 @@ export function withoutEntry(source: string, path: Path, name: string): string {
   const lines = before.split('\n');
   const indent = lines.pop()?.length ?? 0;
   // A line with deeper indentation belongs to the previous entry.
-  while (new RegExp(`^ {0,${indent}}#`).test(lines.at(-1) ?? '')) lines.pop();
-  return lines.join('\n') + after.replace(new RegExp(`^.*(?:\\s*\\n {${indent + 1},}#.*)*`), '');
+  const commentAboveEntry = new RegExp(`^ {0,${indent}}#`);
+  while (commentAboveEntry.test(lines.at(-1) ?? '')) lines.pop();
+  const trailingComments = new RegExp(`^.*(?:\\s*\\n {${indent + 1},}#.*)*`);
+  return lines.join('\n') + after.replace(trailingComments, '');
 }
 
 /** Returns the source range of the scalar at `path`. */

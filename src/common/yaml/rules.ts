@@ -47,17 +47,17 @@ export function textMatching(pattern: RegExp, expects: Expected): Rule<Located<s
   };
 }
 
-/** An integer from `least` to `most`, inclusive. */
-export function integer(least: number, max: number): Rule<Located<number>> {
-  const expects: Expected = { is: 'whole', least, most: max };
+/** An integer from `min` to `max`, inclusive. */
+export function integer(min: number, max: number): Rule<Located<number>> {
+  const expects: Expected = { is: 'whole', least: min, most: max };
   return {
     expects,
-    schema: { type: 'integer', minimum: least, maximum: max },
+    schema: { type: 'integer', minimum: min, maximum: max },
     read: (node, reader) => {
       if (!isScalar(node)) return reader.wrongType(node, expects);
       const source = sourceOf(node);
       const value = signedInteger.test(source) ? Number(source) : Number.NaN;
-      if (value >= least && value <= max) return { value, span: spanOf(node) };
+      if (value >= min && value <= max) return { value, span: spanOf(node) };
       return reader.wrongValue(spanOf(node), expects, source);
     },
   };
@@ -135,7 +135,7 @@ export function described<T>(description: string, rule: Rule<T>): Rule<T> {
   return { ...rule, schema: { ...rule.schema, description } };
 }
 
-/** The type of value that a rule reads. Types named `ReadX`, such as `ParsedStep`, are such values, not yet linked. */
+/** The type of value that a rule reads, such as `ParsedStep`. Its names are not yet linked. */
 export type Read<R> = R extends Rule<infer T> ? T : never;
 
 /** Also accepts an empty value or null, for an operation whose arguments are optional. */

@@ -86,7 +86,8 @@ function toDiagnostic(
   const line = text.slice(span.start).split('\n', 1)[0] ?? '';
   const colon = problem === 'key-does-not-fit' ? line.search(/: /) : -1;
   if (colon > 0) return syntaxError('colon-in-text', { start: span.start + colon, end: span.start + colon + 1 });
-  if (problem === 'key-over-lines' && /^[\p{L}\p{N}_-]+( [^:]*)?$/u.test(line)) {
+  const keyWithoutColon = /^[\p{L}\p{N}_-]+( [^:]*)?$/u;
+  if (problem === 'key-over-lines' && keyWithoutColon.test(line)) {
     return syntaxError('no-colon', { start: span.start, end: span.start + line.search(/ |$/) });
   }
   const blanks = problem === 'indentation' || problem === 'item-without-dash' ? line.search(/[^ ]/) : 0;
@@ -168,7 +169,8 @@ const problems: readonly (readonly [code: string, pattern: RegExp, problem: Yaml
 ];
 
 function classifyParserError(code: string, message: string): YamlProblem {
-  return problems.find(([known, pattern]) => known === code && pattern.test(message))?.[2] ?? 'other';
+  for (const [knownCode, pattern, problem] of problems) if (knownCode === code && pattern.test(message)) return problem;
+  return 'other';
 }
 
 /** Like the library's `parseDocument`, but reuses the lexemes instead of lexing again. */
@@ -201,20 +203,20 @@ function composeDocument(text: string, lexemes: readonly string[], lines: LineCo
  */
 function lexWithDepthLimit(text: string, lexemes: string[]): number | null {
   const columns: number[] = [];
-  let flow = 0;
+  let flowDepth = 0;
   let offset = 0;
   let lineStart = 0;
   for (const token of new Lexer().lex(text)) {
     lexemes.push(token);
     if (!isLexerMarker(token)) {
-      if (token === '[' || token === '{') flow++;
-      else if (token === ']' || token === '}') flow = Math.max(0, flow - 1);
-      else if (flow === 0 && token.trim() !== '' && token !== ':' && token !== '#') {
+      if (token === '[' || token === '{') flowDepth++;
+      else if (token === ']' || token === '}') flowDepth = Math.max(0, flowDepth - 1);
+      else if (flowDepth === 0 && token.trim() !== '' && token !== ':' && token !== '#') {
         const column = offset - lineStart;
         while (columns.length > 0 && (columns.at(-1) as number) >= column) columns.pop();
         columns.push(column);
       }
-      if (columns.length + flow > limits.scenarioDepthLevels) return offset;
+      if (columns.length + flowDepth > limits.scenarioDepthLevels) return offset;
       const lastBreak = token.lastIndexOf('\n');
       if (lastBreak >= 0) lineStart = offset + lastBreak + 1;
       offset += token.length;

@@ -171,7 +171,7 @@ describe('an edited run', () => {
       ],
     });
     const impossible = 'It is not possible at that point in this run.';
-    expect([verdict, ...changes.map(({ leftOut }) => leftOut?.en)]).toEqual([
+    expect([verdict, ...changes.map(({ skipReason }) => skipReason?.en)]).toEqual([
       null,
       impossible,
       impossible,

@@ -4,7 +4,7 @@ import { describeResult, explainDuplicate, explainRace, explainRedelivery } from
 import { describeSend, describeWrite, explainMissing, explainPending } from './missing-cause.js';
 import type { Narrator } from './narrator.js';
 import { listOutboxTables } from './outbox.js';
-import { isApplied } from './passes.js';
+import { isApplied, type Pass } from './passes.js';
 import { findFailure, findGuard, flatten, listWrites } from './writes.js';
 
 /** Returns sentences without a capital letter or a period; none if no known pattern fits. */
@@ -54,11 +54,13 @@ function explainRepeatedWork(narrator: Narrator, tables: readonly string[]): str
     (write) => write.change.kind === 'insert' && tables.includes(write.change.table) && narrator.isAffected(write),
   );
   if (first && second) {
-    const foreign = [second, first].find(({ pass }) => !narrator.attempts.includes(pass));
-    if (!foreign) return explainDuplicate(narrator, first, second);
-    return [narrator.texts.forEvent(foreign.pass.record?.event ?? '', describeWrite(narrator, foreign))];
+    const otherEventWrite = [second, first].find(({ pass }) => !narrator.attempts.includes(pass));
+    if (!otherEventWrite) return explainDuplicate(narrator, first, second);
+    return [
+      narrator.texts.forEvent(otherEventWrite.pass.record?.event ?? '', describeWrite(narrator, otherEventWrite)),
+    ];
   }
-  const [, resend] = listSends(narrator);
+  const resend = listSends(narrator).at(1);
   return resend
     ? [...describeFaults(narrator), narrator.texts.sentAgain(narrator.mention(resend), narrator.event)]
     : [];
@@ -72,12 +74,12 @@ function listSends(narrator: Narrator) {
 /** Shows the values that the code wrote last or, if another process writes the table, the values that it passed on. */
 function explainValues(narrator: Narrator, tables: readonly string[]): string[] {
   const writes = listWrites(narrator.passes).filter((write) => write.change.after && narrator.isAffected(write));
-  const own = writes.filter(({ change }) => tables.includes(change.table));
-  const first = own[0];
-  const last = own.at(-1);
+  const tableWrites = writes.filter(({ change }) => tables.includes(change.table));
+  const first = tableWrites[0];
+  const last = tableWrites.at(-1);
   if (first && last) {
-    const isRedelivery =
-      first.pass !== last.pass && first.pass.record?.event && first.pass.record.event === last.pass.record?.event;
+    const firstEvent = first.pass.record?.event;
+    const isRedelivery = first.pass !== last.pass && firstEvent && firstEvent === last.pass.record?.event;
     return [
       ...(isRedelivery ? [explainRedelivery(narrator, first.pass, last.pass)] : []),
       describeWrite(narrator, last),
@@ -123,12 +125,12 @@ export function explainWayToStuck(narrator: Narrator): string[] {
   if (!first || !last) return [];
   // The consumer is stuck on what the student's producer sent.
   if (narrator.process.role !== 'handler' && !findFailure(last)) return explainValues(narrator, []);
-  const pathOf = (pass: typeof first) =>
+  const pathOf = (pass: Pass) =>
     String(pass.lines.map(({ instruction, operation }) => [instruction.line, operation.client]));
   const triedToCommit =
     findFailure(first) || first.lines.some(({ instruction }) => instruction.kind === 'commit-offset');
-  const sentences =
-    first.record && triedToCommit && pathOf(first) !== pathOf(last) ? [explainRedelivery(narrator, first, last)] : [];
+  const tookAnotherPath = pathOf(first) !== pathOf(last);
+  const sentences = first.record && triedToCommit && tookAnotherPath ? [explainRedelivery(narrator, first, last)] : [];
   const end = last.lines.at(-1);
   if (end?.operation.error) narrator.mention(end);
   const instruction = flatten(last.process.code.main).findLast(({ kind }) => kind === 'commit-offset');

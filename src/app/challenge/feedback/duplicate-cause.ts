@@ -53,8 +53,12 @@ export function explainRace(narrator: Narrator, first: Write, second: Write): st
   const ownCheck = findCheck(first);
   const check = findCheck(second);
   if (first.pass.actor === second.pass.actor || !check) return null;
-  const findCommit = (write: Write) =>
-    (listWrites([write.pass]).find(({ change }) => sqlWords(check.instruction).includes(change.table)) ?? write).commit;
+  const findCommit = (write: Write) => {
+    const checkedWrite = listWrites([write.pass]).find(({ change }) =>
+      sqlWords(check.instruction).includes(change.table),
+    );
+    return (checkedWrite ?? write).commit;
+  };
   const commit = findCommit(first);
   const otherCommit = findCommit(second);
   const snapshot = findSnapshot(second.pass, check);
@@ -70,13 +74,16 @@ export function explainRace(narrator: Narrator, first: Write, second: Write): st
     return [race.oneSided(reader, checkLine, writer, commitLine), ...remarks];
   if (commit.instruction === check.instruction) return [race.inStatement(checkLine)];
   const isBeforeBoth = Math.max(check.sentAt, ownCheck.sentAt) < Math.min(commit.sentAt, otherCommit.sentAt);
-  return [(isBeforeBoth ? race.beforeLine : race.beforeCommit)(checkLine, commitLine), ...remarks];
+  const describeRace = isBeforeBoth ? race.beforeLine : race.beforeCommit;
+  return [describeRace(checkLine, commitLine), ...remarks];
 }
+
+const rowLockClause = /\bfor (?:no key |key )?(?:update|share)\b/;
 
 /** Returns a clause if a row lock before the write found nothing to lock. */
 function explainEmptyLock(narrator: Narrator, { pass, line: write }: Write): string[] {
   for (const line of pass.lines) {
-    const clause = /\bfor (?:no key |key )?(?:update|share)\b/.exec(sqlWords(line.instruction).join(' '))?.[0];
+    const clause = rowLockClause.exec(sqlWords(line.instruction).join(' '))?.[0];
     if (clause && line.sentAt < write.sentAt && rowCount(line) === 0)
       return [narrator.texts.race.missingRow(clause.toUpperCase(), narrator.mention(line))];
   }
@@ -103,26 +110,29 @@ function explainSecondWrite(narrator: Narrator, first: Write, { pass, line, chan
   const guard = findGuard(pass, line.instruction);
   const check = guard ?? line;
   const number = narrator.mention(line);
-  const cleanup = listWrites(narrator.passes).find(
-    (write) =>
-      write.change.after === null &&
-      (write.change.kind === 'truncate' || narrator.isAffected(write)) &&
-      sqlWords(check.instruction).includes(write.change.table) &&
-      write.commit.endedAt >= first.commit.endedAt &&
-      write.line.sentAt <= check.sentAt,
-  );
+  const deletesCheckedRow = (write: Write) =>
+    write.change.after === null &&
+    (write.change.kind === 'truncate' || narrator.isAffected(write)) &&
+    sqlWords(check.instruction).includes(write.change.table);
+  const isBetweenAttempts = (write: Write) =>
+    write.commit.endedAt >= first.commit.endedAt && write.line.sentAt <= check.sentAt;
+  const cleanup = listWrites(narrator.passes).find((write) => deletesCheckedRow(write) && isBetweenAttempts(write));
   if (cleanup) return secondWrite.afterCleanup(narrator.mention(cleanup.line), cleanup.change.table, number, table);
-  if (guard && !readsRows(guard) && rowCount(guard) && sqlWords(guard.instruction).includes('nothing'))
-    return secondWrite.noConflict(narrator.mention(guard), number, table);
+  if (guard && insertedWithoutConflict(guard)) return secondWrite.noConflict(narrator.mention(guard), number, table);
   if (guard) return secondWrite.afterCheck(describeResult(narrator, guard), number, table);
-  const ignored = pass.lines.find(
+  const ignoredConflict = pass.lines.find(
     (candidate) =>
       candidate.sentAt < line.sentAt &&
       rowCount(candidate) === 0 &&
       sqlWords(candidate.instruction).includes('conflict'),
   );
-  if (ignored) return secondWrite.despiteCheck(narrator.mention(ignored), number, table);
+  if (ignoredConflict) return secondWrite.despiteCheck(narrator.mention(ignoredConflict), number, table);
   return secondWrite.unchecked(number, table);
+}
+
+/** Whether an `INSERT ... ON CONFLICT DO NOTHING` inserted its row. */
+function insertedWithoutConflict(line: ExecutedLine): boolean {
+  return !readsRows(line) && Boolean(rowCount(line)) && sqlWords(line.instruction).includes('nothing');
 }
 
 /** Returns a clause that says whether a statement found or changed a row. */
@@ -131,5 +141,6 @@ export function describeResult(narrator: Narrator, line: ExecutedLine): string {
   const isInsert = words[0] === 'insert' && !words.includes('update');
   const writeKind = isInsert ? 'insert' : 'change';
   const results = narrator.texts.result[isQuery(line) ? 'query' : writeKind];
-  return (rowCount(line) ? results.some : results.none)(narrator.mention(line));
+  const lineNumber = narrator.mention(line);
+  return rowCount(line) ? results.some(lineNumber) : results.none(lineNumber);
 }

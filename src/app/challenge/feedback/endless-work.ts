@@ -22,8 +22,8 @@ const unlocksSession = (instruction: Instruction) => callsFunction(instruction, 
 export function findEndlessWait(passes: readonly Pass[]): EndlessWork | null {
   const waiter = passes.findLast(({ lines }) => lines.at(-1)?.operation.client === 'waiting');
   const [holder] = waiter?.lines.at(-1)?.operation.blockedBy ?? [];
-  const own = passes.filter(({ actor }) => actor === holder);
-  const leak = own.find(keepsLock) ?? own.at(-1);
+  const holderPasses = passes.filter(({ actor }) => actor === holder);
+  const leak = holderPasses.find(keepsLock) ?? holderPasses.at(-1);
   if (!waiter || !leak) return null;
   return {
     process: leak.process,
@@ -60,13 +60,14 @@ function explainMissedUnlock(narrator: Narrator, pass: Pass): string {
 /** A correct poller ends the drain with a poll that finds nothing to send. */
 export function findEndlessSend({ trace }: Run, passes: readonly Pass[]): EndlessWork | null {
   const drainAt = trace.findIndex(({ kind }) => kind === 'drain-began');
+  if (drainAt < 0) return null;
   const polls = passes.filter(({ process, startedAt }) => process.role === 'poller' && startedAt > drainAt);
   const listSends = (pass: Pass | undefined) =>
     pass?.lines.filter((line) => line.instruction.kind === 'send' && isApplied(line)) ?? [];
   const eventOf = ({ operation, endedAt }: ExecutedLine) =>
     operation.values?.[0] ??
     trace.slice(0, endedAt).findLast((event) => event.kind === 'record-appended')?.record.value;
-  for (const name of drainAt < 0 ? [] : new Set(polls.map(({ actor }) => actor))) {
+  for (const name of new Set(polls.map(({ actor }) => actor))) {
     const [last, previous] = polls.filter(({ actor }) => actor === name).reverse();
     const send = listSends(last).find((line) => listSends(previous).map(eventOf).includes(eventOf(line)));
     if (!last || !send) continue;

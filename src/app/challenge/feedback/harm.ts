@@ -45,22 +45,26 @@ export function findHarm(run: Run, losses: readonly LossMessage[]): Harm {
   const harms = run.invariants.flatMap(({ name, verdict, evidence: [first] }) =>
     verdict === 'violated' && first ? readEvidence(name, first, run) : [],
   );
-  const rank = ({ invariant, kind, evidence }: Harm) => {
-    if (invariant === 'drained') return losses.length + 3;
-    const authored = losses.findIndex((loss) => loss.invariant === invariant && loss.kind === kind);
-    if (authored >= 0) return authored;
-    const kindRank = kind ? 1 : 2;
-    return losses.length + (evidence?.code === 'query-found-rows' ? 0 : kindRank);
-  };
-  const [worst] = harms.sort((one, other) => rank(one) - rank(other));
+  const [worst] = harms.sort((one, other) => rankHarm(one, losses) - rankHarm(other, losses));
   if (worst) return worst;
   const unmet = eventsOf(run.trace, 'expectation').find(({ met }) => !met);
   const table = unmet && findTable(run, unmet.subject) ? unmet.subject : '';
-  const absent = unmet?.expected.find((row) => !unmet.found.includes(row))?.split(/[^\w-]+/);
+  const missingRowWords = unmet?.expected.find((row) => !unmet.found.includes(row))?.split(/[^\w-]+/);
   const events = listInputs(run)
-    .flatMap(({ id }) => (id && absent?.includes(id) ? id : []))
+    .flatMap(({ id }) => (id && missingRowWords?.includes(id) ? id : []))
     .slice(0, 1);
   return { invariant: '', evidence: undefined, kind: undefined, table, events, key: '', fields: () => undefined };
+}
+
+/** The ranks of harms without a sentence from the author. The lowest rank is reported. */
+const defaultRanks = { customInvariant: 0, knownKind: 1, unknownKind: 2, unfinishedWork: 3 };
+
+function rankHarm({ invariant, kind, evidence }: Harm, losses: readonly LossMessage[]): number {
+  if (invariant === 'drained') return losses.length + defaultRanks.unfinishedWork;
+  const authorsRank = losses.findIndex((loss) => loss.invariant === invariant && loss.kind === kind);
+  if (authorsRank >= 0) return authorsRank;
+  if (evidence?.code === 'query-found-rows') return losses.length + defaultRanks.customInvariant;
+  return losses.length + (kind ? defaultRanks.knownKind : defaultRanks.unknownKind);
 }
 
 function findTable({ world }: Run, name: string) {
@@ -91,22 +95,26 @@ function hasKey(fields: FieldReader, key: string): boolean {
 
 function readEvidence(invariant: string, evidence: Evidence<EvidenceCode>, run: Run): Harm {
   const args = evidence.shownArgs ?? evidence.args;
+  // Each evidence code has its own argument names for the affected row, event and table.
   const key = args.fact ?? args.key ?? args.row ?? '';
-  const lagging = eventsOf(run.trace, 'concluded').findLast(
+  const laggingEvent = eventsOf(run.trace, 'concluded').findLast(
     ({ record }) => `${record.topic}-${record.partition}` === args.partition && String(record.offset) === args.position,
   );
-  const named = (args.events ?? args.event ?? lagging?.record.event ?? '').split(', ').filter((id) => id && id !== '-');
+  const eventList = args.events ?? args.event ?? laggingEvent?.record.event ?? '';
+  const namedEvents = eventList.split(', ').filter((id) => id && id !== '-');
   const inputs = listInputs(run).filter(({ id, fields }) =>
-    named.length > 0 ? named.includes(id ?? '') : hasKey(fields, key),
+    namedEvents.length > 0 ? namedEvents.includes(id ?? '') : hasKey(fields, key),
   );
+  const input = inputs.find(({ fields }) => hasKey(fields, key)) ?? inputs[0];
+  const counterTable = args.counter?.replace(/\.[^.]+$/, '');
   const harm: Harm = {
     invariant,
     evidence,
-    kind: lagging?.outcome === 'unknown' ? 'stuck' : kinds[evidence.code],
-    table: args.table ?? args.copy ?? args.counter?.replace(/\.[^.]+$/, '') ?? findQueriedTable(invariant, run),
-    events: [...new Set([...named, ...inputs.flatMap(({ id }) => id ?? [])])],
+    kind: laggingEvent?.outcome === 'unknown' ? 'stuck' : kinds[evidence.code],
+    table: args.table ?? args.copy ?? counterTable ?? findQueriedTable(invariant, run),
+    events: [...new Set([...namedEvents, ...inputs.flatMap(({ id }) => id ?? [])])],
     key,
-    fields: (inputs.find(({ fields }) => hasKey(fields, key)) ?? inputs[0])?.fields ?? (() => undefined),
+    fields: input?.fields ?? (() => undefined),
   };
   const unsent = evidence.code === 'query-found-rows' && findUnsentRequest(run);
   if (unsent) return { ...harm, kind: 'missing', table: '', events: [unsent], key: '' };

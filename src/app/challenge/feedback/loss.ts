@@ -44,30 +44,32 @@ export async function explainLoss(
   const hasHarm = harm.evidence
     ? harm.evidence.code !== 'unfinished'
     : eventsOf(run.trace, 'expectation').some(({ met }) => !met);
-  const endless = hasHarm ? null : (findEndlessWait(passes) ?? findEndlessSend(run, passes));
-  const process = endless?.process ?? findResponsible(editable.length > 0 ? editable : processes, harm, run, passes);
+  const endlessWork = hasHarm ? null : (findEndlessWait(passes) ?? findEndlessSend(run, passes));
+  const process =
+    endlessWork?.process ?? findResponsible(editable.length > 0 ? editable : processes, harm, run, passes);
   const mentioned = new Set<Instruction>();
   const why = localText(({ language }) => {
     const texts = feedbackWordings[language].why;
     if (!process) return texts.unknown;
     const narrator = new Narrator(run, harm, process, passes, language, mentioned);
-    const stuck = !endless && harm.invariant === 'drained' && whyStuck?.[language];
-    const cause = stuck ? explainWayToStuck(narrator) : (endless?.explain ?? explainCause)(narrator);
-    const isKnown = stuck || cause.length > 0;
+    const stuckReason = !endlessWork && harm.invariant === 'drained' ? whyStuck?.[language] : undefined;
+    const explain = stuckReason ? explainWayToStuck : (endlessWork?.explain ?? explainCause);
+    const cause = explain(narrator);
+    const isKnown = Boolean(stuckReason) || cause.length > 0;
     const names = [...run.world.processes.keys(), narrator.event];
-    return [
-      ...(isKnown ? cause : describeFaults(narrator)).map((clause) => toSentence(clause, names)),
-      stuck || (!isKnown && texts.unknown),
-      editable.length !== 1 && processes.length > 1 && mentioned.size > 0 && texts.linesOf(process.name),
-    ]
-      .filter(Boolean)
-      .join(' ');
+    const clauses = isKnown ? cause : describeFaults(narrator);
+    const sentences = clauses.map((clause) => toSentence(clause, names));
+    if (stuckReason) sentences.push(stuckReason);
+    if (!isKnown) sentences.push(texts.unknown);
+    const isProcessAmbiguous = editable.length !== 1 && processes.length > 1;
+    if (isProcessAmbiguous && mentioned.size > 0) sentences.push(texts.linesOf(process.name));
+    return sentences.join(' ');
   });
   const numbers = [...new Set([...mentioned].flatMap(listLineNumbers))].sort((one, other) => one - other);
   return {
     what: localText(
       (format) =>
-        endless?.describe(feedbackWordings[format.language].what) ?? describeHarm(harm, run, challenge, format),
+        endlessWork?.describe(feedbackWordings[format.language].what) ?? describeHarm(harm, run, challenge, format),
     ),
     why,
     faults: countFaults(run, passes),
@@ -88,9 +90,8 @@ function listEditable(processes: readonly CodeProcess[], { parts }: FixChallenge
 
 function countFaults({ trace }: Run, passes: readonly Pass[]): number {
   const injected = new Set(trace.flatMap((event) => (event.kind === 'operation' && event.fault ? event.id : [])));
-  return (
-    injected.size + passes.filter(({ lines }) => lines.some(({ sentAt }) => trace[sentAt]?.kind === 'process')).length
-  );
+  const restartedPasses = passes.filter(({ lines }) => lines.some(({ sentAt }) => trace[sentAt]?.kind === 'process'));
+  return injected.size + restartedPasses.length;
 }
 
 /** A name at the start of a sentence keeps its case. */
@@ -122,15 +123,14 @@ function findResponsible(candidates: readonly CodeProcess[], harm: Harm, run: Ru
   const isResponse =
     !harm.evidence && eventsOf(run.trace, 'expectation').find(({ met }) => !met)?.subject === 'response';
   const ownsTable = ({ database }: CodeProcess) => table === '' || table.startsWith(`${database}.`);
-  return (
-    candidates.find(
-      (candidate) => candidate.role === 'handler' && !isResponse && ownsTable(candidate) && isConsumed(candidate),
-    ) ??
-    candidates.find(({ role }) => role === 'poller' && isInOutbox && harm.kind !== 'unexpected') ??
-    (harm.kind === 'missing' && table === '' ? idlePoller : undefined) ??
-    candidates.find(({ role }) => role === 'endpoint') ??
-    candidates[0]
+  const handler = candidates.find(
+    (candidate) => candidate.role === 'handler' && !isResponse && ownsTable(candidate) && isConsumed(candidate),
   );
+  if (handler) return handler;
+  const poller = candidates.find(({ role }) => role === 'poller');
+  if (poller && isInOutbox && harm.kind !== 'unexpected') return poller;
+  if (idlePoller && harm.kind === 'missing' && table === '') return idlePoller;
+  return candidates.find(({ role }) => role === 'endpoint') ?? candidates[0];
 }
 
 function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Formatter): string {
@@ -143,13 +143,14 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
   const count = Number(args.count ?? affectedRows(harm, run).length);
   const template = losses.find((loss) => loss.invariant === invariant && loss.kind === kind)?.text[language];
   // An author may write one sentence for both languages.
-  const { times, value } = feedbackWordings[/\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en'].what;
+  const templateLanguage = /\p{Script=Cyrillic}/u.test(template ?? '') ? 'ru' : 'en';
+  const { times, value } = feedbackWordings[templateLanguage].what;
   const lookUp = (name: string) => {
     const found = name === 'times' && kind === 'duplicated' ? times(count) : fields(name);
     return found && value(found);
   };
-  const authored = template && fillIn(template, lookUp);
-  if (authored) return toOneLine(authored);
+  const authorsSentence = template && fillIn(template, lookUp);
+  if (authorsSentence) return toOneLine(authorsSentence);
   const event = events.length === 1 ? events[0] : key;
   if (event && code === 'row-pending') return texts.pending(event, table);
   if (event && code === 'offset-behind' && !kind) return texts.offsetBehind(event);
@@ -160,6 +161,7 @@ function describeHarm(harm: Harm, run: Run, { losses }: FixChallenge, format: Fo
 
 /** Returns null if a placeholder has no value. */
 function fillIn(template: string, lookUp: (name: string) => string | null | undefined): string | null {
+  // Splitting at a capture group puts the placeholder names at the odd indexes.
   const pieces = template.split(/\$\{\s*(.*?)\s*\}/).map((piece, at) => (at % 2 === 0 ? piece : lookUp(piece)));
   return pieces.some((piece) => piece == null) ? null : pieces.join('');
 }

@@ -13,6 +13,8 @@ export interface MissingWork {
   readonly maySend: boolean;
 }
 
+const onlySend: MissingWork = { tables: [], maySend: true };
+
 export function explainMissing(narrator: Narrator, work: MissingWork): string[] {
   const { texts, event, attempts, process } = narrator;
   const removal = listWrites(narrator.passes).findLast(
@@ -20,16 +22,18 @@ export function explainMissing(narrator: Narrator, work: MissingWork): string[] 
   );
   if (removal?.change.kind === 'delete')
     return [texts.deleted(narrator.mention(removal.line), event, removal.change.table)];
-  const failed = attempts.find((pass) => findFailure(pass)?.operation.fault) ?? attempts.findLast(findFailure);
-  const failure = failed && findFailure(failed);
-  if (!failed || !failure) {
+  const failedPass = attempts.find((pass) => findFailure(pass)?.operation.fault) ?? attempts.findLast(findFailure);
+  const failure = failedPass && findFailure(failedPass);
+  if (!failedPass || !failure) {
     if (process.role === 'poller') return explainUnsent(narrator, work);
     const onlyRequest = process.role === 'endpoint' && narrator.passes.length === 1 ? narrator.passes : [];
     const [first] = attempts.length > 0 ? attempts : onlyRequest;
     if (first) return explainSkippedWork(narrator, first, work);
     return process.role === 'endpoint' ? [texts.noWork(event, work.tables, work.maySend)] : [];
   }
-  return explainLostRecovery(narrator, failed, failure, work) ?? explainInterruption(narrator, failed, failure, work);
+  return (
+    explainLostRecovery(narrator, failedPass, failure, work) ?? explainInterruption(narrator, failedPass, failure, work)
+  );
 }
 
 /** Returns null unless an `on` section did the work after an expected error, and then failed to commit it. */
@@ -50,22 +54,22 @@ function explainLostRecovery(narrator: Narrator, pass: Pass, failure: ExecutedLi
   ];
 }
 
-function explainInterruption(narrator: Narrator, failed: Pass, failure: ExecutedLine, work: MissingWork): string[] {
+function explainInterruption(narrator: Narrator, failedPass: Pass, failure: ExecutedLine, work: MissingWork): string[] {
   const { texts, event, attempts, process } = narrator;
   const effects = (pass: Pass, isWanted: (line: ExecutedLine) => boolean = () => true) =>
     pass.lines.filter(isWanted).flatMap((line) => describeEffect(narrator, pass, line) ?? []);
   const continuation = (clauses: string[]) => (clauses.length > 0 ? [texts.continued(clauses)] : []);
-  const before = effects(failed, ({ sentAt }) => sentAt <= failure.sentAt);
-  const after = continuation(effects(failed, ({ sentAt }) => sentAt > failure.sentAt));
-  const interruption = describeEffect(narrator, failed, failure)
-    ? texts.unacknowledged(before, failure.operation.client === 'crashed' ? failed.actor : null)
+  const before = effects(failedPass, ({ sentAt }) => sentAt <= failure.sentAt);
+  const after = continuation(effects(failedPass, ({ sentAt }) => sentAt > failure.sentAt));
+  const interruption = describeEffect(narrator, failedPass, failure)
+    ? texts.unacknowledged(before, failure.operation.client === 'crashed' ? failedPass.actor : null)
     : texts.interrupted(before, narrator.describeFailure(failure));
   const retry = attempts.find(
-    (pass) => pass !== failed && (pass.lines.find(isStatement)?.endedAt ?? 0) > failure.endedAt,
+    (pass) => pass !== failedPass && (pass.lines.find(isStatement)?.endedAt ?? 0) > failure.endedAt,
   );
   if (retry) return [interruption, ...after, ...explainSkippedWork(narrator, retry, work, texts.onRetry)];
-  const sentences = [addConsequence(narrator, interruption, failed, failure, work), ...after];
-  const peer = attempts.find(({ actor }) => actor !== failed.actor);
+  const sentences = [addConsequence(narrator, interruption, failedPass, failure, work), ...after];
+  const peer = attempts.find(({ actor }) => actor !== failedPass.actor);
   if (!peer) return [...sentences, texts.noRetry[process.role](event)];
   const skipped = explainSkippedWork(narrator, peer, work, (clause) => texts.meanwhile(peer.actor, clause));
   return [
@@ -92,10 +96,10 @@ function addConsequence(
   const { texts, process } = narrator;
   const isStored = listWrites([pass]).some(({ change }) => work.tables.includes(change.table));
   if (isStored || isWork(failure.instruction, work)) return clause;
-  const undone = pass.lines.find(
+  const rolledBackLine = pass.lines.find(
     (line) => line.sentAt < failure.sentAt && isWork(line.instruction, work) && rowCount(line),
   );
-  if (undone) return texts.soRolledBack(clause, narrator.mention(undone));
+  if (rolledBackLine) return texts.soRolledBack(clause, narrator.mention(rolledBackLine));
   const sections = [process.code.main, ...process.code.catches.map(({ body }) => body)].map(flatten);
   const section = sections.find((section) => section.includes(failure.instruction)) ?? [];
   const instruction = section.slice(section.indexOf(failure.instruction)).find((candidate) => isWork(candidate, work));
@@ -135,14 +139,14 @@ function explainSkippedWork(
   const { tables, maySend } = work;
   const doesWork = (instruction: Instruction) => isWork(instruction, work);
   const say = (clause: string) => [introduce(clause)];
-  const written = listWrites([pass]).find(({ change }) => change.after && tables.includes(change.table));
-  if (written) return say(describeWrite(narrator, written));
+  const write = listWrites([pass]).find(({ change }) => change.after && tables.includes(change.table));
+  if (write) return say(describeWrite(narrator, write));
   const failure = findFailure(pass);
   if (failure) return say(narrator.describeFailure(failure));
-  const tried = pass.lines.findLast(({ instruction }) => doesWork(instruction));
-  if (tried?.instruction.kind === 'send') return describeSend(narrator, tried);
-  if (tried && rowCount(tried) === 0) return say(describeResult(narrator, tried));
-  if (tried) return explainRollback(narrator, pass, tried).flatMap(say);
+  const workLine = pass.lines.findLast(({ instruction }) => doesWork(instruction));
+  if (workLine?.instruction.kind === 'send') return describeSend(narrator, workLine);
+  if (workLine && rowCount(workLine) === 0) return say(describeResult(narrator, workLine));
+  if (workLine) return explainRollback(narrator, pass, workLine).flatMap(say);
   const instruction = flatten(pass.process.code.main).find(doesWork);
   const guard = instruction && findGuard(pass, instruction);
   if (!guard) return [texts.noWork(event, tables, maySend)];
@@ -191,26 +195,28 @@ export function describeSend(narrator: Narrator, line: ExecutedLine): string[] {
 function explainUnsent(narrator: Narrator, work: MissingWork): string[] {
   const { texts, event, attempts, passes, process, allPasses } = narrator;
   const sends = attempts.flatMap(({ lines }) => lines).filter(({ instruction }) => instruction.kind === 'send');
-  const withoutId = sends.find(({ operation }) => !operation.values?.[0]);
-  if (withoutId) return describeSend(narrator, withoutId);
-  const stored = listWrites(allPasses).find((write) => write.pass.process !== process && narrator.isAffected(write));
-  const storedAt = stored?.commit.endedAt ?? 0;
-  const mark = listWrites(attempts).find((write) => narrator.isAffected(write));
-  if (mark) {
-    const query = mark.pass.lines.findLast((line) => isQuery(line) && line.sentAt < mark.line.sentAt);
+  const sendWithoutId = sends.find(({ operation }) => !operation.values?.[0]);
+  if (sendWithoutId) return describeSend(narrator, sendWithoutId);
+  const outboxWrite = listWrites(allPasses).find(
+    (write) => write.pass.process !== process && narrator.isAffected(write),
+  );
+  const storedAt = outboxWrite?.commit.endedAt ?? 0;
+  const sentMarkWrite = listWrites(attempts).find((write) => narrator.isAffected(write));
+  if (sentMarkWrite) {
+    const query = sentMarkWrite.pass.lines.findLast((line) => isQuery(line) && line.sentAt < sentMarkWrite.line.sentAt);
     return [
       ...(query && query.sentAt < storedAt ? [texts.storedAfterQuery(event, narrator.mention(query))] : []),
-      texts.markedUnsent(narrator.mention(mark.line), event, mark.change.table),
+      texts.markedUnsent(narrator.mention(sentMarkWrite.line), event, sentMarkWrite.change.table),
     ];
   }
   if (attempts[0]) return explainSkippedWork(narrator, attempts[0], work);
   const query = passes.at(-1)?.decisions.at(-1)?.tested ?? passes.at(-1)?.lines.find(isQuery);
-  if (!query) return [texts.noWork(event, [], true)];
+  if (!query) return [texts.noWork(event, onlySend.tables, onlySend.maySend)];
   const sentIds = passes.flatMap(({ lines }) =>
     lines.flatMap(({ instruction, operation }) => (instruction.kind === 'send' && operation.values?.[0]) || []),
   );
-  const higher = sentIds.find((id) => id.localeCompare(event, 'en', { numeric: true }) > 0);
-  return [texts.neverSelected(narrator.mention(query), event, higher ?? null)];
+  const laterSentId = sentIds.find((id) => id.localeCompare(event, 'en', { numeric: true }) > 0);
+  return [texts.neverSelected(narrator.mention(query), event, laterSentId ?? null)];
 }
 
 /** Explains why an outbox row is still pending. */
@@ -219,7 +225,7 @@ export function explainPending(narrator: Narrator, table: string): string[] {
   const send = pass?.lines.find(
     (line) => line.instruction.kind === 'send' && isApplied(line) && narrator.carriesEvent(line),
   );
-  if (!pass || !send) return explainMissing(narrator, { tables: [], maySend: true });
+  if (!pass || !send) return explainMissing(narrator, onlySend);
   const hasMark = flatten(pass.process.code.main).some((instruction) => writesTo(instruction, table));
   return [
     narrator.texts.sentUnmarked(narrator.mention(send), narrator.event),

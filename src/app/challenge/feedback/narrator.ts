@@ -61,9 +61,10 @@ export class Narrator {
     const { failure } = this.texts;
     const number = this.mention(line);
     const wasExecuted = effectOnRequest(fault?.kind) === 'executed';
-    if (isCrash(fault?.kind)) return (wasExecuted ? failure.crashAfter : failure.crashBefore)(actor, number);
+    if (isCrash(fault?.kind))
+      return wasExecuted ? failure.crashAfter(actor, number) : failure.crashBefore(actor, number);
     if (isLoss(fault?.kind) && !wasExecuted) return failure.lostRequest(number);
-    if (isLoss(fault?.kind)) return (server === 'done' ? failure.lostSuccess : failure.lostReply)(number);
+    if (isLoss(fault?.kind)) return server === 'done' ? failure.lostSuccess(number) : failure.lostReply(number);
     return fault ? failure.transient(number) : failure.error(number, error?.code ?? '');
   }
 

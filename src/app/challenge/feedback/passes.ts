@@ -97,14 +97,14 @@ function groupByUnit(trace: readonly TraceEvent[]): TracedOperation[][] {
     const unit = units.get(key) ?? [];
     units.set(key, unit);
     const isImplicit = event.name === IMPLICIT_COMMIT;
-    const known = isImplicit ? unit.at(-1) : unit.find(({ operation }) => operation.id === event.id);
-    if (known) {
-      const { name, result, fault } = known.operation;
+    const earlierEntry = isImplicit ? unit.at(-1) : unit.find(({ operation }) => operation.id === event.id);
+    if (earlierEntry) {
+      const { name, result, fault } = earlierEntry.operation;
       // An implicit commit is part of its statement, so only its failure changes the statement's outcome.
-      if (!isImplicit) known.operation = { ...event, fault: event.fault ?? fault };
-      else if (event.client !== 'ok') known.operation = { ...event, name, result };
-      known.endedAt = at;
-      known.changes.push(...changes);
+      if (!isImplicit) earlierEntry.operation = { ...event, fault: event.fault ?? fault };
+      else if (event.client !== 'ok') earlierEntry.operation = { ...event, name, result };
+      earlierEntry.endedAt = at;
+      earlierEntry.changes.push(...changes);
     } else unit.push({ operation: event, sentAt: at, endedAt: at, clock, changes });
     changes = [];
   }
@@ -139,11 +139,15 @@ async function replay(
   const lines: ExecutedLine[] = [];
   const decisions: Decision[] = [];
   let instruction: Instruction | undefined;
-  let next = 0;
-  const answer = (name: OperationDone['name']) => async (): Promise<SqlResult> => {
-    next = operations.findIndex(({ operation }, at) => at >= next && operation.name === name) + 1;
-    const traced = operations[next - 1] ?? restart;
-    if (next === 0) next = operations.length;
+  let unreadFrom = 0;
+  /** Takes the next recorded operation with this name. After the last one, the process was restarted or simply stopped. */
+  const takeOperation = (name: OperationDone['name']) => {
+    const index = operations.findIndex(({ operation }, at) => at >= unreadFrom && operation.name === name);
+    unreadFrom = index < 0 ? operations.length : index + 1;
+    return operations[index] ?? restart;
+  };
+  const replayQuery = (name: OperationDone['name']) => async (): Promise<SqlResult> => {
+    const traced = takeOperation(name);
     if (!traced || !instruction) throw new EndOfRecording();
     // The interpreter also rolls back on its own, which is not a line of the code.
     if (name !== 'rollback' || instruction.kind === 'rollback') lines.push({ ...traced, instruction });
@@ -153,15 +157,26 @@ async function replay(
       throw new SqlError(error?.code ?? '', null, '');
     return result?.kind === 'sql' ? result : { tag: '', columns: [], rows: [] };
   };
-  const perform = (name: OperationDone['name']) => async () => void (await answer(name)());
+  const replayCommand = (name: OperationDone['name']) => async () => {
+    await replayQuery(name)();
+  };
   const ports: Pick<Ports, 'sql' | 'producerTo'> = {
-    sql: { begin: perform('begin'), query: answer('sql'), commit: perform('commit'), rollback: perform('rollback') },
-    producerTo: () => ({ topic: '', send: perform('produce'), enqueue: () => ({ deliver: perform('produce') }) }),
+    sql: {
+      begin: replayCommand('begin'),
+      query: replayQuery('sql'),
+      commit: replayCommand('commit'),
+      rollback: replayCommand('rollback'),
+    },
+    producerTo: () => ({
+      topic: '',
+      send: replayCommand('produce'),
+      enqueue: () => ({ deliver: replayCommand('produce') }),
+    }),
   };
   const execution = new CodeExecution(ports, {
     fields: {},
-    commitOffset: perform('commit-offset'),
-    respond: perform('respond'),
+    commitOffset: replayCommand('commit-offset'),
+    respond: replayCommand('respond'),
   });
   execution.onInstruction = (block) => {
     instruction = block;
@@ -171,6 +186,8 @@ async function replay(
     );
     if (tested) decisions.push({ block, tested });
   };
-  await execution.run(code).catch((error: unknown) => (error instanceof EndOfRecording ? null : Promise.reject(error)));
+  await execution.run(code).catch((error: unknown) => {
+    if (!(error instanceof EndOfRecording)) throw error;
+  });
   return { lines, decisions };
 }

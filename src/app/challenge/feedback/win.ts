@@ -25,28 +25,30 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
   const { runs, faults, maxFaults, skipsInnerRaces, concurrencyLesson } = coverage;
   const programs = listTestedPrograms(scenario);
   const instances = Math.max(1, ...programs.map((program) => program.instances));
-  const pairs = runs
-    .map(listInputs)
-    .flatMap((inputs) => inputs.flatMap((later, at) => inputs.slice(0, at).map((earlier) => ({ earlier, later }))));
+  const pairs = runs.map(listInputs).flatMap(listOrderedPairs);
   const isOutOfOrder = pairs.some(
     ({ earlier, later }) => later.isNew && later.id.localeCompare(earlier.id, 'en', { numeric: true }) < 0,
   );
-  const gaps = pairs.flatMap(({ earlier, later }) => (earlier.id === later.id ? later.clock - earlier.clock : []));
-  const timePasses = runs.some(({ branch }) => branch.steps.some(({ action }) => action === 'advance'));
-  const consumes = programs.some(({ program }) => program === 'handler');
-  const unused = defaultFaults.filter((kind) => !faults.includes(kind));
+  const duplicateDelays = pairs.flatMap(({ earlier, later }) =>
+    earlier.id === later.id ? later.clock - earlier.clock : [],
+  );
+  const advancesClock = runs.some(({ branch }) => branch.steps.some(({ action }) => action === 'advance'));
+  const hasConsumer = programs.some(({ program }) => program === 'handler');
+  const unusedFaults = defaultFaults.filter((kind) => !faults.includes(kind));
   return localText(({ language }) => {
     const texts = feedbackWordings[language].win;
     const tried = [
       faults.length > 0 ? texts.faults(nameFaults(faults, texts), maxFaults) : texts.noFaults,
       instances > 1 && texts.instances(instances),
       isOutOfOrder && texts.outOfOrder,
-      gaps.length > 0 && texts.duplicate(Math.max(...gaps)),
+      duplicateDelays.length > 0 && texts.duplicate(Math.max(...duplicateDelays)),
     ];
     const untried = [
-      ...(faults.length > 0 ? [...nameFaults(unused, texts), texts.moreFaults(maxFaults + 1)] : [texts.anyFaults]),
+      ...(faults.length > 0
+        ? [...nameFaults(unusedFaults, texts), texts.moreFaults(maxFaults + 1)]
+        : [texts.anyFaults]),
       !isOutOfOrder && texts.outOfOrder,
-      consumes && !timePasses && texts.lateDuplicate,
+      hasConsumer && !advancesClock && texts.lateDuplicate,
       skipsInnerRaces && texts.innerRaces,
       instances === 1 && texts.secondInstance(concurrencyLesson),
     ];
@@ -55,6 +57,10 @@ export function describeCoverage(scenario: Scenario, coverage: Coverage): LocalT
       untried.filter((outcome) => outcome !== false),
     );
   });
+}
+
+function listOrderedPairs<T>(items: readonly T[]): { earlier: T; later: T }[] {
+  return items.flatMap((later, index) => items.slice(0, index).map((earlier) => ({ earlier, later })));
 }
 
 function nameFaults(kinds: readonly FaultKind[], { faultNames }: FeedbackWording['win']): string[] {

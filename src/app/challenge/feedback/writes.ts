@@ -27,6 +27,7 @@ export function sqlWords(instruction: Instruction): string[] {
   return instruction.tokens.flatMap(({ kind, value }) => (kind === 'word' || kind === 'identifier' ? value : []));
 }
 
+/** The words that precede the table's name. `into` also matches an upsert and MERGE, which can update rows. */
 const writeClauses = {
   insert: ['into'],
   update: ['update', 'into'],
@@ -34,8 +35,13 @@ const writeClauses = {
   truncate: ['truncate', 'truncate table'],
 };
 
-/** Whether the statement names the table as the target of such a change. The default covers inserts too. */
-export function writesTo(instruction: Instruction, table: string, kind: RowChange['kind'] = 'update'): boolean {
+/** Whether the statement names the table as the target of an insert or an update. */
+export function writesTo(instruction: Instruction, table: string): boolean {
+  return targetsTable(instruction, table, 'insert') || targetsTable(instruction, table, 'update');
+}
+
+/** Whether the statement names the table as the target of this kind of change. */
+export function targetsTable(instruction: Instruction, table: string, kind: RowChange['kind']): boolean {
   const words = sqlWords(instruction).filter((word) => word !== 'only' && word !== 'public');
   return writeClauses[kind].some((clause) => ` ${words.join(' ')} `.includes(` ${clause} ${table} `));
 }
@@ -56,12 +62,12 @@ export function listWrites(passes: readonly Pass[]): Write[] {
 
 function findWriter(change: RowChange, commit: ExecutedLine, statements: readonly ExecutedLine[]): ExecutedLine {
   const { table, kind } = change;
-  const effective = statements.filter((line) => line.instruction.kind === 'sql' && rowCount(line) !== 0);
-  const direct = effective.filter(({ instruction }) => writesTo(instruction, table, kind));
-  const similar = commit.changes.filter((rowChange) => rowChange.table === table && rowChange.kind === kind);
-  if (direct.length === similar.length) return direct[similar.indexOf(change)] ?? commit;
+  const candidates = statements.filter((line) => line.instruction.kind === 'sql' && rowCount(line) !== 0);
+  const directWriters = candidates.filter(({ instruction }) => targetsTable(instruction, table, kind));
+  const similarChanges = commit.changes.filter((rowChange) => rowChange.table === table && rowChange.kind === kind);
+  if (directWriters.length === similarChanges.length) return directWriters[similarChanges.indexOf(change)] ?? commit;
   // A function or a trigger writes a table that the statement does not name.
-  const [only, another] = direct.length > 0 ? direct : effective;
+  const [only, another] = directWriters.length > 0 ? directWriters : candidates;
   return only && !another ? only : commit;
 }
 

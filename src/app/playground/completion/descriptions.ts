@@ -11,7 +11,7 @@ export function describeWord(word: string, keys: readonly string[], lang: Langua
   const score = ({ places = [] }: Term) => Math.max(0, ...places.map((place) => pathSimilarity(place, path)));
   const [best] = [...(termsByLanguage[lang].get(word) ?? [])].sort((a, b) => score(b) - score(a));
   // A setting's later paragraphs give its default. For other terms, they only list what completion will offer next.
-  return best?.paragraphs.slice(0, best.kind === 'setting' ? undefined : 1).join(' ') ?? '';
+  return best?.kind === 'setting' ? best.paragraphs.join(' ') : (best?.paragraphs[0] ?? '');
 }
 
 function termsByName(lang: Language): Map<string, Term[]> {
@@ -21,14 +21,16 @@ function termsByName(lang: Language): Map<string, Term[]> {
   return terms;
 }
 
+const points = { sameKey: 2, placeholder: 1, sameLength: 2 };
+
 /** Scores how well a pattern such as `steps.<actor>.produce` matches a path, comparing from the end. */
 function pathSimilarity(place: string, path: readonly string[]): number {
   const parts = place.split(/\.|: /).reverse();
   let score = 0;
   for (const [index, part] of parts.entries()) {
-    if (part === path.at(-1 - index)) score += 2;
-    else if (part.startsWith('<')) score += 1;
+    if (part === path.at(-1 - index)) score += points.sameKey;
+    else if (part.startsWith('<')) score += points.placeholder;
     else return score;
   }
-  return score + (parts.length === path.length ? 2 : 0);
+  return score + (parts.length === path.length ? points.sameLength : 0);
 }

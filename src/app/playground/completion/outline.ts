@@ -24,7 +24,9 @@ export interface Cursor {
   readonly after: string;
 }
 
+/** A quoted or unquoted key with its colon. */
 const blockKey = /^("[^"]*"|'[^']*'|[^\s"'[{#][^:#]*):(?: +|$)/;
+/** A comment, a quoted string, a punctuation mark or an unquoted scalar, inside brackets or braces. */
 const flowToken = /#.*|"(?:[^"\\]|\\.)*"|'[^']*'|[[\]{},:]|[^\s[\]{},:](?:[^\n[\]{},:#]|:(?![\s[\]{},]))*/g;
 const wordAtCursor = new RegExp(`^([\\p{L}\\p{N}_.-]*)${CURSOR}([\\p{L}\\p{N}_.-]*)\\s*(?:#.*)?$`, 'u');
 
@@ -33,21 +35,21 @@ export class Outline {
   /** Null in a comment, a quoted text or a text of several words. */
   cursor: Cursor | null = null;
   readonly #lines: readonly string[];
-  readonly #open: { readonly column: number; readonly node: OutlineNode }[] = [];
-  #next = 0;
+  readonly #openNodes: { readonly column: number; readonly node: OutlineNode }[] = [];
+  #nextLine = 0;
 
   constructor(text: string, offset: number) {
     const parts = [text.slice(0, offset), text.slice(offset)].map((part) => part.replaceAll(CURSOR, ' '));
     this.#lines = parts.join(CURSOR).split('\n');
-    while (this.#next < this.#lines.length) this.#readLine(this.#lines[this.#next++] ?? '');
+    while (this.#nextLine < this.#lines.length) this.#readLine(this.#lines[this.#nextLine++] ?? '');
   }
 
   get #current(): OutlineNode {
-    return this.#open.at(-1)?.node ?? this.root;
+    return this.#openNodes.at(-1)?.node ?? this.root;
   }
 
   get #column(): number {
-    return this.#open.at(-1)?.column ?? -1;
+    return this.#openNodes.at(-1)?.column ?? -1;
   }
 
   #readLine(line: string): void {
@@ -55,18 +57,18 @@ export class Outline {
     if (rest === '' || rest.startsWith('#')) return;
     const column = () => line.length - rest.length;
     const dash = () => /^-(?: +|$)/.exec(rest)?.[0];
-    const enter = (key: string, written: string) => {
-      this.#open.push({ column: column(), node: addChild(this.#current, key) });
-      rest = rest.slice(written.length);
+    const enter = (key: string, prefix: string) => {
+      this.#openNodes.push({ column: column(), node: addChild(this.#current, key) });
+      rest = rest.slice(prefix.length);
     };
     // List dashes may have the same indentation as their parent key.
     const isListOfKey = () => this.#column === column() && dash() && this.#current.key !== ITEM;
-    while (this.#column >= column() && !isListOfKey()) this.#open.pop();
-    for (let written = dash(); written; written = dash()) enter(ITEM, written);
-    const [written, key] = blockKey.exec(rest) ?? [];
-    if (written && key) {
+    while (this.#column >= column() && !isListOfKey()) this.#openNodes.pop();
+    for (let prefix = dash(); prefix; prefix = dash()) enter(ITEM, prefix);
+    const [prefix, key] = blockKey.exec(rest) ?? [];
+    if (prefix && key) {
       this.#findCursor(key, { node: this.#current, slot: 'key', isInFlow: false, hasColon: true });
-      enter(unquote(key), written);
+      enter(unquote(key), prefix);
     }
     if (rest === '' || rest.startsWith('#')) return;
     if (/^[[{]/.test(rest)) this.#readFlow(`${rest}\n${this.#takeIndentedLines()}`);
@@ -77,24 +79,24 @@ export class Outline {
   }
 
   #takeIndentedLines(): string {
-    const start = this.#next;
-    for (; this.#next < this.#lines.length; this.#next++) {
-      const column = this.#lines[this.#next]?.search(/[^\s\]}]/) ?? -1;
+    const start = this.#nextLine;
+    for (; this.#nextLine < this.#lines.length; this.#nextLine++) {
+      const column = this.#lines[this.#nextLine]?.search(/[^\s\]}]/) ?? -1;
       if (column >= 0 && column <= this.#column) break;
     }
-    return this.#lines.slice(start, this.#next).join('\n');
+    return this.#lines.slice(start, this.#nextLine).join('\n');
   }
 
   #readFlow(text: string): void {
     const tokens = (text.match(flowToken) ?? []).filter((token) => !token.startsWith('#'));
     const open: { readonly node: OutlineNode; readonly isList: boolean }[] = [];
     /** The key whose value comes next. */
-    let waiting: OutlineNode | null = this.#current;
+    let pendingKey: OutlineNode | null = this.#current;
     for (const [index, token] of tokens.entries()) {
       if (token === ':') continue;
       const inner: (typeof open)[number] | undefined = open.at(-1);
-      const owner: OutlineNode | null = waiting;
-      waiting = null;
+      const owner: OutlineNode | null = pendingKey;
+      pendingKey = null;
       if (token === '}' || token === ']') open.pop();
       if (/^[\]},]/.test(token)) continue;
       const node: OutlineNode | undefined = owner ?? (inner?.isList ? addChild(inner.node, ITEM) : inner?.node);
@@ -104,7 +106,7 @@ export class Outline {
       else if (owner || (inner?.isList && !hasColon)) this.#readScalar(token, node, 'value', true);
       else {
         this.#findCursor(token, { node, slot: 'key', isInFlow: true, hasColon });
-        waiting = addChild(node, unquote(token));
+        pendingKey = addChild(node, unquote(token));
       }
     }
   }

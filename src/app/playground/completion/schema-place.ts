@@ -22,12 +22,12 @@ export function childSchema(place: SchemaNode, key: string): SchemaNode {
   if (forms.length === 0) return place;
   if (key === ITEM) return { ...place, forms: forms.flatMap((form) => flattenAlternatives(form.items)) };
   const isListed = allowedKeys(place).includes(key);
-  const below = `${shape}/${isListed ? key : '*'}`;
-  const isSteps = ['/branches/*/steps', '/define/*', '/variants/*/*'].includes(below);
+  const childShape = `${shape}/${isListed ? key : '*'}`;
+  const isSteps = ['/branches/*/steps', '/define/*', '/variants/*/*'].includes(childShape);
   return {
     forms: forms.flatMap((form) => flattenAlternatives(isListed ? propertiesOf(form)[key] : form.additionalProperties)),
     keys: isSteps ? ['steps'] : [...keys, key],
-    shape: isSteps ? '/steps' : below,
+    shape: isSteps ? '/steps' : childShape,
   };
 }
 

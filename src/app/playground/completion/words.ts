@@ -25,7 +25,7 @@ export interface CompletionContext {
   readonly place: SchemaNode;
 }
 
-type FindWords = (at: CompletionContext) => readonly (Word | string)[];
+type FindWords = (context: CompletionContext) => readonly (Word | string)[];
 /** A pattern for a schema node's `shape`, followed by the functions that supply its completions. */
 type WordRule = readonly [RegExp, ...FindWords[]];
 
@@ -100,19 +100,19 @@ function enclosingProgram({ root, node, place }: CompletionContext) {
 }
 
 function programOf(process: OutlineNode) {
-  const [written] = nodesAt(process, 'program');
-  return programs.find(({ name }) => name === written?.value);
+  const [programNode] = nodesAt(process, 'program');
+  return programs.find(({ name }) => name === programNode?.value);
 }
 
-const variants: FindWords = (at) => {
-  const program = enclosingProgram(at);
-  const used = nodesAt(at.root, 'processes', '*', 'program').map(({ value }) => value);
+const variants: FindWords = (context) => {
+  const program = enclosingProgram(context);
+  const used = nodesAt(context.root, 'processes', '*', 'program').map(({ value }) => value);
   const candidatePrograms = program ? [program] : programs.filter(({ name }) => used.includes(name));
   return candidatePrograms.flatMap((candidate) => candidate.variants.map(({ name }) => name));
 };
 
-function operations(at: CompletionContext): readonly string[] {
-  const program = enclosingProgram(at);
+function operations(context: CompletionContext): readonly string[] {
+  const program = enclosingProgram(context);
   return program ? programOperations(program) : allOperations;
 }
 
@@ -148,7 +148,10 @@ const keyRules: readonly WordRule[] = [
   [/\/tables$/, tables],
   [/\/violates$/, namesDeclaredIn('variants'), variants],
   [/^\/variants\/\*$/, namesDeclaredIn('define')],
-  [/\/request$/, (at) => (enclosingProgram(at)?.request ?? []).map((label) => ({ label, declaredIn: 'program' }))],
+  [
+    /\/request$/,
+    (context) => (enclosingProgram(context)?.request ?? []).map((label) => ({ label, declaredIn: 'program' })),
+  ],
   ...settings.map(([shape, { known }]): WordRule => [new RegExp(`${shape}$`), () => Object.keys(known)]),
 ];
 
@@ -178,28 +181,28 @@ const valueRules: readonly WordRule[] = [
   ...settings.map(([shape, settingTable]): WordRule => [new RegExp(`${shape}/\\*$`), settingValues(settingTable)]),
 ];
 
-export function keysAt(at: CompletionContext): Word[] {
-  return wordsAt(at, keyRules, schemaKeysAt(at));
+export function keysAt(context: CompletionContext): Word[] {
+  return wordsAt(context, keyRules, schemaKeysAt(context));
 }
 
-export function valuesAt(at: CompletionContext): Word[] {
-  return wordsAt(at, valueRules, allowedValues(at.place));
+export function valuesAt(context: CompletionContext): Word[] {
+  return wordsAt(context, valueRules, allowedValues(context.place));
 }
 
 /**
  * The schema allows the keys and operations of all programs, but the loader accepts only those of the selected program.
  */
-function schemaKeysAt(at: CompletionContext): string[] {
-  const { place } = at;
-  const rule = place.shape === '/processes/*' && ruleByProgram.get(enclosingProgram(at)?.name ?? '');
+function schemaKeysAt(context: CompletionContext): string[] {
+  const { place } = context;
+  const rule = place.shape === '/processes/*' && ruleByProgram.get(enclosingProgram(context)?.name ?? '');
   if (rule) return allowedKeys({ forms: [rule.schema] });
   if (place.shape !== '/steps/fault') return allowedKeys(place);
-  return [...operations(at), ...allowedKeys(place).filter((key) => !allOperations.includes(key))];
+  return [...operations(context), ...allowedKeys(place).filter((key) => !allOperations.includes(key))];
 }
 
-function wordsAt(at: CompletionContext, rules: readonly WordRule[], schemaWords: readonly string[]): Word[] {
-  const found = rules.flatMap(([shape, ...sources]) => (shape.test(at.place.shape) ? sources : []));
-  return [...found.flatMap((find) => find(at)), ...schemaWords]
+function wordsAt(context: CompletionContext, rules: readonly WordRule[], schemaWords: readonly string[]): Word[] {
+  const found = rules.flatMap(([shape, ...sources]) => (shape.test(context.place.shape) ? sources : []));
+  return [...found.flatMap((find) => find(context)), ...schemaWords]
     .map((word) => (typeof word === 'string' ? { label: word } : word))
     .filter(({ label }) => label !== '');
 }

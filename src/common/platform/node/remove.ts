@@ -27,9 +27,13 @@ export function removeRecursively(path: string, maxRetries = 0): void {
       return;
     } catch (error) {
       if (attempt > maxRetries) throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, attempt * retryMilliseconds);
+      sleepSync(attempt * retryMilliseconds);
     }
   }
+}
+
+function sleepSync(milliseconds: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
 function removeEntries(path: string): void {

@@ -49,7 +49,7 @@ export function Changes({ playground, lang, words, choices, goTo, undoFrom }: Ed
     <div class="playground-stack break-changes">
       <h3 class="playground-heading">{words.changes}</h3>
       <ol>
-        {choices.changes.map(({ text, moment, leftOut }) => (
+        {choices.changes.map(({ text, moment, skipReason }) => (
           <li>
             {moment === null ? (
               <s>{text[lang]}</s>
@@ -58,7 +58,7 @@ export function Changes({ playground, lang, words, choices, goTo, undoFrom }: Ed
                 {text[lang]}
               </button>
             )}
-            {moment === null && <p class="playground-hint">{leftOut?.[lang] ?? words.noEffect}</p>}
+            {moment === null && <p class="playground-hint">{skipReason?.[lang] ?? words.noEffect}</p>}
           </li>
         ))}
       </ol>
