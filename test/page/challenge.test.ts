@@ -33,10 +33,10 @@ test('moving a line swaps it with its neighbor, and stops at either end of the t
 test('revealing the solution keeps an earlier win, but blocks new wins until progress is cleared', () => {
   const store = new StoredProgress('spring', storageWith());
   for (const remember of [markSolutionSeen, recordWin]) remember(course, store);
-  expect(challengeStatus(course, store)).toEqual({ isWon: false, hasSeenSolution: true, isAtStake: false });
+  expect(challengeStatus(course, store)).toEqual({ isWon: false, hasSeenSolution: true, canRecordWin: false });
   store.clear();
   for (const remember of [recordWin, markSolutionSeen]) remember(course, store);
-  expect(challengeStatus(course, store)).toEqual({ isWon: true, hasSeenSolution: false, isAtStake: false });
+  expect(challengeStatus(course, store)).toEqual({ isWon: true, hasSeenSolution: false, canRecordWin: false });
 });
 
 test.each(['{', 'null', '{"texts":{"a":1},"hints":-1}'])('corrupted saved work is ignored: %s', (text) => {

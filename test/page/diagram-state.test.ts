@@ -48,8 +48,8 @@ function transcript(picture: Picture, describe: (scene: Scene) => string[]): str
 
 function marksOnRows(scene: Scene): string[] {
   return scene.tables.flatMap((table) => [
-    ...buildTableLines(scene, table).flatMap(({ values, holder, breach }) =>
-      holder || breach ? `${values[0]} ${holder ?? breach?.invariant}` : [],
+    ...buildTableLines(scene, table).flatMap(({ values, holder, violation }) =>
+      holder || violation ? `${values[0]} ${holder ?? violation?.invariant}` : [],
     ),
     ...buildTableNotes(scene, table).flatMap((note) =>
       note.kind === 'wait' ? `${note.waiter} waits for ${note.holders}` : [],

@@ -145,7 +145,7 @@ test('a crash after begin-transaction loses no request, because none is sent', (
 });
 
 test('an arrow to a far column passes above the cards, and a lost one stops half way', () => {
-  const card = (left: number) => ({ left, right: left + 100, top: 60, bottom: 200, port: 120 });
+  const card = (left: number) => ({ left, right: left + 100, top: 60, bottom: 200, arrowY: 120 });
   const route = parallelRoute(computeRoute(card(0), card(320), 60, 20), -10);
   expect(route.join(' ')).toBe('100,110 120,110 120,10 300,10 300,110 320,110');
   expect(firstHalf(route).at(-1)).toEqual([210, 10]);

@@ -191,7 +191,7 @@ export interface WarningArgs {
   readonly 'transaction-order': { readonly actor: string; readonly action: string; readonly why: TransactionPhase };
   readonly 'never-compacted': { readonly topic: string };
   readonly 'no-steps': NoArgs;
-  /** The scenario checks nothing: it has no invariants or expectations. */
+  /** Nothing is checked: there are no invariants or expectations. */
   readonly 'nothing-judged': NoArgs;
 }
 

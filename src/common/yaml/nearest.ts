@@ -11,17 +11,17 @@ export function findSimilarNames(name: string, known: readonly string[]): string
   const typed = name.toLowerCase();
   return known
     .slice(0, maxCandidates)
-    .map((candidate) => ({ candidate, contained: typed.length >= 3 && candidate.toLowerCase().includes(typed) }))
-    .filter(({ candidate, contained: containsName }) => {
+    .map((candidate) => ({ candidate, containsName: typed.length >= 3 && candidate.toLowerCase().includes(typed) }))
+    .filter(({ candidate, containsName }) => {
       // The length difference is a cheap lower bound on the edit distance.
       return containsName || Math.abs(typed.length - candidate.length) <= maxDistance(typed, candidate);
     })
-    .map(({ candidate, contained: containsName }) => ({
+    .map(({ candidate, containsName }) => ({
       candidate,
-      contained: containsName,
+      containsName,
       edits: distance(typed, candidate.toLowerCase()),
     }))
-    .filter(({ candidate, contained: containsName, edits }) => {
+    .filter(({ candidate, containsName, edits }) => {
       const length = Math.max(typed.length, candidate.length);
       return containsName || (edits < length && edits <= maxDistance(typed, candidate));
     })

@@ -32,7 +32,7 @@ const form = find<HTMLFormElement>('.results form');
 const nameField = find<HTMLInputElement>('.results input');
 const status = find('.results [role=status]');
 const start = find<HTMLAnchorElement>('.start');
-const firstStart = { href: start.getAttribute('href') ?? '', label: [...start.childNodes] };
+const initialStartLink = { href: start.getAttribute('href') ?? '', label: [...start.childNodes] };
 const lessons = [...document.querySelectorAll<HTMLElement>('[data-id]')].map((card) => ({
   card,
   id: card.dataset.id ?? '',
@@ -72,16 +72,18 @@ export function showProgress(): void {
   form.hidden = !hasBegun;
   status.textContent = '';
   nameField.value ||= progress.name;
-  showStart(hasBegun ? (path?.next ?? lessons.find((lesson) => !isRead(lesson))?.card.querySelector('a')) : null);
+  const firstUnread = lessons.find((lesson) => !isRead(lesson));
+  const nextLink = path?.next ?? firstUnread?.card.querySelector('a');
+  showStart(hasBegun ? nextLink : null);
 }
 
 /** As in `inbox-sim results`, the totals include the learning path and the chapters that the reader began. */
 function findCountedLessons({ done, answers = {} }: PageProgress): typeof lessons {
   if (!document.querySelector('.path')) return lessons;
-  const begun = lessons
+  const begunChapters = lessons
     .filter(({ card, id, keys }) => card.closest('.path') || done.includes(id) || keys.some((key) => answers[key]))
     .map(({ card }) => card.closest('section'));
-  return lessons.filter(({ card }) => begun.includes(card.closest('section')));
+  return lessons.filter(({ card }) => begunChapters.includes(card.closest('section')));
 }
 
 function answersText({ answers = {}, right }: PageProgress, keys: readonly string[]): string {
@@ -91,8 +93,8 @@ function answersText({ answers = {}, right }: PageProgress, keys: readonly strin
 }
 
 function showStart(next: HTMLAnchorElement | null | undefined): void {
-  start.setAttribute('href', next?.getAttribute('href') ?? firstStart.href);
-  start.replaceChildren(...(next ? [`${words().next} `, ...next.cloneNode(true).childNodes] : firstStart.label));
+  start.setAttribute('href', next?.getAttribute('href') ?? initialStartLink.href);
+  start.replaceChildren(...(next ? [`${words().next} `, ...next.cloneNode(true).childNodes] : initialStartLink.label));
 }
 
 /** Calls `refresh` to redraw the table of contents after a change in this tab or another. */
@@ -115,9 +117,13 @@ export function watchProgress(refresh: () => void): void {
     refresh();
   });
   // Ignore probe writes: each refresh probes the storage, so the tabs would keep refreshing each other.
-  addEventListener('storage', ({ key }) => key?.endsWith(':probe') || refresh());
+  addEventListener('storage', ({ key }) => {
+    if (!key?.endsWith(':probe')) refresh();
+  });
   // The Back button may restore this page from the browser's cache, with outdated progress.
-  addEventListener('pageshow', ({ persisted }) => persisted && refresh());
+  addEventListener('pageshow', ({ persisted }) => {
+    if (persisted) refresh();
+  });
 }
 
 function download(name: string, text: string): void {

@@ -21,7 +21,8 @@ const buttons = document.querySelectorAll<HTMLElement>('header button');
 
 function showLanguage(lang: string): void {
   document.documentElement.lang = lang;
-  document.title = `${(document.querySelector(`h1 [lang=${lang}]`) ?? document.querySelector('h1'))?.textContent} · inbox-sim`;
+  const heading = document.querySelector(`h1 [lang=${lang}]`) ?? document.querySelector('h1');
+  document.title = `${heading?.textContent} · inbox-sim`;
   for (const button of buttons) button.setAttribute('aria-pressed', String(button.lang === lang));
   showProgress();
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-lesson]')) {

@@ -15,24 +15,26 @@ export function markLessonRead(course: PageCourse, store = new StoredProgress(co
  * Records that the user won this page's challenge. Does nothing on other pages, or if the user has seen the solution.
  */
 export function recordWin(course: PageCourse | undefined, store = course && new StoredProgress(course.id)): void {
-  if (course && challengeStatus(course, store).isAtStake) store?.change((progress) => withWin(progress, course.lesson));
+  if (course && challengeStatus(course, store).canRecordWin)
+    store?.change((progress) => withWin(progress, course.lesson));
 }
 
 export function markSolutionSeen(
   course: PageCourse | undefined,
   store = course && new StoredProgress(course.id),
 ): void {
-  if (course && challengeStatus(course, store).isAtStake)
+  if (course && challengeStatus(course, store).canRecordWin)
     store?.change((progress) => ({ ...progress, solutions: [...(progress.solutions ?? []), course.lesson] }));
 }
 
-/** Returns the stored status of this page's challenge. `isAtStake` is true if a win would be recorded now. */
+/** Returns the stored status of this page's challenge. */
 export function challengeStatus(course: PageCourse | undefined, store = course && new StoredProgress(course.id)) {
-  if (!course || !store || !isChallengePage(course)) return { isWon: false, hasSeenSolution: false, isAtStake: false };
+  if (!course || !store || !isChallengePage(course))
+    return { isWon: false, hasSeenSolution: false, canRecordWin: false };
   const { wins = [], solutions = [] } = store.read();
   const isWon = wins.includes(course.lesson);
   const hasSeenSolution = solutions.includes(course.lesson);
-  return { isWon, hasSeenSolution, isAtStake: !isWon && !hasSeenSolution };
+  return { isWon, hasSeenSolution, canRecordWin: !isWon && !hasSeenSolution };
 }
 
 function isChallengePage({ lessons, lesson }: PageCourse): boolean {
@@ -66,8 +68,8 @@ export function courseSuggestions(
   runSuggestions: PictureEnd['next'],
 ): PictureEnd['next'] {
   if (!course) return runSuggestions;
-  const here = runSuggestions.filter((next) => !leavesLesson(next));
-  return course.isOnPath ? [...course.next, ...here] : [...here, ...course.next];
+  const sameLessonSuggestions = runSuggestions.filter((next) => !leavesLesson(next));
+  return course.isOnPath ? [...course.next, ...sameLessonSuggestions] : [...sameLessonSuggestions, ...course.next];
 }
 
 function leavesLesson({ lesson, variant, command }: PictureEnd['next'][number]): boolean {
@@ -128,7 +130,6 @@ export function nextLink(course: PageCourse | undefined, lang: Language) {
   const [onPath] = pathLinks(course, lang);
   if (onPath) return onPath;
   if (!course || course.lessons.at(-1)?.id !== course.lesson) return null;
-  return (
-    course.next.flatMap((next) => sectionLink(course, next, lang) ?? [])[0] ?? linkTo(course, 'your_results', lang)
-  );
+  const [firstSection] = course.next.flatMap((next) => sectionLink(course, next, lang) ?? []);
+  return firstSection ?? linkTo(course, 'your_results', lang);
 }

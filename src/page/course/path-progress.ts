@@ -5,7 +5,7 @@ import { pathWordings } from '../../output/wording/path-wordings.js';
 import { findPathPosition } from '../../simulator/course/path.js';
 import type { PageProgress } from './stored-progress.js';
 
-const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({
+const pathItems = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({
   lesson: card.dataset.id === undefined ? undefined : { id: card.dataset.id, element: card },
   minutes: Number(card.dataset.minutes),
   challenges: [...card.querySelectorAll<HTMLElement>('[data-challenge]')].map((element) => ({
@@ -16,12 +16,12 @@ const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')
 
 /** Returns the link to the next item and a summary of what remains, or null if the course has no learning path. */
 export function showPath(progress: PageProgress) {
-  if (stops.length === 0) return null;
+  if (pathItems.length === 0) return null;
   const words = pathWordings[document.documentElement.lang as Language];
   // A challenge whose solution was opened can no longer be won, so the path must not wait for it.
   const wins = [...(progress.wins ?? []), ...(progress.solutions ?? [])];
-  const { next, hasBegun, minutesLeft } = findPathPosition(stops, { ...progress, wins });
-  for (const { lesson, challenges } of stops) {
+  const { next, hasBegun, minutesLeft } = findPathPosition(pathItems, { ...progress, wins });
+  for (const { lesson, challenges } of pathItems) {
     for (const entry of [lesson, ...challenges]) entry?.element.toggleAttribute('data-next', entry === next);
     for (const { id, element } of challenges) {
       const isWon = progress.wins?.includes(id) === true;

@@ -1,6 +1,6 @@
 import type { Message } from '../../output/picture/picture.js';
 import { type DeliveryState, messageLegs, replyLabel, requestLabel } from './legs.js';
-import { firstHalf, type Point, parallelRoute, spread } from './route.js';
+import { arrowOffset, firstHalf, type Point, parallelRoute, passesAboveColumns } from './route.js';
 import type { View } from './view.js';
 import './arrows.css';
 
@@ -13,10 +13,12 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
   const { request, reply } = messageLegs(message);
   const isCurrent = moment?.message === message;
   const earlier = picture.moments.slice(0, scene.at - 1).findLast((other) => other.message?.id === message.id)?.message;
-  const was = earlier && messageLegs(earlier);
-  const [[startX, startY] = [0, 0], [nextX] = [0]] = route;
+  const previousLegs = earlier && messageLegs(earlier);
+  const [start, next, turn] = route;
+  const [startX, startY] = start ?? [0, 0];
+  const [nextX] = next ?? [0, 0];
   const [middleX, middleY] = firstHalf(route).at(-1) ?? [0, 0];
-  const turnY = route[2]?.[1] ?? startY;
+  const [, turnY] = turn ?? [startX, startY];
   const label = (top: number) => ({
     left: `${nextX > startX ? startX : startX - gap}px`,
     top: `${top}px`,
@@ -25,19 +27,24 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
   return (
     <div class="place-arrows" data-current={isCurrent} data-request={request} data-reply={reply}>
       <svg aria-hidden="true">
-        <Arrow kind="request" leg={request} was={was?.request} route={parallelRoute(route, -spread)} />
+        <Arrow
+          kind="request"
+          leg={request}
+          previousLeg={previousLegs?.request}
+          route={parallelRoute(route, -arrowOffset)}
+        />
         {!message.oneWay && (
           <Arrow
             kind="reply"
             isHeld={message.server === 'blocked'}
             leg={reply}
-            was={was?.reply}
-            route={parallelRoute(route, spread).reverse()}
+            previousLeg={previousLegs?.reply}
+            route={parallelRoute(route, arrowOffset).reverse()}
           />
         )}
       </svg>
-      {isCurrent && route.length <= 4 && (
-        <span class="place-over" data-leg={request} style={label(Math.min(startY, turnY) - spread)}>
+      {isCurrent && !passesAboveColumns(route) && (
+        <span class="place-over" data-leg={request} style={label(Math.min(startY, turnY) - arrowOffset)}>
           {requestLabel(message, words)}
         </span>
       )}
@@ -45,7 +52,7 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
         <span
           class="place-under"
           data-leg={message.client === 'error' ? 'lost' : reply}
-          style={label(Math.max(startY, turnY) + spread)}
+          style={label(Math.max(startY, turnY) + arrowOffset)}
         >
           {replyLabel(message, words)}
         </span>
@@ -71,7 +78,7 @@ export function ReplicationArrow({ view, route }: { view: View; route: Point[] }
   return (
     <div class="place-arrows place-replication" data-current="true">
       <svg aria-hidden="true">
-        <Arrow kind="request" leg="arrived" was={undefined} route={route} />
+        <Arrow kind="request" leg="arrived" previousLeg={undefined} route={route} />
       </svg>
       <span class="place-over" style={{ left: `${x}px`, top: `${y}px` }}>
         {view.words.replication}
@@ -86,13 +93,13 @@ interface ArrowProps {
   readonly kind: 'request' | 'reply';
   readonly leg: DeliveryState;
   /** This arrow's delivery state in the message's previous moment. */
-  readonly was: DeliveryState | undefined;
+  readonly previousLeg: DeliveryState | undefined;
   readonly route: Point[];
   /** Set for the reply to a blocked statement, which the server has not sent yet. */
   readonly isHeld?: boolean;
 }
 
-function Arrow({ kind, leg, was, route, isHeld }: ArrowProps) {
+function Arrow({ kind, leg, previousLeg, route, isHeld }: ArrowProps) {
   const maxLength = isHeld ? 8 : Infinity;
   const drawnRoute = leg === 'arrived' ? route : firstHalf(route, maxLength);
   const lastSegment = drawnRoute.slice(-2);
@@ -100,7 +107,7 @@ function Arrow({ kind, leg, was, route, isHeld }: ArrowProps) {
   const [x, y] = lastSegment[1] ?? [0, 0];
   const angle = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
   return (
-    <g data-arrow={kind} data-leg={leg} data-moves={leg !== was} data-was={was}>
+    <g data-arrow={kind} data-leg={leg} data-moves={leg !== previousLeg} data-was={previousLeg}>
       {leg !== 'arrived' && <polyline class="place-ahead" points={route.join(' ')} />}
       {leg !== 'none' && <polyline class="place-shaft" points={drawnRoute.join(' ')} pathLength={1} />}
       {leg !== 'none' && <path class="place-tip" d={tips[leg]} transform={`translate(${x} ${y}) rotate(${angle})`} />}

@@ -2,7 +2,7 @@ import { clientId, externalSystemId } from '../../output/picture/nodes.js';
 import type { Moment, PictureNode } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { clientStatus, Slot, type SlotStatus, serverStatus } from './slot.js';
-import { Broker, Database, Ledger } from './stores.js';
+import { Broker, Database, ExternalCalls } from './stores.js';
 import { titleOf, type View } from './view.js';
 
 interface CardProps {
@@ -38,7 +38,7 @@ export function Card({ view, member, isLater }: CardProps & { readonly isLater?:
       {member.kind === 'participant' ? <Memory view={view} member={member} /> : <Result view={view} member={member} />}
       {member.kind === 'broker' && <Broker view={view} member={member} />}
       {member.kind === 'database' && <Database view={view} member={member} />}
-      {member.id === externalSystemId && <Ledger view={view} />}
+      {member.id === externalSystemId && <ExternalCalls view={view} />}
     </div>
   );
 }
@@ -51,7 +51,8 @@ function describeRole(view: View, member: PictureNode): string {
   if (member.id === clientId) return words.sendsRequests;
   if (member.kind !== 'participant') return member.kind === 'broker' ? words.broker : words.noRollback;
   const groups = new Set(picture.cast.flatMap((other) => (other.kind === 'participant' && other.group) || []));
-  const group = member.group && member.group !== member.name && groups.size > 1 && words.group(member.group);
+  const isGroupInformative = groups.size > 1 && member.group !== member.name;
+  const group = isGroupInformative && member.group && words.group(member.group);
   return [words.roles[member.role], group, member.readsCommitted && 'read_committed'].filter(Boolean).join(', ');
 }
 
@@ -61,7 +62,7 @@ export function Badge({ view, member }: CardProps) {
   const isWaiting = scene.memory.get(member.id)?.message?.client === 'waiting';
   return (
     <div class="place-badge">
-      {state !== 'running' ? <b data-badge={state}>{words.states[state]}</b> : isWaiting && <b>{words.waits}</b>}
+      {state !== 'running' ? <b data-badge={state}>{words.states[state]}</b> : isWaiting && <b>{words.waiting}</b>}
       {scene.evicted.has(member.id) && <b data-badge="evicted">{words.evicted}</b>}
       {scene.fenced.has(member.id) && <b data-badge="fenced">✕ fenced</b>}
     </div>
@@ -74,30 +75,37 @@ function emphasisFor({ moment }: View, source: Moment | undefined) {
 }
 
 function Memory({ view, member: { id, group } }: { view: View; member: PictureNode & { kind: 'participant' } }) {
-  const { picture, scene, moment, room, words } = view;
+  const { picture, scene, moment, reservedSpace, words } = view;
   const source = moment?.actor === id && moment.message ? moment : scene.memory.get(id);
-  const lost: SlotStatus = { tone: 'lost', text: words.memoryLost };
-  const fact = clientStatus(view, source) ?? (scene.states.get(id) === 'crashed' ? lost : undefined);
-  const facts = picture.moments
+  const memoryLostStatus: SlotStatus = { tone: 'lost', text: words.memoryLost };
+  const status = clientStatus(view, source) ?? (scene.states.get(id) === 'crashed' ? memoryLostStatus : undefined);
+  const allStatuses = picture.moments
     .filter(({ actor }) => actor === id)
     .map((actorMoment) => clientStatus(view, actorMoment));
-  if (room.last.states.has(id)) facts.push(lost);
+  if (reservedSpace.finalScene.states.has(id)) allStatuses.push(memoryLostStatus);
   const sharesGroup = view.cast.some(
     (other) => other.kind === 'participant' && other.id !== id && other.group === group,
   );
-  const topics = [...(room.last.assignments.get(id)?.keys() ?? [])];
+  const topics = [...(reservedSpace.finalScene.assignments.get(id)?.keys() ?? [])];
   const hasTopics = topics.length > 1;
-  const listed = (topic: string, partitions: readonly number[] = []) =>
+  const describeAssignment = (topic: string, partitions: readonly number[] = []) =>
     (hasTopics ? `${topic}: ` : '') + words.assigned(partitions.join(', '));
   const assigned = scene.evicted.has(id) ? undefined : scene.assignments.get(id);
   const paused = [...(scene.paused.get(id) ?? [])].flatMap(([topic, partitions]) =>
-    partitions.length > 0 ? listed(topic, partitions) : [],
+    partitions.length > 0 ? describeAssignment(topic, partitions) : [],
   );
   return (
     <>
-      <Slot label={words.knows} fact={fact} facts={facts} volume={source ? emphasisFor(view, source) : 'past'} />
-      {sharesGroup && topics.map((topic) => <Note text={listed(topic, assigned?.get(topic))} />)}
-      {room.pausing.has(id) && <Note isOpen text={paused.length > 0 ? words.paused(paused.join('; ')) : ''} />}
+      <Slot
+        label={words.clientKnows}
+        status={status}
+        allStatuses={allStatuses}
+        emphasis={source ? emphasisFor(view, source) : 'past'}
+      />
+      {sharesGroup && topics.map((topic) => <Note text={describeAssignment(topic, assigned?.get(topic))} />)}
+      {reservedSpace.pausingConsumers.has(id) && (
+        <Note isOpen text={paused.length > 0 ? words.paused(paused.join('; ')) : ''} />
+      )}
     </>
   );
 }
@@ -117,13 +125,20 @@ function Note({ text, isOpen }: { text: string; isOpen?: boolean }) {
 function Result({ view, member: { id } }: CardProps) {
   const { picture, scene, moment, words } = view;
   const isAddressedHere = ({ message }: Moment) => message?.to === id;
-  const facts = picture.moments.filter(isAddressedHere).map((serverMoment) => serverStatus(view, serverMoment));
-  if (facts.length === 0) return null;
+  const allStatuses = picture.moments.filter(isAddressedHere).map((serverMoment) => serverStatus(view, serverMoment));
+  if (allStatuses.length === 0) return null;
   // A request that the client never sent must not hide the server's last result.
   const isShown = (candidate: Moment) =>
     isAddressedHere(candidate) && (candidate === moment || candidate.message?.client !== 'not-sent');
   const source = picture.moments.slice(0, scene.at).findLast(isShown);
-  const serverLabel = source && source !== moment ? words.earlier : words.has;
-  const label = id === clientId ? words.knows : serverLabel;
-  return <Slot label={label} fact={serverStatus(view, source)} facts={facts} volume={emphasisFor(view, source)} />;
+  const serverLabel = source && source !== moment ? words.earlierOnServer : words.onServer;
+  const label = id === clientId ? words.clientKnows : serverLabel;
+  return (
+    <Slot
+      label={label}
+      status={serverStatus(view, source)}
+      allStatuses={allStatuses}
+      emphasis={emphasisFor(view, source)}
+    />
+  );
 }

@@ -19,7 +19,7 @@ interface CellProps extends LogProps {
   /** The last offset of a gap. */
   readonly last: number;
   readonly order: number;
-  brief(record: SceneRecord): string;
+  summarizeValue(record: SceneRecord): string;
 }
 
 /** Returns the violations that refer to any record in the log, or only to the record at `offset`. */
@@ -49,7 +49,7 @@ function statusOf(log: ScenePartition, record: SceneRecord) {
 const nameOf = ({ event, key }: SceneRecord) => shortenIds(event ?? key ?? '');
 
 /** Draws one log offset or a gap. Clicking a record shows its details. */
-export function Cell({ view, log, offset, last, order, brief }: CellProps) {
+export function Cell({ view, log, offset, last, order, summarizeValue }: CellProps) {
   const { scene, words } = view;
   const openPopup = useOpenPopup();
   const record = log.at(offset);
@@ -57,13 +57,13 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
   const compacted = log.compacted.get(offset);
   const status = record && statusOf(log, record);
   // After an election, another record may have the offset of a lost one.
-  const breach = violationsIn(scene, log, offset).find(
-    (violation) => !record || record.at <= (scene.brokenAt.get(violation) ?? 0),
+  const violation = violationsIn(scene, log, offset).find(
+    (candidate) => !record || record.at <= (scene.brokenAt.get(candidate) ?? 0),
   );
   const head = (
     <div class="place-offset">
       <b>{last > offset ? `${offset}–${last}` : offset}</b>
-      {breach && (
+      {violation && (
         <b role="img" aria-label={words.signs['✗']}>
           ✗
         </b>
@@ -88,25 +88,25 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
       data-compacted={compacted && offset}
       data-new={scene.at > 0 && (record ?? marker ?? compacted)?.at === scene.at}
       data-deleted={offset < log.start}
-      data-breach={breach?.invariant}
+      data-breach={violation?.invariant}
     >
       {record ? (
         <button type="button" aria-haspopup="dialog" onClick={({ currentTarget }) => open(currentTarget, record)}>
           {head}
           <span>{nameOf(record)}</span>
-          <small>{brief(record)}</small>
+          <small>{summarizeValue(record)}</small>
         </button>
       ) : (
         <div>
           {head}
-          {withoutRecord({ view, log }, offset)}
+          {describeEmptyCell({ view, log }, offset)}
         </div>
       )}
     </li>
   );
 }
 
-function withoutRecord({ view: { words }, log }: LogProps, offset: number): ComponentChildren {
+function describeEmptyCell({ view: { words }, log }: LogProps, offset: number): ComponentChildren {
   const marker = log.markers.get(offset);
   const compacted = log.compacted.get(offset);
   const lost = log.lost.get(offset);

@@ -11,20 +11,20 @@ import './card.css';
 import './diagram.css';
 import './narrow.css';
 
-/** Draws the participants and servers at one moment. Cards listed in `later` are hidden but still take up space. */
-export function Diagram({ view, later }: { view: View; later: readonly string[] }) {
-  const { picture, columns, room, lang } = view;
+/** Draws the participants and servers at one moment. Cards listed in `hiddenIds` are hidden but still take up space. */
+export function Diagram({ view, hiddenIds }: { view: View; hiddenIds: readonly string[] }) {
+  const { picture, columns, reservedSpace, lang } = view;
   const { at } = view.scene;
   // Animate only a step forward, not a jump or a step back.
   const last = useRef({ at, isForward: false });
   if (last.current.at !== at) last.current = { at, isForward: at === last.current.at + 1 };
   const ref = useFit([picture, lang]);
-  const { tracks, least, most } = useMemo(() => computeGrid(columns, room), [columns, room]);
+  const { tracks, minWidth, maxWidth } = useMemo(() => computeGrid(columns, reservedSpace), [columns, reservedSpace]);
   const hasLane = useMemo(() => needsLane(picture, columns), [picture, columns]);
   return (
     <div
       class="place"
-      style={{ '--tracks': tracks, '--least': `${least}px`, '--most': `${most}px` }}
+      style={{ '--tracks': tracks, '--least': `${minWidth}px`, '--most': `${maxWidth}px` }}
       ref={ref}
       data-at={at}
       data-differs={view.moment?.message?.differs ?? false}
@@ -41,11 +41,11 @@ export function Diagram({ view, later }: { view: View; later: readonly string[] 
               style={{ '--column': String(2 * index + 1) }}
             >
               {members.map((member) => (
-                <Card key={member.id} view={view} member={member} isLater={later.includes(member.id)} />
+                <Card key={member.id} view={view} member={member} isLater={hiddenIds.includes(member.id)} />
               ))}
             </div>
           ))}
-          <Wires view={view} later={later} />
+          <Wires view={view} hiddenIds={hiddenIds} />
         </div>
         <IdleDatabases view={view} />
       </div>

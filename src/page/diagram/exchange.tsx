@@ -10,7 +10,7 @@ import { nameOf, type View } from './view.js';
 
 const gap = 64;
 const replicationGap = 88;
-const port = 58;
+const arrowY = 58;
 const maxViolatingRows = 3;
 const horizontalRoute = (width: number, y: number): Point[] => [
   [0, y],
@@ -37,21 +37,21 @@ export function Exchange({ view }: { view: View }) {
     );
   if (!moment?.message) return null;
   const { actor, message } = moment;
-  const volume = message.differs ? 'loud' : 'now';
+  const emphasis = message.differs ? 'loud' : 'now';
   return (
     <div class="place-exchange">
       <Side view={view} id={actor}>
-        <Slot label={words.knows} fact={clientStatus(view, moment)} facts={[]} volume={volume} />
+        <Slot label={words.clientKnows} status={clientStatus(view, moment)} allStatuses={[]} emphasis={emphasis} />
       </Side>
-      <div class="place-gap" style={{ width: `${gap}px`, minHeight: `${2 * port}px` }}>
-        <Arrows key={scene.at} view={view} message={message} gap={gap} route={horizontalRoute(gap, port)} />
+      <div class="place-gap" style={{ width: `${gap}px`, minHeight: `${2 * arrowY}px` }}>
+        <Arrows key={scene.at} view={view} message={message} gap={gap} route={horizontalRoute(gap, arrowY)} />
       </div>
       <Side view={view} id={message.to}>
         <Slot
-          label={message.to === clientId ? words.knows : words.has}
-          fact={serverStatus(view, moment)}
-          facts={[]}
-          volume={volume}
+          label={message.to === clientId ? words.clientKnows : words.onServer}
+          status={serverStatus(view, moment)}
+          allStatuses={[]}
+          emphasis={emphasis}
         />
       </Side>
       {message.differs && <ChangedTables view={view} />}
@@ -68,8 +68,8 @@ function ChangedTables({ view: { moment, words } }: { view: View }) {
 
 /** Repeats the rows that violate an invariant, because their table or log may be off screen. */
 function ViolatingRows({ view }: { view: View }) {
-  const [breach] = view.moment?.breaches ?? [];
-  const lines = (breach?.subjects ?? [])
+  const [violation] = view.moment?.breaches ?? [];
+  const lines = (violation?.subjects ?? [])
     .flatMap((subject) => describeSubject(view, subject))
     .slice(0, maxViolatingRows);
   if (lines.length === 0) return null;

@@ -18,11 +18,11 @@ const en = {
   replication: 'replication',
   evicted: '✕ evicted',
   idle: (databases: string) => `Databases that this run does not touch: ${databases}`,
-  knows: 'knows',
-  has: 'on the server',
+  clientKnows: 'knows',
+  onServer: 'on the server',
   memoryLost: 'Its memory is lost',
-  waits: '… waiting',
-  earlier: 'earlier on the server',
+  waiting: '… waiting',
+  earlierOnServer: 'earlier on the server',
   group: (name: string) => `group ${name}`,
   assigned: (list: string) => {
     if (list) return `${list.includes(',') ? 'partitions' : 'partition'} ${list}`;
@@ -107,11 +107,11 @@ const ru: Labels = {
   replication: 'репликация',
   evicted: '✕ исключён',
   idle: (databases) => `Базы, которые этот прогон не трогает: ${databases}`,
-  knows: 'знает',
-  has: 'на сервере',
+  clientKnows: 'знает',
+  onServer: 'на сервере',
   memoryLost: 'Состояние потеряно',
-  waits: '… ждёт',
-  earlier: 'прошлый запрос',
+  waiting: '… ждёт',
+  earlierOnServer: 'прошлый запрос',
   group: (name) => `группа ${name}`,
   assigned: (list) => {
     if (list) return `${list.includes(',') ? 'партиции' : 'партиция'} ${list}`;

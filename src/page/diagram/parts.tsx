@@ -3,9 +3,11 @@ import type { PictureViolation } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 import type { View } from './view.js';
 
+const maxMeasuredTexts = 12;
+
 /** Reserves the height of the longest of `texts`, so that the layout does not shift when the text changes. */
 export function StableHeight(props: { class: string; texts: readonly string[]; children: ComponentChildren }) {
-  const longest = [...new Set(props.texts)].sort((one, other) => other.length - one.length).slice(0, 12);
+  const longest = [...new Set(props.texts)].sort((one, other) => other.length - one.length).slice(0, maxMeasuredTexts);
   return (
     <div class={`place-steady ${props.class}`}>
       <div>{props.children}</div>
@@ -34,10 +36,10 @@ export function ShowAll(props: { name: string; isOpen: boolean; words: Labels; o
 }
 
 /** Describes the violation for the highlighted rows or records above it. */
-export function ViolationNote({ view: { moment, lang }, breach }: { view: View; breach: PictureViolation }) {
+export function ViolationNote({ view: { moment, lang }, violation }: { view: View; violation: PictureViolation }) {
   return (
-    <div class="place-note place-alarm" data-alarm={moment?.breaches?.includes(breach) ?? false}>
-      <span aria-hidden="true">✗</span> {breach.text[lang]}
+    <div class="place-note place-alarm" data-alarm={moment?.breaches?.includes(violation) ?? false}>
+      <span aria-hidden="true">✗</span> {violation.text[lang]}
     </div>
   );
 }

@@ -20,7 +20,7 @@ function parseFields(value: string | null): Fields | null {
  */
 export function createValueSummarizer(values: Iterable<string | null>): (record: PictureRecord) => string {
   const all = [...values].map(parseFields).filter((fields) => fields !== null);
-  const differs = (name: string) =>
+  const variesBetweenRecords = (name: string) =>
     all.some((properties) => JSON.stringify(properties[name]) !== JSON.stringify(all[0]?.[name]));
   return ({ value, event, key }) => {
     if (value === null) return 'tombstone';
@@ -28,7 +28,7 @@ export function createValueSummarizer(values: Iterable<string | null>): (record:
     if (!fields) return value ?? '';
     const distinctiveFields = Object.entries(fields)
       .filter(([, field]) => field !== null && ![event, key].includes(String(field)) && !timestamp.test(String(field)))
-      .sort(([one], [other]) => Number(differs(other)) - Number(differs(one)));
+      .sort(([one], [other]) => Number(variesBetweenRecords(other)) - Number(variesBetweenRecords(one)));
     // A word such as "paid" explains itself, but a number does not.
     const texts = distinctiveFields.map(([name, field]) =>
       typeof field === 'string' ? field : `${name} ${JSON.stringify(field)}`,
@@ -40,8 +40,9 @@ export function createValueSummarizer(values: Iterable<string | null>): (record:
 /** Formats JSON with one field per line. Works on the original text, because parsing would round large numbers. */
 export function prettyPrintValue(value: string): string {
   if (!parseFields(value)) return value;
+  const stringPunctuationOrSpace = /"(?:[^"\\]|\\.)*"|[{}[\],:]|\s+/g;
   let depth = 0;
-  return value.replace(/"(?:[^"\\]|\\.)*"|[{}[\],:]|\s+/g, (token) => {
+  return value.replace(stringPunctuationOrSpace, (token) => {
     if (token === '{' || token === '[') return depth++ === 0 ? '{\n  ' : token;
     if (token === '}' || token === ']') return --depth === 0 ? '\n}' : token;
     if (token === ',') return depth === 1 ? ',\n  ' : ', ';

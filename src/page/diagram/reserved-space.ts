@@ -13,7 +13,7 @@ export interface TableSpace {
   height: number;
   readonly rows: Set<Row>;
   /** The indexes of the columns that an update changes. */
-  readonly updated: Set<number>;
+  readonly updatedColumns: Set<number>;
   /** The length of the longest name among sessions that lock a row without changing it; 0 if there are none. */
   holderLength: number;
 }
@@ -24,13 +24,13 @@ export interface LogSpace {
   /** The offset at which each cell begins, in order. A gap is one cell, however wide it is. */
   cells: number[];
   /** The length of the longest text in a cell. */
-  characters: number;
+  maxTextLength: number;
   /** The values of all records that the log ever has. */
   readonly values: Set<string | null>;
   readonly consumers: Set<string>;
   readonly groups: Set<string>;
   /** The groups that ever have an offset in an open transaction. */
-  readonly pending: Set<string>;
+  readonly pendingGroups: Set<string>;
   hasLastStable: boolean;
   /** The number of replicas; 0 unless the topic declares them. */
   replicas: number;
@@ -41,77 +41,82 @@ export interface ReservedSpace {
   readonly tables: TableSpace[];
   readonly logs: LogSpace[];
   readonly unusedTopics: readonly string[];
-  readonly last: Scene;
+  readonly finalScene: Scene;
   /** The consumers that ever pause a partition. */
-  readonly pausing: Set<string>;
-  readonly harmful: ReadonlySet<Moment>;
+  readonly pausingConsumers: Set<string>;
+  readonly violatingMoments: ReadonlySet<Moment>;
 }
 
 export function emptyTableSpace(): TableSpace {
-  return { height: 1, rows: new Set(), updated: new Set(), holderLength: 0 };
+  return { height: 1, rows: new Set(), updatedColumns: new Set(), holderLength: 0 };
 }
 
 export function measureReservedSpace(picture: Picture): ReservedSpace {
   const scene = sceneAt(picture, 0);
-  const room: ReservedSpace = {
+  const reservedSpace: ReservedSpace = {
     tables: [],
     logs: [],
     unusedTopics: picture.cast.find((member) => member.kind === 'broker')?.unusedTopics ?? [],
-    last: scene,
-    pausing: new Set(),
-    harmful: findViolatingMoments(picture.moments),
+    finalScene: scene,
+    pausingConsumers: new Set(),
+    violatingMoments: findViolatingMoments(picture.moments),
   };
   for (const moment of [null, ...picture.moments]) {
     if (moment) advance(scene, moment);
-    if (moment?.changes.length === 0 && !moment.breaches && !moment.message?.locks && !moment.message?.blockedBy)
-      continue;
+    if (moment && !mayNeedSpace(moment)) continue;
     for (const [index, table] of scene.tables.entries())
-      room.tables[index] = growTable(scene, table, room.tables[index]);
-    for (const consumer of scene.paused.keys()) room.pausing.add(consumer);
-    for (const [index, log] of scene.partitions.entries()) room.logs[index] = growLog(log, room.logs[index]);
+      reservedSpace.tables[index] = growTable(scene, table, reservedSpace.tables[index]);
+    for (const consumer of scene.paused.keys()) reservedSpace.pausingConsumers.add(consumer);
+    for (const [index, log] of scene.partitions.entries())
+      reservedSpace.logs[index] = growLog(log, reservedSpace.logs[index]);
   }
-  return room;
+  return reservedSpace;
 }
 
-function growTable(scene: Scene, table: SceneTable, room = emptyTableSpace()): TableSpace {
+function mayNeedSpace({ changes, breaches, message }: Moment): boolean {
+  return changes.length > 0 || Boolean(breaches || message?.locks || message?.blockedBy);
+}
+
+function growTable(scene: Scene, table: SceneTable, tableSpace = emptyTableSpace()): TableSpace {
   const lines = buildTableLines(scene, table);
-  room.height = Math.max(room.height, measureHeight(lines) + buildTableNotes(scene, table).length);
+  tableSpace.height = Math.max(tableSpace.height, measureHeight(lines) + buildTableNotes(scene, table).length);
   for (const { values, before, holder } of lines) {
-    room.holderLength = Math.max(room.holderLength, holder?.length ?? 0);
-    room.rows.add(values);
-    for (const [index, value] of before?.entries() ?? []) if (value !== values[index]) room.updated.add(index);
+    tableSpace.holderLength = Math.max(tableSpace.holderLength, holder?.length ?? 0);
+    tableSpace.rows.add(values);
+    for (const [index, value] of before?.entries() ?? [])
+      if (value !== values[index]) tableSpace.updatedColumns.add(index);
   }
-  return room;
+  return tableSpace;
 }
 
 function growLog(log: ScenePartition, known: LogSpace | undefined): LogSpace {
   const { topic, partition, start, end, positions, committed } = log;
-  const room = known ?? {
+  const logSpace = known ?? {
     topic,
     partition,
     cells: [],
-    characters: 0,
+    maxTextLength: 0,
     values: new Set(),
     consumers: new Set(),
     groups: new Set(),
-    pending: new Set(),
+    pendingGroups: new Set(),
     hasLastStable: false,
     replicas: 0,
   };
-  const cells = new Set(room.cells).add(start).add(end);
+  const cells = new Set(logSpace.cells).add(start).add(end);
   for (const { offset, event, key, value } of log.records) {
-    if (value !== undefined) room.values.add(value);
+    if (value !== undefined) logSpace.values.add(value);
     cells.add(offset).add(offset + 1);
-    room.characters = Math.max(room.characters, shortenIds(event ?? key ?? '').length);
+    logSpace.maxTextLength = Math.max(logSpace.maxTextLength, shortenIds(event ?? key ?? '').length);
   }
   for (const offset of log.markers.keys()) cells.add(offset).add(offset + 1);
-  if (cells.size > room.cells.length) room.cells = [...cells].sort((one, other) => one - other);
-  for (const consumer of positions.keys()) room.consumers.add(consumer);
-  for (const group of committed.keys()) room.groups.add(group);
-  for (const group of log.pending.keys()) room.pending.add(group);
-  room.hasLastStable ||= log.lastStable !== undefined;
-  room.replicas = log.replicas?.replicas.length ?? 0;
-  return room;
+  if (cells.size > logSpace.cells.length) logSpace.cells = [...cells].sort((one, other) => one - other);
+  for (const consumer of positions.keys()) logSpace.consumers.add(consumer);
+  for (const group of committed.keys()) logSpace.groups.add(group);
+  for (const group of log.pending.keys()) logSpace.pendingGroups.add(group);
+  logSpace.hasLastStable ||= log.lastStable !== undefined;
+  logSpace.replicas = log.replicas?.replicas.length ?? 0;
+  return logSpace;
 }
 
 /** The index of the cell that covers `offset`; -1 before the first cell, and the number of cells after the last. */
@@ -120,8 +125,11 @@ export function cellIndex({ cells }: LogSpace, offset: number): number {
 }
 
 /** Returns the width in pixels needed to draw the log in one row, with two text lines per cell for the event. */
-export function logWidth(room: LogSpace): number {
-  return room.cells.length * Math.max(room.hasLastStable || room.replicas > 0 ? 92 : 66, 15 + 4 * room.characters);
+export function logWidth(logSpace: LogSpace): number {
+  const showsRecordStatus = logSpace.hasLastStable || logSpace.replicas > 0;
+  const minCellWidth = showsRecordStatus ? 92 : 66;
+  const textWidth = 15 + 4 * logSpace.maxTextLength;
+  return logSpace.cells.length * Math.max(minCellWidth, textWidth);
 }
 
 /** Returns the width in pixels needed for a topic's logs and pin labels. */
@@ -135,7 +143,7 @@ export function topicsIn({ logs, unusedTopics }: ReservedSpace): string[] {
 }
 
 /** The index of the first of `size` cells around the latest change of the log. */
-export function windowStart(log: ScenePartition, room: LogSpace, size: number): number {
+export function windowStart(log: ScenePartition, logSpace: LogSpace, size: number): number {
   const marks = [
     ...log.records.slice(-1),
     ...log.markers.values(),
@@ -143,5 +151,7 @@ export function windowStart(log: ScenePartition, room: LogSpace, size: number): 
     ...log.positions.values(),
   ];
   const focus = marks.sort((one, other) => one.at - other.at).at(-1)?.offset ?? log.end;
-  return Math.max(0, Math.min(cellIndex(room, focus) - Math.floor(size / 2), cellIndex(room, log.end) + 1 - size));
+  const centeredStart = cellIndex(logSpace, focus) - Math.floor(size / 2);
+  const lastStart = cellIndex(logSpace, log.end) + 1 - size;
+  return Math.max(0, Math.min(centeredStart, lastStart));
 }

@@ -8,43 +8,56 @@ export interface Box {
   readonly top: number;
   readonly bottom: number;
   /** The height at which arrows leave the card. */
-  readonly port: number;
+  readonly arrowY: number;
 }
 
 /** The distance from the center route to the request and reply arrows. */
-export const spread = 19;
-const margin = spread + 12;
+export const arrowOffset = 19;
+const margin = arrowOffset + 12;
 
 /** The route from a client to a server. With `lane`, it passes above the columns between them at that height. */
 export function computeRoute(client: Box, server: Box, gap: number, lane: number | null): Point[] {
-  const [start, end, turn] =
-    client.left < server.left ? [client.right, server.left, gap / 2] : [client.left, server.right, -gap / 2];
-  const at = (y: number, ...xs: number[]) => xs.map((x): Point => [x, y]);
-  const leave = at(client.port, start, start + turn);
-  if (lane !== null) return [...leave, ...at(lane, start + turn, end - turn), ...at(server.port, end - turn, end)];
-  if (client.port >= server.top + margin && client.port <= server.bottom - margin) return at(client.port, start, end);
-  const height = client.port < server.port ? server.port : Math.max(server.port, server.bottom - 2 * margin);
-  return [...leave, ...at(height, start + turn, end)];
+  const goesRight = client.left < server.left;
+  const start = goesRight ? client.right : client.left;
+  const end = goesRight ? server.left : server.right;
+  const turn = goesRight ? gap / 2 : -gap / 2;
+  const pointsAt = (y: number, ...xs: number[]) => xs.map((x): Point => [x, y]);
+  const firstSegment = pointsAt(client.arrowY, start, start + turn);
+  if (lane !== null)
+    return [...firstSegment, ...pointsAt(lane, start + turn, end - turn), ...pointsAt(server.arrowY, end - turn, end)];
+  if (client.arrowY >= server.top + margin && client.arrowY <= server.bottom - margin)
+    return pointsAt(client.arrowY, start, end);
+  const height = client.arrowY < server.arrowY ? server.arrowY : Math.max(server.arrowY, server.bottom - 2 * margin);
+  return [...firstSegment, ...pointsAt(height, start + turn, end)];
+}
+
+/** A route between neighboring columns has at most four points. */
+export function passesAboveColumns(route: readonly Point[]): boolean {
+  return route.length > 4;
 }
 
 /** The route between two cards of one column, through the gap that faces the other columns. */
 export function computeLoop(from: Box, to: Box, gap: number): Point[] {
-  const [edge, turn] = from.left < gap ? [from.right, gap / 2] : [from.left, -gap / 2];
+  const isFirstColumn = from.left < gap;
+  const edge = isFirstColumn ? from.right : from.left;
+  const turn = isFirstColumn ? gap / 2 : -gap / 2;
   return [
-    [edge, from.port],
-    [edge + turn, from.port],
-    [edge + turn, to.port],
-    [edge, to.port],
+    [edge, from.arrowY],
+    [edge + turn, from.arrowY],
+    [edge + turn, to.arrowY],
+    [edge, to.arrowY],
   ];
 }
 
 /** Returns a route parallel to a right-angled route, starting `distance` below it. */
 export function parallelRoute(route: readonly Point[], distance: number): Point[] {
-  const shift = distance * Math.sign((route[1]?.[0] ?? 0) - (route[0]?.[0] ?? 0));
+  const [startX = 0, nextX = 0] = route.map(([x]) => x);
+  const shift = distance * Math.sign(nextX - startX);
   return route.map((point, index) => {
-    const before = route[index - 1] ?? point;
-    const after = route[index + 1] ?? point;
-    return [point[0] - shift * Math.sign(after[1] - before[1]), point[1] + shift * Math.sign(after[0] - before[0])];
+    const [x, y] = point;
+    const [beforeX, beforeY] = route[index - 1] ?? point;
+    const [afterX, afterY] = route[index + 1] ?? point;
+    return [x - shift * Math.sign(afterY - beforeY), y + shift * Math.sign(afterX - beforeX)];
   });
 }
 

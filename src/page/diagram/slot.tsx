@@ -25,8 +25,8 @@ const clientTones = {
 } as const;
 const serverTones = { done: 'done', nothing: 'lost', refused: 'lost', pending: 'waiting', blocked: 'waiting' } as const;
 
-function toneOf({ room }: View, moment: Moment | undefined, tone: Tone): Tone {
-  return tone === 'done' && moment && room.harmful.has(moment) ? 'harm' : tone;
+function toneOf({ reservedSpace }: View, moment: Moment | undefined, tone: Tone): Tone {
+  return tone === 'done' && moment && reservedSpace.violatingMoments.has(moment) ? 'harm' : tone;
 }
 
 export function clientStatus(view: View, moment: Moment | undefined): SlotStatus | undefined {
@@ -57,24 +57,25 @@ const splitAtBreaks = (text: string) => text.split(/(?<=_)|(?<=[a-z]{4})(?=[A-Z]
 
 interface SlotProps {
   readonly label: string;
-  readonly fact: SlotStatus | undefined;
-  /** Every fact that the slot shows during the run. */
-  readonly facts: readonly (SlotStatus | undefined)[];
-  readonly volume: 'past' | 'now' | 'loud';
+  readonly status: SlotStatus | undefined;
+  /** Every status that the slot shows during the run. */
+  readonly allStatuses: readonly (SlotStatus | undefined)[];
+  /** `loud` is for a current message whose outcome the client does not know. */
+  readonly emphasis: 'past' | 'now' | 'loud';
 }
 
-export function Slot({ label, fact, facts, volume }: SlotProps) {
+export function Slot({ label, status, allStatuses, emphasis }: SlotProps) {
   return (
-    <div class="place-slot" data-tone={fact?.tone} data-volume={fact ? volume : 'past'}>
-      <div class="place-note">{fact ? label : '\u00a0'}</div>
+    <div class="place-slot" data-tone={status?.tone} data-volume={status ? emphasis : 'past'}>
+      <div class="place-note">{status ? label : '\u00a0'}</div>
       <StableHeight
         class="place-fact"
-        texts={facts.flatMap((status) =>
-          status ? `${signs[status.tone]} ${splitAtBreaks(status.text).join('\u200b')}` : [],
+        texts={allStatuses.flatMap((candidate) =>
+          candidate ? `${signs[candidate.tone]} ${splitAtBreaks(candidate.text).join('\u200b')}` : [],
         )}
       >
-        <span aria-hidden="true">{fact && signs[fact.tone]}</span>{' '}
-        {splitAtBreaks(fact?.text ?? '').flatMap((part) => [part, <wbr />])}
+        <span aria-hidden="true">{status && signs[status.tone]}</span>{' '}
+        {splitAtBreaks(status?.text ?? '').flatMap((part) => [part, <wbr />])}
       </StableHeight>
     </div>
   );

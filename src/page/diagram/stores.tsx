@@ -13,10 +13,10 @@ export function Broker({ view, member }: { view: View; member: PictureNode & { k
   const groupsOf = (topic: string) => member.groups.filter((group) => group.topic === topic).map(({ name }) => name);
   return (
     <div class="place-topics">
-      {topicsIn(view.room).map((topic) => (
+      {topicsIn(view.reservedSpace).map((topic) => (
         <Topic key={topic} view={view} name={topic} groups={groupsOf(topic)} />
       ))}
-      {[...view.room.last.kafkaTransactions.keys()].map((id) => {
+      {[...view.reservedSpace.finalScene.kafkaTransactions.keys()].map((id) => {
         const { state } = view.scene.kafkaTransactions.get(id) ?? {};
         return (
           <div key={id} class="place-note" data-transaction={id} data-state={state}>
@@ -34,7 +34,7 @@ export function Broker({ view, member }: { view: View; member: PictureNode & { k
 }
 
 export function Database({ view, member }: { view: View; member: PictureNode & { kind: 'database' } }) {
-  const { scene, room, words } = view;
+  const { scene, reservedSpace, words } = view;
   const sessions = scene.transactions.filter(({ database }) => database === member.name).map(({ session }) => session);
   const hasTransactions = view.picture.moments.some(({ changes }) =>
     changes.some((change) => change.kind === 'transaction' && change.database === member.name),
@@ -42,7 +42,7 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
   // A replica shows the same columns as its primary, so that the two can be compared.
   const sourceOf = (table: string) =>
     scene.tables.findIndex(({ database, name }) => name === table && database === (member.replicaOf ?? member.name));
-  const open = sessions.length > 0 ? words.open(sessions.join(', ')) : '';
+  const openTransactionsText = sessions.length > 0 ? words.open(sessions.join(', ')) : '';
   return (
     <>
       <div class="place-tables">
@@ -55,7 +55,7 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
                 database={member.name}
                 columns={member.tables.find(({ name }) => name === table.name)?.columns ?? []}
                 lines={buildTableLines(scene, table)}
-                room={room.tables[sourceOf(table.name)] ?? emptyTableSpace()}
+                tableSpace={reservedSpace.tables[sourceOf(table.name)] ?? emptyTableSpace()}
                 notes={buildTableNotes(scene, table)}
                 view={view}
               />
@@ -63,20 +63,22 @@ export function Database({ view, member }: { view: View; member: PictureNode & {
         )}
       </div>
       {hasTransactions && (
-        <div class="place-note place-open" title={open}>
-          {open}
+        <div class="place-note place-open" title={openTransactionsText}>
+          {openTransactionsText}
         </div>
       )}
     </>
   );
 }
 
-export function Ledger({ view }: { view: View }) {
-  const { scene, room, words } = view;
-  const all = externalCallLines(room.last);
+export function ExternalCalls({ view }: { view: View }) {
+  const { scene, reservedSpace, words } = view;
+  const all = externalCallLines(reservedSpace.finalScene);
   const lines = externalCallLines(scene);
   const notesOn = (calls: readonly Line[]) =>
-    [...new Set(calls.flatMap(({ breach }) => breach ?? []))].map((breach) => ({ kind: 'breach', breach }) as const);
+    [...new Set(calls.flatMap(({ violation }) => violation ?? []))].map(
+      (violation) => ({ kind: 'violation', violation }) as const,
+    );
   const reserved = {
     ...emptyTableSpace(),
     height: measureHeight(all) + notesOn(all).length,
@@ -88,7 +90,7 @@ export function Ledger({ view }: { view: View }) {
       columns={words.callColumns}
       lines={lines}
       notes={notesOn(lines)}
-      room={reserved}
+      tableSpace={reserved}
       view={view}
     />
   );
@@ -101,7 +103,7 @@ function externalCallLines(scene: Scene): Line[] {
     sign: at === scene.at ? '+' : null,
     session: null,
     at,
-    breach: scene.breaches.find(({ subjects }) =>
+    violation: scene.breaches.find(({ subjects }) =>
       subjects.some((subject) => subject.kind === 'call' && subject.index === index),
     ),
   }));

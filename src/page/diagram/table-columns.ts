@@ -16,11 +16,14 @@ const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\+00|Z)?$/;
 /** Columns up to this rank are informative: they identify a row, change over time, or differ between rows. */
 const lastInformativeRank = 3;
 const maxCharacters = 24;
-const pixels = { value: 7.3, heading: 6.7, padding: 10 };
+const maxHolderCharacters = 10;
+/** `value` and `heading` are per character. */
+const pixels = { value: 7.3, heading: 6.7, padding: 10, sign: 18, lockIcon: 12 };
 
 /** Returns the width of the first column, which shows the change symbol and the session that locks the row. */
 export function firstColumnWidth({ holderLength }: { readonly holderLength: number }): number {
-  return 18 + (holderLength && 12 + Math.ceil(Math.min(holderLength, 10) * pixels.value));
+  if (holderLength === 0) return pixels.sign;
+  return pixels.sign + pixels.lockIcon + Math.ceil(Math.min(holderLength, maxHolderCharacters) * pixels.value);
 }
 
 /** Sizes and ranks the columns using every row in the whole run, so that they do not move between steps. */
@@ -35,16 +38,15 @@ export function describeColumns(names: readonly string[], rows: readonly Row[], 
     };
     const longest = values.reduce((max, value) => Math.max(max, shorten(value).length), 0);
     const text = Math.max(Math.min(longest, maxCharacters) * pixels.value, name.length * pixels.heading);
-    const reasons = [
-      index === Math.max(0, names.indexOf('event_id')),
-      updated.has(index),
-      index === 0 || name === 'id',
-      values.length > 1 && days.size === 0 && !values.some(isFolded),
-      !values.some(isFolded),
-      true,
-    ];
+    const isMainId = index === Math.max(0, names.indexOf('event_id'));
+    const isOtherId = index === 0 || name === 'id';
+    const isReadable = !values.some(isFolded);
+    const distinguishesRows = values.length > 1 && days.size === 0 && isReadable;
+    // The first criterion that a column meets is its rank.
+    const criteria = [isMainId, updated.has(index), isOtherId, distinguishesRows, isReadable];
+    const rank = criteria.includes(true) ? criteria.indexOf(true) : criteria.length;
     const isWhole = (value: SqlValue) => value === null || (value.length <= maxCharacters && shorten(value) === value);
-    return { index, name, width: Math.ceil(text + pixels.padding), rank: reasons.indexOf(true), shorten, isWhole };
+    return { index, name, width: Math.ceil(text + pixels.padding), rank, shorten, isWhole };
   });
 }
 

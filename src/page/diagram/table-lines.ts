@@ -13,12 +13,12 @@ export interface Line {
   readonly at: number;
   /** The session that has locked the stored row with `FOR UPDATE`. */
   readonly holder?: string | undefined;
-  readonly breach?: PictureViolation | undefined;
+  readonly violation?: PictureViolation | undefined;
 }
 
 /** A line below the rows. */
 export type TableNote =
-  | { readonly kind: 'breach'; readonly breach: PictureViolation }
+  | { readonly kind: 'violation'; readonly violation: PictureViolation }
   | { readonly kind: 'wait'; readonly waiter: string; readonly holders: readonly string[] };
 
 const maxLines = 6;
@@ -35,19 +35,17 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
     .map((row): Line => {
       const writeSign = row.before ? '~' : '+';
       const sign = deleted.has(row) ? '-' : writeSign;
+      const holders = locks
+        .filter(({ rows }) => rows.some((lockedRow) => isSameRow(lockedRow, row.values)))
+        .map(({ session }) => session);
       return {
         values: row.values,
         before: row.before,
         sign: isNew(row.at) ? sign : null,
         session: null,
         at: row.at,
-        holder:
-          locks
-            .filter(({ rows }) => rows.some((shownRow) => isSameRow(shownRow, row.values)))
-            .map(({ session }) => session)
-            .filter((session, index, all) => all.indexOf(session) === index)
-            .join(', ') || undefined,
-        breach: table.breaches.get(row.id),
+        holder: [...new Set(holders)].join(', ') || undefined,
+        violation: table.breaches.get(row.id),
       };
     });
   for (const { database, session, rows } of scene.transactions) {
@@ -58,7 +56,8 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
       const index = before ? lines.findIndex((line) => line.session === session && isSameRow(line.values, before)) : -1;
       const [earlier] = index < 0 ? [] : lines.splice(index, 1);
       const original = earlier ? earlier.before : before;
-      if (earlier && !original && !after) continue;
+      const wasInsertedThenDeleted = earlier && !original && !after;
+      if (wasInsertedThenDeleted) continue;
       const writeSign = original ? '~' : '+';
       const sign = after ? writeSign : '-';
       lines.push({ values: after ?? original ?? ['TRUNCATE'], before: original, sign, session, at: scene.at });
@@ -72,23 +71,19 @@ export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
  * rows in it.
  */
 export function buildTableNotes(scene: Scene, { database, name, rows, breaches }: SceneTable): TableNote[] {
-  const holding = scene.transactions
+  const lockHolders = scene.transactions
     .filter((open) => open.database === database && [...open.rows, ...open.locks].some(({ table }) => table === name))
     .map(({ session }) => session);
   const waits = [...scene.waits.values()].flatMap(
     ({ actor, message: { to, request, blockedBy = [] } }): TableNote[] => {
-      const holders = blockedBy.filter((session) => holding.includes(session));
-      const isHere =
-        to === databaseId(database) &&
-        request
-          .toLowerCase()
-          .split(/[^\p{L}\d_]+/u)
-          .includes(name.toLowerCase());
+      const holders = blockedBy.filter((session) => lockHolders.includes(session));
+      const requestWords = request.toLowerCase().split(/[^\p{L}\d_]+/u);
+      const isHere = to === databaseId(database) && requestWords.includes(name.toLowerCase());
       return isHere && holders.length > 0 ? [{ kind: 'wait', waiter: actor, holders }] : [];
     },
   );
-  const broken = new Set(rows.flatMap(({ id }) => breaches.get(id) ?? []));
-  return [...waits, ...[...broken].map((breach) => ({ kind: 'breach', breach }) as const)];
+  const violations = new Set(rows.flatMap(({ id }) => breaches.get(id) ?? []));
+  return [...waits, ...[...violations].map((violation) => ({ kind: 'violation', violation }) as const)];
 }
 
 /** Picks the visible lines: the most recently changed ones and their nearest neighbors. */
@@ -96,7 +91,7 @@ export function selectVisibleLines(lines: readonly Line[]): Line[] {
   const latest = lines.reduce((max, { at }) => Math.max(max, at), 0);
   const focus = lines.findLastIndex(({ at }) => at === latest);
   const distance = (line: Line, index: number) =>
-    Math.abs(index - focus) + (line.at === latest || line.breach ? 0 : lines.length);
+    Math.abs(index - focus) + (line.at === latest || line.violation ? 0 : lines.length);
   return lines
     .map((line, index) => ({ line, index, distance: distance(line, index) }))
     .sort((one, other) => one.distance - other.distance)

@@ -14,7 +14,7 @@ interface TableProps {
   readonly database?: string;
   readonly columns: readonly string[];
   readonly lines: readonly Line[];
-  readonly room: TableSpace;
+  readonly tableSpace: TableSpace;
   readonly notes: readonly TableNote[];
   readonly view: View;
 }
@@ -22,74 +22,90 @@ interface TableProps {
 const minWidth = 200;
 const isStored = ({ session, sign }: Line) => session === null && sign !== '-';
 
-export function Table({ name, database, columns, lines, room, notes, view }: TableProps) {
+export function Table({ name, database, columns, lines, tableSpace, notes, view }: TableProps) {
   const { words, moment } = view;
-  const firstWidth = firstColumnWidth(room);
+  const firstWidth = firstColumnWidth(tableSpace);
   const [ref, width] = useWidth();
   const [isOpen, setOpen] = useState(false);
-  const all = useMemo(() => describeColumns(columns, [...room.rows], room.updated), [columns, room]);
-  const kept = isOpen ? all : fitColumns(all, width - firstWidth);
-  const total = kept.reduce((sum, column) => sum + column.width, 0);
-  const shown = isOpen ? lines : selectVisibleLines(lines);
-  const isLedger = database === undefined;
-  const isCut =
-    shown.length < lines.length ||
+  const allColumns = useMemo(
+    () => describeColumns(columns, [...tableSpace.rows], tableSpace.updatedColumns),
+    [columns, tableSpace],
+  );
+  const visibleColumns = isOpen ? allColumns : fitColumns(allColumns, width - firstWidth);
+  const total = visibleColumns.reduce((sum, column) => sum + column.width, 0);
+  const visibleLines = isOpen ? lines : selectVisibleLines(lines);
+  const isCallList = database === undefined;
+  const isTruncated =
+    visibleLines.length < lines.length ||
     total > width - firstWidth ||
-    shown.some(({ values }) =>
-      all.some((column) => !kept.includes(column) || !column.isWhole(values[column.index] ?? null)),
+    visibleLines.some(({ values }) =>
+      allColumns.some((column) => !visibleColumns.includes(column) || !column.isWhole(values[column.index] ?? null)),
     );
   const basis = Math.max(
     minWidth,
-    all.reduce((sum, column) => sum + column.width, firstWidth),
+    allColumns.reduce((sum, column) => sum + column.width, firstWidth),
   );
   const isWritten = (session: string | null) =>
     moment?.changes.some(
       (change) => change.kind === 'transaction' && change.session === session && change.rows?.at(-1)?.table === name,
     ) ?? false;
-  const empty = isLedger ? words.noCalls : words.noRows;
+  const emptyText = isCallList ? words.noCalls : words.noRows;
   return (
     <div
       class="place-table"
       style={{ flexBasis: `${basis}px` }}
       ref={ref}
-      data-table={isLedger ? undefined : name}
+      data-table={isCallList ? undefined : name}
       data-database={database}
     >
       <div class="place-caption">
         <b title={name}>{name}</b>
-        <span class="place-count">{isLedger ? lines.length : words.rows(lines.filter(isStored).length)}</span>
-        {(isOpen || isCut) && <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />}
+        <span class="place-count">{isCallList ? lines.length : words.rows(lines.filter(isStored).length)}</span>
+        {(isOpen || isTruncated) && <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />}
       </div>
-      <div class="place-rows" style={{ '--lines': String(room.height + 1) }} {...(isOpen && scrollableProps(name))}>
+      <div
+        class="place-rows"
+        style={{ '--lines': String(tableSpace.height + 1) }}
+        {...(isOpen && scrollableProps(name))}
+      >
         <table aria-label={name}>
-          <Head kept={kept} total={total} firstWidth={firstWidth} isOpen={isOpen} words={words} />
-          {[...new Set(shown.map(({ session }) => session))].map((session) => (
+          <Head visibleColumns={visibleColumns} total={total} firstWidth={firstWidth} isOpen={isOpen} words={words} />
+          {[...new Set(visibleLines.map(({ session }) => session))].map((session) => (
             <tbody key={session} data-session={session} data-new={isWritten(session)}>
               {session !== null && (
                 <tr>
-                  <th scope="rowgroup" colSpan={kept.length + 1}>
+                  <th scope="rowgroup" colSpan={visibleColumns.length + 1}>
                     {words.uncommitted(session)}
                   </th>
                 </tr>
               )}
-              {shown
+              {visibleLines
                 .filter((line) => line.session === session)
                 .map((line, index) => (
-                  <TableRow key={index} line={line} columns={kept} isOpen={isOpen} isLedger={isLedger} words={words} />
+                  <TableRow
+                    key={index}
+                    line={line}
+                    columns={visibleColumns}
+                    isOpen={isOpen}
+                    isCallList={isCallList}
+                    words={words}
+                  />
                 ))}
             </tbody>
           ))}
-          {(lines.length === 0 || shown.length < lines.length) && (
+          {(lines.length === 0 || visibleLines.length < lines.length) && (
             <tfoot>
               <tr>
-                <td colSpan={kept.length + 1}>{lines.length ? words.hidden(lines.length - shown.length) : empty}</td>
+                <td colSpan={visibleColumns.length + 1}>
+                  {lines.length ? words.hidden(lines.length - visibleLines.length) : emptyText}
+                </td>
               </tr>
             </tfoot>
           )}
         </table>
         {notes.map((note) =>
-          note.kind === 'breach' ? (
-            <ViolationNote view={view} breach={note.breach} />
+          note.kind === 'violation' ? (
+            <ViolationNote view={view} violation={note.violation} />
           ) : (
             <div class="place-note place-wait" data-waiter={note.waiter} data-new={Boolean(moment?.message?.blockedBy)}>
               {words.waitsFor(note.waiter, note.holders.join(', '))}
@@ -101,15 +117,15 @@ export function Table({ name, database, columns, lines, room, notes, view }: Tab
   );
 }
 
-function Head(props: { kept: Column[]; total: number; firstWidth: number; isOpen: boolean; words: Labels }) {
-  const { kept, total, firstWidth, isOpen, words } = props;
+function Head(props: { visibleColumns: Column[]; total: number; firstWidth: number; isOpen: boolean; words: Labels }) {
+  const { visibleColumns, total, firstWidth, isOpen, words } = props;
   return (
     <thead>
       <tr>
         <th scope="col" style={{ width: `${firstWidth}px` }}>
           <span class="place-spoken">{words.change}</span>
         </th>
-        {kept.map((column) => (
+        {visibleColumns.map((column) => (
           <th key={column.index} scope="col" style={{ width: isOpen ? 'auto' : `${(100 * column.width) / total}%` }}>
             {column.name}
           </th>
@@ -119,15 +135,15 @@ function Head(props: { kept: Column[]; total: number; firstWidth: number; isOpen
   );
 }
 
-function TableRow(props: { line: Line; columns: Column[]; isOpen: boolean; isLedger: boolean; words: Labels }) {
-  const { line, columns, isOpen, isLedger, words } = props;
-  const { values, before, sign, holder, breach } = line;
-  const shownSign = breach ? '✗' : sign;
-  const data = isLedger
+function TableRow(props: { line: Line; columns: Column[]; isOpen: boolean; isCallList: boolean; words: Labels }) {
+  const { line, columns, isOpen, isCallList, words } = props;
+  const { values, before, sign, holder, violation } = line;
+  const shownSign = violation ? '✗' : sign;
+  const data = isCallList
     ? { 'data-effect': values[0], 'data-event': values[1] }
     : { 'data-row': JSON.stringify(values) };
   return (
-    <tr data-sign={sign} data-holder={holder} data-breach={breach?.invariant} {...(isStored(line) && data)}>
+    <tr data-sign={sign} data-holder={holder} data-breach={violation?.invariant} {...(isStored(line) && data)}>
       <td>
         {shownSign && (
           <b role="img" aria-label={words.signs[shownSign]} title={words.signs[shownSign]}>

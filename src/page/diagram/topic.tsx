@@ -17,64 +17,68 @@ const maxListed = 9;
  * records.
  */
 export function Topic({ view, name, groups }: { view: View; name: string; groups: readonly string[] }) {
-  const { scene, room, words } = view;
+  const { scene, reservedSpace, words } = view;
   const [ref, width] = useWidth();
   const [isOpen, setOpen] = useState(false);
-  const logs = room.logs.flatMap((log, index) =>
-    log.topic === name ? [{ room: log, log: scene.partitions[index] }] : [],
+  const logs = reservedSpace.logs.flatMap((log, index) =>
+    log.topic === name ? [{ logSpace: log, log: scene.partitions[index] }] : [],
   );
-  const shown = logs.filter((log) => isOpen || log.room.cells.at(-1) !== 0 || logs.length === 1);
-  const empty = logs.filter((log) => !shown.includes(log));
-  const emptyNow = empty.flatMap(({ log }) => log?.partition ?? []).join(', ');
+  const visibleLogs = logs.filter((log) => isOpen || log.logSpace.cells.at(-1) !== 0 || logs.length === 1);
+  const hiddenEmptyLogs = logs.filter((log) => !visibleLogs.includes(log));
+  const emptyPartitionList = hiddenEmptyLogs.flatMap(({ log }) => log?.partition ?? []).join(', ');
   // The consumers and groups of other branches appear only on request.
   const cast = view.picture.cast.filter((member) => member.kind === 'participant');
   const isInDiagram = (consumer: string) => cast.some(({ id }) => id === consumer);
   const activeGroups = cast.flatMap(({ group }) => group ?? []);
   const isActive = (group: string) => activeGroups.length === 0 || activeGroups.includes(group);
   const hasMore =
-    empty.length > 0 || !groups.every(isActive) || logs.some((log) => ![...log.room.consumers].every(isInDiagram));
-  const needed = Math.max(2, ...shown.map((log) => log.room.cells.length));
-  const isList = logs.some((log) => logWidth(log.room) > width);
-  const [only] = logs.length === 1 ? logs : [];
-  const limit = isList && !isOpen ? maxListed : needed;
+    hiddenEmptyLogs.length > 0 ||
+    !groups.every(isActive) ||
+    logs.some((log) => ![...log.logSpace.consumers].every(isInDiagram));
+  const longestLogCells = Math.max(2, ...visibleLogs.map((log) => log.logSpace.cells.length));
+  const isList = logs.some((log) => logWidth(log.logSpace) > width);
+  const [onlyLog] = logs.length === 1 ? logs : [];
+  const limit = isList && !isOpen ? maxListed : longestLogCells;
   return (
     <div
       class="place-topic"
       ref={ref}
       data-list={isList}
       data-single={logs.length === 1}
-      style={{ '--weight': String(topicWidth(room, name) - 120) }}
+      style={{ '--weight': String(topicWidth(reservedSpace, name) - 120) }}
     >
       <div class="place-caption">
         <b title={name}>{name}</b>
-        {only?.log && <span class="place-count">{words.records(only.log.records.length)}</span>}
+        {onlyLog?.log && <span class="place-count">{words.records(onlyLog.log.records.length)}</span>}
         {settingsOf(view, name)?.compacted && (
           <span class="place-count">
             <Term term="compaction">compact</Term>
           </span>
         )}
-        {(isOpen || limit < needed || hasMore) && (
+        {(isOpen || limit < longestLogCells || hasMore) && (
           <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />
         )}
       </div>
       <div class="place-logs" {...(isOpen && scrollableProps(name))}>
-        {shown.map(({ room, log }) => {
-          const owners = [...new Set([...groups, ...room.groups])].filter((group) => isOpen || isActive(group));
-          const consumers = [...room.consumers].filter((consumer) => isOpen || isInDiagram(consumer));
-          const size = isList ? Math.min(limit, room.cells.length) : needed;
+        {visibleLogs.map(({ logSpace, log }) => {
+          const owners = [...new Set([...groups, ...logSpace.groups])].filter((group) => isOpen || isActive(group));
+          const consumers = [...logSpace.consumers].filter((consumer) => isOpen || isInDiagram(consumer));
+          const size = isList ? Math.min(limit, logSpace.cells.length) : longestLogCells;
+          // One line for each replica, and one for the in-sync set.
+          const replicaLines = logSpace.replicas > 0 ? logSpace.replicas + 1 : 0;
           const style = {
             '--cells': String(size),
-            '--positions': String(consumers.length + Number(room.hasLastStable)),
-            '--groups': String(owners.length + room.pending.size),
-            '--notes': String(violationsIn(view.room.last, room).length + (room.replicas && room.replicas + 1)),
+            '--positions': String(consumers.length + Number(logSpace.hasLastStable)),
+            '--groups': String(owners.length + logSpace.pendingGroups.size),
+            '--notes': String(violationsIn(view.reservedSpace.finalScene, logSpace).length + replicaLines),
             '--group-lines': owners.length > 1 ? '2' : '1',
           };
           return (
             <div
-              key={room.partition}
+              key={logSpace.partition}
               class="place-log"
               style={style}
-              data-short-ids={room.characters <= 8}
+              data-short-ids={logSpace.maxTextLength <= 8}
               data-topic={log?.topic}
               data-partition={log?.partition}
             >
@@ -82,10 +86,10 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
                 <Log
                   view={view}
                   log={log}
-                  room={room}
+                  logSpace={logSpace}
                   groups={owners}
                   consumers={consumers}
-                  from={windowStart(log, room, size)}
+                  from={windowStart(log, logSpace, size)}
                   size={size}
                 />
               )}
@@ -93,14 +97,16 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
           );
         })}
       </div>
-      {empty.length > 0 && <div class="place-note">{emptyNow && words.emptyPartitions(emptyNow)}</div>}
+      {hiddenEmptyLogs.length > 0 && (
+        <div class="place-note">{emptyPartitionList && words.emptyPartitions(emptyPartitionList)}</div>
+      )}
     </div>
   );
 }
 
 interface LogWindow {
   readonly view: View;
-  readonly room: LogSpace;
+  readonly logSpace: LogSpace;
   /** The index of the first cell. */
   readonly from: number;
   readonly size: number;
@@ -112,18 +118,18 @@ function Log({
   consumers,
   ...cells
 }: LogWindow & { log: ScenePartition; consumers: string[]; groups: readonly string[] }) {
-  const { view, room, from, size } = cells;
+  const { view, logSpace, from, size } = cells;
   const { words, scene } = view;
   const count = log.records.length;
   const isPaused = (consumer: string) => scene.paused.get(consumer)?.get(log.topic)?.includes(log.partition) ?? false;
-  const brief = useMemo(() => createValueSummarizer(room.values), [room]);
-  const offsets = room.cells.slice(from, from + size).filter((offset) => offset <= log.end || log.lost.has(offset));
-  const shown = offsets.filter((offset) => log.at(offset)).length;
+  const summarizeValue = useMemo(() => createValueSummarizer(logSpace.values), [logSpace]);
+  const offsets = logSpace.cells.slice(from, from + size).filter((offset) => offset <= log.end || log.lost.has(offset));
+  const visibleRecordCount = offsets.filter((offset) => log.at(offset)).length;
   return (
     <>
       <div class="place-note place-partition">
         <Prose text={words.partition(log.partition)} /> ·{' '}
-        {shown < count ? words.someRecords(shown, count) : words.records(count)}
+        {visibleRecordCount < count ? words.someRecords(visibleRecordCount, count) : words.records(count)}
       </div>
       <div class="place-positions">
         {[...log.positions]
@@ -155,8 +161,8 @@ function Log({
             view={view}
             log={log}
             offset={offset}
-            brief={brief}
-            last={Math.min(room.cells[from + index + 1] ?? log.end, log.end) - 1}
+            summarizeValue={summarizeValue}
+            last={Math.min(logSpace.cells[from + index + 1] ?? log.end, log.end) - 1}
             order={2 * index + 1}
           />
         ))}
@@ -182,8 +188,8 @@ function Log({
       {log.replicas && (
         <Replicas view={view} state={log.replicas} minInSync={settingsOf(view, log.topic)?.minInSync ?? 1} />
       )}
-      {violationsIn(scene, log).map((breach) => (
-        <ViolationNote view={view} breach={breach} />
+      {violationsIn(scene, log).map((violation) => (
+        <ViolationNote view={view} violation={violation} />
       ))}
     </>
   );
@@ -218,8 +224,8 @@ interface PinProps extends LogWindow {
 /**
  * Draws an offset pin. In a list, it appears before its record, or at the edge of the window if that record is hidden.
  */
-function PinMark({ view, room, from, size, kind, owner, pin, text, isPaused }: PinProps) {
-  const index = cellIndex(room, pin.offset) - from;
+function PinMark({ view, logSpace, from, size, kind, owner, pin, text, isPaused }: PinProps) {
+  const index = cellIndex(logSpace, pin.offset) - from;
   const share = (index + 0.5) / size;
   return (
     <div

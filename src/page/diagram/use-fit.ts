@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 
 /** The minimum zoom. Below it, table text is too small to read, so the page scrolls instead. */
 const MIN_ZOOM = 0.82;
+const ZOOM_STEP = 0.02;
 /** The minimum height of the narration and timeline row, enough for a question with its answers. */
 const TEXT_HEIGHT = 250;
 const MARGIN = 9;
@@ -14,32 +15,33 @@ const MARGIN = 9;
 export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const place = ref.current;
-    const side = place?.closest<HTMLElement>('.side');
-    const time = side?.querySelector('.time');
+    const diagram = ref.current;
+    const side = diagram?.closest<HTMLElement>('.side');
+    const timeline = side?.querySelector('.time');
     const text = side?.querySelector('.narration');
-    if (!place || !side || !time || !text) return undefined;
-    let conditions = '';
+    if (!diagram || !side || !timeline || !text) return undefined;
+    let lastLayoutKey = '';
     let zoom = 1;
     let frame = 0;
     const fit = () => {
       const top = Math.round(side.getBoundingClientRect().top + scrollY);
-      const now = [top, side.clientWidth, innerHeight].join();
-      if (now !== conditions) {
-        conditions = now;
+      const layoutKey = [top, side.clientWidth, innerHeight].join();
+      if (layoutKey !== lastLayoutKey) {
+        lastLayoutKey = layoutKey;
         zoom = 1;
         side.style.setProperty('--top', `${top}px`);
-        place.style.zoom = '';
+        diagram.style.zoom = '';
       }
       // A table that the user expanded is allowed to overflow the window.
-      if (!getComputedStyle(side).getPropertyValue('--fits') || place.querySelector('[aria-expanded="true"]')) return;
+      if (!getComputedStyle(side).getPropertyValue('--fits') || diagram.querySelector('[aria-expanded="true"]')) return;
       // The end-of-run text scrolls independently.
-      const needed = text.querySelector('[data-end]') ? 0 : text.clientHeight;
-      const free = innerHeight - top - Math.max(TEXT_HEIGHT, needed, time.clientHeight + 16) - MARGIN;
+      const textHeight = text.querySelector('[data-end]') ? 0 : text.clientHeight;
+      const availableHeight =
+        innerHeight - top - Math.max(TEXT_HEIGHT, textHeight, timeline.clientHeight + 16) - MARGIN;
       // Zoom out in small steps, because a zoomed-out diagram has more inner width and wraps less.
-      while (zoom > MIN_ZOOM && (place.parentElement?.clientHeight ?? 0) > free) {
-        zoom = Math.max(MIN_ZOOM, zoom - 0.02);
-        place.style.zoom = String(zoom);
+      while (zoom > MIN_ZOOM && (diagram.parentElement?.clientHeight ?? 0) > availableHeight) {
+        zoom = Math.max(MIN_ZOOM, zoom - ZOOM_STEP);
+        diagram.style.zoom = String(zoom);
       }
     };
     // Changing a size inside the observer's callback is reported as an error.
@@ -48,7 +50,7 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
       frame = requestAnimationFrame(fit);
     };
     const observer = new ResizeObserver(schedule);
-    for (const element of [place, text, document.body]) observer.observe(element);
+    for (const element of [diagram, text, document.body]) observer.observe(element);
     addEventListener('resize', schedule);
     // The tables choose their columns once they know their width, which is after this effect.
     side.style.setProperty('--top', `${Math.round(side.getBoundingClientRect().top + scrollY)}px`);

@@ -14,7 +14,7 @@ export interface View {
   readonly cast: readonly PictureNode[];
   readonly columns: readonly PictureNode[][];
   readonly scene: Scene;
-  readonly room: ReservedSpace;
+  readonly reservedSpace: ReservedSpace;
   /** The current moment; undefined at the start of the run. */
   readonly moment: Moment | undefined;
   readonly lang: Language;
@@ -28,11 +28,11 @@ interface ViewOptions extends Pick<View, 'picture' | 'lang'> {
 }
 
 export function useView({ picture, at, first, lang }: ViewOptions): View {
-  const room = useMemo(() => measureReservedSpace(picture), [picture]);
+  const reservedSpace = useMemo(() => measureReservedSpace(picture), [picture]);
   const columns = useMemo(() => arrangeColumns(picture), [picture]);
   const scene = useMemo(() => sceneAt(picture, at, first), [picture, at, first]);
   const moment = picture.moments[scene.at - 1];
-  return { picture, cast: columns.flat(), columns, scene, room, moment, lang, words: labels[lang] };
+  return { picture, cast: columns.flat(), columns, scene, reservedSpace, moment, lang, words: labels[lang] };
 }
 
 /**
@@ -50,7 +50,6 @@ export function titleOf({ cast, words }: View, member: PictureNode): string {
   if (member.kind === 'participant') return member.name;
   if (member.id === clientId) return words.apiClient;
   if (member.kind !== 'database') return member.kind === 'broker' ? 'Kafka' : words.outside;
-  return cast.some((other) => other.kind === 'database' && other !== member) || !cast.includes(member)
-    ? member.name
-    : 'PostgreSQL';
+  const isOnlyDatabase = cast.includes(member) && !cast.some((other) => other.kind === 'database' && other !== member);
+  return isOnlyDatabase ? 'PostgreSQL' : member.name;
 }

@@ -36,9 +36,16 @@ export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [
 export function alignRuns(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs = sharedPairs(one, other);
   let [a, b] = pairs.at(-1) ?? [0, 0];
-  if (differInFault(one[a], other[b])) pairs.push([++a, ++b]);
-  for (const { left, right } of align(one.slice(a), other.slice(b), similarity, MAX_SCORES))
-    pairs.push([left ? ++a : a, right ? ++b : b]);
+  if (differInFault(one[a], other[b])) {
+    a++;
+    b++;
+    pairs.push([a, b]);
+  }
+  for (const { left, right } of align(one.slice(a), other.slice(b), similarity, MAX_SCORES)) {
+    if (left) a++;
+    if (right) b++;
+    pairs.push([a, b]);
+  }
   return pairs;
 }
 

@@ -7,7 +7,7 @@ import './end.css';
 
 const signs = { violated: '✗', 'not-exercised': '?', holds: '✓' };
 const order = Object.keys(signs);
-/** As in the terminal, more invariants that hold are only counted. */
+/** As in the terminal, if more than this many invariants hold, only their number is shown. */
 const MAX_LISTED = 2;
 
 export function End({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
@@ -55,9 +55,9 @@ function Invariants({ playback, run }: { playback: Playback; run: Run }) {
   const holding = invariants.filter(
     ({ verdict, expected, evidence }) => verdict === 'holds' && expected && evidence.length === 0,
   );
-  const counted = holding.length > MAX_LISTED ? holding : [];
+  const collapsed = holding.length > MAX_LISTED ? holding : [];
   const listed = invariants
-    .filter((invariant) => !unchecked.includes(invariant) && !counted.includes(invariant))
+    .filter((invariant) => !unchecked.includes(invariant) && !collapsed.includes(invariant))
     .sort((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
   return (
     <>
@@ -69,10 +69,10 @@ function Invariants({ playback, run }: { playback: Playback; run: Run }) {
           <Verdicts playback={playback} invariants={listed} />
         </>
       )}
-      {counted.length > 0 && (
+      {collapsed.length > 0 && (
         <details class="end-holding">
-          <summary>{words.holding(counted.length, counted.length === invariants.length)}</summary>
-          <Verdicts playback={playback} invariants={counted} />
+          <summary>{words.holding(collapsed.length, collapsed.length === invariants.length)}</summary>
+          <Verdicts playback={playback} invariants={collapsed} />
         </details>
       )}
       {unchecked.length > 0 && (
@@ -95,7 +95,7 @@ function Verdicts({
   const violated = invariants.filter(({ verdict }) => verdict === 'violated');
   // One note covers all violations, unless it has to tell the intended ones from the others.
   const intended = violated.filter(({ expected }) => expected).map(({ name }) => name);
-  const explained = intended.length === violated.length ? intended.slice(0, 1) : intended;
+  const namesWithNote = intended.length === violated.length ? intended.slice(0, 1) : intended;
   return (
     <ul class="end-verdicts">
       {invariants.map(({ name, verdict, text, evidence }) => (
@@ -104,7 +104,7 @@ function Verdicts({
             {signs[verdict]}
           </span>
           <div>
-            <Prose text={text} /> {explained.includes(name) && <small>{words.expected}</small>}
+            <Prose text={text} /> {namesWithNote.includes(name) && <small>{words.expected}</small>}
             {evidence.map((fact) => (
               <p>{fact[lang]}</p>
             ))}
@@ -173,13 +173,14 @@ function Target({ playback, next }: { playback: Playback; next: PictureEnd['next
         {section.label}
       </a>
     );
-  const here = siblingVariants(runs, run).find(
+  const loadedRun = siblingVariants(runs, run).find(
     ({ lesson, variant }) => lesson === next.lesson && variant === next.variant,
   );
   const variant = next.lesson === run.lesson && variants?.names.find((name) => name === next.variant);
-  if (here ? here !== run : variant) {
+  const canCompare = loadedRun ? loadedRun !== run : Boolean(variant);
+  if (canCompare) {
     const compare = async () => {
-      const other = here ?? (await variants?.load(variant || ''));
+      const other = loadedRun ?? (await variants?.load(variant || ''));
       if (other) show(run, other);
     };
     return (

@@ -56,10 +56,11 @@ function Controls({ playback }: { playback: Playback }) {
   const lesson = isFinished && nextLesson(playback);
   const afterCourse = isFinished && !playback.other ? nextLink(playback.wonCourse ?? playback.course, lang) : null;
   const address = afterCourse?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
-  const continueTo = lesson ? 'lesson' : index === last && !isFinished && 'branch';
+  const continuesToBranch = index === last && !isFinished;
   let nextLabel: string = words.next[screen.kind];
   if (afterCourse) nextLabel = afterCourse.label;
-  else if (continueTo) nextLabel = words.continueTo[continueTo];
+  else if (lesson) nextLabel = words.continueTo.lesson;
+  else if (continuesToBranch) nextLabel = words.continueTo.branch;
   return (
     <nav class="controls" aria-label={words.controls}>
       <button type="button" data-action="back" aria-disabled={index === 0} onClick={() => go(index - 1)}>
@@ -78,7 +79,7 @@ function Controls({ playback }: { playback: Playback }) {
         ref={next}
         data-action="next"
         data-minor={Boolean(playback.question?.quiz)}
-        aria-disabled={index === last && !continueTo && !address}
+        aria-disabled={isFinished && !address}
         onClick={address ? () => location.assign(address) : playback.next}
       >
         {nextLabel} <span aria-hidden="true">→</span>

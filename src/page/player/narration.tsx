@@ -55,8 +55,8 @@ function Content({ playback, run, side, moment, children }: Props) {
         <h2>
           <Prose text={moment.text} />
         </h2>
-        {moment.breaches?.map((breach) => (
-          <Violation playback={playback} breach={breach} />
+        {moment.breaches?.map((violation) => (
+          <Violation playback={playback} violation={violation} />
         ))}
         {moment.notes?.map((note) => (
           <p class="narration-note">
@@ -100,16 +100,16 @@ function Routine({ playback: { lang, words, expand }, run, routine }: Props & { 
   );
 }
 
-function Violation({ playback: { lang, words }, breach }: { playback: Playback; breach: PictureViolation }) {
-  const text = breach.text[lang];
+function Violation({ playback: { lang, words }, violation }: { playback: Playback; violation: PictureViolation }) {
+  const text = violation.text[lang];
   // A message that names the invariant already says that it is violated.
-  const title = text.includes(breach.invariant) ? text : `${words.breach} ${text}`;
+  const title = text.includes(violation.invariant) ? text : `${words.violation} ${text}`;
   return (
-    <div class="narration-breach" title={breach.invariant}>
+    <div class="narration-breach" title={violation.invariant}>
       <b>
         <span aria-hidden="true">✗</span> <Prose text={title} />
       </b>
-      {breach.evidence.map((fact) => (
+      {violation.evidence.map((fact) => (
         <p>{fact[lang]}</p>
       ))}
     </div>

@@ -87,14 +87,19 @@ function collectTerms(sides: readonly Run[]) {
 function Side({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
   const { lang, words, runs, other, screen, screens, reached, jump, expand } = playback;
   const at = screen.at[side] ?? 0;
-  const seen = reached[side] ?? 0;
+  const furthestSeen = reached[side] ?? 0;
   const revealedPicture = useMemo(() => revealDeferredViolations(run.picture), [run]);
   const lastDeferred = lastDeferredViolation(run.picture);
   // Once the user is past the question, the loss can be shown at the moment that caused it.
-  const known = seen >= lastDeferred ? revealedPicture : run.picture;
-  const view = useView({ picture: at < lastDeferred ? known : run.picture, at, first: screen.routine?.first, lang });
+  const timelinePicture = furthestSeen >= lastDeferred ? revealedPicture : run.picture;
+  const view = useView({
+    picture: at < lastDeferred ? timelinePicture : run.picture,
+    at,
+    first: screen.routine?.first,
+    lang,
+  });
   const firstAppearances = useMemo(() => findFirstAppearances(run.picture), [run]);
-  const later = [...firstAppearances].flatMap(([id, from]) => (from > seen && !run.original ? id : []));
+  const hiddenIds = [...firstAppearances].flatMap(([id, from]) => (from > furthestSeen && !run.original ? id : []));
   const name = words.side('AB'.charAt(side));
   const onSelect = (target: number) => {
     const index = screens.findIndex((candidate) => candidate.at[side] === target);
@@ -111,10 +116,18 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
       </div>
       <div class="side-place">
         {other && <p class="side-name">{`${name}: ${runName(runs, run, lang)}`}</p>}
-        <Diagram key={run.id} view={view} later={later} />
+        <Diagram key={run.id} view={view} hiddenIds={hiddenIds} />
       </div>
       <div class="side-time">
-        <Timeline key={run.id} at={at} lang={lang} later={later} picture={known} reached={seen} onSelect={onSelect} />
+        <Timeline
+          key={run.id}
+          at={at}
+          lang={lang}
+          hiddenIds={hiddenIds}
+          picture={timelinePicture}
+          reached={furthestSeen}
+          onSelect={onSelect}
+        />
       </div>
     </section>
   );

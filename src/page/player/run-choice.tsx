@@ -15,9 +15,8 @@ interface Choice {
 
 export function RunChoice({ playback }: { playback: Playback }) {
   const { lang, words, runs, run, other, variants, show } = playback;
-  const partner = [...runs.filter(({ id }) => id === run.original?.id), ...siblingVariants(runs, run), ...runs].find(
-    (candidate) => candidate !== run,
-  );
+  const originals = runs.filter(({ id }) => id === run.original?.id);
+  const partner = [...originals, ...siblingVariants(runs, run), ...runs].find((candidate) => candidate !== run);
   const choiceWithoutRun = variantChoices(playback).find((choice) => !choice.run);
   const compare = async () => {
     const second = partner ?? (choiceWithoutRun && (await variants?.load(choiceWithoutRun.value)));
@@ -138,20 +137,20 @@ function RunList({
   onChoose,
 }: ListProps) {
   const openPopup = useOpenPopup();
-  const [awaited, setAwaited] = useState<Choice | null>(null);
+  const [loadingChoice, setLoadingChoice] = useState<Choice | null>(null);
   const choose = async (choice: Choice) => {
-    setAwaited(choice);
+    setLoadingChoice(choice);
     let run: Run | undefined;
     if (name === 'variant' && shown.original) await variants?.replay(choice.value);
     else run = choice.run ?? (await variants?.load(choice.value));
-    setAwaited((current) => (current === choice ? null : current));
+    setLoadingChoice((current) => (current === choice ? null : current));
     if (run) onChoose(run);
   };
   const content = (close: () => void) => (
     <ul class="runs-list">
       {choices.map((choice, index) => {
         const isRepeated = choices.findIndex(({ variant }) => variant === choice.variant) < index;
-        const about = !isRepeated && shown.picture.variants?.find((variant) => variant.name === choice.variant);
+        const variantInfo = !isRepeated && shown.picture.variants?.find((variant) => variant.name === choice.variant);
         const onClick = () => {
           close();
           if (choice.value !== value) void choose(choice);
@@ -165,18 +164,18 @@ function RunList({
               autofocus={choice.value === value}
               onClick={onClick}
             >
-              <b>{choice.label}</b> {about && !about.correct && <small>{words.buggyVariant}</small>}
-              {about && <span>{about.summary[lang]}</span>}
+              <b>{choice.label}</b> {variantInfo && !variantInfo.correct && <small>{words.buggyVariant}</small>}
+              {variantInfo && <span>{variantInfo.summary[lang]}</span>}
             </button>
           </li>
         );
       })}
     </ul>
   );
-  const current = awaited ?? choices.find((choice) => choice.value === value);
+  const current = loadingChoice ?? choices.find((choice) => choice.value === value);
   return (
-    <div class={`runs-choice runs-${name}`} aria-busy={awaited !== null}>
-      <span aria-hidden="true">{awaited ? words.playing : label}</span>
+    <div class={`runs-choice runs-${name}`} aria-busy={loadingChoice !== null}>
+      <span aria-hidden="true">{loadingChoice ? words.playing : label}</span>
       <button
         type="button"
         name={name}

@@ -20,6 +20,7 @@ export function extractRuns(traces: readonly TraceDocument[]): Run[] {
   for (const trace of traces) {
     for (const [index, picture] of extractPictures(trace).entries()) {
       const variant = trace.options.variant ?? '';
+      // The first branch is at the top level of the trace, and `branches` holds the others.
       const branch = (trace.branches[index - 1] ?? trace).branch ?? '';
       const id = [variant, branch].filter(Boolean).join('.') || 'main';
       if (!runs.some((run) => run.id === id)) runs.push({ id, lesson: trace.scenario.id, variant, branch, picture });
@@ -50,6 +51,7 @@ export function branchName(run: Run, lang: Language): string {
 export function runName(runs: readonly Run[], run: Run, lang: Language): string {
   const hasVariants = runs.some(({ variant }) => variant !== run.variant);
   const { changed, unchanged } = labels[lang];
-  const state = run.original ? changed : runs.some(({ original }) => original?.id === run.id) && unchanged;
+  const hasEditedCopy = runs.some(({ original }) => original?.id === run.id);
+  const state = run.original ? changed : hasEditedCopy && unchanged;
   return [state, hasVariants && run.variant, branchName(run, lang)].filter(Boolean).join(' · ');
 }

@@ -29,9 +29,9 @@ export function buildScreens(sides: readonly (readonly Moment[])[]): Screen[] {
   let before = sides.map(() => 0);
   const screens: Screen[] = [{ id: '0', kind: 'start', at: before, isActing }];
   for (const [index, at] of rows.entries()) {
-    const moves = at.map((count, side) => count !== before[side]);
+    const sideAdvances = at.map((count, side) => count !== before[side]);
     const keys = at.map((count, side) => {
-      const question = moves[side] && sides[side]?.[count - 1]?.question;
+      const question = sideAdvances[side] && sides[side]?.[count - 1]?.question;
       return question ? questionKey(question, count) : null;
     });
     for (const [side, key] of keys.entries()) {
@@ -43,7 +43,7 @@ export function buildScreens(sides: readonly (readonly Moment[])[]): Screen[] {
         isActing: keys.map((otherKey) => otherKey === key),
       });
     }
-    screens.push({ id: String(index + 1), kind: 'moment', at, isActing: moves });
+    screens.push({ id: String(index + 1), kind: 'moment', at, isActing: sideAdvances });
     before = at;
   }
   return [...screens, { id: 'end', kind: 'end', at: before, isActing }];

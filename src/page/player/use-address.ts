@@ -1,8 +1,8 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 
 /**
- * The keys in the URL fragment. Anyone can edit them, so values may be invalid. Unknown keys are preserved. `own` and
- * `panel` are used by the playground.
+ * The keys in the URL fragment. Anyone can edit them, so values may be invalid. Unknown keys are preserved. `vs` is the
+ * run to compare with, and `at` is the screen. The playground adds `panel`, and `own` for the user's encoded text and edits.
  */
 export type UrlState = Readonly<Partial<Record<'lang' | 'run' | 'vs' | 'at' | 'own' | 'panel', string>>>;
 
@@ -11,11 +11,10 @@ export const readUrlState = (): UrlState => Object.fromEntries(new URLSearchPara
 /** Builds the URL, omitting empty values. `own` comes first, so that a truncated link cannot lose it silently. */
 export function buildUrl(address: UrlState): URL {
   const url = new URL(location.href);
-  url.hash = String(
-    new URLSearchParams(
-      Object.entries({ own: '', ...(address.own && { run: '', vs: '' }), ...address }).filter(([, value]) => value),
-    ),
-  );
+  // Only the order of these keys matters. Their values come from `address`.
+  const leadingKeys = address.own ? { own: '', run: '', vs: '' } : { own: '' };
+  const entries = Object.entries({ ...leadingKeys, ...address }).filter(([, value]) => value);
+  url.hash = String(new URLSearchParams(entries));
   return url;
 }
 

@@ -23,7 +23,8 @@ const boxOf = (selector: string) => document.querySelector(selector)?.getBoundin
  */
 export function useFollow({ run, other, screen }: Playback): boolean {
   const moment = screen.kind === 'moment' ? run.picture.moments[(screen.at[0] ?? 0) - 1] : undefined;
-  const isPinned = Boolean(moment && !other && (moment.actor !== null || moment.breaches || moment.changes.length > 0));
+  const affectsDiagram = moment && (moment.actor !== null || moment.breaches || moment.changes.length > 0);
+  const isPinned = Boolean(affectsDiagram) && !other;
   useLayoutEffect(() => {
     const text = document.querySelector('.side-text');
     // The timeline must stay under the user's finger.
@@ -35,8 +36,8 @@ export function useFollow({ run, other, screen }: Playback): boolean {
       const frame = requestAnimationFrame(revealChanges);
       return () => cancelAnimationFrame(frame);
     }
-    const hidden = Math.max(0, boxOf('.header')?.bottom ?? 0) - text.getBoundingClientRect().top;
-    if (hidden > 0 && (!moment || matchMedia('(width < 760px)').matches)) scrollBy(0, -hidden);
+    const hiddenHeight = Math.max(0, boxOf('.header')?.bottom ?? 0) - text.getBoundingClientRect().top;
+    if (hiddenHeight > 0 && (!moment || matchMedia('(width < 760px)').matches)) scrollBy(0, -hiddenHeight);
     return undefined;
   }, [screen.id, run.id]);
   return isPinned;

@@ -13,23 +13,24 @@ export function useKeys({ index, screen, screens, question, go, next, answer }: 
       End: screens.length - 1,
     };
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.altKey || event.ctrlKey || event.metaKey || needsKey(event)) return;
+      if (event.altKey || event.ctrlKey || event.metaKey || targetHandlesKey(event)) return;
       const target = event.shiftKey ? undefined : targets[event.key];
       if (target !== undefined) go(target);
       else if (event.key === 'ArrowRight' && !event.shiftKey) {
         // A key that is held down stops at a question and at the end of a branch.
-        if (!event.repeat || (!question && screen.kind !== 'end')) next();
+        const isStoppingPoint = Boolean(question) || screen.kind === 'end';
+        if (!event.repeat || !isStoppingPoint) next();
       } else if (question && /^[1-9]$/.test(event.key)) answer(Number(event.key) - 1);
       else return;
       event.preventDefault();
       event.stopPropagation();
     };
-    addEventListener('keydown', onKeyDown, true);
-    return () => removeEventListener('keydown', onKeyDown, true);
+    addEventListener('keydown', onKeyDown, { capture: true });
+    return () => removeEventListener('keydown', onKeyDown, { capture: true });
   });
 }
 
-function needsKey(event: KeyboardEvent): boolean {
+function targetHandlesKey(event: KeyboardEvent): boolean {
   // `event.target` would not reveal an editor inside a shadow root.
   const [target] = event.composedPath();
   if (!(target instanceof HTMLElement)) return false;

@@ -38,7 +38,9 @@ export function usePlayground(data: PlaygroundData) {
   });
   const panel = PANELS.find((name) => name === address.panel) ?? null;
   const runResult = store.runResults.get(store.run) ?? null;
-  const needsReplay = panel !== null && panel !== 'share' && !runResult && !opening && !isPlaying && !error;
+  const panelNeedsResult = panel !== null && panel !== 'share';
+  const isIdle = !opening && !isPlaying && !error;
+  const needsReplay = panelNeedsResult && !runResult && isIdle;
   useEffect(() => {
     if (needsReplay && !store.state.isPlaying) void store.replay();
   });
@@ -88,7 +90,10 @@ function useStore(data: PlaygroundData, client: PlaygroundClient): PlaygroundSto
     const listeners = new AbortController();
     const options = { signal: listeners.signal };
     addEventListener('popstate', () => void store.open(), options);
-    addEventListener('beforeunload', (event) => store.drafts.isStored || event.preventDefault(), options);
+    const warnAboutUnsavedDraft = (event: Event) => {
+      if (!store.drafts.isStored) event.preventDefault();
+    };
+    addEventListener('beforeunload', warnAboutUnsavedDraft, options);
     let hasEnded = false;
     // Clear the last call's error once the user restarts the engine.
     const unsubscribe = client.subscribe(({ kind }) => {

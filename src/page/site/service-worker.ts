@@ -38,7 +38,9 @@ self.oninstall = (event) => event.waitUntil(prepareCache().then(() => void self.
 self.onactivate = (event) => event.waitUntil(removeEarlierReleases().then(() => self.clients.claim()));
 
 self.onmessage = (event) =>
-  event.waitUntil(precacheSite(pageAt(event.data)).then((isWhole) => isWhole && event.source.postMessage(release)));
+  event.waitUntil(
+    precacheSite(pageAt(event.data)).then((isComplete) => isComplete && event.source.postMessage(release)),
+  );
 
 self.onfetch = (event) => {
   const { request } = event;
@@ -75,8 +77,8 @@ function readCache(address: string): Promise<Response | undefined> {
 }
 
 async function networkFirst(page: string, fresh: Promise<Response>): Promise<Response> {
-  const silence = new Promise<undefined>((resolve) => self.setTimeout(resolve, networkTimeoutMilliseconds));
-  const response = await Promise.race([fresh.catch(() => undefined), silence]);
+  const timeout = new Promise<undefined>((resolve) => self.setTimeout(resolve, networkTimeoutMilliseconds));
+  const response = await Promise.race([fresh.catch(() => undefined), timeout]);
   if (response && !busyStatuses.includes(response.status)) return response;
   return (await readCache(page)) ?? fresh.catch(() => Response.error());
 }
@@ -85,18 +87,18 @@ async function networkFirst(page: string, fresh: Promise<Response>): Promise<Res
  * Downloads the missing files one at a time, to leave bandwidth for the page. Returns whether all files are now cached.
  */
 async function precacheSite(openPage: string | undefined): Promise<boolean> {
-  let isWhole = true;
+  let isComplete = true;
   for (const address of [...(openPage ? [openPage] : []), ...assets, ...pagesAhead.map((path) => scope + path)]) {
     await downloads.get(address);
     if (await readCache(address)) continue;
     if (isRetired) return false;
     // On a first visit the page has loaded assets before this worker ran, so the HTTP cache has them.
-    const isStored =
-      (assets.includes(address) && (await store(address, fetch(address, { cache: 'force-cache' })))) ||
-      (await store(address, fetch(address, { cache: 'no-cache' })));
-    isWhole &&= isStored;
+    let isStored = false;
+    if (assets.includes(address)) isStored = await store(address, fetch(address, { cache: 'force-cache' }));
+    if (!isStored) isStored = await store(address, fetch(address, { cache: 'no-cache' }));
+    isComplete &&= isStored;
   }
-  return isWhole;
+  return isComplete;
 }
 
 /**

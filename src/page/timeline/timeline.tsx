@@ -22,7 +22,7 @@ const labels = {
 };
 
 /** The target distance between the first and last lanes. With six lanes, it leaves room for the diagram on a laptop. */
-const DEPTH = 160;
+const LANES_HEIGHT = 160;
 
 interface TimelineProps {
   readonly picture: Picture;
@@ -33,22 +33,22 @@ interface TimelineProps {
    */
   readonly reached: number;
   /** The ids of the lanes that stay empty for now. */
-  readonly later: readonly string[];
+  readonly hiddenIds: readonly string[];
   readonly lang: Language;
   readonly onSelect: (at: number) => void;
 }
 
-export function Timeline({ picture, at: wanted, reached, later, lang, onSelect }: TimelineProps) {
-  const whole = useMemo(() => layOut(picture, lang, DEPTH), [picture, lang]);
-  const layout = withoutLanes(whole, later);
+export function Timeline({ picture, at: wanted, reached, hiddenIds, lang, onSelect }: TimelineProps) {
+  const fullLayout = useMemo(() => layOut(picture, lang, LANES_HEIGHT), [picture, lang]);
+  const layout = withoutLanes(fullLayout, hiddenIds);
   const { width, height, columns } = layout;
   const at = Math.min(wanted, picture.moments.length);
-  const drawn = Math.max(at, reached);
+  const lastDrawn = Math.max(at, reached);
   const { scroller, left, right, onScroll, holdStill } = useScroller(columns[at]);
   const describe = (index: number) => {
     const moment = picture.moments[index - 1];
     if (!moment) return labels[lang].start;
-    return `${labels[lang].step} ${moment.step}${index <= drawn ? `: ${moment.text[lang]}` : ''}`;
+    return `${labels[lang].step} ${moment.step}${index <= lastDrawn ? `: ${moment.text[lang]}` : ''}`;
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const target = targetOfKey(event.key, at, layout);
@@ -65,7 +65,7 @@ export function Timeline({ picture, at: wanted, reached, later, lang, onSelect }
   };
   return (
     <div class="time">
-      <LaneNames layout={whole} later={later} />
+      <LaneNames layout={fullLayout} hiddenIds={hiddenIds} />
       <Clock moments={picture.moments.slice(0, at)} lang={lang} />
       <div
         class="time-scroller"
@@ -98,10 +98,10 @@ export function Timeline({ picture, at: wanted, reached, later, lang, onSelect }
                 <title>{describe(column.at)}</title>
               </rect>
             ))}
-          <Shapes shapes={drawSection(layout, left, Math.min(right, width), drawn)} />
+          <Shapes shapes={drawSection(layout, left, Math.min(right, width), lastDrawn)} />
         </svg>
       </div>
-      <Legend layout={layout} drawn={drawn} lang={lang} />
+      <Legend layout={layout} lastDrawn={lastDrawn} lang={lang} />
     </div>
   );
 }
@@ -143,13 +143,13 @@ function Clock({ moments, lang }: { readonly moments: readonly Moment[]; readonl
   );
 }
 
-function LaneNames({ layout, later }: { readonly layout: Layout; readonly later: readonly string[] }) {
+function LaneNames({ layout, hiddenIds }: { readonly layout: Layout; readonly hiddenIds: readonly string[] }) {
   return (
     <div class="time-names">
       {layout.lanes.map(({ id, name, detail, y }) => (
         <div
           key={y}
-          class={later.includes(id) ? 'time-later' : undefined}
+          class={hiddenIds.includes(id) ? 'time-later' : undefined}
           style={{ marginTop: `${y - 10}px` }}
           title={`${name} ${detail}`}
         >
@@ -162,13 +162,21 @@ function LaneNames({ layout, later }: { readonly layout: Layout; readonly later:
 }
 
 /** The timeline legend. Symbols that have not appeared yet still take up space, so that the layout does not shift. */
-function Legend({ layout, drawn, lang }: { readonly layout: Layout; readonly drawn: number; readonly lang: Language }) {
+function Legend({
+  layout,
+  lastDrawn,
+  lang,
+}: {
+  readonly layout: Layout;
+  readonly lastDrawn: number;
+  readonly lang: Language;
+}) {
   return (
     <ul class="time-legend" aria-label={labels[lang].legend}>
       {layout.legend
         .toSorted((one, other) => one.at - other.at)
         .map(({ sign, at }) => (
-          <li key={sign} class={at > drawn ? 'time-later' : undefined}>
+          <li key={sign} class={at > lastDrawn ? 'time-later' : undefined}>
             <svg {...SAMPLE} aria-hidden="true">
               <Shapes shapes={drawLegendSample(sign)} />
             </svg>

@@ -3,6 +3,8 @@ import type { Column } from '../../output/report/timeline/canvas.js';
 
 /** The drawn range moves by this many pixels at a time, so most scroll events draw nothing. */
 const TILE = 1000;
+const MAX_MARGIN = 120;
+const MAX_SMOOTH_DISTANCE = 200;
 
 /** Keeps `current` in view. Only the range from `left` to `right` needs drawing, however long the run is. */
 export function useScroller(current: Column | undefined) {
@@ -38,10 +40,13 @@ export function useScroller(current: Column | undefined) {
     // When the timeline gets wider, show more earlier columns, because later ones are empty.
     const scrollLeft = clientWidth > lastWidth.current ? 0 : element.scrollLeft;
     lastWidth.current = clientWidth;
-    const margin = Math.min(120, (clientWidth - (current.right - current.left)) / 4);
+    const margin = Math.min(MAX_MARGIN, (clientWidth - (current.right - current.left)) / 4);
     const left = Math.min(current.left - margin, Math.max(scrollLeft, current.right + margin - clientWidth));
     // For a short distance, let the style sheet decide whether to scroll smoothly.
-    element.scrollTo({ left, behavior: Math.abs(left - element.scrollLeft) > 200 ? 'instant' : 'auto' });
+    element.scrollTo({
+      left,
+      behavior: Math.abs(left - element.scrollLeft) > MAX_SMOOTH_DISTANCE ? 'instant' : 'auto',
+    });
     onScroll();
     if (heldTop.current !== undefined) scrollBy(0, top() - heldTop.current);
   }, [current, width]);

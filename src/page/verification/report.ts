@@ -12,6 +12,7 @@ export class Report {
     root.dataset.scripted = '';
     root.addEventListener('click', ({ target }) => {
       const link = (target as Element).closest('a');
+      // `data-story` marks a link to a timeline.
       if (link?.dataset.story) this.#savePosition(link);
       else if (link?.dataset.schedule) this.#highlight(link.dataset.schedule);
     });

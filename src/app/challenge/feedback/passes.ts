@@ -140,7 +140,7 @@ async function replay(
   const decisions: Decision[] = [];
   let instruction: Instruction | undefined;
   let unreadFrom = 0;
-  /** Takes the next recorded operation with this name. After the last one, the process was restarted or simply stopped. */
+  /** Takes the next recorded operation with this name. If none is left, returns the restart, if there was one. */
   const takeOperation = (name: OperationDone['name']) => {
     const index = operations.findIndex(({ operation }, at) => at >= unreadFrom && operation.name === name);
     unreadFrom = index < 0 ? operations.length : index + 1;

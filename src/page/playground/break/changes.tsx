@@ -17,7 +17,7 @@ export function Verdict({
   words,
   choices: { verdict, violation },
   picture: { end },
-  undoFrom,
+  undoLast,
 }: EditContext) {
   if (!verdict) return null;
   const seeEnd = () => {
@@ -33,7 +33,7 @@ export function Verdict({
         <button type="button" class="link" onClick={seeEnd}>
           {words.seeEnd}
         </button>
-        <button type="button" class="link" onClick={() => undoFrom(-1)}>
+        <button type="button" class="link" onClick={undoLast}>
           {words.undo}
         </button>
       </div>
@@ -41,9 +41,9 @@ export function Verdict({
   );
 }
 
-export function Changes({ playground, lang, words, choices, goTo, undoFrom }: EditContext) {
+export function Changes({ playground, lang, words, choices, goTo, undoLast, undoAll }: EditContext) {
   const { isBusy, error, start } = useRequest(playground.spec);
-  const keep = (use: (text: string) => unknown) =>
+  const exportScenario = (use: (text: string) => unknown) =>
     start(() => playground.client.call('keep', playground.spec, { lang }).then(use));
   return (
     <div class="playground-stack break-changes">
@@ -63,25 +63,30 @@ export function Changes({ playground, lang, words, choices, goTo, undoFrom }: Ed
         ))}
       </ol>
       <div class="playground-row">
-        <button type="button" class="playground-button" onClick={() => undoFrom(-1)}>
+        <button type="button" class="playground-button" onClick={undoLast}>
           {words.undoLast}
         </button>
         {choices.changes.length > 1 && (
-          <button type="button" class="playground-button" onClick={() => undoFrom(0)}>
+          <button type="button" class="playground-button" onClick={undoAll}>
             {words.undoAll}
           </button>
         )}
       </div>
       <h3 class="playground-heading">{words.keep}</h3>
       <div class="playground-row">
-        <button type="button" class="playground-button" aria-disabled={isBusy} onClick={() => keep(downloadScenario)}>
+        <button
+          type="button"
+          class="playground-button"
+          aria-disabled={isBusy}
+          onClick={() => exportScenario(downloadScenario)}
+        >
           {words.download}
         </button>
         <button
           type="button"
           class="playground-button"
           aria-disabled={isBusy}
-          onClick={() => keep((text) => playground.store.edit(text))}
+          onClick={() => exportScenario((text) => playground.store.edit(text))}
         >
           {words.edit}
         </button>

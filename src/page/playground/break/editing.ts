@@ -36,6 +36,7 @@ export function createEditContext(playground: Playground, choices: Choices) {
     at: playback.screen.at[0] ?? 0,
     goTo: (moment: number) => playback.go(playback.screens.findIndex(({ at }) => at[0] === moment)),
     add: (edit: Edit) => show(addEdit(spec.edits, edit, choices), edit),
-    undoFrom: (index: number) => show(spec.edits.slice(0, index), spec.edits.at(index)),
+    undoLast: () => show(spec.edits.slice(0, -1), spec.edits.at(-1)),
+    undoAll: () => show([], spec.edits[0]),
   };
 }

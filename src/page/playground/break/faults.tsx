@@ -10,7 +10,8 @@ export function Faults({ playground, words, choices, picture, at, goTo, add }: E
   if (!target) return <p class="playground-hint">{words.noRequests}</p>;
   const kinds = (Object.keys(words.faults) as FaultKind[]).filter((kind) => target.possible.includes(kind));
   const message = screen.kind === 'moment' && moments[at - 1]?.message;
-  const isLastCheck = message && !message.late && target.moment !== at && at >= (choices.gaps.at(-1)?.moment ?? 0);
+  const isAfterLastStep = at >= (choices.gaps.at(-1)?.moment ?? 0);
+  const isLastCheck = isAfterLastStep && message && !message.late && target.moment !== at;
   return (
     <div class="playground-stack">
       <label class="break-choice">

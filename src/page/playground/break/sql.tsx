@@ -11,11 +11,11 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
   const databases = playback.run.picture.cast.filter((member) => member.kind === 'database');
   const database = databases.find(({ name }) => name === chosen) ?? databases[0];
   const at = playback.screen.at[0] ?? 0;
-  const place = useMemo(() => ({ spec, at, database: database?.name ?? '' }), [spec, at, database]);
-  const { isBusy, isOutdated, value, error, start } = useRequest<QueryResult>(place);
+  const queryTarget = useMemo(() => ({ spec, at, database: database?.name ?? '' }), [spec, at, database]);
+  const { isBusy, isOutdated, value, error, start } = useRequest<QueryResult>(queryTarget);
   if (!database) return null;
   const sql = typed ?? firstQuery(database.tables[0]?.name);
-  const ask = () => start(() => client.call('query', { ...place, sql }, { lang }));
+  const execute = () => start(() => client.call('query', { ...queryTarget, sql }, { lang }));
   return (
     <details data-part="sql">
       <summary>{words.sql}</summary>
@@ -42,7 +42,7 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
           autocapitalize="off"
           value={sql}
           onInput={(event) => setTyped(event.currentTarget.value)}
-          onKeyDown={({ key, ctrlKey, metaKey }) => key === 'Enter' && (ctrlKey || metaKey) && ask()}
+          onKeyDown={({ key, ctrlKey, metaKey }) => key === 'Enter' && (ctrlKey || metaKey) && execute()}
         />
         <div class="break-choice">
           <button
@@ -50,7 +50,7 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
             class="playground-button playground-primary"
             title="Ctrl+Enter"
             aria-disabled={isBusy}
-            onClick={ask}
+            onClick={execute}
           >
             {isBusy ? words.executing : words.ask}
           </button>
@@ -76,7 +76,9 @@ export function Sql({ playground: { client, lang, spec, playback } }: { playgrou
 
 function firstQuery(table: string | undefined): string {
   if (table === undefined) return 'SELECT now()';
-  return `SELECT * FROM ${/^(?!(?:user|order|group)$)[a-z_][a-z\d_]*$/.test(table) ? table : `"${table.replaceAll('"', '""')}"`}`;
+  const needsQuotes = !/^[a-z_][a-z\d_]*$/.test(table) || ['user', 'order', 'group'].includes(table);
+  const identifier = needsQuotes ? `"${table.replaceAll('"', '""')}"` : table;
+  return `SELECT * FROM ${identifier}`;
 }
 
 function summarizeResult({ tag, columns, rows, count }: QueryResult, words: typeof labels.en): string {

@@ -11,15 +11,15 @@ interface Props {
   readonly text: string;
   readonly words: ChallengeLabels;
   /** The error to show. `line` is 1-based. */
-  readonly mistake: { readonly line: number | null; readonly why: string } | null;
+  readonly codeError: { readonly line: number | null; readonly why: string } | null;
   /** The 1-based lines that caused a loss. */
-  readonly marked: readonly number[];
+  readonly markedLines: readonly number[];
   onChange(text: string): void;
 }
 
 /** A transparent textarea over a copy of its text. The copy provides the height, line numbers and colors. */
-export function Editor({ part, text, words, mistake, marked, onChange }: Props) {
-  const { field, line, follow, choose, move } = useCurrentLine(text, onChange);
+export function Editor({ part, text, words, codeError, markedLines, onChange }: Props) {
+  const { field, line, followCaret, choose, move } = useCurrentLine(text, onChange);
   const id = `part-${part.id}`;
   const onKeyDown = (event: KeyboardEvent) => {
     if (!event.altKey || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
@@ -40,7 +40,7 @@ export function Editor({ part, text, words, mistake, marked, onChange }: Props) 
             <div
               class="editor-line"
               data-current={part.kind === 'code' && index === line}
-              data-wrong={index + 1 === mistake?.line || marked.includes(index + 1)}
+              data-wrong={index + 1 === codeError?.line || markedLines.includes(index + 1)}
             >
               <b onPointerDown={() => choose(index)}>{index + 1}</b>
               <CodeLine spans={spans} />
@@ -55,18 +55,18 @@ export function Editor({ part, text, words, mistake, marked, onChange }: Props) 
           spellcheck={false}
           ref={field}
           value={text}
-          aria-invalid={mistake !== null}
+          aria-invalid={codeError !== null}
           onInput={({ currentTarget }) => {
             onChange(currentTarget.value);
-            follow();
+            followCaret();
           }}
-          onClick={follow}
-          onKeyUp={follow}
+          onClick={followCaret}
+          onKeyUp={followCaret}
         />
       </div>
-      {mistake && (
+      {codeError && (
         <p class="playground-notice" data-kind="error" data-result="mistake" role="alert" ref={reveal}>
-          <b>{mistake.line === null ? words.mistake : `${words.currentLine(mistake.line)}:`}</b> {mistake.why}
+          <b>{codeError.line === null ? words.mistake : `${words.currentLine(codeError.line)}:`}</b> {codeError.why}
         </p>
       )}
     </div>
@@ -80,34 +80,34 @@ function useCurrentLine(text: string, onChange: Props['onChange']) {
   const caret = useRef<number | null>(null);
   const [chosen, choose] = useState(0);
   const line = Math.min(chosen, lineAt(text, text.length));
-  const follow = () => {
+  const followCaret = () => {
     const { current } = field;
     if (current && document.activeElement === current) choose(lineAt(current.value, current.selectionStart));
   };
   useLayoutEffect(() => {
     // Set the attribute, because Safari treats the property value "off" as true.
     field.current?.setAttribute('autocorrect', 'off');
-    document.addEventListener('selectionchange', follow);
-    return () => document.removeEventListener('selectionchange', follow);
+    document.addEventListener('selectionchange', followCaret);
+    return () => document.removeEventListener('selectionchange', followCaret);
   }, []);
   useLayoutEffect(() => {
     if (caret.current !== null && document.activeElement === field.current)
       field.current?.setSelectionRange(caret.current, caret.current);
     caret.current = null;
   });
-  const move = (by: -1 | 1) => {
-    const moved = withLineMoved(text, line, by);
+  const move = (direction: -1 | 1) => {
+    const moved = withLineMoved(text, line, direction);
     if (moved === null) return;
-    caret.current = endOfLine(moved, line + by);
-    choose(line + by);
+    caret.current = endOfLine(moved, line + direction);
+    choose(line + direction);
     onChange(moved);
   };
-  return { field, line, follow, choose, move };
+  return { field, line, followCaret, choose, move };
 }
 
 interface ButtonProps extends Pick<Props, 'words' | 'text'> {
   readonly line: number;
-  move(by: -1 | 1): void;
+  move(direction: -1 | 1): void;
 }
 
 /** Buttons that move the current line. They do not take the focus, so a phone's keyboard neither opens nor closes. */
@@ -115,19 +115,19 @@ function LineButtons({ words, text, line, move }: ButtonProps) {
   return (
     <>
       <span class="playground-hint">{words.currentLine(line + 1)}</span>
-      {([-1, 1] as const).map((by) => (
+      {([-1, 1] as const).map((direction) => (
         <button
-          key={by}
+          key={direction}
           type="button"
           class="playground-button"
-          data-action={by < 0 ? 'up' : 'down'}
-          title={by < 0 ? words.up : words.down}
-          aria-label={by < 0 ? words.up : words.down}
-          aria-disabled={withLineMoved(text, line, by) === null}
+          data-action={direction < 0 ? 'up' : 'down'}
+          title={direction < 0 ? words.up : words.down}
+          aria-label={direction < 0 ? words.up : words.down}
+          aria-disabled={withLineMoved(text, line, direction) === null}
           onMouseDown={(event) => event.preventDefault()}
-          onClick={() => move(by)}
+          onClick={() => move(direction)}
         >
-          {by < 0 ? '↑' : '↓'}
+          {direction < 0 ? '↑' : '↓'}
         </button>
       ))}
     </>

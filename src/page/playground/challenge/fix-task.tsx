@@ -13,12 +13,14 @@ export function FixTask({ game }: { game: Game }) {
   const editableParts = challenge.parts.filter(({ solution }) => solution !== null);
   const textOf = ({ id, start }: PagePart, texts = work.texts) => texts[id] ?? start;
   const isOutdated = result !== null && editableParts.some((part) => textOf(part) !== textOf(part, result.texts));
-  const codeErrorIn = (part: PagePart) =>
-    result?.end.kind === 'mistake' && result.end.part === part.id && textOf(part) === textOf(part, result.texts)
-      ? { line: result.end.line, why: result.end.why[lang] }
-      : null;
+  const codeError = result?.end.kind === 'mistake' ? result.end : null;
+  const codeErrorIn = (part: PagePart) => {
+    if (codeError?.part !== part.id) return null;
+    const isTextUnchanged = textOf(part) === textOf(part, result?.texts);
+    return isTextUnchanged ? { line: codeError.line, why: codeError.why[lang] } : null;
+  };
   const faultyLines = result?.end.kind === 'lost' && !isOutdated ? result.end.lines : [];
-  const isAtLine = editableParts.some(({ id }) => result?.end.kind === 'mistake' && result.end.part === id);
+  const isErrorInEditor = editableParts.some(({ id }) => codeError?.part === id);
   const restart = () => {
     if (!confirm(words.confirmRestart)) return;
     attack.cancel();
@@ -33,8 +35,8 @@ export function FixTask({ game }: { game: Game }) {
           part={part}
           words={words}
           text={textOf(part)}
-          mistake={codeErrorIn(part)}
-          marked={faultyLines.flatMap((faulty) => (faulty.part === part.id ? faulty.line : []))}
+          codeError={codeErrorIn(part)}
+          markedLines={faultyLines.flatMap((faulty) => (faulty.part === part.id ? faulty.line : []))}
           onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
         />
       ))}
@@ -45,7 +47,9 @@ export function FixTask({ game }: { game: Game }) {
       )}
       <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
       <EngineStatus client={client} lang={lang} />
-      <div role="status">{result && !isAtLine && <Result game={game} result={result} isOutdated={isOutdated} />}</div>
+      <div role="status">
+        {result && !isErrorInEditor && <Result game={game} result={result} isOutdated={isOutdated} />}
+      </div>
       <div class="playground-row challenge-links">
         {!result?.picture && <WatchRun game={game} />}
         {editableParts.some((part) => textOf(part) !== part.start) && (
@@ -72,13 +76,18 @@ interface ButtonProps {
 function AttackButton({ game: { words, client }, attack: { scheduleCount, start, stop }, isWon }: ButtonProps) {
   const isLoading = usePlaygroundStatus(client).kind === 'loading';
   const isIdle = scheduleCount === null;
+  const onClick = ({ detail: clickCount }: MouseEvent) => {
+    if (isIdle) void start();
+    // A double click must not stop the attack that it started.
+    else if (clickCount < 2) stop();
+  };
   return (
     <div class="playground-row challenge-attack">
       <button
         type="button"
         class={isIdle && !isWon ? 'playground-button playground-primary' : 'playground-button'}
         data-action={isIdle ? 'attack' : 'stop'}
-        onClick={({ detail }) => (isIdle ? start() : detail < 2 && stop())}
+        onClick={onClick}
       >
         {isIdle ? words.attack : words.stop}
       </button>
@@ -124,7 +133,7 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
 
 function Solution({ game, parts }: { game: Game; parts: readonly PagePart[] }) {
   const { words, changeWork } = game;
-  const use = () => {
+  const copyToEditor = () => {
     changeWork({ texts: Object.fromEntries(parts.map(({ id, solution }) => [id, solution ?? ''])) });
     document.querySelector('.challenge-goal')?.scrollIntoView({ block: 'nearest' });
   };
@@ -138,7 +147,7 @@ function Solution({ game, parts }: { game: Game; parts: readonly PagePart[] }) {
             <Listing text={solution ?? ''} />
           </div>
         ))}
-      <button type="button" class="playground-button" data-action="use-solution" onClick={use}>
+      <button type="button" class="playground-button" data-action="use-solution" onClick={copyToEditor}>
         {words.useSolution}
       </button>
     </>

@@ -34,7 +34,7 @@ export function Hints({ game, children }: { game: Game; children: ComponentChild
           </div>
         )}
       </div>
-      {!hasMore && record.isAtStake && <p class="playground-hint">{words.costOfSolution}</p>}
+      {!hasMore && record.canRecordWin && <p class="playground-hint">{words.costOfSolution}</p>}
       <div class="playground-row">
         {!isSolutionOpen && (
           // A second click on the last hint must not open the solution.
@@ -42,7 +42,7 @@ export function Hints({ game, children }: { game: Game; children: ComponentChild
             type="button"
             class="playground-button"
             data-action={hasMore ? 'hint' : 'solution'}
-            onClick={({ detail }) => (detail < 2 || hasMore ? next() : undefined)}
+            onClick={({ detail: clickCount }) => (clickCount < 2 || hasMore ? next() : undefined)}
           >
             {hasMore ? words.hint(work.hints + 1, hints.length) : words.showSolution}
           </button>

@@ -1,6 +1,7 @@
 import { faultButtons } from '../../../output/wording/fault-names.js';
 
 const en = {
+  /** `mend` is the stored name of a fix challenge. */
   kinds: { break: 'Break it', mend: 'Fix it' },
   task: 'The task',
   isWon: 'won',

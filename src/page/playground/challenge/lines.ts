@@ -8,13 +8,13 @@ export function endOfLine(text: string, line: number): number {
 }
 
 /** Swaps a line with its neighbor; null if it has none on that side. */
-export function withLineMoved(text: string, line: number, by: -1 | 1): string | null {
+export function withLineMoved(text: string, line: number, direction: -1 | 1): string | null {
   const lines = text.split('\n');
   const moved = lines[line];
-  const other = lines[line + by];
+  const other = lines[line + direction];
   if (moved === undefined || other === undefined) return null;
   return lines
     .with(line, other)
-    .with(line + by, moved)
+    .with(line + direction, moved)
     .join('\n');
 }

@@ -48,15 +48,15 @@ export function ChallengePage({ data, challenge }: { data: PlaygroundData; chall
  * disappears.
  */
 function useViewChange(view: Game['view']): void {
-  const left = useRef<{ top: number; focused: Element | null } | null>(null);
-  if (view === 'picture') left.current ??= { top: scrollY, focused: document.activeElement };
+  const taskViewState = useRef<{ top: number; focused: Element | null } | null>(null);
+  if (view === 'picture') taskViewState.current ??= { top: scrollY, focused: document.activeElement };
   useLayoutEffect(() => {
-    if (!left.current) return;
-    const { top, focused } = left.current;
+    if (!taskViewState.current) return;
+    const { top, focused } = taskViewState.current;
     const target = view === 'task' ? focused : document.querySelector('[data-action=next]');
     if (target instanceof HTMLElement) target.focus({ preventScroll: true });
     scrollTo(0, view === 'task' ? top : 0);
-    if (view === 'task') left.current = null;
+    if (view === 'task') taskViewState.current = null;
   }, [view]);
 }
 

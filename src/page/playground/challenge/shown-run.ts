@@ -6,7 +6,7 @@ import { type ChallengeLabels, labels } from './labels.js';
 
 export type Caption = keyof ChallengeLabels['shows'];
 
-let count = 0;
+let lastRunId = 0;
 
 /**
  * Prepares a run for display in a challenge. Removes end-of-run text that is meant for a win or for scenario authors.
@@ -18,7 +18,7 @@ export function shownRun(picture: Picture, caption: Caption, start = picture): R
   // Keep the glossary terms that the goal uses.
   const terms = [...(start.terms ?? []), ...(picture.terms ?? [])];
   return {
-    id: String(++count),
+    id: String(++lastRunId),
     lesson: '',
     variant: '',
     branch: '',

@@ -30,7 +30,9 @@ export function useAttack({ challenge, client, source, lang, start: first, work:
     running.current = new AbortController();
     const { signal } = running.current;
     setScheduleCount(0);
-    const onProgress = (count: number) => signal.aborted || setScheduleCount(count);
+    const onProgress = (count: number) => {
+      if (!signal.aborted) setScheduleCount(count);
+    };
     const concurrencyLesson = challenge.kind === 'mend' ? challenge.concurrencyLesson : null;
     const attackResult = await client
       .call('attackCode', { source, texts, concurrencyLesson }, { lang, signal, onProgress })

@@ -22,8 +22,8 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
     if (!isEmbedded) client.start();
   }, []);
   const start = present(traces[0]?.picture, 'picture');
-  const first: Caption = challenge.kind === 'break' ? 'start' : 'startCode';
-  const [run, setRun] = useState(() => shownRun(start, first));
+  const initialCaption: Caption = challenge.kind === 'break' ? 'start' : 'startCode';
+  const [run, setRun] = useState(() => shownRun(start, initialCaption));
   const [at, setAt] = useState('0');
   const [view, setView] = useState<'task' | 'picture'>('task');
   // The URL stores only the language, so the displayed run cannot be linked to.

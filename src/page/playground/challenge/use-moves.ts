@@ -40,6 +40,8 @@ export function useMoves({ client, source, lang, start, show, win }: Game) {
     error,
     add: (move: PageMove) => play(turns, [...(turn?.moves ?? []), move]),
     replace: (moves: readonly PageMove[]) => play([], moves),
-    undo: () => isPlaying || showTurns(turns.slice(0, -1)),
+    undo: () => {
+      if (!isPlaying) showTurns(turns.slice(0, -1));
+    },
   };
 }

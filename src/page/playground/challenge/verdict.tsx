@@ -10,11 +10,11 @@ import { faultMoments } from './shown-run.js';
 import type { Game } from './use-challenge.js';
 
 const verdictStyles = {
-  won: ['done', '✓'],
-  lost: ['error', '✗'],
-  mistake: ['error', '!'],
-  missed: ['warning', '✗'],
-  undecided: ['warning', '?'],
+  won: { kind: 'done', sign: '✓' },
+  lost: { kind: 'error', sign: '✗' },
+  mistake: { kind: 'error', sign: '!' },
+  missed: { kind: 'warning', sign: '✗' },
+  undecided: { kind: 'warning', sign: '?' },
 };
 const shownRows = 5;
 const nameOf = ({ label, title }: PathLink) => (title === label ? label : `${label}: ${title}`);
@@ -32,7 +32,7 @@ export function Verdict({ end, title, result, children }: VerdictProps) {
   useLayoutEffect(() => {
     if (result) box.current?.scrollIntoView({ block: 'nearest' });
   }, [result]);
-  const [kind, sign] = verdictStyles[end];
+  const { kind, sign } = verdictStyles[end];
   return (
     <div class="playground-notice challenge-verdict" data-kind={kind} data-result={end} ref={box}>
       <h3>

@@ -25,7 +25,8 @@ export class Downloads {
     const sum = (sizeOf: (name: string) => number | undefined) =>
       postgresAssets.reduce((total, name) => total + (sizeOf(name) ?? 0), 0);
     const expected = sum((name) => this.#sizes[name]);
-    return expected && Math.min(100, Math.floor((100 * sum((name) => this.#received.get(name))) / expected));
+    const received = sum((name) => this.#received.get(name));
+    return expected === 0 ? 0 : Math.min(100, Math.floor((100 * received) / expected));
   }
 
   async manifest(): Promise<Manifest> {
@@ -94,5 +95,6 @@ async function gunzipIfNeeded(body: ReadableStream<Bytes>): Promise<ReadableStre
   const { value } = await reader.read();
   reader.cancel().catch(() => {});
   if (!value) throw new SimulatorStopped('download');
-  return value[0] === 0x1f ? whole.pipeThrough(new DecompressionStream('gzip')) : whole;
+  const isGzip = value[0] === 0x1f;
+  return isGzip ? whole.pipeThrough(new DecompressionStream('gzip')) : whole;
 }

@@ -32,8 +32,8 @@ export function SearchPanel({ playground }: { readonly playground: Playground })
   const searchVariant = async (variant: string) => {
     // Move the focus, because the pressed button disappears with the old result.
     startButton.current?.focus();
-    if ((await example.leave({ variant })) && playground.store.state.address.panel === 'search')
-      begin({ ...target, variant });
+    const isShown = await example.leave({ variant });
+    if (isShown && playground.store.state.address.panel === 'search') begin({ ...target, variant });
   };
   const isPrimary = !isRunning && (!isCurrent || areOptionsOpen || search?.kind === 'failed');
   const startLabel = isCurrent ? labels.again : labels.start;

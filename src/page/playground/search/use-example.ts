@@ -36,7 +36,8 @@ export function useExample(playground: Playground) {
     /** Shows the searched scenario again, as it was or with `change`. */
     leave(change?: Partial<RunSpec>): Promise<boolean> {
       const { address, origin, draft, isOutdated } = before?.state ?? playground.store.state;
-      return playground.show({ ...spec, ...change }, (!change && address.at) || '0', { origin, draft, isOutdated });
+      const screen = change ? '0' : address.at || '0';
+      return playground.show({ ...spec, ...change }, screen, { origin, draft, isOutdated });
     },
   };
 }

@@ -36,7 +36,9 @@ export function useSearch({ client, lang, panel, isPlaying }: Playground) {
     latest = new AbortController();
     const { signal } = latest;
     const target = { source, variant, branch };
-    const enter = (stage: Stage) => latest?.signal === signal && setSearch({ ...stage, target });
+    const enter = (stage: Stage) => {
+      if (latest?.signal === signal) setSearch({ ...stage, target });
+    };
     const onProgress = (progress: SearchProgress | null) =>
       enter({ kind: 'running', progress, isStopping: signal.aborted });
     onProgress(null);

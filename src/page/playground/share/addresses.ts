@@ -1,8 +1,11 @@
+const loopbackHost = /(^|\.)localhost$|^(127(\.\d+){3}|0\.0\.0\.0|\[::1?])$/;
+const privateIpAddress = /^(10\.\d+|192\.168|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$|^\[f[cd]\w\w:/;
+const intranetName = /^[\w-]+$|\.(local|lan|internal)$/;
+
 /** Returns whether a URL is reachable only from this computer or only from the local network; null if it is public. */
 export function classifyHost({ hostname }: URL): 'computer' | 'network' | null {
-  if (/(^|\.)localhost$|^(127(\.\d+){3}|0\.0\.0\.0|\[::1?])$/.test(hostname)) return 'computer';
-  const isPrivate = /^(10\.\d+|192\.168|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$|^\[f[cd]\w\w:/.test(hostname);
-  return isPrivate || /^[\w-]+$|\.(local|lan|internal)$/.test(hostname) ? 'network' : null;
+  if (loopbackHost.test(hostname)) return 'computer';
+  return privateIpAddress.test(hostname) || intranetName.test(hostname) ? 'network' : null;
 }
 
 /**

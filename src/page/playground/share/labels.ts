@@ -6,7 +6,7 @@ const en = {
   copied: 'Copied',
   copyByHand: 'The browser does not allow copying here. The text is selected: copy it yourself.',
   fromStart: 'Open at the start instead of this step',
-  holds:
+  linkContents:
     'The link itself contains the run, with your text and changes, the step and the language. Nothing is uploaded.',
   local: {
     computer: 'This address works only on your computer.',
@@ -26,7 +26,7 @@ const ru: typeof en = {
   copied: 'Скопировано',
   copyByHand: 'Браузер не разрешает копирование. Текст выделен: скопируйте его сами.',
   fromStart: 'Открывать с начала, а не с этого шага',
-  holds: 'Прогон, ваш текст и изменения, шаг и язык записаны в самой ссылке. На сервер ничего не отправляется.',
+  linkContents: 'Прогон, ваш текст и изменения, шаг и язык записаны в самой ссылке. На сервер ничего не отправляется.',
   local: {
     computer: 'Этот адрес работает только на вашем компьютере.',
     network: 'Этот адрес работает только в вашей локальной сети.',

@@ -40,7 +40,7 @@ export function SharePanel({ playground: { store, lang, playback } }: { playgrou
       <label>
         <input type="checkbox" checked={isFromStart} onChange={() => setFromStart(!isFromStart)} /> {words.fromStart}
       </label>
-      <p class="playground-hint">{words.holds}</p>
+      <p class="playground-hint">{words.linkContents}</p>
       <CopyField kind="frame" text={frameCode(link, run.picture.title[lang])} words={words} />
     </div>
   );

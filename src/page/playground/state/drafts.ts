@@ -9,7 +9,7 @@ const MAX_DRAFTS = 20;
 export class Drafts {
   /** False if the browser rejected the last write. That draft then exists only in this tab. */
   isStored = true;
-  private known: readonly Draft[] = [];
+  private current: readonly Draft[] = [];
   private lastRead: readonly Draft[] = [];
 
   /** `storage` is a function because accessing `localStorage` throws if the browser blocks storage. */
@@ -22,13 +22,13 @@ export class Drafts {
     try {
       const stored: Draft[] = JSON.parse(this.storage().getItem(this.key) ?? '[]');
       const valid = stored.filter(({ id, text }) => Number.isInteger(id) && typeof text === 'string');
-      if (this.isStored) this.known = valid;
+      if (this.isStored) this.current = valid;
       else this.addFromOtherTabs(valid);
       this.lastRead = valid;
     } catch {
       // The storage is blocked or corrupted. Keep this tab's drafts.
     }
-    return this.known;
+    return this.current;
   }
 
   /**
@@ -55,13 +55,13 @@ export class Drafts {
     for (const { id, text } of stored) {
       const before = this.lastRead.find((draft) => draft.id === id);
       if (before?.text === text) continue;
-      const others = this.known.filter((draft) => draft.text !== before?.text);
-      this.known = [{ id: others.some((draft) => draft.id === id) ? nextId(others) : id, text }, ...others];
+      const others = this.current.filter((draft) => draft.text !== before?.text);
+      this.current = [{ id: others.some((draft) => draft.id === id) ? nextId(others) : id, text }, ...others];
     }
   }
 
   private write(drafts: readonly Draft[]): void {
-    this.known = drafts;
+    this.current = drafts;
     try {
       this.storage().setItem(this.key, JSON.stringify(drafts));
       this.isStored = true;

@@ -37,11 +37,11 @@ export async function addRun(known: RunSet, spec: RunSpec, execute: ExecuteRun) 
   const { id, original } = added.find(({ branch }) => branch === spec.branch) ?? (added[0] as PlaygroundRun);
   let kept: typeof known.runs = [];
   if (isSameSource(known.source, spec.source)) kept = original ? withoutChange(known).runs : known.runs;
-  const plain = { ...spec, edits: [] };
+  const uneditedSpec = { ...spec, edits: [] };
   const lacksOriginal = original && !kept.some((run) => run.id === original.id);
   const runs = withoutRepeats([
     ...kept,
-    ...(lacksOriginal ? toPlaygroundRuns((await execute(plain)).trace, plain) : []),
+    ...(lacksOriginal ? toPlaygroundRuns((await execute(uneditedSpec)).trace, uneditedSpec) : []),
     ...added,
   ]);
   const set: RunSet = { source: spec.source, runs, variants: runResult.variants.map(({ name }) => name) };

@@ -43,16 +43,18 @@ export interface PlaygroundState extends TextState {
 /** A screen's id, or a function that finds it in the new run. */
 export type Target = string | ((runResult: PlaygroundRunResult) => string | undefined);
 
+const maxEarlierTexts = 50;
+
 /** Keeps the displayed runs, the URL and the user's draft in sync. */
 export class PlaygroundStore {
   state: PlaygroundState;
   readonly drafts: Drafts;
   readonly runResults = new WeakMap<PlaygroundRun, PlaygroundRunResult>();
   onChange = () => {};
-  private readonly stored: RunSet;
+  private readonly embeddedRuns: RunSet;
   private request = new AbortController();
   /** Recently typed texts. The editor may ask to run a text that the user has since changed again. */
-  private typed: readonly string[] = [];
+  private recentTexts: readonly string[] = [];
   /** The text to put in a link, by scenario text, where the two differ. */
   private readonly publicTexts = new Map<string | null, string>();
 
@@ -62,7 +64,7 @@ export class PlaygroundStore {
     private readonly play: (spec: RunSpec, signal: AbortSignal) => Promise<PlaygroundRunResult>,
   ) {
     const scenario = data.traces[0]?.scenario;
-    this.stored = storedRuns(data);
+    this.embeddedRuns = storedRuns(data);
     this.drafts = new Drafts(`inbox-sim:texts:${scenario?.id}`, tab.storage);
     this.state = this.lessonAt({});
   }
@@ -77,25 +79,25 @@ export class PlaygroundStore {
     const draft = this.drafts.list().find(({ id }) => id === state.draft) ?? null;
     const ids = [address.run ?? '', address.vs ?? ''];
     const needsRun =
-      'own' in address || lacksChangedRun(this.stored, ids) || missingVariants(this.stored, ids).length > 0;
+      'own' in address || lacksChangedRun(this.embeddedRuns, ids) || missingVariants(this.embeddedRuns, ids).length > 0;
     this.cancel();
-    this.set({ ...this.lessonAt(address), draft, isOutdated: draft !== null, opening: needsRun ? {} : null });
+    this.setState({ ...this.lessonAt(address), draft, isOutdated: draft !== null, opening: needsRun ? {} : null });
     if (!needsRun) return;
     await this.attempt(async (play, signal) => {
       const spec = address.own === undefined ? null : (state.spec ?? (await this.unpack(address.own)));
       signal.throwIfAborted();
-      if (spec) this.set({ opening: { source: spec.source } });
-      let { set, run } = spec ? await this.add(this.stored, spec, play) : { set: this.stored, run: null };
+      if (spec) this.setState({ opening: { source: spec.source } });
+      let { set, run } = spec ? await this.add(this.embeddedRuns, spec, play) : { set: this.embeddedRuns, run: null };
       for (const variant of missingVariants(set, ids))
         ({ set } = await this.add(set, { source: set.source, variant, branch: null, edits: [] }, play));
       signal.throwIfAborted();
       if (lacksChangedRun(set, ids) && !spec?.edits.length) throw new LinkError('damaged');
       // A link truncated inside `run` still identifies its run through `own`.
       const isNamed = address.at !== undefined && hasRun(set, address.run);
-      const named = { ...this.state.address, ...(run && !isNamed && { run: run.id }) };
+      const resolvedAddress = { ...this.state.address, ...(run && !isNamed && { run: run.id }) };
       const origin = this.isLesson(set.source) ? 'page' : (state.origin ?? 'link');
       const isOutdated = draft !== null && draft.text !== textOf(set.source);
-      this.set({ address: named, set, origin, isOutdated, opening: null });
+      this.setState({ address: resolvedAddress, set, origin, isOutdated, opening: null });
     });
   }
 
@@ -110,23 +112,24 @@ export class PlaygroundStore {
     const keepsEdits = !isNewSource && wanted.branch === before.spec.branch;
     const spec = { ...wanted, edits: change.edits ?? (keepsEdits ? wanted.edits : []) };
     const isTyped =
-      !textState && change.source !== undefined && this.typed.some((text) => text === textOf(spec.source));
+      !textState && change.source !== undefined && this.recentTexts.some((text) => text === textOf(spec.source));
     const editedOrigin = isNewSource ? 'own' : this.state.origin;
     const origin = this.isLesson(spec.source) ? 'page' : editedOrigin;
     return this.attempt(async (play, signal) => {
-      const known = withoutChange(isNewSource ? this.stored : this.state.set);
+      const known = withoutChange(isNewSource ? this.embeddedRuns : this.state.set);
       const { set, run, runResult } = await this.add(known, spec, play).catch((error) => {
         // The new text may no longer have the variant or branch.
-        if (!isTyped || error.kind !== 'scenario' || (spec.variant ?? spec.branch) === null) throw error;
+        const namesVariantOrBranch = spec.variant !== null || spec.branch !== null;
+        if (!isTyped || error.kind !== 'scenario' || !namesVariantOrBranch) throw error;
         return this.add(known, { ...spec, variant: null, branch: null }, play).catch(() => Promise.reject(error));
       });
       const own = await this.pack(run.spec);
       signal.throwIfAborted();
       const at = (typeof target === 'function' ? target(runResult) : target) ?? this.lastSharedScreen(run);
       const leavesDraft = isNewSource && !isTyped;
-      if (leavesDraft) this.typed = [];
+      if (leavesDraft) this.recentTexts = [];
       const address = { ...this.state.address, own, run: run.id, vs: '', at };
-      this.set({
+      this.setState({
         address,
         set,
         origin,
@@ -134,8 +137,9 @@ export class PlaygroundStore {
         ...(change.source && { isOutdated: false }),
         ...textState,
       });
+      const togglesEdits = Boolean(before.original) !== Boolean(run.original);
       // For a typed text, `setDraft` has added the history entry.
-      this.save(!isTyped && (isNewSource || !before.original !== !run.original));
+      this.saveToHistory({ isNewEntry: !isTyped && (isNewSource || togglesEdits) });
     });
   }
 
@@ -146,8 +150,8 @@ export class PlaygroundStore {
     if (change.run !== undefined) this.cancel();
     if (changed && address.run !== changed.id && address.vs !== changed.id) void this.dropChange(address);
     else {
-      this.set({ address });
-      this.save(false);
+      this.setState({ address });
+      this.saveToHistory({ isNewEntry: false });
     }
   }
 
@@ -157,7 +161,7 @@ export class PlaygroundStore {
     await this.attempt(async (play, signal) => {
       const { set, run } = await this.add(this.state.set, { ...this.run.spec, variant, edits: [] }, play);
       signal.throwIfAborted();
-      this.set({ set });
+      this.setState({ set });
       loaded = run;
     });
     return loaded;
@@ -172,13 +176,13 @@ export class PlaygroundStore {
   /** Returns to the page's original scenario. The user's text remains in `drafts`. */
   reset(): void {
     const { run, state } = this;
-    const set = state.origin === 'page' ? withoutChange(state.set) : this.stored;
+    const set = state.origin === 'page' ? withoutChange(state.set) : this.embeddedRuns;
     const lesson = findRun(set, run.original?.id ?? run.id);
     const at = state.opening ? '0' : this.lastSharedScreen(lesson);
     this.cancel();
-    this.typed = [];
-    this.set({ ...this.lessonAt({ ...state.address, own: '', run: lesson.id, vs: '', at }), set });
-    this.save(true);
+    this.recentTexts = [];
+    this.setState({ ...this.lessonAt({ ...state.address, own: '', run: lesson.id, vs: '', at }), set });
+    this.saveToHistory({ isNewEntry: true });
   }
 
   setDraft(text: string): void {
@@ -186,32 +190,33 @@ export class PlaygroundStore {
     const dropsEdits = changedRun(set) !== undefined && previous?.text === textOf(set.source);
     // Back must restore the edits. If their history entry referred to the draft, the editor would run it and discard
     // them again.
-    if (dropsEdits) this.save(false, null);
-    this.typed = [text, ...this.typed.slice(0, 50)];
+    if (dropsEdits) this.saveToHistory({ isNewEntry: false, draft: null });
+    this.recentTexts = [text, ...this.recentTexts.slice(0, maxEarlierTexts)];
     const draft = this.drafts.save(text, previous);
-    this.set({ draft });
-    if (dropsEdits || draft.id !== previous?.id) this.save(dropsEdits || previous === null);
+    this.setState({ draft });
+    if (dropsEdits || draft.id !== previous?.id) this.saveToHistory({ isNewEntry: dropsEdits || previous === null });
   }
 
   setOutdated(isOutdated: boolean): void {
-    if (isOutdated !== this.state.isOutdated) this.set({ isOutdated });
+    if (isOutdated !== this.state.isOutdated) this.setState({ isOutdated });
   }
 
   dismissError(): void {
-    this.set({ error: null });
+    this.setState({ error: null });
   }
 
   /** Opens a text in the editor. `source` gives the files that it may include. */
-  edit(text: string, source = this.stored.source): Promise<boolean> {
+  edit(text: string, source = this.embeddedRuns.source): Promise<boolean> {
     if (this.state.opening) this.reset();
-    this.set({ draft: null, isOutdated: true, address: { ...this.state.address, panel: 'write' } });
+    this.setState({ draft: null, isOutdated: true, address: { ...this.state.address, panel: 'write' } });
     this.setDraft(text);
-    return this.show({ source: { ...('text' in source && source), text }, variant: null, branch: null }, '0');
+    const editedSource = 'text' in source ? { ...source, text } : { text };
+    return this.show({ source: editedSource, variant: null, branch: null }, '0');
   }
 
-  private set(change: Partial<PlaygroundState>): void {
+  private setState(change: Partial<PlaygroundState>): void {
     this.state = { ...this.state, ...change };
-    if (change.draft && !this.typed.includes(change.draft.text)) this.typed = [change.draft.text];
+    if (change.draft && !this.recentTexts.includes(change.draft.text)) this.recentTexts = [change.draft.text];
     this.onChange();
   }
 
@@ -220,30 +225,30 @@ export class PlaygroundStore {
     await this.attempt(async (_, signal) => {
       const own = await this.pack(findRun(set, address.run).spec);
       signal.throwIfAborted();
-      this.set({ set, address: { ...address, own } });
-      this.save(true);
+      this.setState({ set, address: { ...address, own } });
+      this.saveToHistory({ isNewEntry: true });
     });
   }
 
   private async attempt(work: (play: ExecuteRun, signal: AbortSignal) => Promise<void>): Promise<boolean> {
     this.cancel();
     const { signal } = this.request;
-    this.set({ isPlaying: true });
+    this.setState({ isPlaying: true });
     try {
       await work((spec) => (signal.aborted ? Promise.reject(signal.reason) : this.play(spec, signal)), signal);
       return true;
     } catch (error) {
-      if (!signal.aborted) this.set({ error: error as Error });
+      if (!signal.aborted) this.setState({ error: error as Error });
       return false;
     } finally {
-      if (!signal.aborted) this.set({ isPlaying: false });
+      if (!signal.aborted) this.setState({ isPlaying: false });
     }
   }
 
   private cancel(): void {
     if (this.state.isPlaying) this.request.abort();
     this.request = new AbortController();
-    this.set({ isPlaying: false, error: null });
+    this.setState({ isPlaying: false, error: null });
   }
 
   private async add(known: RunSet, spec: RunSpec, play: ExecuteRun) {
@@ -257,7 +262,11 @@ export class PlaygroundStore {
   private lastSharedScreen({ picture }: PlaygroundRun): string {
     const { at = '0' } = this.state.address;
     const shared = sharedLength(this.run.picture.moments, picture.moments);
-    return at === 'end' ? at : String(Math.min(shared, Number.parseInt(at, 10) - Number(/\D$/.test(at)) || 0));
+    if (at === 'end') return at;
+    // A question's screen, such as `6a`, comes before its moment.
+    const isQuestion = /\D$/.test(at);
+    const momentsShown = Number.parseInt(at, 10) - (isQuestion ? 1 : 0);
+    return String(Math.min(shared, momentsShown || 0));
   }
 
   private async pack({ source, ...rest }: RunSpec): Promise<string> {
@@ -267,10 +276,10 @@ export class PlaygroundStore {
   }
 
   private async unpack(own: string): Promise<RunSpec> {
-    return { source: this.stored.source, ...(await unpackRun(own)) };
+    return { source: this.embeddedRuns.source, ...(await unpackRun(own)) };
   }
 
-  private save(isNewEntry: boolean, draft = this.state.draft): void {
+  private saveToHistory({ isNewEntry, draft = this.state.draft }: { isNewEntry: boolean; draft?: Draft | null }): void {
     const { address, origin, opening, set } = this.state;
     const isLinkPartial = address.own === TOO_LONG || this.publicTexts.has(textOf(set.source));
     const spec = isLinkPartial ? (changedRun(set) ?? this.run).spec : undefined;
@@ -279,11 +288,11 @@ export class PlaygroundStore {
   }
 
   private isLesson(source: Source): boolean {
-    return isSameSource(source, this.stored.source);
+    return isSameSource(source, this.embeddedRuns.source);
   }
 
   private lessonAt(address: UrlState): PlaygroundState {
     const idle = { opening: null, isPlaying: false, error: null };
-    return { address, set: this.stored, origin: 'page', draft: null, isOutdated: false, ...idle };
+    return { address, set: this.embeddedRuns, origin: 'page', draft: null, isOutdated: false, ...idle };
   }
 }

@@ -1,6 +1,6 @@
 /** A timeout that counts ticks instead of reading a clock, so a throttled or sleeping tab cannot make it fire early. */
 export class Countdown {
-  #left = 0;
+  #secondsLeft = 0;
   #timer: number | undefined;
 
   constructor(
@@ -9,9 +9,9 @@ export class Countdown {
   ) {}
 
   restart(): void {
-    this.#left = this.seconds;
+    this.#secondsLeft = this.seconds;
     this.#timer ??= self.setInterval(() => {
-      if (--this.#left > 0) return;
+      if (--this.#secondsLeft > 0) return;
       this.stop();
       this.onTimeout();
     }, 1000);

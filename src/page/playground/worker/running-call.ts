@@ -88,7 +88,7 @@ export class RunningCall {
    */
   #interruption(): FailureKind | null {
     if (this.#isCancelled) return 'cancelled';
-    const failure = this.#graceTimer && this.postgres.failure;
+    const failure = this.#postgresFailure();
     return failure === 'memory' || failure === 'memory-limit' ? failure : null;
   }
 
@@ -97,6 +97,12 @@ export class RunningCall {
     if (this.#controller.signal.aborted) return 'cancelled';
     const reason = toEndReason(error);
     if (error instanceof SimulatorStopped || reason === 'memory') return reason;
-    return (this.#graceTimer && this.postgres.failure) ?? 'bug';
+    return this.#postgresFailure() ?? 'bug';
+  }
+
+  /** A failure of PostgreSQL concerns this call only if the call has acquired it. */
+  #postgresFailure(): FailureKind | null {
+    const hasAcquired = this.#graceTimer !== null;
+    return hasAcquired ? this.postgres.failure : null;
   }
 }

@@ -14,10 +14,10 @@ interface ToPostgres {
 type FromPostgres = { readonly message: unknown } | { readonly ended: EndReason };
 
 export function startPostgresThread(data: unknown, listener: ThreadListener): Thread {
-  let sent = 0;
+  let sentAssetCount = 0;
   const wrap = (message: unknown): ToPostgres => {
-    const added = assets.size > sent ? new Map([...assets].slice(sent)) : null;
-    sent = assets.size;
+    const added = assets.size > sentAssetCount ? new Map([...assets].slice(sentAssetCount)) : null;
+    sentAssetCount = assets.size;
     return { message, added };
   };
   const fail = (reason: EndReason) => {

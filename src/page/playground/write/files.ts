@@ -16,7 +16,8 @@ export async function readScenarioFile(file: Blob): Promise<{ readonly text: str
 /** Downloads the scenario as a YAML file named after its id. */
 export function downloadScenario(text: string): void {
   const link = document.createElement('a');
-  link.download = `${/^id: *["']?([a-z0-9][a-z0-9-]{0,63})/m.exec(text)?.[1] ?? 'scenario'}.yaml`;
+  const [, id = 'scenario'] = /^id: *["']?([a-z0-9][a-z0-9-]{0,63})/m.exec(text) ?? [];
+  link.download = `${id}.yaml`;
   link.href = URL.createObjectURL(new Blob([text], { type: 'application/yaml' }));
   link.click();
   // Safari reads the URL only after the user confirms the download.

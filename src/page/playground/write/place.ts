@@ -37,10 +37,12 @@ export function matchingScreen(
     moments.flatMap((moment, at) => (fits(moment.step) ? [at] : []));
   const atLine = (run: RunWithLines, wanted?: number | null) => find(run, (number) => run.lines[number - 1] === wanted);
   const moved = before.lines.length > 0 ? atLine(after, line) : [];
-  const [old, now] =
-    moved.length > 0
-      ? [atLine(before, before.lines[step - 1]), moved]
-      : [find(before, (number) => number === step), find(after, (number) => number === step)];
-  const target = now[old.indexOf(index)] ?? now.at(-1) ?? after.moments.length - 1;
-  return `${target + 1}${screen.kind === 'question' && after.moments[target]?.question ? 'a' : ''}`;
+  // Match the step by its line if possible, and otherwise by its number.
+  const isMatchedByLine = moved.length > 0;
+  const isSameStep = (number: number) => number === step;
+  const oldMoments = isMatchedByLine ? atLine(before, before.lines[step - 1]) : find(before, isSameStep);
+  const newMoments = isMatchedByLine ? moved : find(after, isSameStep);
+  const target = newMoments[oldMoments.indexOf(index)] ?? newMoments.at(-1) ?? after.moments.length - 1;
+  const isQuestion = screen.kind === 'question' && after.moments[target]?.question;
+  return isQuestion ? `${target + 1}a` : `${target + 1}`;
 }

@@ -9,19 +9,25 @@ import type { Completion, Suggestion } from '../../../app/playground/complete.js
 
 export type CompletionProvider = (text: string, offset: number) => Promise<Completion>;
 
+/** Suggestions open by themselves inside a word, after punctuation and a space, and after an opening bracket. */
+const completionTrigger = /[\p{L}\p{N}_.]-?$|[-:{,] $|[[{]$/u;
+
 /** The autocomplete extension. Calls `onNoSuggestions` if the user requests suggestions and there are none. */
 export function suggestions(complete: CompletionProvider, onNoSuggestions: () => void): Extension {
   const source: CompletionSource = async (context) => {
     const { state, pos, explicit } = context;
-    if (!explicit && !context.matchBefore(/[\p{L}\p{N}_.]-?$|[-:{,] $|[[{]$/u)) return null;
+    if (!explicit && !context.matchBefore(completionTrigger)) return null;
     // The engine's status tells the user why a call failed.
     const found = await complete(state.doc.toString(), pos).catch(() => null);
     if (!found) return null;
     if (explicit && found.suggestions.length === 0) onNoSuggestions();
     const typed = state.sliceDoc(found.from, found.to);
     // Enter must still start a new line after a complete value, and after a key that opens a block.
-    const isWhole = found.suggestions.some(({ insert }) => insert[0].toLowerCase() === typed.toLowerCase());
-    const opensBlock = context.matchBefore(/: $/) && found.suggestions.every(({ insert }) => insert[1] !== '');
+    const isWhole = found.suggestions.some(
+      ({ insert: [beforeCursor] }) => beforeCursor.toLowerCase() === typed.toLowerCase(),
+    );
+    const opensBlock =
+      context.matchBefore(/: $/) && found.suggestions.every(({ insert: [, afterCursor] }) => afterCursor !== '');
     if (!explicit && (isWhole || opensBlock)) return null;
     return {
       from: found.from,
@@ -39,7 +45,7 @@ export function suggestions(complete: CompletionProvider, onNoSuggestions: () =>
 
 /** Converts a suggestion to a CodeMirror completion. `restLength` counts the word's characters after the cursor. */
 function toOption(
-  { label, kind, declaredIn, description, insert }: Suggestion,
+  { label, kind, declaredIn, description, insert: [beforeCursor, afterCursor] }: Suggestion,
   index: number,
   restLength: number,
 ): Option {
@@ -51,8 +57,8 @@ function toOption(
     ...(description && { info: description }),
     apply: (view, option, from, to) =>
       view.dispatch({
-        changes: { from, to: to + restLength, insert: insert.join('') },
-        selection: { anchor: from + insert[0].length },
+        changes: { from, to: to + restLength, insert: beforeCursor + afterCursor },
+        selection: { anchor: from + beforeCursor.length },
         annotations: pickedCompletion.of(option),
         userEvent: 'input.complete',
         scrollIntoView: true,

@@ -13,6 +13,8 @@ export function changedPart(before: string, after: string): { from: number; to: 
 export function indentAfter(line: string): number {
   const [, blanks = '', dashes = '', rest = ''] = /^( *)((?:- +)*)(.*)/.exec(line) ?? [];
   const column = blanks.length + dashes.length;
-  if (/^[^#]*(?::|: [|>][+-]?|[[{])$/.test(rest.trimEnd())) return column + 2;
-  return /^[^[{"'#][^:]*: /.test(rest) ? column : blanks.length;
+  const opensBlock = /^[^#]*(?::|: [|>][+-]?|[[{])$/.test(rest.trimEnd());
+  if (opensBlock) return column + 2;
+  const isKeyWithValue = /^[^[{"'#][^:]*: /.test(rest);
+  return isKeyWithValue ? column : blanks.length;
 }

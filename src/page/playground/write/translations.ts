@@ -6,9 +6,10 @@ const minLength = 60;
 /** Finds the long texts in languages other than `lang`. Each range runs from the key's colon to the end of the text. */
 export function findTranslations(text: string, lang: Language): { from: number; to: number }[] {
   const keys = LANGUAGES.filter((language) => language !== lang).join('|');
+  // The groups are the indented key, its indentation, and the value with its continuation lines.
   const entry = new RegExp(`^(( +)(?:${keys}): )(.*(?:\\n\\2 +\\S.*)*)`, 'gm');
-  const hasOwn = new RegExp(`^[ -]+${lang}: `, 'm').test(text);
+  const hasCurrentLanguage = new RegExp(`^[ -]+${lang}: `, 'm').test(text);
   return [...text.matchAll(entry)].flatMap(({ index, 0: whole, 1: key = '', 3: value = '' }) =>
-    hasOwn && value.length >= minLength ? { from: index + key.length, to: index + whole.length } : [],
+    hasCurrentLanguage && value.length >= minLength ? { from: index + key.length, to: index + whole.length } : [],
   );
 }

@@ -11,8 +11,8 @@ const TYPING_PAUSE_MS = 350;
 interface Check {
   readonly text: string;
   readonly problems: readonly TextProblem[];
-  /** `broken` means that the simulator failed, and `displaced` that the user asked for another run meanwhile. */
-  readonly result: 'played' | 'wrong' | 'broken' | 'displaced';
+  /** `superseded` means that the user asked for another run meanwhile. */
+  readonly result: 'played' | 'invalid' | 'engine-failed' | 'superseded';
 }
 
 interface LatestProps {
@@ -53,15 +53,15 @@ export function useLiveRun(playground: Playground, texts: ScenarioTexts, placeIn
 
   const check = lastCheck?.text === texts.inEditor ? lastCheck : null;
   const isShown = texts.inEditor === texts.inPicture;
-  const isOvertaken = check?.result === 'displaced' || (check?.result === 'played' && !isShown);
+  const isSuperseded = check?.result === 'superseded' || (check?.result === 'played' && !isShown);
   useEffect(() => {
-    if (isOvertaken && !playground.isPlaying) retry();
+    if (isSuperseded && !playground.isPlaying) retry();
     else if (check || isShown) playground.setOutdated(!isShown);
   });
   useEffect(() => {
     // Retry only in the editor panel. Elsewhere, the text that crashed PostgreSQL would cancel the user's run and crash
     // it again.
-    if (check?.result !== 'broken' || playground.panel !== 'write') return undefined;
+    if (check?.result !== 'engine-failed' || playground.panel !== 'write') return undefined;
     return playground.client.subscribe(({ kind }) => kind === 'ready' && retry());
   }, [check, playground.panel]);
 
@@ -73,39 +73,39 @@ export function useLiveRun(playground: Playground, texts: ScenarioTexts, placeIn
     [check, runProblems, error],
   );
   const statusNow = (): LiveRun['status'] => {
-    if (!isShown) return check && !isOvertaken ? 'failed' : 'playing';
+    if (!isShown) return check && !isSuperseded ? 'failed' : 'playing';
     if (runProblems?.some(({ severity }) => severity === 'error')) return 'surprised';
     return playground.draft === null ? 'untouched' : 'played';
   };
-  return { status: statusNow(), problems, retry: check?.result === 'broken' ? retry : null };
+  return { status: statusNow(), problems, retry: check?.result === 'engine-failed' ? retry : null };
 }
 
 async function checkAndRun(latest: { readonly current: LatestProps }, signal: AbortSignal): Promise<Check> {
   const { client, lang, spec, store } = latest.current.playground;
   const text = latest.current.texts.inEditor;
-  const source = { ...('text' in spec.source && spec.source), text };
+  const source = 'text' in spec.source ? { ...spec.source, text } : { text };
   try {
     const problems = await client.call('diagnose', { source }, { lang, signal });
     signal.throwIfAborted();
-    if (problems.some(({ severity }) => severity === 'error')) return { text, problems, result: 'wrong' };
+    if (problems.some(({ severity }) => severity === 'error')) return { text, problems, result: 'invalid' };
     const { playground, texts } = latest.current;
     // After Undo, the diagram may already show this text while the undone text is still running or has failed.
-    if (playground.draft === null || (text === texts.inPicture && !playground.isPlaying && !playground.error))
-      return { text, problems, result: 'played' };
+    const isAlreadyShown = text === texts.inPicture && !playground.isPlaying && !playground.error;
+    if (playground.draft === null || isAlreadyShown) return { text, problems, result: 'played' };
     // A draft from a link may contain CRLF, and the playground identifies a draft by its text.
     if (playground.draft !== text) playground.setDraft(text);
     if (await playground.show({ source }, (runResult) => latest.current.placeIn(runResult)))
       return { text, problems, result: 'played' };
     const { error } = store.state;
-    if (!error) return { text, problems, result: 'displaced' };
+    if (!error) return { text, problems, result: 'superseded' };
     if (!(error instanceof PlaygroundError && error.kind === 'scenario')) throw error;
     const causes = await client
       .call('diagnoseRun', { source, variant: spec.variant }, { lang, signal })
       .catch(() => []);
-    return { text, problems: [...(causes.length > 0 ? causes : [toProblem(error)]), ...problems], result: 'wrong' };
+    return { text, problems: [...(causes.length > 0 ? causes : [toProblem(error)]), ...problems], result: 'invalid' };
   } catch (error) {
     const isInStatus = client.status.kind === 'ended';
-    return { text, problems: isInStatus ? [] : [toProblem(error as Error)], result: 'broken' };
+    return { text, problems: isInStatus ? [] : [toProblem(error as Error)], result: 'engine-failed' };
   }
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { usePlaygroundStatus } from '../client/status.js';
 import type { Playground } from '../use-playground.js';
@@ -12,10 +12,10 @@ export interface ScenarioTexts {
 export function useTexts({ client, lang, lesson, spec: { source }, draft }: Playground): ScenarioTexts | null {
   const [lessonText, setLessonText] = useState<string | null>(null);
   const hasEnded = usePlaygroundStatus(client).kind === 'ended';
-  const [tried] = useState({ once: false });
+  const hasTried = useRef(false);
   useEffect(() => {
-    if (lessonText !== null || (hasEnded && tried.once)) return;
-    tried.once = true;
+    if (lessonText !== null || (hasEnded && hasTried.current)) return;
+    hasTried.current = true;
     // After a failure, the engine's status says why and offers to start again.
     client.call('sourceText', { source: lesson }, { lang }).then(setLessonText, () => {});
   }, [hasEnded]);
