@@ -18,13 +18,13 @@ export interface WireRule<Request> {
 }
 
 /** The maximum `setTimeout` delay. Node fires a timer with a longer delay immediately. */
-const maxTimerMilliseconds = 2 ** 31 - 1;
+export const maxTimerMilliseconds = 2 ** 31 - 1;
 
 interface ArmedRule<Rule> {
   readonly rule: Rule;
   /** The position in arming order. */
   readonly order: number;
-  left: number;
+  remainingTimes: number;
 }
 
 /** Tracks the armed fault rules and the messages that faults are currently holding. */
@@ -33,6 +33,7 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
   #armedCount = 0;
   /** The rules that `take` has returned, unless they were disarmed since. */
   #taken = new WeakMap<Rule, ArmedRule<Rule>>();
+  /** Maps the function that ends each hold to the rule that caused the hold. */
   readonly #held = new Map<(isReleased: boolean) => void, Rule | undefined>();
   /** Called for each request that is checked against the armed rules. */
   onRequest: (request: Request) => void = () => {};
@@ -42,7 +43,7 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
 
   /** Adds a rule. If several rules match a request, the oldest one wins. */
   arm(rule: Rule): void {
-    this.#rules.push({ rule, order: this.#armedCount++, left: rule.times ?? 1 });
+    this.#rules.push({ rule, order: this.#armedCount++, remainingTimes: rule.times ?? 1 });
   }
 
   get isArmed(): boolean {
@@ -51,7 +52,9 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
 
   /** Returns the armed rules, with `times` set to the remaining count. */
   armed(): Rule[] {
-    return this.#rules.map(({ rule, left }) => (left === (rule.times ?? 1) ? rule : { ...rule, times: left }));
+    return this.#rules.map(({ rule, remainingTimes }) =>
+      remainingTimes === (rule.times ?? 1) ? rule : { ...rule, times: remainingTimes },
+    );
   }
 
   disarm(): void {
@@ -70,16 +73,16 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
 
   /** Releases all held messages in arrival order. */
   release(): void {
-    for (const end of [...this.#held.keys()]) end(true);
+    for (const endHold of [...this.#held.keys()]) endHold(true);
   }
 
   releaseRule(rule: Rule): void {
-    for (const [end, holder] of [...this.#held]) if (holder === rule) end(true);
+    for (const [endHold, holdingRule] of [...this.#held]) if (holdingRule === rule) endHold(true);
   }
 
   /** Discards all held messages. */
   drop(): void {
-    for (const end of [...this.#held.keys()]) end(false);
+    for (const endHold of [...this.#held.keys()]) endHold(false);
   }
 
   /**
@@ -88,11 +91,12 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
    */
   take(describeRequest: () => Request | null): { readonly rule: Rule; readonly request: Request } | null {
     const request = this.isArmed ? describeRequest() : null;
-    if (request) this.onRequest(request);
-    const armed =
-      request && this.#rules.find(({ rule }) => this.matches(rule, request) && (rule.picks?.(request) ?? true));
-    if (!request || !armed) return null;
-    if (--armed.left <= 0) this.#rules = this.#rules.filter((other) => other !== armed);
+    if (!request) return null;
+    this.onRequest(request);
+    const armed = this.#rules.find(({ rule }) => this.matches(rule, request) && (rule.picks?.(request) ?? true));
+    if (!armed) return null;
+    armed.remainingTimes--;
+    if (armed.remainingTimes <= 0) this.#rules = this.#rules.filter((other) => other !== armed);
     this.#taken.set(armed.rule, armed);
     return { rule: armed.rule, request };
   }
@@ -100,20 +104,25 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
   /** Undoes a `take` whose fault could not take effect. A rule that was disarmed in the meantime stays disarmed. */
   putBack(rule: Rule): void {
     const armed = this.#taken.get(rule);
-    if (armed && ++armed.left === 1) this.#rules = [...this.#rules, armed].sort((a, b) => a.order - b.order);
+    if (!armed) return;
+    armed.remainingTimes++;
+    const wasUsedUp = armed.remainingTimes === 1;
+    if (wasUsedUp) this.#rules = [...this.#rules, armed].sort((a, b) => a.order - b.order);
   }
 
   /** Resolves to true after the delay or on `release`, and to false on `drop`. `rule` is for `releaseRule`. */
   hold(milliseconds: number | null, rule?: Rule): Promise<boolean> {
     return new Promise((resolve) => {
       const timer =
-        milliseconds === null ? undefined : setTimeout(() => end(true), Math.min(milliseconds, maxTimerMilliseconds));
-      const end = (isReleased: boolean) => {
+        milliseconds === null
+          ? undefined
+          : setTimeout(() => endHold(true), Math.min(milliseconds, maxTimerMilliseconds));
+      const endHold = (isReleased: boolean) => {
         clearTimeout(timer);
-        this.#held.delete(end);
+        this.#held.delete(endHold);
         resolve(isReleased);
       };
-      this.#held.set(end, rule);
+      this.#held.set(endHold, rule);
     });
   }
 }

@@ -34,7 +34,7 @@ export class ClientConnection {
   #clientId: string | null = null;
   /** Cancels the wait for the cluster's reply. */
   #cancelWait: (() => void) | null = null;
-  #linger: NodeJS.Timeout | undefined;
+  #lingerTimer: NodeJS.Timeout | undefined;
   #isAborted = false;
 
   constructor(
@@ -45,8 +45,8 @@ export class ClientConnection {
     this.#client = new ClientSocket(socket, {
       limits: host.limits,
       budget: host.budget,
-      refused: (refusal) => this.#report(refusal),
-      closed: () => this.#startLinger(),
+      onRefused: (refusal) => this.#report(refusal),
+      onClosed: () => this.#startLinger(),
     });
     this.#upstream = host.cluster.connect(nodeId, () => this.abort());
   }
@@ -124,12 +124,12 @@ export class ClientConnection {
       });
     } finally {
       this.#cancelWait = null;
-      clearTimeout(this.#linger);
+      clearTimeout(this.#lingerTimer);
     }
   }
 
   #startLinger(): void {
-    if (this.#cancelWait) this.#linger = setTimeout(this.#cancelWait, lingerMilliseconds);
+    if (this.#cancelWait) this.#lingerTimer = setTimeout(this.#cancelWait, lingerMilliseconds);
   }
 
   /** The protocol has no reply for an unknown request, so Kafka closes the connection too. */

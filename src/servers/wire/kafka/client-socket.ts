@@ -12,17 +12,19 @@ const tlsAlert = Uint8Array.of(0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x28);
  * Reading pauses once this many requests or bytes are queued. Until then it continues, so that a disconnect is
  * detected.
  */
-const backlog = { frames: 256, bytes: 1024 * 1024 };
+const maxBacklog = { frames: 256, bytes: 1024 * 1024 };
 
 /** The size of the API key, the version and the correlation id. */
 const minRequestBytes = 8;
 
+const printableAscii = /^[ -~]+$/;
+
 export interface SocketOwner {
   readonly limits: PortLimits;
   readonly budget: ByteBudget;
-  refused(refusal: Refusal): void;
+  onRefused(refusal: Refusal): void;
   /** Called when either side closes the socket. */
-  closed(): void;
+  onClosed(): void;
 }
 
 /** Reads a client socket as a sequence of frames, and enforces the port limits. */
@@ -33,10 +35,10 @@ export class ClientSocket {
   /** The bytes that this socket reserved from the budget. `#currentBytes` of them belong to the current request. */
   #reservedBytes = 0;
   #currentBytes = 0;
-  #deadline: NodeJS.Timeout | null = null;
+  #requestTimer: NodeJS.Timeout | null = null;
   #wake = () => {};
   #isOpen = true;
-  #isFirst = true;
+  #isFirstFrame = true;
 
   constructor(
     readonly socket: Socket,
@@ -67,11 +69,11 @@ export class ClientSocket {
   /** Resolves to true when `work` succeeds, or to false as soon as it fails or the socket closes. */
   async staysOpenDuring(work: Promise<unknown>): Promise<boolean> {
     let hasSucceeded: boolean | null = null;
-    const end = (result: boolean) => () => {
+    const settleWith = (result: boolean) => () => {
       hasSucceeded = result;
       this.#wake();
     };
-    work.then(end(true), end(false));
+    work.then(settleWith(true), settleWith(false));
     while (hasSucceeded === null && this.#isOpen) await this.#waitForChange();
     return hasSucceeded === true && this.#isOpen;
   }
@@ -104,7 +106,7 @@ export class ClientSocket {
   }
 
   refuse(refusal: Refusal): void {
-    this.owner.refused(refusal);
+    this.owner.onRefused(refusal);
     if (refusal.reason === 'tls') this.socket.write(tlsAlert);
     this.close();
   }
@@ -131,8 +133,8 @@ export class ClientSocket {
   #checkFrameSize(size: number, sizeField: Buffer): Refusal | null {
     const { requestBytes } = this.owner.limits;
     if (size < minRequestBytes || size > requestBytes) {
-      if (this.#isFirst && sizeField[0] === 0x16 && sizeField[1] === 0x03) return { reason: 'tls' };
-      if (this.#isFirst && /^[ -~]+$/.test(sizeField.toString('latin1'))) return { reason: 'not-kafka' };
+      if (this.#isFirstFrame && startsTlsHandshake(sizeField)) return { reason: 'tls' };
+      if (this.#isFirstFrame && printableAscii.test(sizeField.toString('latin1'))) return { reason: 'not-kafka' };
       if (size > requestBytes) return { reason: 'limit', limit: 'requestBytes' };
       return { reason: 'broken-request', detail: `a request cannot have ${size} bytes` };
     }
@@ -140,22 +142,22 @@ export class ClientSocket {
   }
 
   #add(frame: Buffer): void {
-    this.#isFirst = false;
+    this.#isFirstFrame = false;
     this.#frames.push(frame);
     this.#waitingBytes += frame.length;
-    this.#clearDeadline();
+    this.#clearRequestTimer();
     this.#wake();
   }
 
   /** Pauses or resumes reading. The request timeout runs only while reading is active. */
   #applyBackpressure(): void {
     if (!this.#isOpen) return;
-    const isFull = this.#frames.length >= backlog.frames || this.#waitingBytes >= backlog.bytes;
+    const isFull = this.#frames.length >= maxBacklog.frames || this.#waitingBytes >= maxBacklog.bytes;
     if (isFull) this.socket.pause();
     else this.socket.resume();
-    if (isFull || !this.#splitter.isInsideFrame) this.#clearDeadline();
+    if (isFull || !this.#splitter.isInsideFrame) this.#clearRequestTimer();
     else
-      this.#deadline ??= setTimeout(
+      this.#requestTimer ??= setTimeout(
         () => this.refuse({ reason: 'limit', limit: 'requestMilliseconds' }),
         this.owner.limits.requestMilliseconds,
       );
@@ -164,9 +166,9 @@ export class ClientSocket {
   #stop(): void {
     if (!this.#isOpen) return;
     this.#isOpen = false;
-    this.#clearDeadline();
+    this.#clearRequestTimer();
     this.#wake();
-    this.owner.closed();
+    this.owner.onClosed();
   }
 
   #waitForChange(): Promise<void> {
@@ -175,9 +177,9 @@ export class ClientSocket {
     });
   }
 
-  #clearDeadline(): void {
-    if (this.#deadline) clearTimeout(this.#deadline);
-    this.#deadline = null;
+  #clearRequestTimer(): void {
+    if (this.#requestTimer) clearTimeout(this.#requestTimer);
+    this.#requestTimer = null;
   }
 
   #reserve(bytes: number): boolean {
@@ -189,4 +191,9 @@ export class ClientSocket {
     this.#reservedBytes -= bytes;
     this.owner.budget.release(bytes);
   }
+}
+
+/** A TLS handshake record starts with the content type 22 and the major version 3. */
+function startsTlsHandshake(bytes: Buffer): boolean {
+  return bytes[0] === 0x16 && bytes[1] === 0x03;
 }

@@ -2,10 +2,10 @@ const sizeBytes = 4;
 
 /** Splits a byte stream into size-prefixed frames. */
 export class FrameSplitter<Problem> {
-  readonly #size = Buffer.alloc(sizeBytes);
+  readonly #sizePrefix = Buffer.alloc(sizeBytes);
   /** The buffer being filled: `#size` while reading the size prefix, and then the frame. */
-  #target: Buffer = this.#size;
-  #filled = 0;
+  #target: Buffer = this.#sizePrefix;
+  #filledBytes = 0;
 
   constructor(
     /** Validates a frame's size before memory is allocated. Must reject a negative size. */
@@ -15,26 +15,26 @@ export class FrameSplitter<Problem> {
   ) {}
 
   get isInsideFrame(): boolean {
-    return this.#target !== this.#size || this.#filled > 0;
+    return this.#target !== this.#sizePrefix || this.#filledBytes > 0;
   }
 
   /** Consumes a chunk. If it returns a problem, the stream is no longer usable. */
   push(chunk: Buffer): Problem | null {
-    for (let at = 0; ; ) {
-      const copied = chunk.copy(this.#target, this.#filled, at);
-      at += copied;
-      this.#filled += copied;
-      if (this.#filled < this.#target.length) return null;
-      this.#filled = 0;
-      if (this.#target === this.#size) {
-        const size = this.#size.readInt32BE();
-        const problem = this.checkSize(size, this.#size);
+    for (let offset = 0; ; ) {
+      const copied = chunk.copy(this.#target, this.#filledBytes, offset);
+      offset += copied;
+      this.#filledBytes += copied;
+      if (this.#filledBytes < this.#target.length) return null;
+      this.#filledBytes = 0;
+      if (this.#target === this.#sizePrefix) {
+        const size = this.#sizePrefix.readInt32BE();
+        const problem = this.checkSize(size, this.#sizePrefix);
         if (problem !== null) return problem;
         // Avoid Node's buffer pool: a stored record would keep the whole pool slab in memory.
         this.#target = Buffer.allocUnsafeSlow(size);
       } else {
         this.onFrame(this.#target);
-        this.#target = this.#size;
+        this.#target = this.#sizePrefix;
       }
     }
   }

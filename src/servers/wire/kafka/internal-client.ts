@@ -7,7 +7,7 @@ import type { Address, Cluster } from './cluster.js';
 import { encodeBatches } from './codec/batches.js';
 import { type ErrorName, errorName } from './codec/error-codes.js';
 import { decodeReply, encodeRequest } from './codec/frames.js';
-import type { Draft, ReplyBody, RequestBody } from './codec/messages.js';
+import { coordinatorTypes, type Draft, type ReplyBody, type RequestBody } from './codec/messages.js';
 import { FrameSplitter } from './frame-splitter.js';
 
 /** Distinguishes our requests from the service's. An empty id would not, because some clients use one. */
@@ -36,6 +36,7 @@ const retriableErrors: readonly ErrorName[] = [
   'NOT_LEADER_OR_FOLLOWER',
   'UNKNOWN_TOPIC_OR_PARTITION',
 ];
+const noLeaderEpoch = -1;
 const timeoutMs = 20_000;
 const replyMilliseconds = 30_000;
 const retryMilliseconds = 100;
@@ -84,8 +85,8 @@ export class InternalClient {
   }
 
   produce(name: string, index: number, batch: RecordBatch, transactionalId: string | null = null): Promise<void> {
-    return this.#atLeader(name, index, async (leader) => {
-      const topicData = [{ name, partitionData: [{ index, records: encodeBatches([batch], -1) }] }];
+    return this.#retryAtLeader(name, index, async (leader) => {
+      const topicData = [{ name, partitionData: [{ index, records: encodeBatches([batch], noLeaderEpoch) }] }];
       const { responses } = await this.#request(leader, 'Produce', {
         transactionalId,
         acks: -1,
@@ -102,20 +103,23 @@ export class InternalClient {
     whileOpen: () => Promise<unknown>,
   ): Promise<void> {
     const transactionalId = this.clientId;
-    const atCoordinator = (attempt: (coordinator: Address) => Promise<Result | undefined>) =>
+    const retryAtCoordinator = (attempt: (coordinator: Address) => Promise<Result | undefined>) =>
       this.#retry(writes[0]?.topic ?? '', async () => {
-        const found = await this.#request(this.port, 'FindCoordinator', { key: transactionalId, keyType: 1 });
-        return found.errorCode === 0 ? attempt(found) : found;
+        const coordinator = await this.#request(this.port, 'FindCoordinator', {
+          key: transactionalId,
+          keyType: coordinatorTypes.transaction,
+        });
+        return coordinator.errorCode === 0 ? attempt(coordinator) : coordinator;
       });
     let producer = { producerId: -1, producerEpoch: -1 };
-    await atCoordinator(async (coordinator) => {
+    await retryAtCoordinator(async (coordinator) => {
       const request = { transactionalId, transactionTimeoutMs: replyMilliseconds };
       const reply = await this.#request(coordinator, 'InitProducerId', request);
       producer = { producerId: reply.producerId, producerEpoch: reply.producerEpoch };
       return reply;
     });
     for (const { topic, partition, batch } of writes) {
-      await atCoordinator(async (coordinator) => {
+      await retryAtCoordinator(async (coordinator) => {
         const { resultsByTopicV3AndBelow } = await this.#request(coordinator, 'AddPartitionsToTxn', {
           v3AndBelowTransactionalId: transactionalId,
           v3AndBelowProducerId: producer.producerId,
@@ -129,7 +133,7 @@ export class InternalClient {
       await this.produce(topic, partition, transactional, transactionalId);
     }
     await whileOpen();
-    await atCoordinator((coordinator) =>
+    await retryAtCoordinator((coordinator) =>
       this.#request(coordinator, 'EndTxn', { transactionalId, ...producer, committed: true }),
     );
   }
@@ -146,7 +150,7 @@ export class InternalClient {
 
   /** Moves the log start to `offset`. As in Kafka, -1 means the high watermark. */
   deleteRecords(name: string, partitionIndex: number, offset = -1): Promise<void> {
-    return this.#atLeader(name, partitionIndex, async (leader) => {
+    return this.#retryAtLeader(name, partitionIndex, async (leader) => {
       const topics = [{ name, partitions: [{ partitionIndex, offset }] }];
       return (await this.#request(leader, 'DeleteRecords', { topics, timeoutMs })).topics[0]?.partitions[0];
     });
@@ -161,7 +165,11 @@ export class InternalClient {
     });
   }
 
-  #atLeader(name: string, index: number, attempt: (leader: Address) => Promise<Result | undefined>): Promise<void> {
+  #retryAtLeader(
+    name: string,
+    index: number,
+    attempt: (leader: Address) => Promise<Result | undefined>,
+  ): Promise<void> {
     return this.#retry(name, async () => {
       const { brokers, topics } = await this.#request(this.port, 'Metadata', {
         topics: [{ name }],
@@ -175,7 +183,8 @@ export class InternalClient {
 
   /** Retries until the timeout. `attempt` returns undefined while the partition has no leader. */
   async #retry(topic: string, attempt: () => Promise<Result | undefined>): Promise<void> {
-    for (const end = performance.now() + timeoutMs; ; await sleep(retryMilliseconds)) {
+    const deadline = performance.now() + timeoutMs;
+    while (true) {
       this.signal.throwIfAborted();
       const result = await attempt().catch((error: Error) => {
         this.signal.throwIfAborted();
@@ -183,8 +192,9 @@ export class InternalClient {
       });
       const name = result ? errorName(result.errorCode) : 'LEADER_NOT_AVAILABLE';
       if (name === null) return;
-      if (!retriableErrors.includes(name) || performance.now() > end)
+      if (!retriableErrors.includes(name) || performance.now() > deadline)
         throw new KafkaWriteFailed(topic, result?.errorMessage ? `${name} (${result.errorMessage})` : name);
+      await sleep(retryMilliseconds);
     }
   }
 
@@ -201,14 +211,14 @@ export class InternalClient {
       socket.setTimeout(replyMilliseconds, () => socket.destroy(new Error(`${api} got no reply`)));
       socket.on('end', () => socket.destroy(new Error(`the connection was closed during ${api}`)));
       socket.write(encodeRequest<A>(request));
-      return decodeReply(request, await firstFrame(socket, this.signal));
+      return decodeReply(request, await readFirstFrame(socket, this.signal));
     } finally {
       socket.destroy();
     }
   }
 }
 
-async function firstFrame(socket: Socket, signal: AbortSignal): Promise<Buffer> {
+async function readFirstFrame(socket: Socket, signal: AbortSignal): Promise<Buffer> {
   const frames: Buffer[] = [];
   const splitter = new FrameSplitter(
     (size) => (size < 0 ? new Error(`a reply cannot have ${size} bytes`) : null),
@@ -216,7 +226,8 @@ async function firstFrame(socket: Socket, signal: AbortSignal): Promise<Buffer> 
   );
   const chunks = on(socket, 'data', { signal });
   while (!frames[0]) {
-    const problem = splitter.push((await chunks.next()).value[0]);
+    const [chunk] = (await chunks.next()).value;
+    const problem = splitter.push(chunk);
     if (problem) throw problem;
   }
   await chunks.return?.();

@@ -35,16 +35,16 @@ export interface KafkaPort {
  * @throws Node's error if it cannot listen. The cluster is left open in that case.
  */
 export async function openKafkaPort(options: PortOptions): Promise<KafkaPort> {
-  const { port, cluster, onEvent, onRequest, limits: changed } = options;
-  const limits = { ...portLimits, ...changed };
+  const { port, cluster, onEvent, onRequest, limits: limitOverrides } = options;
+  const limits = { ...portLimits, ...limitOverrides };
   const servers: Server[] = [];
   const connections = new Set<ClientConnection>();
   const brokerListeners = new Map<number, Promise<Address>>();
-  let isAway = false;
+  let isInOutage = false;
   let closing: Promise<CleanupResult | null> | null = null;
 
   function accept(socket: Socket, nodeId: number | null): void {
-    if (isAway) return void socket.destroy();
+    if (isInOutage) return void socket.destroy();
     if (connections.size >= limits.connections) {
       socket.destroy();
       onEvent({ kind: 'refused', clientId: null, refusal: { reason: 'limit', limit: 'connections' } });
@@ -55,17 +55,17 @@ export async function openKafkaPort(options: PortOptions): Promise<KafkaPort> {
     void connection.serve().finally(() => connections.delete(connection));
   }
 
-  async function listen(wanted: number, nodeId: number | null): Promise<Address> {
+  async function listen(requestedPort: number, nodeId: number | null): Promise<Address> {
     if (closing) throw new ConnectionLost();
     const server = createServer({ noDelay: true }, (socket) => accept(socket, nodeId));
     servers.push(server);
-    await once(server.listen(wanted, loopback), 'listening');
+    await once(server.listen(requestedPort, loopback), 'listening');
     if (closing) server.close();
     // The OS ran out of sockets.
     server.on('error', () =>
       onEvent({ kind: 'refused', clientId: null, refusal: { reason: 'limit', limit: 'connections' } }),
     );
-    return { host: loopback, port: (server.address() as AddressInfo | null)?.port ?? wanted };
+    return { host: loopback, port: (server.address() as AddressInfo | null)?.port ?? requestedPort };
   }
 
   function listenerFor(nodeId: number): Promise<Address> {
@@ -88,10 +88,10 @@ export async function openKafkaPort(options: PortOptions): Promise<KafkaPort> {
   }
 
   function startOutage(): () => void {
-    isAway = true;
+    isInOutage = true;
     for (const connection of connections) connection.abort();
     return () => {
-      isAway = false;
+      isInOutage = false;
     };
   }
 

@@ -29,7 +29,8 @@ export function versionsReply({
     const { key: apiKey, minVersion, maxVersion, offeredMinVersion } = apis[api];
     const range = locallyHandledApis.includes(api) ? { min: minVersion, max: maxVersion } : versions.get(api);
     if (!range) return [];
-    return [{ apiKey, minVersion: range.min <= minVersion ? offeredMinVersion : range.min, maxVersion: range.max }];
+    const supportsOldestVersion = range.min <= minVersion;
+    return [{ apiKey, minVersion: supportsOldestVersion ? offeredMinVersion : range.min, maxVersion: range.max }];
   });
   if (level === 0) return { apiKeys };
   return {

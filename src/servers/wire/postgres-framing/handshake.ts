@@ -2,8 +2,11 @@
 
 import { int32 } from '../../postgres/framing.js';
 import type { MessageReader } from './message-reader.js';
+import { replyType } from './message-types.js';
 import { encodeMessage, stringField } from './messages.js';
+import { sqlState } from './sql-state.js';
 
+/** Version 3.0. The high 16 bits hold the major version, and the low 16 bits the minor version. */
 export const protocolVersion = 3 << 16;
 
 const cancelRequest = 80877102;
@@ -25,15 +28,17 @@ export async function readFirstRequest(
   reader: MessageReader,
   write: (reply: Buffer) => void,
 ): Promise<FirstRequest | null> {
+  // A client may ask for each kind of encryption only once.
   const encryptionRequests = new Set([sslRequest, gssRequest]);
   for (let body = await reader.startupBody(); body; body = await reader.startupBody()) {
     const version = body.readInt32BE();
     if (version === cancelRequest) return { kind: 'cancel', key: body.subarray(4) };
-    if (version >>> 16 === 3) return { kind: 'session', version, parameters: body.subarray(4) };
+    const majorVersion = version >>> 16;
+    if (majorVersion === 3) return { kind: 'session', version, parameters: body.subarray(4) };
     if (!encryptionRequests.delete(version)) {
-      const requested = `${version >>> 16}.${version & 0xffff}`;
+      const requested = `${majorVersion}.${version & 0xffff}`;
       throw reader.source.notPostgres(
-        '0A000',
+        sqlState.featureNotSupported,
         `unsupported frontend protocol ${requested}: server supports 3.0 to 3.0`,
       );
     }
@@ -51,7 +56,14 @@ export function negotiateVersion(
   const extensions = [...parameters.keys()].filter((name) => name.startsWith('_pq_.'));
   for (const name of extensions) parameters.delete(name);
   if (version === protocolVersion && extensions.length === 0) return;
-  write(encodeMessage('v', int32(protocolVersion), int32(extensions.length), ...extensions.map(stringField)));
+  write(
+    encodeMessage(
+      replyType.negotiateProtocolVersion,
+      int32(protocolVersion),
+      int32(extensions.length),
+      ...extensions.map(stringField),
+    ),
+  );
 }
 
 export function asksForReplication(parameters: ReadonlyMap<string, string>): boolean {

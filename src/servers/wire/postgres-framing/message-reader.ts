@@ -1,7 +1,12 @@
 import { headerBytes, sizeAt } from '../../postgres/framing.js';
+import { sqlState } from './sql-state.js';
 
 /** PostgreSQL's MAX_STARTUP_PACKET_LENGTH. */
 export const maxStartupBytes = 10_000;
+
+const lengthFieldBytes = 4;
+/** The length field and the protocol version. */
+const minStartupBytes = 8;
 
 /** The length field is a signed integer. */
 const maxMessageSize = 2 ** 31;
@@ -31,10 +36,11 @@ export class MessageReader {
 
   /** Reads the body of a startup-phase message, which has no type byte. */
   async startupBody(): Promise<Buffer | null> {
-    if (!(await this.#fill(4))) return null;
+    if (!(await this.#fill(lengthFieldBytes))) return null;
     const size = this.#buffered.readInt32BE();
-    if (size < 8 || size > maxStartupBytes) throw this.source.notPostgres('08P01', 'invalid length of startup packet');
-    return (await this.#fill(size)) ? this.#take(size).subarray(4) : null;
+    if (size < minStartupBytes || size > maxStartupBytes)
+      throw this.source.notPostgres(sqlState.protocolViolation, 'invalid length of startup packet');
+    return (await this.#fill(size)) ? this.#take(size).subarray(lengthFieldBytes) : null;
   }
 
   async message(maxBytes = this.maxBytes): Promise<Buffer | null> {

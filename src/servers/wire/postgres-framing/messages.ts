@@ -1,6 +1,7 @@
 // The messages that both PostgreSQL ports write.
 
 import { withHeader } from '../../postgres/framing.js';
+import { replyType } from './message-types.js';
 
 /** Encodes a message. Pass '' as the type for the startup message. */
 export function encodeMessage(type: string, ...fields: readonly Uint8Array[]): Buffer {
@@ -12,17 +13,17 @@ export function stringField(text: string): Buffer {
 }
 
 /**
- * Encodes an ErrorResponse. `more` holds additional fields keyed by their one-letter codes; fields without a value are
+ * Encodes an ErrorResponse. `extraFields` holds additional fields keyed by their one-letter codes; fields without a value are
  * omitted.
  */
 export function encodeError(
   severity: 'ERROR' | 'FATAL',
   code: string,
   text: string,
-  more: Readonly<Record<string, string | number | null | undefined>>,
+  extraFields: Readonly<Record<string, string | number | null | undefined>>,
 ): Buffer {
-  const fields = Object.entries({ S: severity, V: severity, C: code, M: text, ...more })
+  const fields = Object.entries({ S: severity, V: severity, C: code, M: text, ...extraFields })
     .filter(([, value]) => value !== null && value !== undefined)
     .map(([letter, value]) => stringField(`${letter}${value}`));
-  return encodeMessage('E', ...fields, stringField(''));
+  return encodeMessage(replyType.error, ...fields, stringField(''));
 }

@@ -17,12 +17,12 @@ export interface CommitHost {
 
 /** The session operations that a commit fault needs. */
 export interface CommitSession {
-  clientWaits(): boolean;
+  isClientWaiting(): boolean;
   /** Closes the client and server connections immediately. */
   cut(): void;
   /** Sends a FATAL error, and closes both sides. */
   endWith(error: InjectedError): Promise<void>;
-  place(): CommitContext['place'];
+  commitPlace(): CommitContext['place'];
 }
 
 interface OpenCommit {
@@ -41,8 +41,8 @@ interface OpenCommit {
  * matching rule.
  */
 export class CommitInterceptor {
-  #open: OpenCommit | null = null;
-  #position = '0/0';
+  #openCommit: OpenCommit | null = null;
+  #walPosition = '0/0';
 
   constructor(
     private readonly host: CommitHost,
@@ -51,21 +51,21 @@ export class CommitInterceptor {
 
   /** The transaction that reached the gate and whose outcome is not known yet. */
   get transaction(): string | null {
-    return this.#open?.transaction ?? null;
+    return this.#openCommit?.transaction ?? null;
   }
 
   get isHeld(): boolean {
-    return this.#open?.verdict === null;
+    return this.#openCommit?.verdict === null;
   }
 
   /** The error to send to the client in place of the gate's rejection. */
   get injectedError(): InjectedError | null {
-    return this.#open?.error ?? null;
+    return this.#openCommit?.error ?? null;
   }
 
   /** A COMMIT PREPARED bypasses the gate, so only its command tag or an error signals that it finished. */
   get isCommitPrepared(): boolean {
-    return this.#open?.form === 'commit-prepared';
+    return this.#openCommit?.form === 'commit-prepared';
   }
 
   /**
@@ -73,15 +73,18 @@ export class CommitInterceptor {
    * gets no fault.
    */
   async atGate({ transaction, isolation, position, rows }: GateMessage, name: string | null): Promise<void> {
-    this.#position = position;
+    this.#walPosition = position;
     // Chained deferred triggers wrote more rows after the gate fired, which queued the gate again.
-    if (this.#open) {
-      this.#open.rows = rows;
+    if (this.#openCommit) {
+      this.#openCommit.rows = rows;
       return;
     }
-    if (name !== null) this.#open = { form: { name }, transaction, rule: null, error: null, rows, verdict: 'pass' };
-    const moment = { rows, isolation, place: this.session.place() };
-    const verdict = name === null ? await this.#begin('commit', transaction, moment) : 'pass';
+    if (name !== null) {
+      this.#openCommit = { form: { name }, transaction, rule: null, error: null, rows, verdict: 'pass' };
+      await this.host.gatekeeper.decide(transaction, 'pass');
+      return;
+    }
+    const verdict = await this.#begin('commit', transaction, { rows, isolation, place: this.session.commitPlace() });
     if (verdict) await this.host.gatekeeper.decide(transaction, verdict);
   }
 
@@ -91,23 +94,23 @@ export class CommitInterceptor {
     return this.#begin('commit-prepared', transaction, { rows, isolation: 'read committed', place: 'commit' });
   }
 
-  async #begin(form: OpenCommit['form'], transaction: string, moment: CommitContext): Promise<GateDecision | null> {
+  async #begin(form: OpenCommit['form'], transaction: string, context: CommitContext): Promise<GateDecision | null> {
     const { faults, gatekeeper, report } = this.host;
-    const { rows } = moment;
-    const rule = faults.take(() => (this.session.clientWaits() ? { rows } : null))?.rule ?? null;
-    const error = rule?.fault.kind === 'error' ? injectedError(rule.fault.code, moment) : null;
+    const { rows } = context;
+    const rule = faults.take(() => (this.session.isClientWaiting() ? { rows } : null))?.rule ?? null;
+    const error = rule?.fault.kind === 'error' ? injectedError(rule.fault.code, context) : null;
     const open: OpenCommit = { form, transaction, rule, error, rows, verdict: null };
-    this.#open = open;
+    this.#openCommit = open;
     if (rule && rule.fault.kind !== 'lost-reply' && rule.fault.kind !== 'late-reply') {
       const { fault } = rule;
       // Start the hold before reporting it, so that a listener can count or release it.
       const shouldContinue =
         fault.kind === 'delay' ? faults.hold(fault.milliseconds, rule) : error?.severity === 'ERROR';
       report({ kind: 'fault', rule, rows, committed: false, ...(error && { code: error.code }) });
-      // Without its session, the gate would give up on the held commit.
+      // The empty query reconnects the control session if needed. Without it, the gate would abort the held commit.
       if (fault.kind === 'delay') gatekeeper.query('SELECT').catch(() => {});
       if (!(await shouldContinue)) {
-        this.#open = null;
+        this.#openCommit = null;
         if (error) await this.session.endWith(error);
         else this.session.cut();
         return null;
@@ -118,21 +121,22 @@ export class CommitInterceptor {
   }
 
   /**
-   * Call this before forwarding any reply to the commit. Unless `isCertain` is set, it queries the server for the
-   * outcome.
+   * Call this before forwarding any reply to the commit. Unless `isSuccessCertain` is set, it queries the server for
+   * the outcome.
    */
-  async end(isCertain: boolean): Promise<void> {
+  async end({ isSuccessCertain }: { readonly isSuccessCertain: boolean }): Promise<void> {
     const { faults, gatekeeper, prepared, slots, report } = this.host;
-    if (!this.#open?.verdict) return;
-    const { form, transaction, rule, rows, verdict } = this.#open;
-    const committed = verdict === 'pass' && (isCertain || (await gatekeeper.queryStatus(transaction)) === 'committed');
-    this.#open = null;
+    if (!this.#openCommit?.verdict) return;
+    const { form, transaction, rule, rows, verdict } = this.#openCommit;
+    const committed =
+      verdict === 'pass' && (isSuccessCertain || (await gatekeeper.queryStatus(transaction)) === 'committed');
+    this.#openCommit = null;
     if (form !== 'commit-prepared') gatekeeper.releaseDecision(transaction, verdict).catch(() => {});
     if (typeof form === 'object') prepared.add({ name: form.name, transaction, rows });
     if (form !== 'commit') await prepared.settle();
     else if (committed) {
       report({ kind: 'committed', rows });
-      slots.committed(rows, this.#position);
+      slots.recordCommit(rows, this.#walPosition);
     }
     if (!rule) return;
     const { fault } = rule;
@@ -142,7 +146,7 @@ export class CommitInterceptor {
       if (!(await shouldContinue)) return this.session.cut();
     }
     if (fault.kind === 'delay' || fault.kind === 'late-reply') {
-      report({ kind: 'released', rule, rows, committed, clientWaits: this.session.clientWaits() });
+      report({ kind: 'released', rule, rows, committed, clientWaits: this.session.isClientWaiting() });
     }
   }
 }

@@ -13,47 +13,51 @@ type TargetDatabase = Pick<Upstream, 'database' | 'ownsServer'> & {
   readonly role: { readonly superuser: string } | null;
 };
 type RewriteListener = (rewrite: Rewrite) => void;
-type Replacement = readonly [kind: Rewrite['kind'], sql: string];
+interface Replacement {
+  readonly kind: Rewrite['kind'];
+  readonly sql: string;
+}
 
 const noOpSql = "DO 'BEGIN END'";
-const skipped: Replacement = ['server', noOpSql];
+const skipped: Replacement = { kind: 'server', sql: noOpSql };
 
 /** A quick check that lets most statements skip the lexer. */
-const firstWords = /\b(?:create|alter|drop|grant|revoke|reassign|comment\s+on)\b/i;
+const rewrittenKeywords = /\b(?:create|alter|drop|grant|revoke|reassign|comment\s+on)\b/i;
 const verbs = ['create', 'alter', 'drop', 'grant', 'revoke', 'reassign', 'comment', 'set', 'reset', 'execute'];
 
-const shownChars = 120;
+const maxShownChars = 120;
+/** A placeholder of PostgreSQL's `format` function, such as `%I` or `%1$L`. */
+const formatPlaceholder = /%(?:\d+\$)?[IsL]/g;
 
 /** Rewrites the statements in `text` that would have effects outside the database. All other bytes are unchanged. */
 export function confineSql(text: string, targetDatabase: TargetDatabase, onRewrite: RewriteListener): string {
-  if (!firstWords.test(text) && !(targetDatabase.role && superuserSetting.test(text))) return text;
-  return replaceEach(text, splitStatements(text), (statement) =>
-    isWord(statement.tokens[0], 'do') && !targetDatabase.ownsServer
-      ? confineBlock(text, statement, targetDatabase, onRewrite)
-      : reportRewrite(
-          rewriteStatement(text, statement, targetDatabase),
-          text.slice(statement.start, statement.end),
-          onRewrite,
-        ),
-  );
+  const mayNeedRewrite = rewrittenKeywords.test(text) || (targetDatabase.role && superuserSetting.test(text));
+  if (!mayNeedRewrite) return text;
+  return replaceEach(text, splitStatements(text), (statement) => {
+    if (isWord(statement.tokens[0], 'do') && !targetDatabase.ownsServer)
+      return confineBlock(text, statement, targetDatabase, onRewrite);
+    const replacement = rewriteStatement(text, statement, targetDatabase);
+    return reportRewrite(replacement, text.slice(statement.start, statement.end), onRewrite);
+  });
 }
 
 /** Formats the start of a statement as one line for display. */
 export function formatStatement(sql: string): string {
   let shown = '';
-  let at = 0;
+  let previousEnd = 0;
   for (const token of tokenize(sql)) {
     if (token.kind === 'comment') continue;
-    shown += (token.start > at ? ' ' : '') + (isString(token) ? "'...'" : token.text);
-    at = token.end;
-    if (shown.length > shownChars) return `${shown.slice(0, shownChars).trim()}...`;
+    shown += (token.start > previousEnd ? ' ' : '') + (isString(token) ? "'...'" : token.text);
+    previousEnd = token.end;
+    if (shown.length > maxShownChars) return `${shown.slice(0, maxShownChars).trim()}...`;
   }
   return shown.trim();
 }
 
 function reportRewrite(replacement: Replacement | null, sql: string, onRewrite: RewriteListener): string | null {
-  if (replacement) onRewrite({ kind: replacement[0], statement: formatStatement(sql) });
-  return replacement?.[1] ?? null;
+  if (!replacement) return null;
+  onRewrite({ kind: replacement.kind, statement: formatStatement(sql) });
+  return replacement.sql;
 }
 
 function replaceEach(
@@ -62,14 +66,14 @@ function replaceEach(
   replace: (statement: StatementTokens) => string | null,
 ): string {
   let replaced = '';
-  let at = 0;
+  let copiedUpTo = 0;
   for (const statement of statements) {
     const replacement = replace(statement);
     if (replacement === null) continue;
-    replaced += text.slice(at, statement.start) + replacement;
-    at = statement.end;
+    replaced += text.slice(copiedUpTo, statement.start) + replacement;
+    copiedUpTo = statement.end;
   }
-  return replaced + text.slice(at);
+  return replaced + text.slice(copiedUpTo);
 }
 
 /** Rewrites each statement inside a DO block separately, so that the rest of the block still runs. */
@@ -91,8 +95,8 @@ function confineBlock(
     return reportRewrite(rewriteExecute(statementText, sql, targetDatabase), sql, onRewrite);
   });
   if (confined === body) return null;
-  const tag = token.text.slice(0, token.text.indexOf('$', 1) + 1);
-  const quoted = token.kind === 'string' ? literal(confined) : tag + confined + tag;
+  const dollarQuote = token.text.slice(0, token.text.indexOf('$', 1) + 1);
+  const quoted = token.kind === 'string' ? literal(confined) : dollarQuote + confined + dollarQuote;
   return text.slice(start, token.start) + quoted + text.slice(token.end, end);
 }
 
@@ -108,68 +112,93 @@ function withoutControlWords({ tokens, end }: StatementTokens): StatementTokens[
 /** Approximates the SQL that EXECUTE will run, with `_` for each computed part. */
 function executedText(tokens: readonly Token[]): string {
   const strings = tokens.filter(isString).map(({ value }) => value);
-  if (isWord(tokens[1], 'format')) return (strings[0] ?? '').replace(/%(?:\d+\$)?[IsL]/g, '_');
+  if (isWord(tokens[1], 'format')) return (strings[0] ?? '').replace(formatPlaceholder, '_');
   if (!isString(tokens[1])) return '';
   // A computed part, such as a password, may be inside quotes.
   return strings.join('_') + (isString(tokens.at(-1)) ? '' : '_');
 }
 
 function rewriteExecute(statementText: string, sql: string, targetDatabase: TargetDatabase): Replacement | null {
-  const [statement, second] = splitStatements(sql);
-  const [kind] = (statement && !second && rewriteStatement(sql, statement, targetDatabase)) || [];
-  if (kind === 'superuser')
-    return targetDatabase.role && [kind, asSuperuserBlock(statementText, targetDatabase.role.superuser)];
-  if (kind === 'database')
-    return /\bcurrent_database\b/i.test(statementText) && /^\s*alter\s+database/i.test(sql) ? null : skipped;
+  const [statement, secondStatement] = splitStatements(sql);
+  if (!statement || secondStatement) return null;
+  const kind = rewriteStatement(sql, statement, targetDatabase)?.kind;
+  if (kind === 'superuser') {
+    const { role } = targetDatabase;
+    return role ? { kind, sql: asSuperuserBlock(statementText, role.superuser) } : null;
+  }
+  if (kind === 'database') {
+    const altersCurrentDatabase = /\bcurrent_database\b/i.test(statementText) && /^\s*alter\s+database/i.test(sql);
+    return altersCurrentDatabase ? null : skipped;
+  }
   const isSkipped = kind === 'server' || (kind === 'owner' && /^\s*alter\b/i.test(sql));
-  return isSkipped ? [kind, noOpSql] : null;
+  return isSkipped ? { kind, sql: noOpSql } : null;
 }
 
 function rewriteStatement(
   text: string,
-  { tokens, start, end }: StatementTokens,
+  statement: StatementTokens,
   targetDatabase: TargetDatabase,
 ): Replacement | null {
-  const [verb, object] = tokens;
+  const { tokens, start, end } = statement;
+  const [verb, object, afterObject] = tokens;
   const statementText = text.slice(start, end);
-  const isRole = isWord(object, 'role', 'user', 'group') && !isWord(tokens[2], 'mapping');
-  if (isWord(verb, 'alter') && (isRole || isWord(object, 'database'))) {
-    const setting = tokens[isWord(tokens[3], 'in') ? 6 : 3];
-    const index = setting ? tokens.indexOf(setting) : -1;
-    if (!setting || !isWord(setting, 'set', 'reset') || isWord(tokens[index + 1], 'tablespace', 'role')) return skipped;
-    const ours = `ALTER DATABASE ${identifier(targetDatabase.database)} ${text.slice(setting.start, end)}`;
-    return ['database', asSuperuser(ours, targetDatabase)];
-  }
+  const isRole = isWord(object, 'role', 'user', 'group') && !isWord(afterObject, 'mapping');
+
+  if (isWord(verb, 'alter') && (isRole || isWord(object, 'database')))
+    return redirectSetting(text, statement, targetDatabase);
   if (isWord(verb, 'create') && isRole) {
     if (!targetDatabase.ownsServer) return skipped;
-    return ['if-possible', ignoreErrors('duplicate_object OR unique_violation OR undefined_object', statementText)];
+    const sql = ignoreErrors('duplicate_object OR unique_violation OR undefined_object', statementText);
+    return { kind: 'if-possible', sql };
   }
   if (isWord(verb, 'create', 'alter', 'drop', 'reassign')) {
     if (isRole || isWord(object, 'database', 'tablespace', 'system', 'owned')) return skipped;
-    if (changesOwner(tokens)) return ['owner', noOpSql];
+    if (changesOwner(tokens)) return { kind: 'owner', sql: noOpSql };
   }
-  if (isWord(verb, 'comment') && isWord(tokens[2], 'database', 'role', 'tablespace')) return skipped;
-  if (isWord(verb, 'grant', 'revoke') || (isWord(verb, 'alter') && isWord(object, 'default'))) {
-    const on = tokens.findIndex((token) => isWord(token, 'on'));
-    if (on < 0 ? !targetDatabase.ownsServer : isWord(tokens[on + 1], 'database', 'tablespace', 'parameter'))
-      return skipped;
-    const lenient = ignoreErrors('undefined_object OR unique_violation', statementText);
-    // Without FOR ROLE, default privileges are those of the current role.
-    const isForCurrentRole = isWord(verb, 'alter') && !tokens.some((token) => isWord(token, 'for'));
-    return ['if-possible', isForCurrentRole ? lenient : asSuperuser(lenient, targetDatabase)];
-  }
-  if (isWord(verb, 'create') && isWord(object, 'schema')) {
-    const index = tokens.findIndex((token) => isWord(token, 'authorization'));
-    const before = tokens[index - 1];
-    const word = tokens[index];
-    const role = tokens[index + 1];
-    if (!word || !role || isWord(role, 'current_user', 'current_role', 'session_user')) return null;
-    const name = isWord(before, 'schema', 'exists') ? role.text : '';
-    return ['owner', text.slice(start, word.start) + name + text.slice(role.end, end)];
-  }
+  // COMMENT ON is followed by the object type.
+  if (isWord(verb, 'comment') && isWord(afterObject, 'database', 'role', 'tablespace')) return skipped;
+  if (isWord(verb, 'grant', 'revoke') || (isWord(verb, 'alter') && isWord(object, 'default')))
+    return rewritePrivileges(statementText, tokens, targetDatabase);
+  if (isWord(verb, 'create') && isWord(object, 'schema')) return removeSchemaOwner(text, statement);
   return targetDatabase.role && needsSuperuser(tokens)
-    ? ['superuser', asSuperuser(statementText, targetDatabase)]
+    ? { kind: 'superuser', sql: asSuperuser(statementText, targetDatabase) }
     : null;
+}
+
+/** Applies the SET or RESET of an ALTER ROLE or ALTER DATABASE to the run's database. Other actions are skipped. */
+function redirectSetting(text: string, { tokens, end }: StatementTokens, targetDatabase: TargetDatabase): Replacement {
+  // The action follows `ALTER ROLE name` or `ALTER ROLE name IN DATABASE name`.
+  const [action, setting] = tokens.slice(isWord(tokens[3], 'in') ? 6 : 3);
+  if (!action || !isWord(action, 'set', 'reset') || isWord(setting, 'tablespace', 'role')) return skipped;
+  const redirected = `ALTER DATABASE ${identifier(targetDatabase.database)} ${text.slice(action.start, end)}`;
+  return { kind: 'database', sql: asSuperuser(redirected, targetDatabase) };
+}
+
+/** Rewrites a GRANT, a REVOKE or an ALTER DEFAULT PRIVILEGES. */
+function rewritePrivileges(
+  statementText: string,
+  tokens: readonly Token[],
+  targetDatabase: TargetDatabase,
+): Replacement {
+  const onIndex = tokens.findIndex((token) => isWord(token, 'on'));
+  const isRoleMembership = onIndex < 0;
+  if (isRoleMembership && !targetDatabase.ownsServer) return skipped;
+  if (!isRoleMembership && isWord(tokens[onIndex + 1], 'database', 'tablespace', 'parameter')) return skipped;
+  const lenientSql = ignoreErrors('undefined_object OR unique_violation', statementText);
+  // Without FOR ROLE, default privileges are those of the current role.
+  const isForCurrentRole = isWord(tokens[0], 'alter') && !tokens.some((token) => isWord(token, 'for'));
+  return { kind: 'if-possible', sql: isForCurrentRole ? lenientSql : asSuperuser(lenientSql, targetDatabase) };
+}
+
+/** Removes `AUTHORIZATION role` from a CREATE SCHEMA. */
+function removeSchemaOwner(text: string, { tokens, start, end }: StatementTokens): Replacement | null {
+  const index = tokens.findIndex((token) => isWord(token, 'authorization'));
+  const keyword = tokens[index];
+  const role = tokens[index + 1];
+  if (!keyword || !role || isWord(role, 'current_user', 'current_role', 'session_user')) return null;
+  const isNamedAfterRole = isWord(tokens[index - 1], 'schema', 'exists');
+  const schemaName = isNamedAfterRole ? role.text : '';
+  return { kind: 'owner', sql: text.slice(start, keyword.start) + schemaName + text.slice(role.end, end) };
 }
 
 function isString(token: Token | undefined): boolean {

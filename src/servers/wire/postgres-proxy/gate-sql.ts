@@ -29,18 +29,18 @@ export function tableNameSql(alias: string): string {
     FROM pg_namespace WHERE oid = ${alias}.relnamespace)`;
 }
 
-const header = 'RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp';
+const triggerFunctionHeader = 'RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp';
 
-export const gateTable = (home: string): string => `${home}.inbox_sim_commits`;
+export const gateTable = (tableSchema: string): string => `${tableSchema}.inbox_sim_commits`;
 
-const queueGate = (home: string) =>
-  `SET CONSTRAINTS ${home}.gate DEFERRED; INSERT INTO ${gateTable(home)} VALUES (false);`;
+const queueGateSql = (tableSchema: string) =>
+  `SET CONSTRAINTS ${tableSchema}.gate DEFERRED; INSERT INTO ${gateTable(tableSchema)} VALUES (false);`;
 
 /**
  * The row counter is a local setting, so a rollback to a savepoint restores it. The message is hex-encoded, because the
  * client's encoding may not support all its characters. A partition's column order may differ from its parent table's.
  */
-const reportRow = (home: string) => `CREATE FUNCTION inbox_sim.report_row() ${header}
+const reportRowSql = (tableSchema: string) => `CREATE FUNCTION inbox_sim.report_row() ${triggerFunctionHeader}
   SET TimeZone = 'UTC' SET DateStyle = 'ISO, MDY' SET IntervalStyle = 'postgres' SET bytea_output = 'hex'
   SET extra_float_digits = 1 AS $$
 DECLARE
@@ -52,7 +52,7 @@ BEGIN
   IF coalesce(current_setting('${keySetting}', true), '') = '' THEN RETURN NULL; END IF;
   IF current_setting('inbox_sim.gate', true) IS DISTINCT FROM 'queued' THEN
     PERFORM set_config('inbox_sim.gate', 'queued', true);
-    ${queueGate(home)}
+    ${queueGateSql(tableSchema)}
   END IF;
   IF number > ${reportLimits.rows} THEN RETURN NULL; END IF;
   PERFORM set_config('inbox_sim.rows', number::text, true);
@@ -102,15 +102,17 @@ export const awaitTicket = `DECLARE
  * immediately, the cause is SET CONSTRAINTS ALL IMMEDIATE rather than a commit. PREPARE TRANSACTION also fires it, and
  * can be recognized only from the query text.
  */
-const awaitVerdict = (home: string) => `CREATE FUNCTION inbox_sim.await_verdict() ${header} AS $$
+const awaitVerdictSql = (
+  tableSchema: string,
+) => `CREATE FUNCTION inbox_sim.await_verdict() ${triggerFunctionHeader} AS $$
 DECLARE
   key oid := current_setting('${keySetting}');
   ticket oid := pg_current_xact_id()::text::bigint % 2000000000 + 1;
 BEGIN
   IF NOT NEW.is_second THEN
     PERFORM set_config('inbox_sim.gate', 'probing', true);
-    INSERT INTO ${gateTable(home)} VALUES (true);
-    IF current_setting('inbox_sim.gate') = 'immediate' THEN ${queueGate(home)} END IF;
+    INSERT INTO ${gateTable(tableSchema)} VALUES (true);
+    IF current_setting('inbox_sim.gate') = 'immediate' THEN ${queueGateSql(tableSchema)} END IF;
     PERFORM set_config('inbox_sim.gate', 'queued', true);
     RETURN NULL;
   ELSIF current_setting('inbox_sim.gate') = 'probing' THEN
@@ -130,11 +132,11 @@ END $$`;
  * Undoes the effect of ALTER DEFAULT PRIVILEGES on our objects. A grant would prevent dropping its role, and a table's
  * owner needs EXECUTE to add a partition, which inherits our triggers.
  */
-const resetPrivileges = (home: string) => `DO $$ DECLARE name text; BEGIN
+const resetPrivilegesSql = (tableSchema: string) => `DO $$ DECLARE name text; BEGIN
   FOR name IN SELECT DISTINCT grantee::regrole::text FROM pg_default_acl, aclexplode(defaclacl)
     WHERE grantee NOT IN (0, defaclrole) AND pg_get_userbyid(defaclrole) = current_user
   LOOP
-    EXECUTE format('REVOKE ALL ON SCHEMA inbox_sim FROM %1$s; REVOKE ALL ON ${gateTable(home)} FROM %1$s;
+    EXECUTE format('REVOKE ALL ON SCHEMA inbox_sim FROM %1$s; REVOKE ALL ON ${gateTable(tableSchema)} FROM %1$s;
       REVOKE ALL ON ALL FUNCTIONS IN SCHEMA inbox_sim FROM %1$s', name);
   END LOOP;
   IF NOT has_function_privilege('public', 'inbox_sim.report_row()', 'EXECUTE') THEN
@@ -143,14 +145,14 @@ const resetPrivileges = (home: string) => `DO $$ DECLARE name text; BEGIN
 END $$`;
 
 /**
- * `home` is the schema of the gate's table. Nothing reads that table, so it causes no serialization failures. It is
+ * `tableSchema` is the schema of the gate's table. Nothing reads that table, so it causes no serialization failures. It is
  * unlogged, so no publication includes it.
  */
-export const gateSql = (home: string): string => `CREATE SCHEMA inbox_sim;
-  CREATE UNLOGGED TABLE ${gateTable(home)} (is_second boolean);
-  ${reportRow(home)};
-  ${awaitVerdict(home)};
-  ${resetPrivileges(home)};
-  CREATE CONSTRAINT TRIGGER gate AFTER INSERT ON ${gateTable(home)} DEFERRABLE INITIALLY DEFERRED
+export const gateSql = (tableSchema: string): string => `CREATE SCHEMA inbox_sim;
+  CREATE UNLOGGED TABLE ${gateTable(tableSchema)} (is_second boolean);
+  ${reportRowSql(tableSchema)};
+  ${awaitVerdictSql(tableSchema)};
+  ${resetPrivilegesSql(tableSchema)};
+  CREATE CONSTRAINT TRIGGER gate AFTER INSERT ON ${gateTable(tableSchema)} DEFERRABLE INITIALLY DEFERRED
     FOR EACH ROW EXECUTE FUNCTION inbox_sim.await_verdict();
-  ALTER TABLE ${gateTable(home)} ENABLE ALWAYS TRIGGER gate`;
+  ALTER TABLE ${gateTable(tableSchema)} ENABLE ALWAYS TRIGGER gate`;

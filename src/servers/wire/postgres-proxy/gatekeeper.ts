@@ -26,8 +26,8 @@ export class Gatekeeper {
   constructor(private readonly address: ServerAddress) {}
 
   connect(): Promise<ServerConnection> {
-    const before = this.#connection?.catch(() => null) ?? Promise.resolve(null);
-    this.#connection = before.then((open) => (open && !open.lost ? open : this.#open()));
+    const previous = this.#connection?.catch(() => null) ?? Promise.resolve(null);
+    this.#connection = previous.then((connection) => (connection && !connection.lost ? connection : this.#open()));
     return this.#connection;
   }
 
@@ -48,8 +48,8 @@ export class Gatekeeper {
     return this.#select(`pg_xact_status('${BigInt(transaction)}')`);
   }
 
-  async signal(database: string, pid: number, what: 'cancel' | 'terminate'): Promise<void> {
-    await this.#select(`pg_${what}_backend(pid) FROM pg_stat_get_activity(${pid})
+  async signal(database: string, pid: number, action: 'cancel' | 'terminate'): Promise<void> {
+    await this.#select(`pg_${action}_backend(pid) FROM pg_stat_get_activity(${pid})
       WHERE datid = (SELECT oid FROM pg_database WHERE datname = ${literal(database)})`);
   }
 

@@ -9,7 +9,8 @@ import { brokenMessage, ConnectionRejected, limitExceeded } from './proxy-event.
 
 /** Names and values are raw bytes held in Latin-1 strings, because the client chooses their encoding. */
 export function startupMessage(parameters: Iterable<readonly [string, string]>): Buffer {
-  return encodeMessage('', int32(protocolVersion), Buffer.from(`${[...parameters].flat().join('\0')}\0\0`, 'latin1'));
+  const namesAndValues = [...parameters].flat().join('\0');
+  return encodeMessage('', int32(protocolVersion), Buffer.from(`${namesAndValues}\0\0`, 'latin1'));
 }
 
 /** Parses the fields of an ErrorResponse or NoticeResponse, keyed by their one-letter codes. */
@@ -29,7 +30,9 @@ export function errorMessage(
 
 /** Writes messages, and resolves when the socket can accept more data or closes. */
 export async function send(socket: Socket, messages: readonly Buffer[]): Promise<void> {
-  if (messages.length === 0 || !socket.writable || socket.write(Buffer.concat(messages))) return;
+  if (messages.length === 0 || !socket.writable) return;
+  const canAcceptMore = socket.write(Buffer.concat(messages));
+  if (canAcceptMore) return;
   await new Promise<void>((resolve) => {
     const done = () => {
       socket.off('drain', done).off('close', done);

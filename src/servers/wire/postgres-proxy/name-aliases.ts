@@ -24,39 +24,54 @@ export function findCreatedRoles(text: string): string[] {
 export function resolveAliases(text: string, lookUp: AliasLookup): string {
   if (!keywords.test(text)) return text;
   let resolved = '';
-  let at = 0;
+  let copiedUpTo = 0;
   for (const { tokens } of splitStatements(text)) {
     if (!isWord(tokens[0], 'create', 'alter', 'grant', 'revoke', 'comment', 'set')) continue;
     for (const [index, token] of tokens.entries()) {
       const kind = classifyName(tokens, index);
       const name = kind && lookUp(kind, token.value);
       if (!name) continue;
-      resolved += text.slice(at, token.start) + identifier(name);
-      at = token.end;
+      resolved += text.slice(copiedUpTo, token.start) + identifier(name);
+      copiedUpTo = token.end;
     }
   }
-  return resolved + text.slice(at);
+  return resolved + text.slice(copiedUpTo);
 }
 
 function classifyName(tokens: readonly Token[], index: number): NameKind | null {
   if (tokens[index]?.kind !== 'word' && tokens[index]?.kind !== 'identifier') return null;
   const [verb, object] = tokens;
-  let first = index;
-  while (isOperator(tokens[first - 1], ',')) first -= 2;
-  const previous = tokens[first - (isOperator(tokens[first - 1], '=') ? 2 : 1)];
-  const follows = (before: readonly string[], ...words: readonly string[]) =>
-    isWord(tokens[first - 2], ...before) && isWord(previous, ...words);
+  const listStart = findListStart(tokens, index);
+  // CREATE DATABASE allows `OWNER = name`.
+  const keyword = isOperator(tokens[listStart - 1], '=') ? tokens[listStart - 2] : tokens[listStart - 1];
+  const beforeKeyword = tokens[listStart - 2];
+
   if (isWord(verb, 'create') && isWord(object, 'database')) {
-    if (isWord(previous, 'template')) return 'database';
-    return isWord(previous, 'owner') ? 'role' : null;
+    if (isWord(keyword, 'template')) return 'database';
+    return isWord(keyword, 'owner') ? 'role' : null;
   }
-  if (isWord(verb, 'grant', 'revoke') || isWord(object, 'default')) {
-    if (isWord(previous, 'to', 'from')) return 'role';
-  } else if (isWord(object, 'policy')) return isWord(previous, 'to') ? 'role' : null;
-  else if (first !== index) return null;
-  if (follows(['alter', 'on', 'in'], 'database')) return 'database';
-  const isAlterRole = first === 2 && follows(['alter'], 'role', 'user');
-  const isSetRole = isWord(verb, 'set') && isWord(previous, 'role');
-  const isOwner = follows(['owner'], 'to') || isWord(previous, 'authorization');
-  return isAlterRole || isSetRole || isOwner || follows(['for'], 'role', 'user') ? 'role' : null;
+  const changesPrivileges = isWord(verb, 'grant', 'revoke') || isWord(object, 'default');
+  if (changesPrivileges) {
+    if (isWord(keyword, 'to', 'from')) return 'role';
+  } else {
+    if (isWord(object, 'policy')) return isWord(keyword, 'to') ? 'role' : null;
+    // No other statement takes a list of roles or databases.
+    if (listStart !== index) return null;
+  }
+  if (isWord(beforeKeyword, 'alter', 'on', 'in') && isWord(keyword, 'database')) return 'database';
+
+  const isAfterRoleKeyword = isWord(keyword, 'role', 'user');
+  const isAlterRole = isWord(verb, 'alter') && listStart === 2 && isAfterRoleKeyword;
+  const isForRole = isWord(beforeKeyword, 'for') && isAfterRoleKeyword;
+  const isSetRole = isWord(verb, 'set') && isWord(keyword, 'role');
+  const isOwnerTo = isWord(beforeKeyword, 'owner') && isWord(keyword, 'to');
+  const isRole = isAlterRole || isForRole || isSetRole || isOwnerTo || isWord(keyword, 'authorization');
+  return isRole ? 'role' : null;
+}
+
+/** Returns the index of the first name in the comma-separated list that includes the name at `index`. */
+function findListStart(tokens: readonly Token[], index: number): number {
+  let start = index;
+  while (isOperator(tokens[start - 1], ',')) start -= 2;
+  return start;
 }

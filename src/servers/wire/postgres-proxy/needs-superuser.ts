@@ -17,8 +17,10 @@ const allTriggers = /^alter table .* (?:disable|enable) trigger all\b/;
  */
 export function needsSuperuser(tokens: readonly Token[]): boolean {
   const [verb, first, second] = tokens;
-  if (isWord(verb, 'set', 'reset'))
-    return superuserSetting.test((isWord(first, 'local', 'session') ? second : first)?.value ?? '');
+  if (isWord(verb, 'set', 'reset')) {
+    const setting = isWord(first, 'local', 'session') ? second : first;
+    return superuserSetting.test(setting?.value ?? '');
+  }
   const words = tokens.map(({ value }) => (/^\w+$/.test(value) ? value : '?')).join(' ');
   return localObject.test(words) || allTriggers.test(words) || (routine.test(words) && unsafeRoutine.test(words));
 }

@@ -1,4 +1,5 @@
 import { headerBytes, messageType } from '../../postgres/framing.js';
+import { requestType } from '../postgres-framing/message-types.js';
 
 const maxStatements = 1000;
 
@@ -13,10 +14,18 @@ export class PreparedTexts {
   resolveText(message: Buffer, text: string | null): string | null {
     const type = messageType(message);
     const nameAt = (start: number) => message.toString('latin1', start, message.indexOf(0, start));
-    if (type === 'B') return this.#texts.get(nameAt(message.indexOf(0, headerBytes) + 1)) ?? null;
-    if (type !== 'P' || text === null || nameAt(headerBytes) === '') return text;
-    if (this.#texts.size >= maxStatements) this.#texts.delete(this.#texts.keys().next().value ?? '');
-    this.#texts.set(nameAt(headerBytes), text);
+    if (type === requestType.bind) {
+      const afterPortalName = message.indexOf(0, headerBytes) + 1;
+      return this.#texts.get(nameAt(afterPortalName)) ?? null;
+    }
+    if (type !== requestType.parse || text === null) return text;
+    const statementName = nameAt(headerBytes);
+    if (statementName === '') return text;
+    if (this.#texts.size >= maxStatements) {
+      const [oldestName = ''] = this.#texts.keys();
+      this.#texts.delete(oldestName);
+    }
+    this.#texts.set(statementName, text);
     return null;
   }
 }

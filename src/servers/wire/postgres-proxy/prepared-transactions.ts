@@ -1,6 +1,7 @@
 import type { RowChange } from '../../../common/model/sql.js';
 import { messageType } from '../../postgres/framing.js';
 import { isWord, splitStatements } from '../../postgres/sql/split.js';
+import { requestType } from '../postgres-framing/message-types.js';
 import { encodeMessage } from '../postgres-framing/messages.js';
 import type { Gatekeeper } from './gatekeeper.js';
 import type { ProxyEvent } from './proxy-event.js';
@@ -27,9 +28,9 @@ export class PreparedTransactions {
   /** The transaction that `text` commits, if that is a COMMIT PREPARED. */
   committedBy(text: string): PreparedTransaction | null {
     if (this.#waiting.size === 0) return null;
-    const [statement, second] = splitStatements(text);
+    const [statement, secondStatement] = splitStatements(text);
     const [verb, object, name] = statement?.tokens ?? [];
-    if (second || !isWord(verb, 'commit') || !isWord(object, 'prepared')) return null;
+    if (secondStatement || !isWord(verb, 'commit') || !isWord(object, 'prepared')) return null;
     return [...this.#waiting].find((transaction) => transaction.name === name?.value) ?? null;
   }
 
@@ -37,20 +38,23 @@ export class PreparedTransactions {
   async settle(): Promise<void> {
     for (const prepared of [...this.#waiting]) {
       const status = await this.gatekeeper.queryStatus(prepared.transaction);
-      if (status !== 'in progress' && this.#waiting.delete(prepared) && status === 'committed')
-        this.report({ kind: 'committed', rows: prepared.rows });
+      if (status === 'in progress') continue;
+      // Another session may have handled it during the query.
+      const wasWaiting = this.#waiting.delete(prepared);
+      if (wasWaiting && status === 'committed') this.report({ kind: 'committed', rows: prepared.rows });
     }
   }
 }
 
 /**
- * Returns the transaction name if the statement at index `tags` of `query` is a PREPARE TRANSACTION, and null
+ * Returns the transaction name if the statement at `statementIndex` in `query` is a PREPARE TRANSACTION, and null
  * otherwise.
  */
-export function preparedName(query: string, tags: number): string | null {
+export function preparedName(query: string, statementIndex: number): string | null {
   const statements = splitStatements(query);
   // An Execute always has one statement, regardless of how many command tags preceded it.
-  const [verb, object, name] = statements[statements.length === 1 ? 0 : tags]?.tokens ?? [];
+  const statement = statements.length === 1 ? statements[0] : statements[statementIndex];
+  const [verb, object, name] = statement?.tokens ?? [];
   return isWord(verb, 'prepare') && isWord(object, 'transaction') ? (name?.value ?? null) : null;
 }
 
@@ -59,5 +63,6 @@ export function preparedName(query: string, tags: number): string | null {
  */
 export function failingRequest(request: Buffer): Buffer {
   const type = messageType(request);
-  return encodeMessage(type, Buffer.from('refused by inbox-sim\0'), Buffer.alloc(type === 'E' ? 4 : 0));
+  const rowLimitField = Buffer.alloc(type === requestType.execute ? 4 : 0);
+  return encodeMessage(type, Buffer.from('refused by inbox-sim\0'), rowLimitField);
 }

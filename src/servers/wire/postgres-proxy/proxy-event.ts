@@ -1,3 +1,4 @@
+import { sqlState } from '../postgres-framing/sql-state.js';
 import type { Commit, CommitRule } from './commit-rule.js';
 import type { ProxyLimits } from './proxy-limits.js';
 import type { ConfirmRule } from './replication/confirm-rule.js';
@@ -70,15 +71,15 @@ export class ConnectionRejected extends Error {
 }
 
 export function brokenMessage(detail: string): ConnectionRejected {
-  return new ConnectionRejected({ reason: 'broken-message', detail }, '08P01', detail);
+  return new ConnectionRejected({ reason: 'broken-message', detail }, sqlState.protocolViolation, detail);
 }
 
 export function noReplication(): ConnectionRejected {
   const message = 'inbox-sim allows replication only on its own temporary server: omit --postgres URL';
-  return new ConnectionRejected({ reason: 'replication' }, '0A000', message);
+  return new ConnectionRejected({ reason: 'replication' }, sqlState.featureNotSupported, message);
 }
 
 export function limitExceeded(limit: keyof ProxyLimits, value: number): ConnectionRejected {
-  const code = limit === 'connections' ? '53300' : '54000';
+  const code = limit === 'connections' ? sqlState.tooManyConnections : sqlState.programLimitExceeded;
   return new ConnectionRejected({ reason: 'limit', limit }, code, `inbox-sim: past the limit ${limit} = ${value}`);
 }

@@ -4,6 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { present } from '../../../common/base/assert.js';
 import { ServerUnavailable } from '../../postgres/server/unavailable.js';
 import { ArmedFaults } from '../armed-faults.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { type CommitFaults, matchesRule } from './commit-rule.js';
 import { keySetting } from './gate-sql.js';
 import { Gatekeeper } from './gatekeeper.js';
@@ -61,8 +62,11 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   const limits = { ...proxyLimits, ...options.limits };
   const faults: CommitFaults = new ArmedFaults(matchesRule);
   const confirmFaults: ConfirmFaults = new ArmedFaults(() => true);
-  const fail = (client: Socket, error: unknown) =>
-    closeWithError(client, error, (event) => (closing && event.kind === 'refused' ? undefined : report(event)));
+  const reportUnlessClosing = (event: ProxyEvent) => {
+    const isCausedByClose = closing !== null && event.kind === 'refused';
+    if (!isCausedByClose) report(event);
+  };
+  const fail = (client: Socket, error: unknown) => closeWithError(client, error, reportUnlessClosing);
   const upstreams = [upstream].flat();
   const gatekeeper = new Gatekeeper(present(upstreams[0], 'upstream').controlAddress);
   const shared = { watcher, faults, gatekeeper, report, fail };
@@ -70,27 +74,27 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   const hosts = new WeakMap<Upstream, SessionHost>();
   const clients = new Set<Socket>();
   const sessions = new Set<Session>();
-  const serving = new Set<Promise<void>>();
-  let isAway = false;
+  const activeHandlers = new Set<Promise<void>>();
+  let isInOutage = false;
   let closing: Promise<void> | null = null;
 
   async function serve(client: Socket): Promise<void> {
     const reader = createReader(client, limits.messageBytes);
-    const tooSlow = () => fail(client, limitExceeded('startupMilliseconds', limits.startupMilliseconds));
-    const timer = setTimeout(tooSlow, limits.startupMilliseconds);
-    const isTooMany = clients.size > limits.connections;
+    const onStartupTimeout = () => fail(client, limitExceeded('startupMilliseconds', limits.startupMilliseconds));
+    const timer = setTimeout(onStartupTimeout, limits.startupMilliseconds);
+    const isOverConnectionLimit = clients.size > limits.connections;
     const startup = await readStartup(client, reader).finally(() => clearTimeout(timer));
     if (startup?.kind !== 'session') {
       if (startup) await Promise.all([...sessions].map((session) => session.cancel(startup.key)));
       return client.destroySoon();
     }
     if (await hasClosed(client)) return;
-    if (isTooMany) throw limitExceeded('connections', limits.connections);
+    if (isOverConnectionLimit) throw limitExceeded('connections', limits.connections);
     const target = await route(readLogin(startup.parameters));
     const host = hosts.get(target.upstream) ?? createSessionHost(target.upstream, shared, confirmFaults);
     hosts.set(target.upstream, host);
     if (startup.isReplication && !host.upstream.ownsServer) throw noReplication();
-    const refusal = isAway ? serverErrors.startingUp : watcher?.login();
+    const refusal = isInOutage ? serverErrors.startingUp : watcher?.login();
     if (refusal) return void client.end(errorMessage('FATAL', refusal.code, refusal.message));
     await gatekeeper.connect();
     const parameters = startup.parameters.set(keySetting, String(gatekeeper.key));
@@ -107,10 +111,10 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   const listener = createServer({ noDelay: true }, (client) => {
     clients.add(client);
     client.on('error', () => {}).on('close', () => clients.delete(client));
-    const served = serve(client)
+    const handler = serve(client)
       .catch((error) => fail(client, error))
-      .finally(() => serving.delete(served));
-    serving.add(served);
+      .finally(() => activeHandlers.delete(handler));
+    activeHandlers.add(handler);
   });
   await once(listener.listen(options.port, loopback), 'listening');
   // The OS ran out of sockets.
@@ -120,7 +124,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     listener.close();
     for (const session of sessions) session.cut();
     for (const client of clients) client.destroy();
-    await dropUntil(Promise.all(serving), [faults, confirmFaults]);
+    await dropUntil(Promise.all(activeHandlers), [faults, confirmFaults]);
     await gatekeeper.close();
   }
 
@@ -131,10 +135,10 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     sessions: () => sessions.size,
     streams: () => [...sessions].filter(({ isStreaming }) => isStreaming),
     startOutage() {
-      isAway = true;
+      isInOutage = true;
       for (const session of sessions) void session.endWith(serverErrors.shutdown);
       return () => {
-        isAway = false;
+        isInOutage = false;
       };
     },
     close: () => (closing ??= close()),
@@ -155,16 +159,16 @@ async function dropUntil(ended: Promise<unknown>, faults: readonly (CommitFaults
   };
   for (const fault of faults) fault.disarm();
   drop();
-  const dropping = setInterval(drop, 20);
-  await ended.finally(() => clearInterval(dropping));
+  const dropTimer = setInterval(drop, 20);
+  await ended.finally(() => clearInterval(dropTimer));
 }
 
 /** Closes a connection, and reports the reason to the client and the event listener. */
 function closeWithError(client: Socket, error: unknown, report: ProxyOptions['onEvent']): void {
-  const refused = error instanceof ServerUnavailable ? toRejection(error) : error;
-  if (refused instanceof ConnectionRejected) {
-    report({ kind: 'refused', refusal: refused.refusal });
-    if (client.writable) client.write(errorMessage('FATAL', refused.code, refused.message));
+  const rejection = error instanceof ServerUnavailable ? toRejection(error) : error;
+  if (rejection instanceof ConnectionRejected) {
+    report({ kind: 'refused', refusal: rejection.refusal });
+    if (client.writable) client.write(errorMessage('FATAL', rejection.code, rejection.message));
   } else report({ kind: 'bug', error });
   client.destroySoon();
 }
@@ -172,7 +176,7 @@ function closeWithError(client: Socket, error: unknown, report: ProxyOptions['on
 function toRejection({ reason, message }: ServerUnavailable): ConnectionRejected {
   return new ConnectionRejected(
     { reason: 'server', detail: message },
-    reason === 'connections' ? '53300' : '08006',
+    reason === 'connections' ? sqlState.tooManyConnections : sqlState.connectionFailure,
     message,
   );
 }

@@ -34,19 +34,19 @@ export async function openRawSession(
   });
   const { connection } = client as unknown as { connection: PgInternals };
   const chunks: Buffer[] = [];
-  let parse: (chunk: Buffer) => void = () => {};
-  const read = (chunk: Buffer) => {
+  let parseWithPg: (chunk: Buffer) => void = () => {};
+  const onData = (chunk: Buffer) => {
     chunks.push(Buffer.from(chunk));
-    parse(chunk);
+    parseWithPg(chunk);
   };
-  const attach = connection.attachListeners.bind(connection);
+  const attachPgListeners = connection.attachListeners.bind(connection);
   connection.attachListeners = (stream) => {
-    attach({
+    attachPgListeners({
       on: (event, listener) => {
-        if (event === 'data') parse = listener;
+        if (event === 'data') parseWithPg = listener;
       },
     });
-    stream.on('data', read);
+    stream.on('data', onData);
   };
   // `pg` would add a client_encoding of its own.
   connection.startup = ({ user }) => connection.stream.write(buildStartup(user));
@@ -57,5 +57,5 @@ export async function openRawSession(
     connection.stream.destroy();
     throw error;
   }
-  return { socket: connection.stream.pause().off('data', read), received: Buffer.concat(chunks) };
+  return { socket: connection.stream.pause().off('data', onData), received: Buffer.concat(chunks) };
 }

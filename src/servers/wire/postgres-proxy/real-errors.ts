@@ -34,7 +34,7 @@ export interface CommitContext extends Commit {
 
 const statementError = { severity: 'ERROR', isStatementError: true } as const;
 
-const pivot: InjectedError = {
+const serializationPivot: InjectedError = {
   severity: 'ERROR',
   code: '40001',
   message: 'could not serialize access due to read/write dependencies among transactions',
@@ -60,19 +60,19 @@ const terminated = {
   message: 'terminating connection due to administrator command',
 } as const;
 
-const inPlace = { severity: 'ERROR', isStatementError: false } as const;
+const plainError = { severity: 'ERROR', isStatementError: false } as const;
 
 /** Errors for a statement that has not run yet, a login and an idle session. */
 export const serverErrors = {
-  deadlock: { ...inPlace, code: '40P01', message: 'deadlock detected', hint: 'See server log for query details.' },
-  timeout: { ...inPlace, code: '57014', message: 'canceling statement due to statement timeout' },
+  deadlock: { ...plainError, code: '40P01', message: 'deadlock detected', hint: 'See server log for query details.' },
+  timeout: { ...plainError, code: '57014', message: 'canceling statement due to statement timeout' },
   readOnly: (verb: string) => ({
-    ...inPlace,
+    ...plainError,
     code: '25006',
     message: `cannot execute ${verb} in a read-only transaction`,
   }),
-  badText: { ...inPlace, code: '22021', message: 'invalid byte sequence for encoding "UTF8": 0x00' },
-  badNumber: { ...inPlace, code: '22003', message: 'integer out of range' },
+  badText: { ...plainError, code: '22021', message: 'invalid byte sequence for encoding "UTF8": 0x00' },
+  badNumber: { ...plainError, code: '22003', message: 'integer out of range' },
   shutdown: { ...terminated, isStatementError: false },
   startingUp: {
     severity: 'FATAL',
@@ -91,10 +91,10 @@ export const serverErrors = {
 export function injectedError(code: string, { rows, isolation, place }: CommitContext): InjectedError {
   if (!Object.hasOwn(errorCategories, code))
     return { severity: 'ERROR', code, message: 'injected by inbox-sim', isStatementError: false };
-  const isPassing = code === errorCategories.passing;
-  if (isPassing && isolation === 'serializable') return pivot;
+  const isTransient = code === errorCategories.passing;
+  if (isTransient && isolation === 'serializable') return serializationPivot;
   if (place !== 'statement') return { ...terminated, isStatementError: place === 'pipeline' };
-  const write = rows.at(-1)?.kind;
-  if (isPassing) return isolation === 'repeatable read' && write === 'update' ? concurrentUpdate : canceled;
-  return write === 'insert' || write === 'update' ? diskFull : canceled;
+  const lastWriteKind = rows.at(-1)?.kind;
+  if (isTransient) return isolation === 'repeatable read' && lastWriteKind === 'update' ? concurrentUpdate : canceled;
+  return lastWriteKind === 'insert' || lastWriteKind === 'update' ? diskFull : canceled;
 }

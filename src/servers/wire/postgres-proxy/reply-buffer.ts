@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { messageType } from '../../postgres/framing.js';
+import { replyType } from '../postgres-framing/message-types.js';
 import { send } from './messages.js';
 
 /** A larger reply is sent in parts, as it would be when the server's own buffer fills up. */
@@ -12,13 +13,13 @@ const maxWithheldBytes = 1024 * 1024;
 export class ReplyBuffer {
   #queue: Buffer[] = [];
   #bytes = 0;
-  #withholds = false;
+  #isWithholding = false;
   #wantsFlush = false;
   /**
    * The queue position at which the last row was written. Null once that statement's command tag was sent to the
    * client.
    */
-  #writeAt: number | null = null;
+  #lastWriteIndex: number | null = null;
 
   constructor(readonly socket: Socket) {}
 
@@ -33,21 +34,21 @@ export class ReplyBuffer {
 
   /** Withholds replies until the next `flush`. */
   withhold(): void {
-    this.#withholds = true;
+    this.#isWithholding = true;
   }
 
   /** Records that the server wrote a row at this point in the reply stream. */
   markWrite(): void {
-    this.#writeAt = this.#queue.length;
+    this.#lastWriteIndex = this.#queue.length;
   }
 
   /** Returns the message types queued since the last write, or null if it is too late to discard them. */
   typesSinceWrite(): string[] | null {
-    return this.#writeAt === null ? null : this.#queue.slice(this.#writeAt).map(messageType);
+    return this.#lastWriteIndex === null ? null : this.#queue.slice(this.#lastWriteIndex).map(messageType);
   }
 
   dropSinceWrite(): void {
-    if (this.#writeAt !== null) this.#queue.length = this.#writeAt;
+    if (this.#lastWriteIndex !== null) this.#queue.length = this.#lastWriteIndex;
   }
 
   /** Whether the client sent a Flush since its last Sync, and is therefore waiting for replies mid-transaction. */
@@ -57,19 +58,21 @@ export class ReplyBuffer {
 
   /** Sends the queued replies unless they must be withheld. */
   async sendUnlessWithheld(): Promise<void> {
-    if (!this.#withholds || this.#wantsFlush || this.#bytes > maxWithheldBytes) await this.send();
+    if (!this.#isWithholding || this.#wantsFlush || this.#bytes > maxWithheldBytes) await this.send();
   }
 
   flush(): Promise<void> {
-    this.#withholds = false;
+    this.#isWithholding = false;
     return this.send();
   }
 
   /** Sends everything queued so far, but keeps withholding later replies. */
   send(): Promise<void> {
-    // CommandComplete and PortalSuspended.
-    const isAnswered = this.typesSinceWrite()?.some((type) => type === 'C' || type === 's') ?? true;
-    this.#writeAt = isAnswered ? null : 0;
+    const isWriteAnswered =
+      this.typesSinceWrite()?.some(
+        (type) => type === replyType.commandComplete || type === replyType.portalSuspended,
+      ) ?? true;
+    this.#lastWriteIndex = isWriteAnswered ? null : 0;
     const messages = this.#queue;
     this.#queue = [];
     this.#bytes = 0;

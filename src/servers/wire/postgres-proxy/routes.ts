@@ -1,4 +1,5 @@
 import type { ServerAddress } from '../../postgres/server/address.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { ConnectionRejected } from './proxy-event.js';
 import type { Upstream } from './upstream.js';
 
@@ -29,9 +30,9 @@ export function readLogin(parameters: ReadonlyMap<string, string>): Login {
  * @throws ConnectionRejected
  */
 export function routeByName(upstreams: readonly Upstream[], { database: name }: Login): Route {
-  const upstream = upstreams.find((candidate) => (candidate.name ?? name) === name);
+  const upstream = upstreams.find((candidate) => candidate.name === undefined || candidate.name === name);
   if (upstream) return { upstream, address: upstream.address };
   const known = upstreams.flatMap((candidate) => candidate.name ?? []);
   const message = `database "${name}" does not exist; inbox-sim has ${known.join(', ')}`;
-  throw new ConnectionRejected({ reason: 'unknown-database', name, known }, '3D000', message);
+  throw new ConnectionRejected({ reason: 'unknown-database', name, known }, sqlState.invalidCatalogName, message);
 }

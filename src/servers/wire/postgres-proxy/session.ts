@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { headerBytes, messageType } from '../../postgres/framing.js';
 import type { MessageReader } from '../postgres-framing/message-reader.js';
+import { replyType, requestType } from '../postgres-framing/message-types.js';
 import { type CommitHost, CommitInterceptor } from './commits.js';
 import { gateCodes } from './gate-sql.js';
 import { errorMessage, parseErrorFields, send } from './messages.js';
@@ -31,9 +32,13 @@ const graceMilliseconds = 1000;
 const tableTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA|DATABASE|ROLE)|DO\0)/;
 const tableTexts = /\bcreate\s+(?:unlogged\s+)?table\b/i;
 
-/** The server flushes its buffer after these: ReadyForQuery, errors, notifications and CopyInResponse. */
-const flushingTypes = 'ZEAG';
-
+/** The server flushes its buffer after these. */
+const flushingTypes: readonly string[] = [
+  replyType.readyForQuery,
+  replyType.error,
+  replyType.notification,
+  replyType.copyInResponse,
+];
 const beginTags = /^(?:BEGIN|START TRANSACTION)\0/;
 
 /** Proxies one authenticated client to its PostgreSQL backend. */
@@ -42,9 +47,9 @@ export class Session {
   readonly #commits: CommitInterceptor;
   readonly #slots: SlotSession;
   readonly #shownDatabase: string | null;
-  readonly #written: WrittenRows;
-  #key: Buffer | null = null;
-  readonly #prepared = new PreparedTexts();
+  readonly #writtenRows: WrittenRows;
+  #backendKey: Buffer | null = null;
+  readonly #preparedTexts = new PreparedTexts();
   readonly #statements = new StatementTracker();
   #sentTerminate = false;
   /** Set once the backend is being terminated, so that no further commit passes the gate. */
@@ -55,7 +60,7 @@ export class Session {
   /** A transaction block has begun since the session was last idle. */
   #hasBegun = false;
   /** The number of CommandComplete messages since the last ReadyForQuery. */
-  #tags = 0;
+  #tagCount = 0;
   /** Whether the client sent a Query or Sync since the last ReadyForQuery. */
   #awaitsReady = false;
   #lastText = '';
@@ -70,14 +75,14 @@ export class Session {
   ) {
     this.#shownDatabase = chooseShownDatabase(parameters);
     this.#client = new ReplyBuffer(client);
-    this.#written = new WrittenRows(host.upstream);
-    const ends = {
+    this.#writtenRows = new WrittenRows(host.upstream);
+    const control = {
       cut: () => this.cut(),
       endWith: (error: InjectedError) => this.endWith(error),
-      clientWaits: () => this.#clientWaits,
+      isClientWaiting: () => this.#isClientWaiting,
     };
-    this.#commits = new CommitInterceptor(host, { ...ends, place: () => this.#commitPosition() });
-    this.#slots = new SlotSession(host, { ...ends, hasEnded: () => server.socket.destroyed }, isReplication);
+    this.#commits = new CommitInterceptor(host, { ...control, commitPlace: () => this.#commitPlace() });
+    this.#slots = new SlotSession(host, { ...control, hasEnded: () => server.socket.destroyed }, isReplication);
   }
 
   /** Resolves when the backend disconnects. */
@@ -90,7 +95,7 @@ export class Session {
     try {
       await this.#forwardReplies();
       if (this.#isSilent) return;
-      await this.#commits.end(false);
+      await this.#commits.end({ isSuccessCertain: false });
       await this.host.prepared.settle();
       await this.#client.flush();
       socket.destroySoon();
@@ -109,11 +114,11 @@ export class Session {
    * canceled.
    */
   async cancel(key: Buffer): Promise<void> {
-    if (this.#key?.equals(key) && !this.#commits.isHeld) await this.#signal(key, 'cancel');
+    if (this.#backendKey?.equals(key) && !this.#commits.isHeld) await this.#signal(key, 'cancel');
   }
 
-  #signal(key: Buffer, what: 'cancel' | 'terminate'): Promise<void> {
-    return this.host.gatekeeper.signal(this.host.upstream.database, key.readInt32BE(), what);
+  #signal(key: Buffer, action: 'cancel' | 'terminate'): Promise<void> {
+    return this.host.gatekeeper.signal(this.host.upstream.database, key.readInt32BE(), action);
   }
 
   cut(): void {
@@ -122,11 +127,11 @@ export class Session {
   }
 
   get isStreaming(): boolean {
-    return this.#slots.isStreaming && this.#clientWaits;
+    return this.#slots.isStreaming && this.#isClientWaiting;
   }
 
   /** False once the client has closed the connection. Its remaining requests still run, but get no fault. */
-  get #clientWaits(): boolean {
+  get #isClientWaiting(): boolean {
     return this.#client.isWaiting && !this.#sentTerminate;
   }
 
@@ -140,9 +145,9 @@ export class Session {
   async endWith(error: InjectedError): Promise<void> {
     this.#terminate();
     this.#addError(error);
-    const sent = this.#client.flush();
+    const request = this.#client.flush();
     this.#client.socket.destroySoon();
-    await sent;
+    await request;
   }
 
   #addError(error: InjectedError): void {
@@ -150,11 +155,12 @@ export class Session {
     this.#client.add(errorMessage(error.severity, error.code, error.message, error));
   }
 
-  #commitPosition(): CommitContext['place'] {
+  #commitPlace(): CommitContext['place'] {
     const types = this.#hasBegun ? null : this.#client.typesSinceWrite();
     if (types === null) return 'commit';
-    // A ParseComplete, or the tag of a second statement.
-    return types.includes('1') || types.indexOf('C') !== types.lastIndexOf('C') ? 'pipeline' : 'statement';
+    const tagCount = types.filter((type) => type === replyType.commandComplete).length;
+    const ranLaterRequest = tagCount > 1 || types.includes(replyType.parseComplete);
+    return ranLaterRequest ? 'pipeline' : 'statement';
   }
 
   #onClientClosed(): void {
@@ -177,26 +183,29 @@ export class Session {
     if (this.#isTerminating || socket.destroyed) return;
     this.#isTerminating = true;
     clearTimeout(this.#timer);
-    if (!this.#key) return void socket.destroy();
-    this.#signal(this.#key, 'terminate').catch(() => socket.destroy());
+    if (!this.#backendKey) return void socket.destroy();
+    this.#signal(this.#backendKey, 'terminate').catch(() => socket.destroy());
     this.#timer = setTimeout(() => socket.destroy(), 5 * graceMilliseconds);
   }
 
   async #forwardRequests(): Promise<void> {
     for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
       if (this.#isSilent) return void this.#client.socket.resetAndDestroy();
-      this.#sentTerminate ||= batch.some((sent) => messageType(sent) === 'X');
+      this.#sentTerminate ||= batch.some((request) => messageType(request) === requestType.terminate);
       const messages: Buffer[] = [];
-      for (const sent of batch) {
-        if (this.#slots.confirms(sent)) {
-          if (await this.#slots.confirm(sent, () => send(this.server.socket, [...messages.splice(0), sent]))) continue;
-          return;
+      for (const request of batch) {
+        if (this.#slots.isConfirmation(request)) {
+          const sendWithEarlierMessages = () => send(this.server.socket, [...messages.splice(0), request]);
+          const isSessionOpen = await this.#slots.confirm(request, sendWithEarlierMessages);
+          if (!isSessionOpen) return;
+          continue;
         }
-        const message = await this.#applyWatcher(this.#slots.request(this.#onRequest(sent)));
+        const message = await this.#applyWatcher(this.#slots.rewriteRequest(this.#onRequest(request)));
         if (!message) return this.cut();
         const type = messageType(message);
-        const prepared = 'QE'.includes(type) && this.#isReady ? this.host.prepared.committedBy(this.#lastText) : null;
-        if ('QS'.includes(type)) this.#awaitsReady = true;
+        const runsStatement = type === requestType.query || type === requestType.execute;
+        const prepared = runsStatement && this.#isReady ? this.host.prepared.committedBy(this.#lastText) : null;
+        if (type === requestType.query || type === requestType.sync) this.#awaitsReady = true;
         if (prepared) this.#client.withhold();
         const verdict = prepared ? await this.#commits.beforeCommitPrepared(prepared) : 'pass';
         if (verdict === null) return;
@@ -210,7 +219,7 @@ export class Session {
   async #applyWatcher(request: Buffer): Promise<Buffer | null> {
     const { watcher } = this.host;
     const statement = watcher && this.#statements.read(request, this.#lastText);
-    const fault = statement && this.#clientWaits ? await watcher.statement(statement, this) : null;
+    const fault = statement && this.#isClientWaiting ? await watcher.statement(statement, this) : null;
     if (fault === 'cut') return null;
     return fault ? this.#statements.replaceWithFailure(request, fault) : request;
   }
@@ -220,15 +229,18 @@ export class Session {
     return !this.#awaitsReady && !this.#hasBegun && this.#commits.transaction === null;
   }
 
-  #onRequest(sent: Buffer): Buffer {
-    const { message, text: parsed } = readRequest(sent, this.host.upstream, this.#shownDatabase);
-    const text = this.#prepared.resolveText(message, parsed);
+  #onRequest(request: Buffer): Buffer {
+    const { message, text: sqlText } = readRequest(request, this.host.upstream, this.#shownDatabase);
+    const text = this.#preparedTexts.resolveText(message, sqlText);
     const type = messageType(message);
     this.#lastText = text ?? this.#lastText;
     if (text !== null) this.host.report({ kind: 'statement', text });
     if (text !== null && tableTexts.test(text)) this.#mayHaveNewTables = true;
-    if ('HSQ'.includes(type)) this.#client.wantsFlush = type === 'H';
-    if (type === 'H' && this.#commits.transaction === null) void this.#client.sendUnlessWithheld();
+    if (type === requestType.sync || type === requestType.query) this.#client.wantsFlush = false;
+    if (type === requestType.flush) {
+      this.#client.wantsFlush = true;
+      if (this.#commits.transaction === null) void this.#client.sendUnlessWithheld();
+    }
     return message;
   }
 
@@ -238,9 +250,13 @@ export class Session {
       if (this.#isSilent) continue;
       for (const message of batch) {
         // Fast path: data rows need no processing, and there may be millions of them.
-        if (messageType(message) === 'D' && this.#commits.transaction === null && !this.#slots.readsRows)
+        if (
+          messageType(message) === replyType.dataRow &&
+          this.#commits.transaction === null &&
+          !this.#slots.mayRewriteRows
+        )
           this.#client.add(message);
-        else await this.#onReply(await this.#slots.reply(message));
+        else await this.#onReply(await this.#slots.rewriteReply(message));
       }
       await this.#client.sendUnlessWithheld();
     }
@@ -248,35 +264,42 @@ export class Session {
 
   async #onReply(message: Buffer): Promise<void> {
     const type = messageType(message);
-    const { C: code = '', M: text = '' } = type === 'N' || type === 'E' ? parseErrorFields(message) : {};
-    if (type === 'N' && (code === gateCodes.row || code === gateCodes.commit)) return this.#onTrigger(code, text);
-    if (type === 'N' && code === gateCodes.slot) return this.#isTerminating ? undefined : this.#slots.notice(text);
+    const isNotice = type === replyType.notice;
+    const isError = type === replyType.error;
+    const { C: code = '', M: text = '' } = isNotice || isError ? parseErrorFields(message) : {};
+    if (isNotice && (code === gateCodes.row || code === gateCodes.commit)) return this.#onTrigger(code, text);
+    if (isNotice && code === gateCodes.slot) return this.#isTerminating ? undefined : this.#slots.handleNotice(text);
     // The proxy handles authentication, so the client receives only AuthenticationOk.
-    if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
-    if (type === 'K') this.#key = message.subarray(headerBytes);
+    if (type === replyType.authentication && message.readInt32BE(headerBytes) !== 0) return;
+    if (type === replyType.backendKeyData) this.#backendKey = message.subarray(headerBytes);
+
     const { isCommitPrepared } = this.#commits;
-    const commitError =
-      code === gateCodes.refused || (isCommitPrepared && type === 'E') ? this.#commits.injectedError : null;
-    const injected = commitError ?? (type === 'E' ? this.#statements.injectedFor(code, text) : null);
+    const isCommitRefused = code === gateCodes.refused || (isCommitPrepared && isError);
+    let injected = isCommitRefused ? this.#commits.injectedError : null;
+    if (isError) injected ??= this.#statements.injectedFor(code, text);
+    const isTag = type === replyType.commandComplete;
+    const endsCommit = isCommitPrepared ? isTag || isError : !isNotice;
     // A commit inside a procedure may have succeeded even if an error follows.
-    if (isCommitPrepared ? 'CE'.includes(type) : type !== 'N') await this.#commits.end(type !== 'E');
-    if (type === 'E' && !injected && !this.#isTerminating) this.host.report({ kind: 'error', code, message: text });
-    if (type === 'C') await this.#onTag(message.toString('latin1', headerBytes));
-    if (type === 'Z') {
-      this.#tags = 0;
+    if (endsCommit) await this.#commits.end({ isSuccessCertain: !isError });
+
+    if (isError && !injected && !this.#isTerminating) this.host.report({ kind: 'error', code, message: text });
+    if (isTag) await this.#onTag(message.toString('latin1', headerBytes));
+    if (type === replyType.readyForQuery) {
+      this.#tagCount = 0;
       this.#awaitsReady = false;
+      const isIdle = message.toString('latin1', headerBytes) === 'I';
+      if (isIdle) await this.#onIdle();
     }
-    if (type === 'Z' && message.toString('latin1', headerBytes) === 'I') await this.#onIdle();
     if (injected) this.#addError(injected);
     else this.#client.add(message);
     if (this.#commits.transaction !== null) return;
     // After a notice, the server keeps the rest of the reply in its buffer again.
-    if (type === 'N') await this.#client.send();
+    if (isNotice) await this.#client.send();
     if (flushingTypes.includes(type)) await this.#client.flush();
   }
 
   async #onTag(tag: string): Promise<void> {
-    this.#tags++;
+    this.#tagCount++;
     if (tableTags.test(tag)) this.#mayHaveNewTables = true;
     if (beginTags.test(tag)) this.#hasBegun = true;
     if (tag.endsWith(' PREPARED\0')) await this.host.prepared.settle();
@@ -284,15 +307,15 @@ export class Session {
 
   async #onTrigger(code: string, text: string): Promise<void> {
     this.#client.withhold();
-    const gate = code === gateCodes.commit ? this.#written.atGate(text) : null;
-    const transaction = gate?.transaction ?? this.#written.add(text);
-    if (transaction !== this.#commits.transaction) await this.#commits.end(true);
+    const gate = code === gateCodes.commit ? this.#writtenRows.parseGateMessage(text) : null;
+    const transaction = gate?.transaction ?? this.#writtenRows.add(text);
+    if (transaction !== this.#commits.transaction) await this.#commits.end({ isSuccessCertain: true });
     if (!gate) this.#client.markWrite();
-    else if (!this.#isTerminating) await this.#commits.atGate(gate, preparedName(gate.query, this.#tags));
+    else if (!this.#isTerminating) await this.#commits.atGate(gate, preparedName(gate.query, this.#tagCount));
   }
 
   async #onIdle(): Promise<void> {
-    this.#written.clear();
+    this.#writtenRows.clear();
     this.#hasBegun = false;
     if (!this.#mayHaveNewTables) return;
     this.#mayHaveNewTables = false;

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { asksForReplication, negotiateVersion, readFirstRequest } from '../postgres-framing/handshake.js';
 import type { MessageReader } from '../postgres-framing/message-reader.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { brokenMessage, ConnectionRejected } from './proxy-event.js';
 
 export type Startup =
@@ -19,17 +20,19 @@ export async function readStartup(client: Socket, reader: MessageReader): Promis
     : request;
 }
 
+/** Each name and each value ends with a null byte, and so does the list. */
+const parameterList = /^(?:[^\0]+\0[^\0]*\0)*\0$/;
+const nameAndValue = /([^\0]+)\0([^\0]*)\0/g;
+
 function parseSessionStartup(client: Socket, version: number, text: string): Startup {
-  if (!/^(?:[^\0]+\0[^\0]*\0)*\0$/.test(text)) throw brokenMessage('invalid startup packet layout');
-  const parameters = new Map(
-    [...text.matchAll(/([^\0]+)\0([^\0]*)\0/g)].map(([, name = '', value = '']) => [name, value]),
-  );
+  if (!parameterList.test(text)) throw brokenMessage('invalid startup packet layout');
+  const parameters = new Map([...text.matchAll(nameAndValue)].map(([, name = '', value = '']) => [name, value]));
   const isReplication = parameters.get('replication') === 'database';
   // Physical replication would expose every database on the server.
   if (!isReplication && asksForReplication(parameters)) {
     throw new ConnectionRejected(
       { reason: 'physical-replication' },
-      '0A000',
+      sqlState.featureNotSupported,
       'inbox-sim supports only logical replication',
     );
   }

@@ -1,6 +1,8 @@
 import { headerBytes, messageType } from '../../postgres/framing.js';
 import { isWord, splitStatements } from '../../postgres/sql/split.js';
 import { classifyTransactionControl } from '../../postgres/sql/statement.js';
+import { requestType } from '../postgres-framing/message-types.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { failingRequest } from './prepared-transactions.js';
 import type { InjectedError } from './real-errors.js';
 
@@ -32,13 +34,16 @@ export interface StatementWatcher {
 }
 
 const leadingComments = /^(?:\s+|--.*|\/\*[\s\S]*?\*\/)+/;
+/** The verb of INSERT INTO, DELETE FROM or UPDATE ... SET, anywhere in a statement. */
+const writeVerb = /\b(?:insert(?=\s+into)|delete(?=\s+from)|update(?=\s+\S+\s+(?:\w+\s+){0,2}set\b))/i;
+
 /** Avoids tokenizing most statements. */
 const mayControlTransaction = /\b(?:begin|start|commit|end|abort|prepare|rollback)\b/i;
 
 /** Tracks one session's statements, and can inject an error into one of them. */
 export class StatementTracker {
-  #writes: number | null = null;
-  #bind: Buffer | null = null;
+  #writeCount: number | null = null;
+  #lastBind: Buffer | null = null;
   #error: InjectedError | null = null;
 
   /**
@@ -47,12 +52,12 @@ export class StatementTracker {
    */
   read(request: Buffer, sql: string): Statement | null {
     const type = messageType(request);
-    if (type === 'B') this.#bind = request;
-    if (type !== 'Q' && type !== 'E') return null;
+    if (type === requestType.bind) this.#lastBind = request;
+    if (type !== requestType.query && type !== requestType.execute) return null;
     const text = sql.replace(leadingComments, '');
-    const parameters = type === 'E' && this.#bind ? parseParameters(this.#bind) : [];
-    const statement = { text, ...classifyStatement(text), writesBefore: this.#writes, parameters };
-    if (statement.kind === 'write' && this.#writes !== null) this.#writes++;
+    const parameters = type === requestType.execute && this.#lastBind ? parseParameters(this.#lastBind) : [];
+    const statement = { text, ...classifyStatement(text), writesBefore: this.#writeCount, parameters };
+    if (statement.kind === 'write' && this.#writeCount !== null) this.#writeCount++;
     if (mayControlTransaction.test(sql)) this.#trackTransactionBlock(sql);
     return statement;
   }
@@ -61,8 +66,8 @@ export class StatementTracker {
     for (const { tokens } of splitStatements(sql)) {
       const { kind, chain } = classifyTransactionControl(tokens);
       const isPrepare = isWord(tokens[0], 'prepare') && isWord(tokens[1], 'transaction');
-      if (kind === 'begin' || chain) this.#writes = 0;
-      else if (kind === 'commit' || kind === 'rollback' || isPrepare) this.#writes = null;
+      if (kind === 'begin' || chain) this.#writeCount = 0;
+      else if (kind === 'commit' || kind === 'rollback' || isPrepare) this.#writeCount = null;
     }
   }
 
@@ -77,33 +82,40 @@ export class StatementTracker {
 
   /** Returns the injected error to send instead of this server error, if {@link replaceWithFailure} caused it. */
   injectedFor(code: string, message: string): InjectedError | null {
-    return ['34000', '42601'].includes(code) && message.includes('refused') ? this.#error : null;
+    const hasExpectedCode = code === sqlState.invalidCursorName || code === sqlState.syntaxError;
+    return hasExpectedCode && message.includes('refused') ? this.#error : null;
   }
 }
 
 function classifyStatement(text: string): Pick<Statement, 'kind' | 'verb'> {
-  const first = /^\w*/.exec(text)?.[0].toUpperCase() ?? '';
-  const inWith =
-    first === 'WITH' ? /\b(?:insert(?=\s+into)|delete(?=\s+from)|update(?=\s+\S+\s+(?:\w+\s+){0,2}set\b))/i : null;
-  const verb = inWith?.exec(text)?.[0].toUpperCase() ?? first;
+  const firstWord = /^\w*/.exec(text)?.[0].toUpperCase() ?? '';
+  const verbInWith = firstWord === 'WITH' ? writeVerb.exec(text)?.[0].toUpperCase() : undefined;
+  const verb = verbInWith ?? firstWord;
   if (verb === 'BEGIN' || verb === 'START') return { kind: 'begin', verb };
   if (['INSERT', 'UPDATE', 'DELETE', 'MERGE'].includes(verb)) return { kind: 'write', verb };
   return { kind: ['SELECT', 'WITH', 'CALL'].includes(verb) ? 'read' : 'other', verb };
 }
 
+const int16Bytes = 2;
+const int32Bytes = 4;
+
 /** Returns as many parameters as it can parse. Rejecting a malformed Bind is left to the server. */
 function parseParameters(bind: Buffer): Buffer[] {
   const parameters: Buffer[] = [];
-  let at = bind.indexOf(0, bind.indexOf(0, headerBytes) + 1) + 1;
-  if (at <= headerBytes || at + 2 > bind.length) return parameters;
-  at += 2 + 2 * bind.readUInt16BE(at);
-  if (at + 2 > bind.length) return parameters;
-  const count = bind.readUInt16BE(at);
-  at += 2;
-  for (let index = 0; index < count && at + 4 <= bind.length; index++) {
-    const size = bind.readInt32BE(at);
-    if (size >= 0) parameters.push(bind.subarray(at + 4, at + 4 + size));
-    at += 4 + Math.max(0, size);
+  const afterPortalName = bind.indexOf(0, headerBytes) + 1;
+  const afterStatementName = bind.indexOf(0, afterPortalName) + 1;
+  let offset = afterStatementName;
+  if (offset <= headerBytes || offset + int16Bytes > bind.length) return parameters;
+  const formatCodeCount = bind.readUInt16BE(offset);
+  offset += int16Bytes + formatCodeCount * int16Bytes;
+  if (offset + int16Bytes > bind.length) return parameters;
+  const count = bind.readUInt16BE(offset);
+  offset += int16Bytes;
+  for (let index = 0; index < count && offset + int32Bytes <= bind.length; index++) {
+    const size = bind.readInt32BE(offset);
+    // A NULL has the size -1.
+    if (size >= 0) parameters.push(bind.subarray(offset + int32Bytes, offset + int32Bytes + size));
+    offset += int32Bytes + Math.max(0, size);
   }
   return parameters;
 }

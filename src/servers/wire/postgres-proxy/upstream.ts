@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { type ServerAddress, withoutSecrets } from '../../postgres/server/address.js';
 import type { MessageReader } from '../postgres-framing/message-reader.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { createReader, startupMessage } from './messages.js';
 import { ConnectionRejected } from './proxy-event.js';
 import { openRawSession } from './raw-session.js';
@@ -58,18 +59,18 @@ export async function logIn(
 ): Promise<ServerSide> {
   const asBytes = (text: string) => Buffer.from(text).toString('latin1');
   const options = `${asBytes(address.options)} ${parameters.get('options') ?? ''}`.trim();
-  const open = async (as: ServerAddress, last: readonly [string, string][] = []) => {
-    const startupOf = (user: string) =>
+  const open = async (loginAddress: ServerAddress, extraParameters: readonly [string, string][] = []) => {
+    const buildStartup = (user: string) =>
       startupMessage(
         new Map([
           ...parameters,
           ['options', options],
           ['user', asBytes(user)],
           ['database', asBytes(database)],
-          ...last,
+          ...extraParameters,
         ]),
       );
-    const { socket, received } = await openRawSession(as, startupOf);
+    const { socket, received } = await openRawSession(loginAddress, buildStartup);
     return { socket, reader: createReader(socket, maxBytes, received) };
   };
   try {
@@ -87,12 +88,17 @@ export async function logIn(
   } catch (error) {
     const { code, message, severity } = error as { code?: string; message: string; severity?: string };
     const detail = withoutSecrets(message || String(code), address);
-    throw new ConnectionRejected({ reason: 'server', detail }, severity && code ? code : '08006', detail);
+    throw new ConnectionRejected(
+      { reason: 'server', detail },
+      severity && code ? code : sqlState.connectionFailure,
+      detail,
+    );
   }
 }
 
 /** Sets the credentials as query parameters, which override the URL's user and password. */
 export function asRole(address: ServerAddress, { name, password }: Pick<RunRole, 'name' | 'password'>): ServerAddress {
+  // Splits at the first question mark only.
   const [base, query] = address.connectionString.split(/\?(.*)/s);
   const parameters = new URLSearchParams(query);
   parameters.set('user', name);

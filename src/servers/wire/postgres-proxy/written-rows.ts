@@ -32,24 +32,24 @@ export class WrittenRows {
 
   /** Records a written row, and returns its transaction id. */
   add(message: string): string {
-    const [transaction, number, own, kind, before, after]: RowMessage = JSON.parse(
+    const [transaction, rowNumber, localTableName, kind, before, after]: RowMessage = JSON.parse(
       Buffer.from(message, 'hex').toString(),
     );
-    const table = reportedName(this.upstream, own);
+    const table = reportedName(this.upstream, localTableName);
     if (transaction !== this.#transaction) this.clear();
     this.#transaction = transaction;
     this.#bytes += message.length / 2;
     const parseRow = (text: string | null) =>
       text === null || this.#bytes > reportLimits.bytes ? null : parseRowText(text);
     // A row number is reused after a rollback to a savepoint undoes that row.
-    this.#rows.splice(number - 1, Infinity, { table, kind, before: parseRow(before), after: parseRow(after) });
+    this.#rows.splice(rowNumber - 1, Infinity, { table, kind, before: parseRow(before), after: parseRow(after) });
     return transaction;
   }
 
   /** Parses the gate's message. The row count is missing after RESET ALL. */
-  atGate(message: string): GateMessage {
-    const [transaction = '', count, isolation = '', position = '0/0', hex = ''] = message.split(',');
-    const query = Buffer.from(hex, 'hex').toString();
+  parseGateMessage(message: string): GateMessage {
+    const [transaction = '', count, isolation = '', position = '0/0', queryHex = ''] = message.split(',');
+    const query = Buffer.from(queryHex, 'hex').toString();
     return { transaction, isolation, position, query, rows: this.#rows.slice(0, count ? Number(count) : undefined) };
   }
 

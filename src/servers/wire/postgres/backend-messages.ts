@@ -7,17 +7,15 @@ import type { WireError } from './wire-error.js';
 
 /** `pg_type.typlen` of the common fixed-size types. Other types are reported as variable, which is -1. */
 const oidsBySize = [
-  [1, [16, 18]],
-  [2, [21]],
-  [4, [23, 24, 26, 28, 29, 700, 1082, 2205, 2206, 2278]],
-  [8, [20, 701, 790, 1083, 1114, 1184, 3220, 5069]],
-  [12, [1266]],
-  [16, [600, 1186, 2950]],
-  [64, [19]],
-] as const;
-const typeSizes = new Map<number, number>(
-  oidsBySize.flatMap(([size, oids]) => oids.map((oid) => [oid, size] as const)),
-);
+  { size: 1, oids: [16, 18] },
+  { size: 2, oids: [21] },
+  { size: 4, oids: [23, 24, 26, 28, 29, 700, 1082, 2205, 2206, 2278] },
+  { size: 8, oids: [20, 701, 790, 1083, 1114, 1184, 3220, 5069] },
+  { size: 12, oids: [1266] },
+  { size: 16, oids: [600, 1186, 2950] },
+  { size: 64, oids: [19] },
+];
+const typeSizes = new Map(oidsBySize.flatMap(({ size, oids }) => oids.map((oid) => [oid, size] as const)));
 
 const statusLetters = { none: 'I', open: 'T', aborted: 'E' } as const;
 
@@ -54,11 +52,11 @@ export function rowDescription(columns: readonly TypedColumn[] | null, isBinary:
   if (!columns) return encodeMessage('n');
   const fields = columns.flatMap(({ name, type }, index) => [
     stringField(name),
-    int32(0),
-    int16(0),
+    int32(0), // table OID
+    int16(0), // column number
     int32(type),
     int16(typeSizes.get(type) ?? -1),
-    int32(-1),
+    int32(-1), // type modifier
     int16(isBinary[index] ? 1 : 0),
   ]);
   return encodeMessage('T', int16(columns.length), ...fields);

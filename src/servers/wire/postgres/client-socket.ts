@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { headerBytes, messageType } from '../../postgres/framing.js';
 import { type FirstRequest, readFirstRequest } from '../postgres-framing/handshake.js';
 import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { MessageBody } from './message-body.js';
 import { Disconnected, fatalError } from './wire-error.js';
 import type { WireHints } from './wire-hints.js';
@@ -33,7 +34,7 @@ export class ClientSocket {
     const source: MessageSource = {
       nextChunk: () => this.nextChunk(),
       notPostgres: fatalError,
-      broken: (text) => fatalError('08P01', text),
+      broken: (text) => fatalError(sqlState.protocolViolation, text),
       tooLarge: (size, maxBytes) => tooLargeError(size - headerBytes, maxBytes - headerBytes, hints),
     };
     this.reader = new MessageReader(source, headerBytes + wireLimits.messageBytes);
@@ -90,7 +91,8 @@ export class ClientSocket {
 
   private async readMessage(maxBytes: number): Promise<ClientMessage> {
     // A client that never reads its replies must not fill the memory.
-    while (this.socket.writableLength > wireLimits.messageBytes && !this.socket.destroyed) await this.nextEvent();
+    while (this.socket.writableLength > wireLimits.messageBytes && !this.socket.destroyed)
+      await this.waitForSocketEvent();
     const message = await this.reader.message(headerBytes + maxBytes);
     if (!message) throw new Disconnected();
     return { type: messageType(message), body: new MessageBody(message.subarray(headerBytes)) };
@@ -99,14 +101,14 @@ export class ClientSocket {
   private async nextChunk(): Promise<Buffer | null> {
     while (this.input.length === 0 && !this.hasInputEnded) {
       this.socket.resume();
-      await this.nextEvent();
+      await this.waitForSocketEvent();
     }
     const chunk = this.input.shift() ?? null;
     this.inputBytes -= chunk?.length ?? 0;
     return chunk;
   }
 
-  private nextEvent(): Promise<void> {
+  private waitForSocketEvent(): Promise<void> {
     return new Promise((resolve) => {
       this.wake = resolve;
     });
@@ -115,5 +117,9 @@ export class ClientSocket {
 
 function tooLargeError(bytes: number, maxBytes: number, hints: WireHints): Error {
   const hint = maxBytes === wireLimits.messageBytes ? hints.messageSize : undefined;
-  return fatalError('54000', `message of ${bytes} bytes exceeds the limit of ${maxBytes} bytes`, hint);
+  return fatalError(
+    sqlState.programLimitExceeded,
+    `message of ${bytes} bytes exceeds the limit of ${maxBytes} bytes`,
+    hint,
+  );
 }

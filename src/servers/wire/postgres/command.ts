@@ -33,13 +33,14 @@ function classifyCommand(tokens: readonly Token[]): Command['kind'] {
   if (isWord(first, 'discard') && isWord(second, 'all', 'plans', 'sequences', 'temp', 'temporary') && !third) {
     return 'discard';
   }
-  const nameAt = third && isWord(second, 'prepare') ? 2 : 1;
-  const endsWithName = tokens.length === nameAt + 1 && ['word', 'identifier'].includes(tokens[nameAt]?.kind ?? '');
+  const nameIndex = third && isWord(second, 'prepare') ? 2 : 1;
+  const endsWithName =
+    tokens.length === nameIndex + 1 && ['word', 'identifier'].includes(tokens[nameIndex]?.kind ?? '');
   return isWord(first, 'deallocate') && endsWithName ? 'deallocate' : 'other';
 }
 
 /** Whether PostgreSQL accepts the command only after an explicit BEGIN. */
 export function needsTransactionBlock({ kind, tokens }: Command): boolean {
-  const chains = kind === 'end' && isWord(tokens.at(-2), 'and') && isWord(tokens.at(-1), 'chain');
-  return chains || kind === 'savepoint' || kind === 'rollback-to';
+  const hasAndChain = kind === 'end' && isWord(tokens.at(-2), 'and') && isWord(tokens.at(-1), 'chain');
+  return hasAndChain || kind === 'savepoint' || kind === 'rollback-to';
 }

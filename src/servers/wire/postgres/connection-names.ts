@@ -30,13 +30,15 @@ const functions = new Map<string, NameKind>([
 const realSql = { user: 'current_user', database: 'current_database()', processId: 'pg_backend_pid()' };
 
 /** The catalog columns that hold each name, and the relations with those columns. */
-const catalogColumns: readonly (readonly [NameKind, column: RegExp, relation: RegExp])[] = [
-  ['database', /^(?:\w+_catalog|catalog_name)$/, /^information_schema$/],
-  ['database', /^datname$/, /^pg_(?:database|stat_\w+)$/],
-  ['user', /^(?:rolname|usename)$/, /^pg_(?:roles|user|stat_activity)$/],
-  ['processId', /^pid$/, /^pg_(?:locks|stat_\w+)$/],
+const catalogColumns: readonly { readonly kind: NameKind; readonly column: RegExp; readonly relation: RegExp }[] = [
+  { kind: 'database', column: /^(?:\w+_catalog|catalog_name)$/, relation: /^information_schema$/ },
+  { kind: 'database', column: /^datname$/, relation: /^pg_(?:database|stat_\w+)$/ },
+  { kind: 'user', column: /^(?:rolname|usename)$/, relation: /^pg_(?:roles|user|stat_activity)$/ },
+  { kind: 'processId', column: /^pid$/, relation: /^pg_(?:locks|stat_\w+)$/ },
 ];
 
+/** Functions that look a name up in the catalog, and therefore need the real one. */
+const catalogFunction = /^(?:pg_|has_|to_reg)/;
 const mayUseNames = /user|role|catalog|current_database|pg_|authorization/i;
 
 export function withConnectionNames(text: string, names: ConnectionNames): string {
@@ -46,9 +48,13 @@ export function withConnectionNames(text: string, names: ConnectionNames): strin
   if (isWord(first, 'set')) edits = ownRoleEdits(tokens, names.user);
   if (isWord(first, 'select', 'values')) edits = resultEdits(tokens, names);
   if (isWord(first, 'select', 'with') && hasFromClause(tokens)) edits.push(...filterEdits(tokens, names));
-  const sorted = edits.toSorted((one, other) => one.start - other.start);
-  const parts = sorted.map((edit, index) => text.slice(sorted[index - 1]?.end ?? 0, edit.start) + edit.text);
-  return parts.join('') + text.slice(sorted.at(-1)?.end ?? 0);
+  let edited = '';
+  let copiedUpTo = 0;
+  for (const edit of edits.toSorted((one, other) => one.start - other.start)) {
+    edited += text.slice(copiedUpTo, edit.start) + edit.text;
+    copiedUpTo = edit.end;
+  }
+  return edited + text.slice(copiedUpTo);
 }
 
 /** Switching to the connection's own user changes nothing. */
@@ -64,45 +70,47 @@ function ownRoleEdits(tokens: readonly Token[], user: string): Edit[] {
  */
 function resultEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
   const readsTables = hasFromClause(tokens);
-  const calls: string[] = [];
+  const enclosingCalls: string[] = [];
   let isSelectList = true;
   return tokens.flatMap((token, at) => {
-    if (isOperator(token, '(')) calls.push(tokens[at - 1]?.value ?? '');
-    if (isOperator(token, ')')) calls.pop();
-    if (calls.length === 0 && isWord(token, 'from', 'union', 'intersect', 'except')) isSelectList = false;
-    const found = nameAt(tokens, at);
+    if (isOperator(token, '(')) enclosingCalls.push(tokens[at - 1]?.value ?? '');
+    if (isOperator(token, ')')) enclosingCalls.pop();
+    if (enclosingCalls.length === 0 && isWord(token, 'from', 'union', 'intersect', 'except')) isSelectList = false;
+    const found = matchNameAt(tokens, at);
     if (!found) return [];
     const before = tokens[found.first - 1];
     const after = tokens[found.last + 1];
-    const type = tokens[found.last + 2];
-    const startsItem = isSelectList && calls.length === 0 && (isWord(before, 'select') || isOperator(before, ','));
+    const castType = tokens[found.last + 2];
+    const startsItem =
+      isSelectList && enclosingCalls.length === 0 && (isWord(before, 'select') || isOperator(before, ','));
     const endsItem = isOperator(after, ',') || isOperator(after, '::') || isWord(after, 'as', 'from');
-    const isLookedUp = calls.some((name) => /^(?:pg_|has_|to_reg)/.test(name)) || isWord(type, 'regrole');
-    if (isLookedUp || (readsTables && !(startsItem && endsItem))) return [];
+    const isLookedUp = enclosingCalls.some((name) => catalogFunction.test(name)) || isWord(castType, 'regrole');
+    const isWholeColumn = startsItem && endsItem;
+    if (isLookedUp || (readsTables && !isWholeColumn)) return [];
     // A subquery preserves its column name, even through a cast.
-    const text = `(SELECT ${constant(found.kind, names)} AS ${identifier(token.value)})`;
+    const text = `(SELECT ${nameLiteralSql(found.kind, names)} AS ${identifier(token.value)})`;
     return [{ start: tokens[found.first]?.start ?? 0, end: tokens[found.last]?.end ?? 0, text }];
   });
 }
 
 /** Maps the connection's name to the real name in conditions such as `table_catalog = $1`. */
 function filterEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
-  const columns = catalogColumns.filter(([, , relation]) => tokens.some(({ value }) => relation.test(value)));
+  const columns = catalogColumns.filter(({ relation }) => tokens.some(({ value }) => relation.test(value)));
   return tokens.flatMap((token, at) => {
-    const found = nameAt(tokens, at);
-    const kind = found?.kind ?? columns.find(([, column]) => column.test(token.value))?.[0];
+    const found = matchNameAt(tokens, at);
+    const kind = found?.kind ?? columns.find(({ column }) => column.test(token.value))?.kind;
     const last = found?.last ?? at;
     const value = tokens[last + 2];
     const isValue = value?.kind === 'parameter' || value?.kind === 'string' || value?.kind === 'number';
     if (!kind || !isValue || !isOperator(tokens[last + 1], '=')) return [];
-    const typed = `${value.text}::${typeOf(kind)}`;
-    const text = `(CASE ${typed} WHEN ${constant(kind, names)} THEN ${realSql[kind]} ELSE ${typed} END)`;
+    const castValue = `${value.text}::${typeOf(kind)}`;
+    const text = `(CASE ${castValue} WHEN ${nameLiteralSql(kind, names)} THEN ${realSql[kind]} ELSE ${castValue} END)`;
     return [{ ...value, text }];
   });
 }
 
 /** Matches a keyword or function call at index `at` that returns one of the names, and returns its token range. */
-function nameAt(tokens: readonly Token[], at: number): { kind: NameKind; first: number; last: number } | null {
+function matchNameAt(tokens: readonly Token[], at: number): { kind: NameKind; first: number; last: number } | null {
   const token = tokens[at];
   const before = tokens[at - 1];
   if (token?.kind !== 'word' || isWord(before, 'as')) return null;
@@ -117,12 +125,14 @@ function nameAt(tokens: readonly Token[], at: number): { kind: NameKind; first: 
 
 /** FROM also occurs in IS DISTINCT FROM and in calls such as EXTRACT. */
 function hasFromClause(tokens: readonly Token[]): boolean {
+  // One entry for each level of parentheses.
   const hasSelect = [false];
   return tokens.some((token, at) => {
     if (isOperator(token, '(')) hasSelect.push(false);
     if (isOperator(token, ')')) hasSelect.pop();
     if (isWord(token, 'select')) hasSelect.splice(-1, 1, true);
-    return isWord(token, 'table') || (isWord(token, 'from') && hasSelect.at(-1) && !isWord(tokens[at - 1], 'distinct'));
+    if (isWord(token, 'table')) return true;
+    return isWord(token, 'from') && hasSelect.at(-1) && !isWord(tokens[at - 1], 'distinct');
   });
 }
 
@@ -130,6 +140,6 @@ function typeOf(kind: NameKind): string {
   return kind === 'processId' ? 'int4' : 'name';
 }
 
-function constant(kind: NameKind, names: ConnectionNames): string {
+function nameLiteralSql(kind: NameKind, names: ConnectionNames): string {
   return `${literal(String(names[kind]))}::${typeOf(kind)}`;
 }

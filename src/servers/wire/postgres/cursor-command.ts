@@ -27,8 +27,8 @@ const shorthands = new Map([
 export function parseCursorCommand(tokens: readonly Token[]): CursorCommand | null {
   const [first, second] = tokens;
   if (isWord(first, 'declare')) {
-    const query = tokens.findIndex((token) => isWord(token, 'for'));
-    const options = tokens.slice(2, query).map(({ value }) => value);
+    const forIndex = tokens.findIndex((token) => isWord(token, 'for'));
+    const options = tokens.slice(2, forIndex).map(({ value }) => value);
     const name = parseName(second);
     return name
       ? { kind: 'declare', name, isBinary: options.includes('binary'), isHeld: options.includes('with') }
@@ -41,7 +41,8 @@ export function parseCursorCommand(tokens: readonly Token[]): CursorCommand | nu
   }
   if (!isWord(first, 'fetch', 'move') || !second) return null;
   const name = parseName(tokens.at(-1));
-  const direction = parseDirection(tokens.slice(1, isWord(tokens.at(-2), 'from', 'in') ? -2 : -1));
+  const hasPreposition = isWord(tokens.at(-2), 'from', 'in');
+  const direction = parseDirection(tokens.slice(1, hasPreposition ? -2 : -1));
   if (name && direction) return { kind: isWord(first, 'fetch') ? 'fetch' : 'move', name, direction };
   return null;
 }
@@ -52,10 +53,11 @@ function parseName(token: Token | undefined): string | null {
 
 function parseDirection(tokens: readonly Token[]): Direction | null {
   const words = tokens.map(({ text }) => text.toLowerCase()).join(' ');
-  const pattern = /^(?:(forward|backward|absolute|relative) )?(?:(all)|(?:([+-]) )?(\d\w*))$/;
-  const [found, word = 'forward', all, sign, digits = ''] = pattern.exec(shorthands.get(words) ?? words) ?? [];
+  const directionPattern = /^(?:(forward|backward|absolute|relative) )?(?:(all)|(?:([+-]) )?(\d\w*))$/;
+  const [found, word = 'forward', allKeyword, sign, digits = ''] =
+    directionPattern.exec(shorthands.get(words) ?? words) ?? [];
   const kind = word as Direction['kind'];
-  if (all) return kind === 'forward' || kind === 'backward' ? { kind, count: Number.POSITIVE_INFINITY } : null;
+  if (allKeyword) return kind === 'forward' || kind === 'backward' ? { kind, count: Number.POSITIVE_INFINITY } : null;
   const count = Number(digits.replaceAll('_', ''));
   if (found && count < 2 ** 31) return { kind, count: sign === '-' ? -count : count };
   return null;

@@ -3,6 +3,7 @@ import type { StatementDescription } from '../../../common/model/external-handle
 import { identifier } from '../../postgres/sql/quote.js';
 import { isWord } from '../../postgres/sql/split.js';
 import { isQuery } from '../../postgres/sql/statement.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { type Command, parseCommands } from './command.js';
 import { noValues } from './host-calls.js';
 import { type BoundStatement, Portal, type StoredResult } from './portal.js';
@@ -41,26 +42,27 @@ export class Cursors {
     const portal = portals.get(name);
     if (portal) return portal;
     if (portals.declared.has(name)) this.session.rejectIfAborted(null);
-    const command = commandOn(name, `FETCH ${count > 0 ? count : 'ALL'} FROM`);
-    const { columns } = name === '' || host.transaction === 'aborted' ? noRows : await host.describe(command, []);
-    if (!columns) throw sqlError('34000', `portal "${name}" does not exist`);
+    const command = buildCursorCommand(name, `FETCH ${count > 0 ? count : 'ALL'} FROM`);
+    const mayBeHostCursor = name !== '' && host.transaction !== 'aborted';
+    const { columns } = mayBeHostCursor ? await host.describe(command, []) : noRows;
+    if (!columns) throw sqlError(sqlState.invalidCursorName, `portal "${name}" does not exist`);
     return new Portal(name, { command, columns, values: noValues, isBinary: [] });
   }
 
   async close(name: string): Promise<void> {
-    if (await this.isDeclared(name)) await this.session.host.execute(commandOn(name, 'CLOSE'));
+    if (await this.isDeclared(name)) await this.session.host.execute(buildCursorCommand(name, 'CLOSE'));
     this.session.portals.close(name);
   }
 
   /** Runs the portal's statement on first use. `read` moves the portal. After an error, it cannot be used again. */
-  async use(
+  async readPortal(
     portal: Portal,
     endsBatch: EndsBatch,
     read: () => StoredResult['rows'],
     isBinary = portal.statement.isBinary,
   ): Promise<StoredResult> {
     const { statement } = portal;
-    if (!portal.isReady) throw sqlError('55000', `portal "${portal.name}" cannot be run`);
+    if (!portal.isReady) throw sqlError(sqlState.objectNotInPrerequisiteState, `portal "${portal.name}" cannot be run`);
     portal.isReady = false;
     const formats = statement.columns?.map((_, index) => Boolean(isBinary[index] || statement.isBinary[index])) ?? [];
     portal.result ??= await this.run({ ...statement, isBinary: formats }, endsBatch);
@@ -85,46 +87,47 @@ export class Cursors {
       session.portals.close(portal.name);
       return withoutRows('CLOSE CURSOR');
     }
-    if (portal.isReady && !portal.statement.columns) throw sqlError('XX000', 'unsupported portal strategy');
+    if (portal.isReady && !portal.statement.columns)
+      throw sqlError(sqlState.internalError, 'unsupported portal strategy');
     const { kind, direction } = cursor;
-    const result = await this.use(portal, endsBatch, () => portal.move(direction, kind), statement.isBinary);
+    const result = await this.readPortal(portal, endsBatch, () => portal.move(direction, kind), statement.isBinary);
     const count = result.rows.length;
     return kind === 'fetch' ? { ...result, tag: `FETCH ${count}` } : withoutRows(`MOVE ${count}`);
   }
 
   /** The columns that a FETCH in a simple query returns in the binary format; null for any other command. */
   async binaryCursorColumns(command: Command): Promise<Columns> {
-    const isBinary =
-      command.cursor?.kind === 'fetch' && this.session.portals.declared.get(command.cursor.name)?.isBinary;
-    return isBinary && !this.session.portals.get(command.cursor.name)
-      ? (await this.describe(command, [])).columns
-      : null;
+    const { cursor } = command;
+    const { portals } = this.session;
+    if (cursor?.kind !== 'fetch') return null;
+    const isBinaryHostCursor = portals.declared.get(cursor.name)?.isBinary && !portals.get(cursor.name);
+    return isBinaryHostCursor ? (await this.describe(command, [])).columns : null;
   }
 
   /** Runs pending portal queries before a write, because a portal must not see changes made after its Bind. */
   private async startQueriesBefore({ tokens, text }: Command): Promise<void> {
     if (!isWord(tokens[0], ...writingWords) || this.session.host.transaction === 'aborted') return;
-    const waiting = this.session.portals.all().filter(({ isReady, result }) => isReady && !result);
-    if (waiting.length === 0 || isQuery(text)) return;
-    for (const portal of waiting.filter(({ statement }) => isQuery(statement.command?.text ?? ''))) {
-      await this.use(portal, continuesBatch, () => []);
+    const unstartedPortals = this.session.portals.all().filter(({ isReady, result }) => isReady && !result);
+    if (unstartedPortals.length === 0 || isQuery(text)) return;
+    for (const portal of unstartedPortals.filter(({ statement }) => isQuery(statement.command?.text ?? ''))) {
+      await this.readPortal(portal, continuesBatch, () => []);
     }
   }
 
   private async isDeclared(name: string): Promise<boolean> {
     const { portals, host } = this.session;
     if (!portals.declared.has(name) || host.transaction === 'aborted') return false;
-    return (await host.describe(commandOn(name, 'FETCH'), [])).columns !== null;
+    return (await host.describe(buildCursorCommand(name, 'FETCH'), [])).columns !== null;
   }
 }
 
 const noRows = { columns: null };
 const continuesBatch: EndsBatch = async () => false;
 
-function commandOn(name: string, words: string): Command {
+function buildCursorCommand(name: string, words: string): Command {
   return present(parseCommands(`${words} ${identifier(name)}`)[0], 'command');
 }
 
 function duplicateError(name: string): Error {
-  return sqlError('42P03', `cursor "${name}" already exists`);
+  return sqlError(sqlState.duplicateCursor, `cursor "${name}" already exists`);
 }

@@ -1,4 +1,6 @@
 import type { SqlValue } from '../../../common/model/sql.js';
+import { requestType } from '../postgres-framing/message-types.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import * as backend from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
 import { parseCommands } from './command.js';
@@ -24,15 +26,19 @@ export class ExtendedQuery {
 
   async parse(body: MessageBody): Promise<void> {
     const name = body.string();
-    const [command = null, second] = parseCommands(body.string());
+    const [command = null, secondCommand] = parseCommands(body.string());
     const parameterTypes = body.list(() => body.oid());
     body.expectEnd();
     const { statements } = this.session;
     if (name === '') statements.delete(name);
-    if (second) throw sqlError('42601', 'cannot insert multiple commands into a prepared statement');
-    const shape = command ? await this.cursors.describe(command, parameterTypes) : { parameterTypes, columns: null };
-    if (statements.has(name)) throw sqlError('42P05', `prepared statement "${name}" already exists`);
-    statements.set(name, { ...shape, command });
+    if (secondCommand)
+      throw sqlError(sqlState.syntaxError, 'cannot insert multiple commands into a prepared statement');
+    const description = command
+      ? await this.cursors.describe(command, parameterTypes)
+      : { parameterTypes, columns: null };
+    if (statements.has(name))
+      throw sqlError(sqlState.duplicatePreparedStatement, `prepared statement "${name}" already exists`);
+    statements.set(name, { ...description, command });
     this.client.send(backend.parseComplete);
   }
 
@@ -48,7 +54,7 @@ export class ExtendedQuery {
     const isBinaryValue = binaryFlags(parameterFormats, values.length, 'parameters');
     if (values.length !== parameterTypes.length) {
       const required = `prepared statement "${statementName}" requires ${parameterTypes.length}`;
-      throw sqlError('08P01', `bind message supplies ${values.length} parameters, but ${required}`);
+      throw sqlError(sqlState.protocolViolation, `bind message supplies ${values.length} parameters, but ${required}`);
     }
     this.session.rejectIfAborted(command);
     const parameters: SqlValue[] = [];
@@ -82,7 +88,7 @@ export class ExtendedQuery {
     this.session.rejectIfAborted(command);
     const isHostCursor = portal !== this.session.portals.get(name);
     const count = maxRows > 0 ? maxRows : Number.POSITIVE_INFINITY;
-    const page = await this.cursors.use(
+    const page = await this.cursors.readPortal(
       portal,
       () => this.isSyncNext(),
       () => portal.take(count),
@@ -105,20 +111,20 @@ export class ExtendedQuery {
   private async isSyncNext(): Promise<boolean> {
     for (let index = 0; index <= maxSkippedCloses; index++) {
       const type = await this.client.peekType(index);
-      if (type !== 'C') return type === 'S';
+      if (type !== requestType.close) return type === requestType.sync;
     }
     return false;
   }
 }
 
 /** No format code means text, and a single one applies to all values. */
-function binaryFlags(formats: readonly number[], count: number, counted: 'parameters' | 'columns'): boolean[] {
+function binaryFlags(formats: readonly number[], count: number, itemName: 'parameters' | 'columns'): boolean[] {
   if (formats.length > 1 && formats.length !== count) {
-    throw sqlError('08P01', `bind message has ${formats.length} formats for ${count} ${counted}`);
+    throw sqlError(sqlState.protocolViolation, `bind message has ${formats.length} formats for ${count} ${itemName}`);
   }
   return Array.from({ length: count }, (_, index) => {
     const format = formats[index] ?? formats[0] ?? 0;
-    if (format > 1) throw sqlError('22023', `unsupported format code: ${format}`);
+    if (format > 1) throw sqlError(sqlState.invalidParameterValue, `unsupported format code: ${format}`);
     return format === 1;
   });
 }
@@ -127,6 +133,7 @@ function readTarget(body: MessageBody, message: 'DESCRIBE' | 'CLOSE'): { isPorta
   const kind = body.bytes(1).toString('latin1');
   const name = body.string();
   body.expectEnd();
-  if (kind !== 'P' && kind !== 'S') throw sqlError('08P01', `invalid ${message} message subtype ${kind.charCodeAt(0)}`);
+  if (kind !== 'P' && kind !== 'S')
+    throw sqlError(sqlState.protocolViolation, `invalid ${message} message subtype ${kind.charCodeAt(0)}`);
   return { isPortal: kind === 'P', name };
 }

@@ -6,6 +6,7 @@ import type {
   StatementDescription,
 } from '../../../common/model/external-handler.js';
 import { closesSession } from '../../../common/model/sql.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import type { Command } from './command.js';
 import { type ConnectionNames, withConnectionNames } from './connection-names.js';
 import { Disconnected, WireError } from './wire-error.js';
@@ -27,12 +28,15 @@ export class HostCalls {
   ) {}
 
   get transaction(): HostSession['transaction'] {
-    return this.openSession().transaction;
+    return this.requireOpenSession().transaction;
   }
 
   async describe({ text, prefix }: QueryPart, parameterTypes: readonly number[]): Promise<StatementDescription> {
     const statement = withConnectionNames(text, this.names);
-    return unwrap(await this.openSession().describe(statement, parameterTypes), statement === text ? prefix : null);
+    return unwrap(
+      await this.requireOpenSession().describe(statement, parameterTypes),
+      statement === text ? prefix : null,
+    );
   }
 
   async execute({ text, prefix }: QueryPart, values = noValues): Promise<HostResult> {
@@ -50,35 +54,36 @@ export class HostCalls {
   }
 
   async toText(type: number, value: Uint8Array): Promise<string> {
-    const reply = await this.openSession().toText(type, value);
+    const reply = await this.requireOpenSession().toText(type, value);
     // A value that is too short gives 08P01, which does not close the connection here.
-    if (reply.kind === 'error' && reply.failure.code === '08P01') throw new WireError(reply.failure, 'ERROR');
+    if (reply.kind === 'error' && reply.failure.code === sqlState.protocolViolation)
+      throw new WireError(reply.failure, 'ERROR');
     return unwrap(reply);
   }
 
   async toBinary(type: number, value: string): Promise<Uint8Array> {
-    return unwrap(await this.openSession().toBinary(type, value));
+    return unwrap(await this.requireOpenSession().toBinary(type, value));
   }
 
   abort(): Promise<void> {
-    return this.openSession().abort();
+    return this.requireOpenSession().abort();
   }
 
   cancel(): void {
-    this.openSession().cancel();
+    this.requireOpenSession().cancel();
   }
 
   close(): void {
-    this.openSession().close();
+    this.requireOpenSession().close();
   }
 
   private async send(request: HostRequest, prefix: string | null): Promise<HostResult> {
-    const result = unwrap(await this.openSession().execute(request), prefix);
+    const result = unwrap(await this.requireOpenSession().execute(request), prefix);
     for (const [name, value] of Object.entries(result.reportedSettings ?? {})) this.reportedSettings.set(name, value);
     return result;
   }
 
-  private openSession(): HostSession {
+  private requireOpenSession(): HostSession {
     if (this.serverClosed.aborted) throw new Disconnected();
     return this.session;
   }
@@ -89,6 +94,7 @@ function unwrap<Value>(reply: HostReply<Value>, prefix: string | null = null): V
   if (reply.kind === 'done') return reply.value;
   if (reply.kind === 'lost') throw new Disconnected();
   const { failure, hint } = reply;
+  // PostgreSQL counts positions in code points.
   const position = failure.position === null || prefix === null ? null : failure.position + [...prefix].length;
   throw new WireError({ ...failure, position }, closesSession(failure.code) ? 'FATAL' : 'ERROR', hint);
 }

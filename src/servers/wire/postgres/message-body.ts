@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { sqlError } from './wire-error.js';
 
 /** Reads the fields of a client's message in order. Every method throws a `WireError` on malformed input. */
@@ -9,7 +10,7 @@ export class MessageBody {
 
   bytes(count: number): Buffer {
     if (count < 0 || this.offset + count > this.buffer.length) {
-      throw sqlError('08P01', 'insufficient data left in message');
+      throw sqlError(sqlState.protocolViolation, 'insufficient data left in message');
     }
     this.offset += count;
     return this.buffer.subarray(this.offset - count, this.offset);
@@ -29,7 +30,7 @@ export class MessageBody {
 
   string(): string {
     const end = this.buffer.indexOf(0, this.offset);
-    if (end < 0) throw sqlError('08P01', 'invalid string in message');
+    if (end < 0) throw sqlError(sqlState.protocolViolation, 'invalid string in message');
     return decodeText(this.bytes(end + 1 - this.offset).subarray(0, -1));
   }
 
@@ -45,11 +46,12 @@ export class MessageBody {
   }
 
   expectEnd(): void {
-    if (this.offset < this.buffer.length) throw sqlError('08P01', 'invalid message format');
+    if (this.offset < this.buffer.length) throw sqlError(sqlState.protocolViolation, 'invalid message format');
   }
 }
 
 export function decodeText(bytes: Buffer): string {
-  if (bytes.includes(0) || !isUtf8(bytes)) throw sqlError('22021', 'invalid byte sequence for encoding "UTF8"');
+  if (bytes.includes(0) || !isUtf8(bytes))
+    throw sqlError(sqlState.characterNotInRepertoire, 'invalid byte sequence for encoding "UTF8"');
   return bytes.toString();
 }

@@ -1,3 +1,5 @@
+import { requestType } from '../postgres-framing/message-types.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { errorResponse, parameterStatus, readyForQuery } from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
 import { ExtendedQuery } from './extended-query.js';
@@ -8,28 +10,25 @@ import type { WireSession } from './wire-session.js';
 
 type Handler = (body: MessageBody) => void | Promise<void>;
 
-const sync = 'S';
-const terminate = 'X';
-/** Sync, Query and FunctionCall. */
-const answeredWithReady = [sync, 'Q', 'F'];
+const answeredWithReady: readonly string[] = [requestType.sync, requestType.query, requestType.functionCall];
 
 /**
  * Handles an authenticated client's messages until it sends Terminate. Throws if the connection ends in any other way.
  */
 export async function runMessageLoop(client: ClientSocket, session: WireSession): Promise<void> {
-  const handlers = handlersFor(client, session);
+  const handlers = createHandlers(client, session);
   const sendReady = () => {
     client.send(readyForQuery(session.host.transaction));
     client.flush();
   };
   sendReady();
-  let skipsUntilSync = false;
+  let isSkippingUntilSync = false;
   for (;;) {
     const { type, body } = await client.next();
-    if (type === terminate) return;
+    if (type === requestType.terminate) return;
     const handle = handlers.get(type);
-    if (!handle) throw fatalError('08P01', `invalid frontend message type ${type.charCodeAt(0)}`);
-    if (skipsUntilSync && type !== sync) continue;
+    if (!handle) throw fatalError(sqlState.protocolViolation, `invalid frontend message type ${type.charCodeAt(0)}`);
+    if (isSkippingUntilSync && type !== requestType.sync) continue;
     try {
       await handle(body);
     } catch (error) {
@@ -37,33 +36,37 @@ export async function runMessageLoop(client: ClientSocket, session: WireSession)
       // The rollback comes first, or it would race with the client's reaction to the error.
       await session.failBatch();
       client.send(errorResponse(error));
-      skipsUntilSync = true;
+      isSkippingUntilSync = true;
       if (!answeredWithReady.includes(type)) client.flush();
     }
     if (answeredWithReady.includes(type)) {
-      skipsUntilSync = false;
+      isSkippingUntilSync = false;
       for (const [name, value] of await session.settings.takeChanges()) client.send(parameterStatus(name, value));
       sendReady();
     }
   }
 }
 
-function handlersFor(client: ClientSocket, session: WireSession): ReadonlyMap<string, Handler> {
+function createHandlers(client: ClientSocket, session: WireSession): ReadonlyMap<string, Handler> {
   const extended = new ExtendedQuery(client, session);
   const refuseFunctionCall = () => {
-    throw sqlError('0A000', 'inbox-sim does not support fast-path function calls', session.hints.functionCall);
+    throw sqlError(
+      sqlState.featureNotSupported,
+      'inbox-sim does not support fast-path function calls',
+      session.hints.functionCall,
+    );
   };
   return new Map<string, Handler>([
-    ['Q', (body) => runSimpleQuery(client, session, body)],
-    ['P', (body) => extended.parse(body)],
-    ['B', (body) => extended.bind(body)],
-    ['D', (body) => extended.describe(body)],
-    ['E', (body) => extended.execute(body)],
-    ['C', (body) => extended.close(body)],
-    ['H', () => client.flush()],
-    [sync, () => session.finishBatch()],
-    ['F', refuseFunctionCall],
+    [requestType.query, (body) => runSimpleQuery(client, session, body)],
+    [requestType.parse, (body) => extended.parse(body)],
+    [requestType.bind, (body) => extended.bind(body)],
+    [requestType.describe, (body) => extended.describe(body)],
+    [requestType.execute, (body) => extended.execute(body)],
+    [requestType.close, (body) => extended.close(body)],
+    [requestType.flush, () => client.flush()],
+    [requestType.sync, () => session.finishBatch()],
+    [requestType.functionCall, refuseFunctionCall],
     // A client may send CopyData, CopyDone or CopyFail before it sees that COPY has failed.
-    ...['d', 'c', 'f'].map((type) => [type, () => {}] as const),
+    ...[requestType.copyData, requestType.copyDone, requestType.copyFail].map((type) => [type, () => {}] as const),
   ]);
 }

@@ -12,33 +12,33 @@ export class PortalTable {
    * The latest DECLARE for each name. The host owns these cursors, and only the host knows whether they are still open.
    */
   readonly declared = new Map<string, DeclaredCursor>();
-  private readonly open = new Map<string, { readonly portal: Portal; readonly number: number }>();
-  private savepoints: { readonly name: string | undefined; readonly lastPortal: number }[] = [];
-  private lastPortal = 0;
+  private readonly openPortals = new Map<string, { readonly portal: Portal; readonly number: number }>();
+  private savepoints: { readonly name: string | undefined; readonly lastPortalNumber: number }[] = [];
+  private lastPortalNumber = 0;
 
   get(name: string): Portal | undefined {
-    return this.open.get(name)?.portal;
+    return this.openPortals.get(name)?.portal;
   }
 
   all(): Portal[] {
-    return [...this.open.values()].map(({ portal }) => portal);
+    return [...this.openPortals.values()].map(({ portal }) => portal);
   }
 
   add(portal: Portal): void {
-    this.open.set(portal.name, { portal, number: ++this.lastPortal });
+    this.openPortals.set(portal.name, { portal, number: ++this.lastPortalNumber });
   }
 
   close(name: string): void {
-    this.open.delete(name);
+    this.openPortals.delete(name);
   }
 
   closeAll(): void {
-    this.open.clear();
+    this.openPortals.clear();
     this.declared.clear();
   }
 
   endTransaction(): void {
-    this.open.clear();
+    this.openPortals.clear();
     this.savepoints = [];
     for (const [name, { isHeld }] of this.declared) if (!isHeld) this.declared.delete(name);
   }
@@ -51,14 +51,19 @@ export class PortalTable {
     if (kind !== 'savepoint' && kind !== 'rollback-to') return;
     const name = tokens.at(-1)?.value;
     if (tokens[0]?.value === 'savepoint') {
-      this.savepoints.push({ name, lastPortal: this.lastPortal });
+      this.savepoints.push({ name, lastPortalNumber: this.lastPortalNumber });
       return;
     }
-    const at = this.savepoints.findLastIndex((savepoint) => savepoint.name === name);
-    const savepoint = this.savepoints[at];
+    const savepointIndex = this.savepoints.findLastIndex((savepoint) => savepoint.name === name);
+    const savepoint = this.savepoints[savepointIndex];
     if (!savepoint) return;
-    this.savepoints.length = kind === 'rollback-to' ? at + 1 : at;
-    if (kind !== 'rollback-to') return;
-    for (const [portal, { number }] of this.open) if (number > savepoint.lastPortal) this.open.delete(portal);
+    if (kind !== 'rollback-to') {
+      // RELEASE removes the savepoint and all later ones.
+      this.savepoints.length = savepointIndex;
+      return;
+    }
+    this.savepoints.length = savepointIndex + 1;
+    for (const [portalName, { number }] of this.openPortals)
+      if (number > savepoint.lastPortalNumber) this.openPortals.delete(portalName);
   }
 }

@@ -1,5 +1,6 @@
 import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
 import type { Row } from '../../../common/model/sql.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import type { Command } from './command.js';
 import type { Direction } from './cursor-command.js';
 import type { BoundValues } from './host-calls.js';
@@ -36,17 +37,25 @@ export class Portal {
   move({ kind, count }: Direction, command: 'fetch' | 'move'): readonly Row[] {
     const { position } = this;
     const rows = this.result?.rows ?? [];
-    const current = position > 0 ? rows.slice(position - 1, position) : [];
+    const currentRow = position > 0 ? rows.slice(position - 1, position) : [];
+    const movesForward = kind === 'backward' ? count < 0 : count > 0;
     if (kind === 'absolute') {
       if (count > position) return this.skipTo(count);
       if (count === 0 && position === 0) return [];
     } else if (count === 0) {
       // FETCH steps back to read the current row again.
-      if (command === 'move' || (current.length === 0 && kind !== 'backward')) return current;
-    } else if (kind === 'backward' ? count < 0 : count > 0) {
+      if (command === 'move' || (currentRow.length === 0 && kind !== 'backward')) return currentRow;
+    } else if (movesForward) {
       return kind === 'relative' ? this.skipTo(position + count) : this.take(Math.abs(count));
-    } else if (command === 'move' && count === Number.POSITIVE_INFINITY && position === 0) return [];
-    throw sqlError('55000', 'cursor can only scan forward', 'Declare it with SCROLL option to enable backward scan.');
+    } else if (command === 'move' && count === Number.POSITIVE_INFINITY && position === 0) {
+      // MOVE BACKWARD ALL is allowed before the first row.
+      return [];
+    }
+    throw sqlError(
+      sqlState.objectNotInPrerequisiteState,
+      'cursor can only scan forward',
+      'Declare it with SCROLL option to enable backward scan.',
+    );
   }
 
   take(count: number): readonly Row[] {

@@ -26,14 +26,15 @@ const formatSettings = [
 
 /** The columns that the host must return in the binary format; empty if there are none. */
 export async function chooseBinaryColumns(host: HostCalls, { columns, isBinary }: BoundStatement): Promise<boolean[]> {
+  // A column in the text format gets the invalid OID 0, which matches no type.
   const types = (columns ?? []).map(({ type }, index) => (isBinary[index] ? type : 0));
-  const inexact = new Set(types.filter(holdsAnonymousRecords));
+  const inexactTypes = new Set(types.filter(holdsAnonymousRecords));
   for (const setting of formatSettings) {
     const affected = types.filter((type) => type >= firstUserType || setting.types.includes(type));
     if (affected.length === 0 || !setting.isInexact(await host.setting(setting.name))) continue;
-    for (const type of affected) inexact.add(type);
+    for (const type of affected) inexactTypes.add(type);
   }
-  return inexact.size === 0 ? [] : types.map((type) => inexact.has(type));
+  return inexactTypes.size === 0 ? [] : types.map((type) => inexactTypes.has(type));
 }
 
 /** Passes a DataRow message for each row to `send`, in the formats of `isBinary`. */
@@ -46,10 +47,12 @@ export async function sendRows(
   for (const row of rows) {
     const values: (Uint8Array | SqlValue)[] = [...row];
     for (const [index, value] of row.entries()) {
-      if (value === null || !(isBinary[index] || binaryColumns[index])) continue;
+      const wantsBinary = isBinary[index];
+      const isStoredAsBinary = binaryColumns[index];
+      if (value === null || (!wantsBinary && !isStoredAsBinary)) continue;
       const { type } = present(columns?.[index], 'column');
-      if (!binaryColumns[index]) values[index] = await host.toBinary(type, value);
-      else values[index] = isBinary[index] ? decodeHex(value) : await host.toText(type, decodeHex(value));
+      if (!isStoredAsBinary) values[index] = await host.toBinary(type, value);
+      else values[index] = wantsBinary ? decodeHex(value) : await host.toText(type, decodeHex(value));
     }
     send(dataRow(values));
   }

@@ -1,5 +1,6 @@
 import { identifier, literal } from '../../postgres/sql/quote.js';
 import { isWord } from '../../postgres/sql/split.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import type { Command } from './command.js';
 import type { HostCalls } from './host-calls.js';
 import { fatalError } from './wire-error.js';
@@ -11,7 +12,7 @@ import type { WireHints } from './wire-hints.js';
  */
 const ignoredAtStartup = ['client_encoding', 'datestyle', 'timezone'];
 
-const fixed = {
+const fixedSettings = {
   in_hot_standby: 'off',
   integer_datetimes: 'on',
   is_superuser: 'off',
@@ -19,7 +20,7 @@ const fixed = {
   server_version: '18.0',
 };
 
-const changeable = {
+const changeableSettings = {
   application_name: '',
   client_encoding: 'UTF8',
   DateStyle: 'ISO, MDY',
@@ -48,7 +49,7 @@ export class SessionSettings {
     user: string,
     private readonly hints: WireHints,
   ) {
-    this.current = new Map(Object.entries({ ...fixed, ...changeable, session_authorization: user }));
+    this.current = new Map(Object.entries({ ...fixedSettings, ...changeableSettings, session_authorization: user }));
   }
 
   async start(): Promise<void> {
@@ -68,7 +69,7 @@ export class SessionSettings {
   async takeChanges(): Promise<[name: string, value: string][]> {
     if (this.host.transaction === 'aborted') return [];
     for (const [name, value] of this.host.reportedSettings) {
-      if (Object.hasOwn(changeable, name) && value !== this.current.get(name)) this.stale.add(name);
+      if (Object.hasOwn(changeableSettings, name) && value !== this.current.get(name)) this.stale.add(name);
     }
     this.host.reportedSettings.clear();
     for (const name of this.stale) {
@@ -92,6 +93,10 @@ export class SessionSettings {
 
   private checkEncoding(encoding = 'UTF8'): void {
     if (/^(?:utf8|unicode|sqlascii)$/i.test(encoding.replace(/[\W_]/g, ''))) return;
-    throw fatalError('0A000', `inbox-sim does not support the client encoding "${encoding}"`, this.hints.encoding);
+    throw fatalError(
+      sqlState.featureNotSupported,
+      `inbox-sim does not support the client encoding "${encoding}"`,
+      this.hints.encoding,
+    );
   }
 }

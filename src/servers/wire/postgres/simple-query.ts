@@ -1,4 +1,5 @@
 import type { SqlFailure } from '../../../common/model/sql.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { commandComplete, emptyQueryResponse, rowDescription } from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
 import { type Command, parseCommands } from './command.js';
@@ -39,20 +40,28 @@ export async function runSimpleQuery(client: ClientSocket, session: WireSession,
 async function rejectParameters(session: WireSession, command: Command): Promise<void> {
   const parameter = command.tokens.find(({ kind }) => kind === 'parameter');
   if (!parameter) return;
-  const position = [...(command.prefix + command.text.slice(0, parameter.start - command.prefix.length))].length + 1;
+  const textBefore = command.prefix + command.text.slice(0, parameter.start - command.prefix.length);
+  // PostgreSQL counts positions in code points, from 1.
+  const position = [...textBefore].length + 1;
   try {
     // Parameters inside PREPARE belong to the prepared statement, not to this query.
     if ((await session.describe(command, [])).parameterTypes.length === 0) return;
   } catch (error) {
     if (!(error instanceof WireError) || comesBefore(error.failure, position)) throw error;
   }
-  throw new WireError({ ...sqlError('42P02', `there is no parameter ${parameter.text}`).failure, position }, 'ERROR');
+  throw new WireError(
+    { ...sqlError(sqlState.undefinedParameter, `there is no parameter ${parameter.text}`).failure, position },
+    'ERROR',
+  );
 }
 
 /** Whether PostgreSQL would raise this `describe` error before it reaches the parameter at `position`. */
 function comesBefore(failure: SqlFailure, position: number): boolean {
-  if (failure.code === '42703') return (failure.position ?? 0) < position;
-  return ['42601', '42P01'].includes(failure.code) || !/^(?:42|22)/.test(failure.code);
+  if (failure.code === sqlState.undefinedColumn) return (failure.position ?? 0) < position;
+  if (failure.code === sqlState.syntaxError || failure.code === sqlState.undefinedTable) return true;
+  // Class 42 is for syntax and access rule errors, and class 22 for invalid data.
+  const isAnalysisError = /^(?:42|22)/.test(failure.code);
+  return !isAnalysisError;
 }
 
 /**
@@ -61,12 +70,13 @@ function comesBefore(failure: SqlFailure, position: number): boolean {
  * `describe` errors would abort too early.
  */
 async function checkSyntaxAfterCommit(session: WireSession, commands: readonly Command[]): Promise<void> {
-  const end = commands.findIndex(({ kind }) => kind === 'end');
-  if (end < 0 || session.host.transaction !== 'none') return;
-  for (const command of commands.slice(end + 1)) {
+  const endIndex = commands.findIndex(({ kind }) => kind === 'end');
+  if (endIndex < 0 || session.host.transaction !== 'none') return;
+  for (const command of commands.slice(endIndex + 1)) {
     await session.describe(command, []).catch((error: unknown) => {
-      const comesLater = error instanceof WireError && error.severity === 'ERROR' && error.failure.code !== '42601';
-      if (!comesLater) throw error;
+      const isRaisedAtExecution =
+        error instanceof WireError && error.severity === 'ERROR' && error.failure.code !== sqlState.syntaxError;
+      if (!isRaisedAtExecution) throw error;
     });
   }
 }

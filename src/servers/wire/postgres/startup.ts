@@ -1,5 +1,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import { asksForReplication, negotiateVersion } from '../postgres-framing/handshake.js';
+import { requestType } from '../postgres-framing/message-types.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { passwordRequest } from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
 import { MessageBody } from './message-body.js';
@@ -29,14 +31,14 @@ export async function readStartup(client: ClientSocket, credentials: Credentials
   negotiateVersion(request.version, parameters, (reply) => client.send(reply));
   const user = parameters.get('user') ?? '';
   if (!(await checkPassword(client, credentials.password)) || user !== credentials.user) {
-    throw fatalError('28P01', `password authentication failed for user "${user}"`, hints.credentials);
+    throw fatalError(sqlState.invalidPassword, `password authentication failed for user "${user}"`, hints.credentials);
   }
   const database = parameters.get('database') || user;
   if (database !== credentials.database) {
-    throw fatalError('3D000', `database "${database}" does not exist`, hints.credentials);
+    throw fatalError(sqlState.invalidCatalogName, `database "${database}" does not exist`, hints.credentials);
   }
   if (asksForReplication(parameters)) {
-    throw fatalError('0A000', 'inbox-sim does not support replication connections');
+    throw fatalError(sqlState.featureNotSupported, 'inbox-sim does not support replication connections');
   }
   const options = parseOptions(parameters.get('options') ?? '');
   for (const name of ['user', 'database', 'replication', 'options']) parameters.delete(name);
@@ -55,20 +57,25 @@ async function checkPassword(client: ClientSocket, password: string): Promise<bo
   client.send(passwordRequest);
   client.flush();
   const { type, body } = await client.next(wireLimits.startupBytes);
-  if (type !== 'p') throw fatalError('08P01', `expected password response, got message type ${type.charCodeAt(0)}`);
+  if (type !== requestType.password)
+    throw fatalError(sqlState.protocolViolation, `expected password response, got message type ${type.charCodeAt(0)}`);
   const given = Buffer.from(body.string());
   const expected = Buffer.from(password);
   return given.length === expected.length && timingSafeEqual(given, expected);
 }
 
+const optionWord = /(?:\\.|[^\s\\])+/gs;
+const escapedCharacter = /\\(.)/gs;
+const settingOption = /^-[c-]([^=]+)=(.*)$/s;
+
 /** Reads `-c name=value` and `--name=value`. A backslash escapes the next character. */
 function parseOptions(options: string): Map<string, string> {
-  const words = (options.match(/(?:\\.|[^\s\\])+/gs) ?? []).map((word) => word.replace(/\\(.)/gs, '$1'));
+  const words = (options.match(optionWord) ?? []).map((word) => word.replace(escapedCharacter, '$1'));
   const settings = new Map<string, string>();
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const option = word === '-c' ? word + (words.shift() ?? '') : word;
-    const [, name, value = ''] = /^-[c-]([^=]+)=(.*)$/s.exec(option) ?? [];
-    if (!name) throw fatalError('42601', `invalid command-line argument for server process: ${option}`);
+    const [, name, value = ''] = settingOption.exec(option) ?? [];
+    if (!name) throw fatalError(sqlState.syntaxError, `invalid command-line argument for server process: ${option}`);
     settings.set(name.toLowerCase().replaceAll('-', '_'), value);
   }
   return settings;

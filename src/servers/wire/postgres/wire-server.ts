@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import type { SqlHost } from '../../../common/model/external-handler.js';
 import type { Language } from '../../../common/model/text.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { authenticationOk, backendKeyData, errorResponse, parameterStatus } from './backend-messages.js';
 import { ClientSocket } from './client-socket.js';
 import { HostCalls } from './host-calls.js';
@@ -89,7 +90,7 @@ class Connections {
 
   private async serveSession(client: ClientSocket, startup: ReadonlyMap<string, string>): Promise<void> {
     if (this.sessions.size >= wireLimits.connections) {
-      throw fatalError('53300', 'sorry, too many clients already', this.hints.connections);
+      throw fatalError(sqlState.tooManyConnections, 'sorry, too many clients already', this.hints.connections);
     }
     const processId = ++this.lastProcessId;
     const secret = randomInt(2 ** 31);
@@ -111,7 +112,8 @@ class Connections {
 
   private sendFatal(client: ClientSocket, error: unknown): void {
     if (!(error instanceof WireError)) this.unexpectedErrors.push(error);
-    const { failure, hint } = error instanceof WireError ? error : fatalError('XX000', `inbox-sim failed: ${error}`);
+    const { failure, hint } =
+      error instanceof WireError ? error : fatalError(sqlState.internalError, `inbox-sim failed: ${error}`);
     client.send(errorResponse(new WireError(failure, 'FATAL', hint)));
     client.flush();
   }

@@ -1,5 +1,6 @@
 import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
 import { isWord } from '../../postgres/sql/split.js';
+import { sqlState } from '../postgres-framing/sql-state.js';
 import { type Command, needsTransactionBlock } from './command.js';
 import type { BoundValues, HostCalls } from './host-calls.js';
 import { PortalTable } from './portal-table.js';
@@ -15,6 +16,8 @@ export interface PreparedStatement extends StatementDescription {
 /** Whether the statement is the last of its batch. It may wait for the client's next message, so call it only if needed. */
 export type EndsBatch = () => Promise<boolean>;
 
+const beginWithoutOptions = /^(?:begin(?:\s+(?:work|transaction))?|start\s+transaction)$/i;
+
 /**
  * The state of a connection that the host does not keep: prepared statements, portals and the implicit transaction.
  *
@@ -24,7 +27,7 @@ export type EndsBatch = () => Promise<boolean>;
 export class WireSession {
   readonly statements = new Map<string, PreparedStatement>();
   readonly portals = new PortalTable();
-  private isImplicit = false;
+  private isInImplicitTransaction = false;
 
   constructor(
     readonly host: HostCalls,
@@ -35,13 +38,19 @@ export class WireSession {
   statement(name: string): PreparedStatement {
     const statement = this.statements.get(name);
     if (statement) return statement;
-    throw sqlError('26000', `${name ? `prepared statement "${name}"` : 'unnamed prepared statement'} does not exist`);
+    throw sqlError(
+      sqlState.invalidSqlStatementName,
+      `${name ? `prepared statement "${name}"` : 'unnamed prepared statement'} does not exist`,
+    );
   }
 
   /** An aborted transaction accepts only the commands that end it or roll it back. */
   rejectIfAborted(command: Command | null): void {
     if (this.host.transaction !== 'aborted' || command?.kind === 'end' || command?.kind === 'rollback-to') return;
-    throw sqlError('25P02', 'current transaction is aborted, commands ignored until end of transaction block');
+    throw sqlError(
+      sqlState.inFailedSqlTransaction,
+      'current transaction is aborted, commands ignored until end of transaction block',
+    );
   }
 
   async describe(command: Command, parameterTypes: readonly number[]): Promise<StatementDescription> {
@@ -52,38 +61,38 @@ export class WireSession {
   async run(command: Command, values: BoundValues, endsBatch: EndsBatch): Promise<HostResult> {
     const { kind, tokens } = command;
     if (runsLocally(command)) return withoutRows(await this.runLocally(command));
-    if (this.isImplicit && needsTransactionBlock(command)) {
-      throw sqlError('25P01', `${command.text} can only be used in transaction blocks`);
+    if (this.isInImplicitTransaction && needsTransactionBlock(command)) {
+      throw sqlError(sqlState.noActiveSqlTransaction, `${command.text} can only be used in transaction blocks`);
     }
-    if (this.isImplicit && /^(?:begin(?:\s+(?:work|transaction))?|start\s+transaction)$/i.test(command.text)) {
+    if (this.isInImplicitTransaction && beginWithoutOptions.test(command.text)) {
       // The transaction becomes explicit, and the host has seen its BEGIN already.
-      this.isImplicit = false;
+      this.isInImplicitTransaction = false;
       return withoutRows(isWord(tokens[0], 'begin') ? 'BEGIN' : 'START TRANSACTION');
     }
     if (kind === 'other' && this.host.transaction === 'none' && !(await endsBatch())) {
-      this.isImplicit = true;
+      this.isInImplicitTransaction = true;
       await this.host.executeImplicit('BEGIN');
     }
     const opensTransaction = kind === 'begin' && this.host.transaction === 'none';
     const result = await this.host.execute(command, values).catch((error: unknown) => {
       throw opensTransaction ? beginError(error) : error;
     });
-    if (kind === 'begin' || kind === 'end') this.isImplicit = false;
+    if (kind === 'begin' || kind === 'end') this.isInImplicitTransaction = false;
     this.portals.track(command);
     await this.settings.track(command);
     return result;
   }
 
   async finishBatch(): Promise<void> {
-    if (this.isImplicit) await this.host.executeImplicit('COMMIT');
-    this.isImplicit = false;
+    if (this.isInImplicitTransaction) await this.host.executeImplicit('COMMIT');
+    this.isInImplicitTransaction = false;
     if (this.host.transaction === 'none') this.portals.endTransaction();
   }
 
   /** After an error, rolls back an implicit transaction or aborts an explicit one. */
   async failBatch(): Promise<void> {
-    if (this.isImplicit && this.host.transaction !== 'none') await this.host.executeImplicit('ROLLBACK');
-    this.isImplicit = false;
+    if (this.isInImplicitTransaction && this.host.transaction !== 'none') await this.host.executeImplicit('ROLLBACK');
+    this.isInImplicitTransaction = false;
     if (this.host.transaction === 'open') await this.host.abort();
     if (this.host.transaction === 'none') this.portals.endTransaction();
   }
@@ -91,7 +100,8 @@ export class WireSession {
   /** Returns the command tag. */
   private async runLocally(command: Command): Promise<string> {
     this.rejectIfAborted(command);
-    if (command.kind === 'copy') throw sqlError('0A000', 'inbox-sim does not support COPY', this.hints.copy);
+    if (command.kind === 'copy')
+      throw sqlError(sqlState.featureNotSupported, 'inbox-sim does not support COPY', this.hints.copy);
     const target = command.tokens.at(-1);
     const name = target?.value ?? '';
     if (command.kind === 'discard') {
@@ -102,12 +112,14 @@ export class WireSession {
       this.deallocateAll();
       return 'DEALLOCATE ALL';
     }
-    if (!this.statements.delete(name)) throw sqlError('26000', `prepared statement "${name}" does not exist`);
+    if (!this.statements.delete(name))
+      throw sqlError(sqlState.invalidSqlStatementName, `prepared statement "${name}" does not exist`);
     return 'DEALLOCATE';
   }
 
   private async discardAll(command: Command): Promise<void> {
-    if (this.host.transaction !== 'none') throw sqlError('25001', 'DISCARD ALL cannot run inside a transaction block');
+    if (this.host.transaction !== 'none')
+      throw sqlError(sqlState.activeSqlTransaction, 'DISCARD ALL cannot run inside a transaction block');
     this.deallocateAll();
     this.portals.closeAll();
     await this.host.execute(command);
@@ -124,7 +136,9 @@ export class WireSession {
  * statement without waiting for the reply to BEGIN, and that statement would otherwise autocommit.
  */
 function beginError(error: unknown): unknown {
-  if (!(error instanceof WireError) || ['42601', '0A000'].includes(error.failure.code)) return error;
+  if (!(error instanceof WireError)) return error;
+  const { code } = error.failure;
+  if (code === sqlState.syntaxError || code === sqlState.featureNotSupported) return error;
   return new WireError(error.failure, 'FATAL', error.hint);
 }
 

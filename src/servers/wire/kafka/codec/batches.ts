@@ -35,7 +35,9 @@ export const flags = {
   deleteHorizon: 0x40,
 };
 
-const gzip = 1;
+const gzipCompression = 1;
+/** The `magic` field of a batch. */
+const formatVersion = 2;
 
 /** A batch whose records are not decoded yet. */
 export interface PackedBatch extends Omit<RecordBatch, 'records'> {
@@ -55,12 +57,12 @@ export interface PackedBatch extends Omit<RecordBatch, 'records'> {
 export function splitBatches(bytes: Uint8Array): PackedBatch[] {
   const batches: PackedBatch[] = [];
   const reader = new ByteReader(bytes);
-  while (reader.remaining >= batchHeaderBytes && bytes[reader.at + headerOffsets.magic] === 2) {
-    const start = reader.at;
+  while (reader.remaining >= batchHeaderBytes && bytes[reader.offset + headerOffsets.magic] === formatVersion) {
+    const start = reader.offset;
     const baseOffset = reader.int64();
     const end = start + headerOffsets.leaderEpoch + reader.int32();
     if (end < start + batchHeaderBytes || end > bytes.length) break;
-    reader.at = start + headerOffsets.crc;
+    reader.offset = start + headerOffsets.crc;
     const crc = reader.int32();
     const attributes = reader.int16();
     batches.push({
@@ -77,7 +79,7 @@ export function splitBatches(bytes: Uint8Array): PackedBatch[] {
       count: reader.int32(),
       bytes: bytes.subarray(start, end),
     });
-    reader.at = end;
+    reader.offset = end;
   }
   return batches;
 }
@@ -89,7 +91,8 @@ export function splitBatches(bytes: Uint8Array): PackedBatch[] {
  */
 export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
   const packed = splitBatches(bytes);
-  const rest = bytes.subarray(packed.reduce((sum, batch) => sum + batch.bytes.length, 0));
+  const completeBytes = packed.reduce((sum, batch) => sum + batch.bytes.length, 0);
+  const rest = bytes.subarray(completeBytes);
   const magic = rest[headerOffsets.magic];
   if (magic === 0 || magic === 1) throw new BrokenBatch('INVALID_RECORD', `the message format is v${magic}, not v2`);
   if (rest.length > 0) throw new BrokenBatch('CORRUPT_MESSAGE', 'the records do not end with a whole batch');
@@ -139,23 +142,23 @@ export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0, 
   const writer = new ByteWriter();
   for (const batch of batches) {
     const baseTimestamp = baseTimestampOf(batch);
-    const written = toWireRecords(batch);
-    const plain = encodeRecords(written, baseTimestamp);
-    const records = isGzipped ? gzipSync(plain) : plain;
+    const wireRecords = toWireRecords(batch);
+    const uncompressed = encodeRecords(wireRecords, baseTimestamp);
+    const records = isGzipped ? gzipSync(uncompressed) : uncompressed;
     const start = writer.length;
     writer.int64(batch.baseOffset);
     writer.int32(batchHeaderBytes - headerOffsets.leaderEpoch + records.length);
     writer.int32(leaderEpoch);
-    writer.int8(2);
-    writer.int32(0);
-    writer.int16(encodeAttributes(batch) | (isGzipped ? gzip : 0));
+    writer.int8(formatVersion);
+    writer.int32(0); // The CRC, which is set below.
+    writer.int16(encodeAttributes(batch) | (isGzipped ? gzipCompression : 0));
     writer.int32(batch.lastOffsetDelta);
     writer.int64(baseTimestamp);
     writer.int64(maxTimestampOf(batch));
     writer.int64(batch.producerId);
     writer.int16(batch.producerEpoch);
     writer.int32(batch.baseSequence);
-    writer.int32(written.length);
+    writer.int32(wireRecords.length);
     writer.bytes(records);
     writer.setInt32(start + headerOffsets.crc, crc32c(writer.writtenBytes(start + headerOffsets.attributes)));
   }

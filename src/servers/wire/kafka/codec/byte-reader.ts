@@ -2,7 +2,7 @@ import { BrokenMessage } from './codec-errors.js';
 
 /** Reads Kafka's primitive types. Throws `BrokenMessage` on a read past the end. */
 export class ByteReader {
-  at = 0;
+  offset = 0;
   readonly #bytes: Buffer;
   readonly #memory: ArrayBufferLike;
   readonly #start: number;
@@ -14,15 +14,15 @@ export class ByteReader {
   }
 
   get remaining(): number {
-    return this.#bytes.length - this.at;
+    return this.#bytes.length - this.offset;
   }
 
   /** Skips bytes and returns their start offset. */
   skip(size: number): number {
     if (size < 0) throw new BrokenMessage('a length is negative');
     if (size > this.remaining) throw new BrokenMessage('unexpected end of data');
-    this.at += size;
-    return this.at - size;
+    this.offset += size;
+    return this.offset - size;
   }
 
   uint8(): number {
@@ -30,6 +30,7 @@ export class ByteReader {
   }
 
   int8(): number {
+    // The shifts extend the sign bit.
     return (this.uint8() << 24) >> 24;
   }
 
@@ -42,7 +43,9 @@ export class ByteReader {
   }
 
   int64(): number {
-    const value = this.int32() * 2 ** 32 + (this.int32() >>> 0);
+    const high = this.int32();
+    const unsignedLow = this.int32() >>> 0;
+    const value = high * 2 ** 32 + unsignedLow;
     return Math.max(Number.MIN_SAFE_INTEGER, Math.min(value, Number.MAX_SAFE_INTEGER));
   }
 
@@ -51,6 +54,7 @@ export class ByteReader {
     return this.#bytes.readUIntLE(this.skip(size), size);
   }
 
+  /** Each byte holds seven bits, lowest first. Its top bit is set if another byte follows. */
   unsignedVarint(): number {
     let value = 0;
     for (let shift = 0; shift < 35; shift += 7) {
@@ -66,16 +70,20 @@ export class ByteReader {
     return (zigzag >>> 1) ^ -(zigzag & 1);
   }
 
+  /**
+   * Reads a zigzag varlong: the first byte holds the sign and six bits, and each later byte seven bits. It multiplies
+   * instead of shifting, because JavaScript shifts are limited to 32 bits.
+   */
   varlong(): number {
     let byte = this.uint8();
     const isNegative = (byte & 1) === 1;
-    let size = (byte & 0x7f) >> 1;
+    let magnitude = (byte & 0x7f) >> 1;
     for (let weight = 64; byte >= 0x80; weight *= 128) {
       if (weight > 2 ** 62) throw new BrokenMessage('a varlong is longer than 10 bytes');
       byte = this.uint8();
-      size += (byte & 0x7f) * weight;
+      magnitude += (byte & 0x7f) * weight;
     }
-    return isNegative ? -size - 1 : size;
+    return isNegative ? -magnitude - 1 : magnitude;
   }
 
   /** Returns a view, not a copy. */
@@ -84,6 +92,6 @@ export class ByteReader {
   }
 
   text(size: number, encoding: 'utf8' | 'base64url' = 'utf8'): string {
-    return this.#bytes.toString(encoding, this.skip(size), this.at);
+    return this.#bytes.toString(encoding, this.skip(size), this.offset);
   }
 }

@@ -12,13 +12,13 @@ export class ByteWriter {
   }
 
   int8(value: number): void {
-    const at = this.#reserve(1);
-    this.#bytes[at] = value;
+    const offset = this.#reserve(1);
+    this.#bytes[offset] = value;
   }
 
   int16(value: number): void {
-    const at = this.#reserve(2);
-    this.#bytes.writeInt16BE(value, at);
+    const offset = this.#reserve(2);
+    this.#bytes.writeInt16BE(value, offset);
   }
 
   int32(value: number): void {
@@ -26,10 +26,11 @@ export class ByteWriter {
   }
 
   /** Replaces four bytes that are already written. */
-  setInt32(at: number, value: number): void {
-    this.#bytes.writeInt32BE(value, at);
+  setInt32(offset: number, value: number): void {
+    this.#bytes.writeInt32BE(value, offset);
   }
 
+  /** The limits of the safe integer range are written as the int64 limits. */
   int64(value: number): void {
     if (Math.abs(value) >= Number.MAX_SAFE_INTEGER) {
       this.int32(value > 0 ? 2 ** 31 - 1 : -(2 ** 31));
@@ -48,20 +49,23 @@ export class ByteWriter {
 
   /** A varint or a varlong: they differ only in their range. */
   varint(value: number): void {
-    const size = value < 0 ? -value - 1 : value;
-    this.int8(((size & 0x3f) << 1) | (value < 0 ? 1 : 0) | (size >= 64 ? 0x80 : 0));
-    if (size >= 64) this.unsignedVarint(Math.floor(size / 64));
+    // Zigzag encoding: the first byte holds the sign in its lowest bit, and the six lowest bits of the magnitude.
+    const magnitude = value < 0 ? -value - 1 : value;
+    const signBit = value < 0 ? 1 : 0;
+    const hasMoreBytes = magnitude >= 64;
+    this.int8(((magnitude & 0x3f) << 1) | signBit | (hasMoreBytes ? 0x80 : 0));
+    if (hasMoreBytes) this.unsignedVarint(Math.floor(magnitude / 64));
   }
 
   bytes(value: Uint8Array): void {
-    const at = this.#reserve(value.length);
-    this.#bytes.set(value, at);
+    const offset = this.#reserve(value.length);
+    this.#bytes.set(value, offset);
   }
 
   /** `size` is the length of the text in UTF-8. */
   text(value: string, size: number): void {
-    const at = this.#reserve(size);
-    this.#bytes.write(value, at);
+    const offset = this.#reserve(size);
+    this.#bytes.write(value, offset);
   }
 
   /** A view of what has been written since `start`. */
@@ -70,13 +74,13 @@ export class ByteWriter {
   }
 
   #reserve(size: number): number {
-    const at = this.#length;
+    const offset = this.#length;
     this.#length += size;
     if (this.#length > this.#bytes.length) {
       const larger = Buffer.allocUnsafe(Math.max(2 * this.#bytes.length, this.#length + 256));
-      this.#bytes.copy(larger, 0, 0, at);
+      this.#bytes.copy(larger, 0, 0, offset);
       this.#bytes = larger;
     }
-    return at;
+    return offset;
   }
 }

@@ -1,15 +1,17 @@
+const reversedPolynomial = 0x82f63b78;
+
 /** Lookup tables for slicing-by-8. Table `n` holds the CRC of each byte followed by `n` zero bytes. */
 const tables = new Int32Array(8 * 256);
 const entry = (index: number) => tables[index] as number;
 
 for (let byte = 0; byte < 256; byte++) {
   let crc = byte;
-  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0x82f63b78 : crc >>> 1;
+  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ reversedPolynomial : crc >>> 1;
   tables[byte] = crc;
 }
 for (let index = 256; index < tables.length; index++) {
-  const shorter = entry(index - 256);
-  tables[index] = (shorter >>> 8) ^ entry(shorter & 0xff);
+  const previousTableEntry = entry(index - 256);
+  tables[index] = (previousTableEntry >>> 8) ^ entry(previousTableEntry & 0xff);
 }
 
 /** Computes CRC-32C (Castagnoli) as a signed integer. Node provides only the IEEE CRC-32. */
@@ -17,7 +19,7 @@ export function crc32c(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let crc = -1;
   let at = 0;
-  for (const last = bytes.length - 8; at <= last; at += 8) {
+  for (const lastBlockStart = bytes.length - 8; at <= lastBlockStart; at += 8) {
     const low = crc ^ view.getInt32(at, true);
     const high = view.getInt32(at + 4, true);
     crc =

@@ -15,7 +15,7 @@ type ErrorReplyBuilder<A extends ApiName> = (
 
 const noNode = { nodeId: -1, host: '', port: -1 };
 const topLevelError = (_body: unknown, failure: Failure) => failure;
-const eachOffset = ({ topics }: RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>, { errorCode }: Failure) => ({
+const errorPerOffset = ({ topics }: RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>, { errorCode }: Failure) => ({
   topics: topics.map(({ name, topicId, partitions }) => ({
     name,
     topicId,
@@ -56,9 +56,10 @@ const errorReplyBuilders: { readonly [A in ApiName]: ErrorReplyBuilder<A> } = {
     errorCode,
     topics: (topics ?? []).map(({ name, topicId }) => ({ name: name ?? '', topicId, errorCode })),
   }),
-  OffsetCommit: eachOffset,
+  OffsetCommit: errorPerOffset,
   OffsetFetch: ({ topics, groups }, { errorCode }, version) => ({
     errorCode,
+    // Version 2 added the top-level error code. Before it, each partition carries the error.
     topics: (version < 2 ? (topics ?? []) : []).map(({ name, partitionIndexes }) => ({
       name,
       partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, committedOffset: -1, errorCode })),
@@ -111,7 +112,7 @@ const errorReplyBuilders: { readonly [A in ApiName]: ErrorReplyBuilder<A> } = {
   }),
   AddOffsetsToTxn: topLevelError,
   EndTxn: topLevelError,
-  TxnOffsetCommit: eachOffset,
+  TxnOffsetCommit: errorPerOffset,
 };
 
 /** Builds a reply in which every part of the request fails, like Kafka's `getErrorResponse`. */
@@ -120,6 +121,6 @@ export function errorReply<A extends ApiName>(
   name: ErrorName,
   message: string | null = null,
 ): Draft<ReplyBody<A>> {
-  const fail: ErrorReplyBuilder<A> = errorReplyBuilders[request.api];
-  return fail(request.body, { errorCode: errorNumber(name), errorMessage: message }, request.version);
+  const buildReply: ErrorReplyBuilder<A> = errorReplyBuilders[request.api];
+  return buildReply(request.body, { errorCode: errorNumber(name), errorMessage: message }, request.version);
 }

@@ -29,6 +29,9 @@ export interface DraftRequest<A extends ApiName = ApiName> extends RequestHead<A
 /** The maximum total number of array items in a request. A one-byte item can use a hundred bytes of memory. */
 export const maxRequestItems = 100_000;
 
+const noTaggedFields = 0;
+const sizePrefixBytes = 4;
+
 const apiByKey = new Map(apiNames.map((name) => [tables[name].key, name]));
 const layouts = new Map<string, Layout>();
 
@@ -64,8 +67,9 @@ export function encodeRequest<A extends ApiName>(request: DraftRequest<A>): Uint
     writer.int16(tables[request.api].key);
     writer.int16(request.version);
     writer.int32(request.correlationId);
+    // The client id keeps its int16 length in flexible versions.
     writer.string('clientId', request.clientId, false);
-    if (layout.isFlexible) writer.unsignedVarint(0);
+    if (layout.isFlexible) writer.unsignedVarint(noTaggedFields);
     writer.struct(layout, request.body as Struct);
   });
 }
@@ -77,7 +81,7 @@ export function encodeReply<A extends ApiName>(
   const layout = replyLayout(request, (draft as Struct).errorCode);
   return writeFrame((writer) => {
     writer.int32(request.correlationId);
-    if (layout.isFlexible && request.api !== 'ApiVersions') writer.unsignedVarint(0);
+    if (layout.isFlexible && request.api !== 'ApiVersions') writer.unsignedVarint(noTaggedFields);
     writer.struct(layout, draft as Struct);
   });
 }
@@ -88,7 +92,9 @@ export function decodeReply<A extends ApiName>(request: RequestHead<A>, frame: U
   const correlationId = reader.int32();
   if (correlationId !== request.correlationId)
     throw new BrokenMessage(`the reply is for request ${correlationId}, not ${request.correlationId}`);
-  const layout = replyLayout(request, ((frame[4] ?? 0) << 8) | (frame[5] ?? 0));
+  // In an ApiVersions reply, an int16 error code follows the correlation id.
+  const apiVersionsErrorCode = ((frame[4] ?? 0) << 8) | (frame[5] ?? 0);
+  const layout = replyLayout(request, apiVersionsErrorCode);
   if (layout.isFlexible && request.api !== 'ApiVersions') reader.taggedFields();
   return reader.struct(layout) as ReplyBody<A>;
 }
@@ -106,6 +112,6 @@ function writeFrame(write: (writer: StructWriter) => void): Uint8Array {
   const writer = new StructWriter();
   writer.int32(0);
   write(writer);
-  writer.setInt32(0, writer.length - 4);
+  writer.setInt32(0, writer.length - sizePrefixBytes);
   return writer.writtenBytes();
 }

@@ -42,20 +42,27 @@ const emptyScalars: Readonly<Record<ScalarType, unknown>> = {
 };
 
 export function buildLayout(fields: readonly Field[], version: number, isFlexible: boolean): Layout {
-  const all = fields.map((field) => ({ slot: buildFieldLayout(field, version, isFlexible), versions: field[2] }));
-  const slots = all.filter(({ versions }) => hasVersion(versions, version)).map(({ slot }) => slot);
+  const allFields = fields.map((field) => {
+    const [_name, _type, versions] = field;
+    return { layout: buildFieldLayout(field, version, isFlexible), isInVersion: hasVersion(versions, version) };
+  });
+  const versionFields = allFields.filter(({ isInVersion }) => isInVersion).map(({ layout }) => layout);
   return {
     isFlexible,
-    plain: slots.filter(({ tag }) => tag === null),
-    tagged: slots.filter(({ tag }) => tag !== null).sort((a, b) => Number(a.tag) - Number(b.tag)),
-    defaults: Object.fromEntries(all.map(({ slot }) => [slot.name, slot.default])),
+    plain: versionFields.filter(({ tag }) => tag === null),
+    tagged: versionFields.filter(({ tag }) => tag !== null).sort((a, b) => Number(a.tag) - Number(b.tag)),
+    defaults: Object.fromEntries(allFields.map(({ layout }) => [layout.name, layout.default])),
   };
 }
 
-function buildFieldLayout([name, fullType, , more = {}]: Field, version: number, isFlexible: boolean): FieldLayout {
+function buildFieldLayout(
+  [name, fullType, _versions, details = {}]: Field,
+  version: number,
+  isFlexible: boolean,
+): FieldLayout {
   const type = fullType.replace('[]', '') as ItemType;
   const isArray = type !== fullType;
-  const layout = buildLayout(more.fields ?? [], version, isFlexible);
+  const layout = buildLayout(details.fields ?? [], version, isFlexible);
   const emptyItem = type === 'struct' ? layout.defaults : emptyScalars[type];
   const empty = isArray ? noItems : emptyItem;
   const typeDefault = type === 'records' ? null : empty;
@@ -63,9 +70,9 @@ function buildFieldLayout([name, fullType, , more = {}]: Field, version: number,
     name,
     type,
     isArray,
-    isNullable: hasVersion(more.nullable, version),
-    tag: more.tag ?? null,
-    default: more.default === undefined ? typeDefault : more.default,
+    isNullable: hasVersion(details.nullable, version),
+    tag: details.tag ?? null,
+    default: details.default === undefined ? typeDefault : details.default,
     empty,
     layout,
   };

@@ -46,24 +46,27 @@ export async function decodeForStorage(bytes: Uint8Array, maxUnpackedBytes: numb
 /** Encodes batches for a fetch reply. A batch with `encoded` is copied rather than re-encoded. */
 export function encodeStoredBatches(batches: readonly RecordBatch[]): Uint8Array {
   const parts = batches.map((batch) => batch.encoded?.bytes ?? encodeBatches([batch]));
-  const all = Buffer.concat(parts);
+  const output = Buffer.concat(parts);
   let start = 0;
   for (const [index, batch] of batches.entries()) {
     const end = start + (parts[index]?.length ?? 0);
-    writeBrokerFields(all.subarray(start, end), batch);
+    writeBrokerFields(output.subarray(start, end), batch);
     start = end;
   }
-  return all;
+  return output;
 }
 
 /** Writes the broker-assigned header fields (`LogValidator`). The CRC does not cover the offset or the epoch. */
 function writeBrokerFields(bytes: Buffer, batch: RecordBatch): void {
   bytes.writeBigInt64BE(BigInt(batch.baseOffset));
   bytes.writeInt32BE(batch.leaderEpoch ?? 0, headerOffsets.leaderEpoch);
-  const sent = bytes.readInt16BE(headerOffsets.attributes);
-  const attributes = batch.timestampType === 'LogAppendTime' ? sent | flags.logAppendTime : sent & ~flags.logAppendTime;
+  const producerAttributes = bytes.readInt16BE(headerOffsets.attributes);
+  const attributes =
+    batch.timestampType === 'LogAppendTime'
+      ? producerAttributes | flags.logAppendTime
+      : producerAttributes & ~flags.logAppendTime;
   const maxTimestamp = BigInt.asIntN(64, BigInt(maxTimestampOf(batch)));
-  if (attributes === sent && maxTimestamp === bytes.readBigInt64BE(headerOffsets.maxTimestamp)) return;
+  if (attributes === producerAttributes && maxTimestamp === bytes.readBigInt64BE(headerOffsets.maxTimestamp)) return;
   bytes.writeInt16BE(attributes, headerOffsets.attributes);
   bytes.writeBigInt64BE(maxTimestamp, headerOffsets.maxTimestamp);
   bytes.writeInt32BE(crc32c(bytes.subarray(headerOffsets.attributes)), headerOffsets.crc);

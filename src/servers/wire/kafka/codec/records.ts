@@ -26,14 +26,14 @@ export function decodeRecords(
   spend(budget, count, reader);
   while (records.length < count) {
     const size = reader.varint();
-    const end = reader.at + size;
+    const end = reader.offset + size;
     reader.skip(1); // Attributes, none of which is in use.
     const timestamp = timestampOf(reader.varlong());
     const offsetDelta = reader.varint();
     const key = readField(reader);
     const value = readField(reader);
     records.push({ offsetDelta, timestamp, key, value, headers: readHeaders(reader, budget) });
-    if (reader.at !== end) throw new BrokenMessage('a record does not match its declared size');
+    if (reader.offset !== end) throw new BrokenMessage('a record does not match its declared size');
   }
   if (reader.remaining > 0) throw new BrokenMessage(`the batch has more than the ${count} records that it declares`);
   return records;
@@ -59,11 +59,11 @@ function readHeaders(reader: ByteReader, budget: ItemBudget): BatchRecord['heade
 }
 
 export function encodeRecords(records: readonly BatchRecord[], baseTimestamp: number): Uint8Array {
-  const all = new ByteWriter();
+  const output = new ByteWriter();
   const bodies = new ByteWriter();
   for (const { offsetDelta, timestamp, key, value, headers } of records) {
     const start = bodies.length;
-    bodies.int8(0);
+    bodies.int8(0); // Attributes.
     bodies.varint(timestamp - baseTimestamp);
     bodies.varint(offsetDelta);
     writeField(bodies, key);
@@ -73,9 +73,9 @@ export function encodeRecords(records: readonly BatchRecord[], baseTimestamp: nu
       writeField(bodies, Buffer.from(header.key));
       writeField(bodies, header.value);
     }
-    writeField(all, bodies.writtenBytes(start));
+    writeField(output, bodies.writtenBytes(start));
   }
-  return all.writtenBytes();
+  return output.writtenBytes();
 }
 
 function writeField(writer: ByteWriter, field: Uint8Array | null): void {

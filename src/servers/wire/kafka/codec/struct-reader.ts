@@ -2,8 +2,9 @@ import { ByteReader } from './byte-reader.js';
 import { BrokenMessage } from './codec-errors.js';
 import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.js';
 
+/** In flexible versions, a length is an unsigned varint that holds the length plus one, so that 0 means null. */
 export class StructReader extends ByteReader {
-  #items = 0;
+  #itemCount = 0;
 
   /** `maxItems` limits the total number of items across all arrays. */
   constructor(
@@ -15,68 +16,68 @@ export class StructReader extends ByteReader {
 
   struct({ isFlexible, plain, tagged, defaults }: Layout): Struct {
     const struct = { ...defaults };
-    for (const slot of plain) struct[slot.name] = this.#readField(slot, isFlexible);
+    for (const field of plain) struct[field.name] = this.#readField(field, isFlexible);
     if (isFlexible) this.taggedFields(tagged, struct);
     return struct;
   }
 
   /** Reads tagged fields, skipping unknown tags. */
-  taggedFields(known: readonly FieldLayout[] = [], struct: Record<string, unknown> = {}): void {
-    for (let left = this.unsignedVarint(); left > 0; left--) {
+  taggedFields(knownFields: readonly FieldLayout[] = [], struct: Record<string, unknown> = {}): void {
+    for (let remainingTags = this.unsignedVarint(); remainingTags > 0; remainingTags--) {
       const tag = this.unsignedVarint();
       const size = this.unsignedVarint();
-      const end = this.at + size;
-      const slot = known.find((layout) => layout.tag === tag);
-      if (slot !== undefined) struct[slot.name] = this.#readField(slot, true);
-      this.skip(end - this.at);
+      const end = this.offset + size;
+      const field = knownFields.find((layout) => layout.tag === tag);
+      if (field !== undefined) struct[field.name] = this.#readField(field, true);
+      this.skip(end - this.offset);
     }
   }
 
-  #readField(slot: FieldLayout, isFlexible: boolean): unknown {
-    if (!slot.isArray) return this.#readItem(slot, slot.isNullable, isFlexible);
+  #readField(field: FieldLayout, isFlexible: boolean): unknown {
+    if (!field.isArray) return this.#readItem(field, field.isNullable, isFlexible);
     const count = isFlexible ? this.unsignedVarint() - 1 : this.int32();
-    if (count < 0) return nullIn(slot, slot.isNullable);
-    if (count > this.remaining) throw new BrokenMessage(`${slot.name} has ${count} items in ${this.remaining} bytes`);
-    this.#items += count;
-    if (this.#items > this.maxItems) throw new BrokenMessage(`the lists have more than ${this.maxItems} items`);
+    if (count < 0) return requireNullable(field, field.isNullable);
+    if (count > this.remaining) throw new BrokenMessage(`${field.name} has ${count} items in ${this.remaining} bytes`);
+    this.#itemCount += count;
+    if (this.#itemCount > this.maxItems) throw new BrokenMessage(`the lists have more than ${this.maxItems} items`);
     const items: unknown[] = [];
-    while (items.length < count) items.push(this.#readItem(slot, false, isFlexible));
+    while (items.length < count) items.push(this.#readItem(field, false, isFlexible));
     return items;
   }
 
-  #readItem(slot: FieldLayout, isNullable: boolean, isFlexible: boolean): unknown {
-    switch (slot.type) {
+  #readItem(field: FieldLayout, isNullable: boolean, isFlexible: boolean): unknown {
+    switch (field.type) {
       case 'bool':
         return this.int8() !== 0;
       case 'int8':
       case 'int16':
       case 'int32':
       case 'int64':
-        return this[slot.type]();
+        return this[field.type]();
       case 'uuid':
         return this.text(16, 'base64url');
       case 'string': {
         const size = isFlexible ? this.unsignedVarint() - 1 : this.int16();
-        if (size < 0) return nullIn(slot, isNullable);
+        if (size < 0) return requireNullable(field, isNullable);
         const text = this.text(size);
         // Each invalid UTF-8 byte becomes a three-byte replacement character, and the string may have to fit in a
         // reply.
         if (3 * size > maxStringBytes && Buffer.byteLength(text) > maxStringBytes)
-          throw new BrokenMessage(`${slot.name} is longer than ${maxStringBytes} bytes`);
+          throw new BrokenMessage(`${field.name} is longer than ${maxStringBytes} bytes`);
         return text;
       }
       case 'bytes':
       case 'records': {
         const size = isFlexible ? this.unsignedVarint() - 1 : this.int32();
-        return size < 0 ? nullIn(slot, isNullable) : this.bytes(size);
+        return size < 0 ? requireNullable(field, isNullable) : this.bytes(size);
       }
       case 'struct':
-        return isNullable && this.int8() < 0 ? null : this.struct(slot.layout);
+        return isNullable && this.int8() < 0 ? null : this.struct(field.layout);
     }
   }
 }
 
-function nullIn({ name }: FieldLayout, isNullable: boolean): null {
+function requireNullable({ name }: FieldLayout, isNullable: boolean): null {
   if (!isNullable) throw new BrokenMessage(`${name} is null`);
   return null;
 }

@@ -4,16 +4,16 @@ import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './la
 
 export class StructWriter extends ByteWriter {
   struct({ isFlexible, plain, tagged }: Layout, draft: Struct): void {
-    for (const slot of plain) this.#writeField(slot, draft[slot.name], isFlexible);
+    for (const field of plain) this.#writeField(field, draft[field.name], isFlexible);
     if (!isFlexible) return;
-    const given = tagged.filter((slot) => !isDefault(slot, draft[slot.name]));
-    this.unsignedVarint(given.length);
-    for (const slot of given) {
-      const field = new StructWriter();
-      field.#writeField(slot, draft[slot.name], true);
-      this.unsignedVarint(Number(slot.tag));
-      this.unsignedVarint(field.length);
-      this.bytes(field.writtenBytes());
+    const nonDefaultFields = tagged.filter((field) => !isDefault(field, draft[field.name]));
+    this.unsignedVarint(nonDefaultFields.length);
+    for (const field of nonDefaultFields) {
+      const fieldWriter = new StructWriter();
+      fieldWriter.#writeField(field, draft[field.name], true);
+      this.unsignedVarint(Number(field.tag));
+      this.unsignedVarint(fieldWriter.length);
+      this.bytes(fieldWriter.writtenBytes());
     }
   }
 
@@ -25,16 +25,17 @@ export class StructWriter extends ByteWriter {
     if (text !== null) this.text(text, size);
   }
 
-  #writeField(slot: FieldLayout, given: unknown, isFlexible: boolean): void {
-    const value = (given === undefined ? slot.default : given) ?? (slot.isNullable ? null : slot.empty);
-    if (slot.isArray) {
+  #writeField(field: FieldLayout, given: unknown, isFlexible: boolean): void {
+    let value = given === undefined ? field.default : given;
+    value ??= field.isNullable ? null : field.empty;
+    if (field.isArray) {
       const items = value as readonly unknown[] | null;
       this.#writeSize(items, isFlexible);
-      for (const item of items ?? []) this.#writeItem(slot, item, isFlexible);
+      for (const item of items ?? []) this.#writeItem(field, item, isFlexible);
       return;
     }
-    if (slot.type === 'struct' && slot.isNullable) this.int8(value === null ? -1 : 1);
-    this.#writeItem(slot, value, isFlexible);
+    if (field.type === 'struct' && field.isNullable) this.int8(value === null ? -1 : 1);
+    this.#writeItem(field, value, isFlexible);
   }
 
   #writeItem({ name, type, layout }: FieldLayout, value: unknown, isFlexible: boolean): void {
@@ -71,11 +72,11 @@ export class StructWriter extends ByteWriter {
   }
 }
 
-function isDefault(slot: FieldLayout, value: unknown): boolean {
-  if (value === undefined || value === slot.default) return true;
-  if (value === null || slot.default === null) return false;
-  if (slot.isArray) return (value as readonly unknown[]).length === 0;
+function isDefault(field: FieldLayout, value: unknown): boolean {
+  if (value === undefined || value === field.default) return true;
+  if (value === null || field.default === null) return false;
+  if (field.isArray) return (value as readonly unknown[]).length === 0;
   return (
-    slot.type === 'struct' && slot.layout.plain.every((layout) => isDefault(layout, (value as Struct)[layout.name]))
+    field.type === 'struct' && field.layout.plain.every((layout) => isDefault(layout, (value as Struct)[layout.name]))
   );
 }

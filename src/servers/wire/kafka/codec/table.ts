@@ -15,7 +15,12 @@ interface FieldDetails {
   readonly fields?: readonly Field[];
 }
 
-export type Field = readonly [name: string, type: ItemType | `${ItemType}[]`, versions: Versions, more?: FieldDetails];
+export type Field = readonly [
+  name: string,
+  type: ItemType | `${ItemType}[]`,
+  versions: Versions,
+  details?: FieldDetails,
+];
 
 export interface ApiTable {
   readonly key: number;

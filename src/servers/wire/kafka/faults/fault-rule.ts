@@ -41,11 +41,12 @@ export interface RequestSummary {
 
 export type KafkaFaults = ArmedFaults<FaultRule, RequestSummary>;
 
-const meets = <Value>(wanted: Value | undefined, found: Value) => wanted === undefined || wanted === found;
+const isUnsetOrEqual = <Value>(wanted: Value | undefined, found: Value) => wanted === undefined || wanted === found;
 
 export function matchesRule(rule: FaultRule, request: RequestSummary): boolean {
   if (rule.operation !== request.operation) return false;
-  if (!meets(rule.clientId, request.clientId) || !meets<string | null>(rule.group, request.group)) return false;
+  if (!isUnsetOrEqual(rule.clientId, request.clientId) || !isUnsetOrEqual<string | null>(rule.group, request.group))
+    return false;
   if (rule.topic === undefined && rule.partition === undefined && rule.pastOffset === undefined) return true;
   return request.partitions.some((partition) => matchesPartition(rule, partition));
 }
@@ -55,5 +56,5 @@ export function matchesPartition(
   { topic, partition, offset }: RequestSummary['partitions'][number],
 ): boolean {
   const isPast = rule.pastOffset === undefined || (offset !== null && offset > rule.pastOffset);
-  return meets(rule.topic, topic) && meets(rule.partition, partition) && isPast;
+  return isUnsetOrEqual(rule.topic, topic) && isUnsetOrEqual(rule.partition, partition) && isPast;
 }

@@ -31,11 +31,13 @@ export function splitProduce(
 export function mergeProduceReplies(passed: ProduceReply, failed: ProduceReply): ProduceReply {
   const responses = [...(passed.responses ?? [])];
   for (const topic of failed.responses ?? []) {
-    const at = responses.findIndex(({ name, topicId }) =>
+    const index = responses.findIndex(({ name, topicId }) =>
       topic.name ? name === topic.name : topicId === topic.topicId,
     );
-    const partitionResponses = [...(responses[at]?.partitionResponses ?? []), ...(topic.partitionResponses ?? [])];
-    responses[at < 0 ? responses.length : at] = { ...topic, partitionResponses };
+    const partitionResponses = [...(responses[index]?.partitionResponses ?? []), ...(topic.partitionResponses ?? [])];
+    const merged = { ...topic, partitionResponses };
+    if (index < 0) responses.push(merged);
+    else responses[index] = merged;
   }
   return { ...passed, responses };
 }

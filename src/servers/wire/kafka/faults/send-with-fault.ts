@@ -19,12 +19,12 @@ export interface Link {
   report(event: PortEvent): void;
 }
 
-interface Hit {
+interface RuleMatch {
   readonly rule: FaultRule;
   readonly request: RequestSummary;
 }
 
-const nothing: BrokerOutcome = { did: 'nothing' };
+const brokerDidNothing: BrokerOutcome = { did: 'nothing' };
 
 export function expectsReply(request: WireRequest): boolean {
   return request.api !== 'Produce' || request.body.acks !== 0;
@@ -37,14 +37,14 @@ export function expectsReply(request: WireRequest): boolean {
 export async function sendWithFault(request: WireRequest, link: Link): Promise<AnyReply> {
   const { topicName } = link;
   if (request.api !== 'Fetch') {
-    const hit = await takeFault(request, () => summarizeRequest(request, topicName), link);
-    return hit ? inject(request, hit, link) : link.send(request);
+    const match = await takeFault(request, () => summarizeRequest(request, topicName), link);
+    return match ? inject(request, match, link) : link.send(request);
   }
   // A fetch may arrive before its records exist. It has no side effects, so rules can be matched against its reply.
   const reply = await link.send(request);
   const summarize = () => summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
-  const hit = await takeFault(request, summarize, link);
-  return hit ? inject(request, hit, { ...link, send: async () => reply }) : reply;
+  const match = await takeFault(request, summarize, link);
+  return match ? inject(request, match, { ...link, send: async () => reply }) : reply;
 }
 
 /**
@@ -55,66 +55,71 @@ async function takeFault(
   request: WireRequest,
   summarize: () => RequestSummary | null,
   { faults, client }: Link,
-): Promise<Hit | null> {
+): Promise<RuleMatch | null> {
   const summary = faults.isArmed ? summarize() : null;
-  if (!summary || (expectsReply(request) && !(await client.isStillOpen()))) return null;
+  if (!summary) return null;
+  if (expectsReply(request) && !(await client.isStillOpen())) return null;
   return faults.take(() => summary);
 }
 
-async function inject(request: WireRequest, hit: Hit, link: Link): Promise<AnyReply> {
+async function inject(request: WireRequest, match: RuleMatch, link: Link): Promise<AnyReply> {
   const { faults, client, send, report } = link;
-  const { fault } = hit.rule;
-  const fired = (broker: BrokerOutcome) => report({ kind: 'fault', broker, ...hit });
-  const released = (broker: BrokerOutcome) => report({ kind: 'released', broker, clientWaits: client.isOpen, ...hit });
+  const { fault } = match.rule;
+  const reportFault = (broker: BrokerOutcome) => report({ kind: 'fault', broker, ...match });
+  const reportRelease = (broker: BrokerOutcome) =>
+    report({ kind: 'released', broker, clientWaits: client.isOpen, ...match });
 
   /** A reply can take long, as in a rebalance. If the client disconnects first, the rule is armed again at once. */
-  async function onReply(pending: Promise<AnyReply>, act: (reply: AnyReply) => Promise<AnyReply>): Promise<AnyReply> {
-    if (!expectsReply(request) || (await client.staysOpenDuring(pending))) return act(await pending);
-    faults.putBack(hit.rule);
+  async function onReply(
+    pending: Promise<AnyReply>,
+    injectIntoReply: (reply: AnyReply) => Promise<AnyReply>,
+  ): Promise<AnyReply> {
+    if (!expectsReply(request) || (await client.staysOpenDuring(pending))) return injectIntoReply(await pending);
+    faults.putBack(match.rule);
     return pending;
   }
 
   switch (fault.kind) {
     case 'lost-request':
-      fired(nothing);
+      reportFault(brokerDidNothing);
       throw new ConnectionLost();
     case 'lost-reply':
       return onReply(send(request), async (reply) => {
-        fired(classifyBrokerReply(reply));
+        reportFault(classifyBrokerReply(reply));
         throw new ConnectionLost();
       });
     case 'error':
-      fired(nothing);
+      reportFault(brokerDidNothing);
       return errorReply(request, fault.code, injectedMessage);
     case 'partition-error': {
-      const { failed, passed } = splitProduce(request as WireRequest<'Produce'>, hit.rule, link.topicName);
+      const { failed, passed } = splitProduce(request as WireRequest<'Produce'>, match.rule, link.topicName);
       const errors = errorReply<'Produce'>(failed, fault.code, injectedMessage);
       if (passed.body.topicData.length === 0) {
-        fired(nothing);
+        reportFault(brokerDidNothing);
         return errors;
       }
-      const reply = await onReply(send(passed), async (stored) => {
-        const outcome = classifyBrokerReply(stored);
-        fired(outcome.did === 'applied' ? { did: 'partly' } : outcome);
-        return stored;
+      const reply = await onReply(send(passed), async (brokerReply) => {
+        const outcome = classifyBrokerReply(brokerReply);
+        reportFault(outcome.did === 'applied' ? { did: 'partly' } : outcome);
+        return brokerReply;
       });
       return mergeProduceReplies(reply as ProduceReply, errors);
     }
     case 'delay': {
       // Start the hold before reporting it, so that a listener can count or release it.
-      const held = faults.hold(fault.milliseconds, hit.rule);
-      fired(nothing);
-      if (!(await held)) throw new ConnectionLost();
+      const isReleased = faults.hold(fault.milliseconds, match.rule);
+      reportFault(brokerDidNothing);
+      if (!(await isReleased)) throw new ConnectionLost();
       const reply = await send(request);
-      released(classifyBrokerReply(reply));
+      reportRelease(classifyBrokerReply(reply));
       return reply;
     }
     case 'late-reply':
       return onReply(send(request), async (reply) => {
-        const held = faults.hold(fault.milliseconds, hit.rule);
-        fired(classifyBrokerReply(reply));
-        if (!(await held)) throw new ConnectionLost();
-        released(classifyBrokerReply(reply));
+        const isReleased = faults.hold(fault.milliseconds, match.rule);
+        reportFault(classifyBrokerReply(reply));
+        if (!(await isReleased)) throw new ConnectionLost();
+        reportRelease(classifyBrokerReply(reply));
         return reply;
       });
   }

@@ -21,7 +21,7 @@ type Lists = Readonly<Record<PropertyKey, readonly unknown[] | undefined>>;
  */
 export async function sendAllowed<A extends ApiName, List extends keyof RequestBody<A>>(
   request: { readonly api: A; readonly body: RequestBody<A> },
-  [list, replyList]: readonly [List, keyof ReplyBody<A>],
+  { list, replyList }: { readonly list: List; readonly replyList: keyof ReplyBody<A> },
   decisions: readonly AccessDecision[],
   send: (allowed: RequestBody<A>[List]) => Promise<Draft<ReplyBody<A>>>,
 ): Promise<Draft<ReplyBody<A>>> {
@@ -29,10 +29,13 @@ export async function sendAllowed<A extends ApiName, List extends keyof RequestB
   const items = request.body[list] as readonly unknown[];
   const allowed = items.filter((_, index) => decisions[index]?.error === null);
   const reply = (allowed.length > 0 ? await send(allowed as RequestBody<A>[List]) : {}) as Lists;
-  const refused = decisions.flatMap(({ error }, index) => {
+  const errorItems = decisions.flatMap(({ error }, index) => {
     if (error === null) return [];
-    const part = { ...request, body: { ...request.body, [list]: [items[index]] } } as unknown as WireRequest;
-    return (errorReply(part, error) as Lists)[replyList] ?? [];
+    const singleItemRequest = {
+      ...request,
+      body: { ...request.body, [list]: [items[index]] },
+    } as unknown as WireRequest;
+    return (errorReply(singleItemRequest, error) as Lists)[replyList] ?? [];
   });
-  return { ...reply, [replyList]: [...(reply[replyList] ?? []), ...refused] } as Draft<ReplyBody<A>>;
+  return { ...reply, [replyList]: [...(reply[replyList] ?? []), ...errorItems] } as Draft<ReplyBody<A>>;
 }

@@ -1,4 +1,5 @@
 import { connect, type Socket } from 'node:net';
+import { maxTimerMilliseconds } from '../../armed-faults.js';
 import { type Address, ConnectionLost } from '../cluster.js';
 import { BrokenMessage } from '../codec/codec-errors.js';
 import { type DraftRequest, decodeReply, encodeRequest } from '../codec/frames.js';
@@ -68,13 +69,13 @@ export class BrokerSocket {
   ): Promise<ReplyBody<A>> {
     if (this.#failure) throw this.#failure;
     this.#correlationId = (this.#correlationId + 1) % 2 ** 31;
-    const numbered = { ...request, correlationId: this.#correlationId };
-    this.#socket.write(encodeRequest<A>(numbered));
-    const giveUp = () => this.#end('unreachable', `no reply to ${request.api} in ${milliseconds} ms`);
-    const timer = setTimeout(giveUp, Math.min(milliseconds, 2 ** 31 - 1));
+    const fullRequest = { ...request, correlationId: this.#correlationId };
+    this.#socket.write(encodeRequest<A>(fullRequest));
+    const onTimeout = () => this.#end('unreachable', `no reply to ${request.api} in ${milliseconds} ms`);
+    const timer = setTimeout(onTimeout, Math.min(milliseconds, maxTimerMilliseconds));
     try {
       const frame = await new Promise<Uint8Array>((resolve, reject) => this.#waiters.push({ resolve, reject }));
-      return decodeReply<A>(numbered, frame);
+      return decodeReply<A>(fullRequest, frame);
     } catch (error) {
       throw error instanceof BrokenMessage ? this.#end('not-kafka', error.message) : error;
     } finally {

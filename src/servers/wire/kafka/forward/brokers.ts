@@ -28,12 +28,12 @@ export class Brokers {
   readonly #addresses = new Map<number, Address>();
   readonly #internalSockets = new Map<string, BrokerSocket>();
   readonly #clients = new Set<BrokerSocket>();
-  #anyBroker: Address;
+  #lastResponder: Address;
   #controllerId = -1;
-  #accepts: 'all' | 'own requests' | 'nothing' = 'all';
+  #allowedConnections: 'all' | 'own requests' | 'nothing' = 'all';
 
   constructor(bootstrap: Address) {
-    this.#anyBroker = bootstrap;
+    this.#lastResponder = bootstrap;
   }
 
   get addresses(): readonly Address[] {
@@ -47,21 +47,21 @@ export class Brokers {
 
   /** Returns a broker's address. For null, returns the broker that responded most recently. */
   addressOf(nodeId: number | null): Address {
-    return this.#addresses.get(nodeId ?? -1) ?? this.#anyBroker;
+    return this.#addresses.get(nodeId ?? -1) ?? this.#lastResponder;
   }
 
   remember({ nodeId, host, port }: Address & { readonly nodeId: number }): void {
     if (nodeId >= 0 && port > 0 && port <= 0xffff) this.#addresses.set(nodeId, { host, port });
   }
 
-  has(api: ApiName, version: number): boolean {
+  supportsVersion(api: ApiName, version: number): boolean {
     const range = this.versions.get(api);
     return range !== undefined && range.min <= version && version <= range.max;
   }
 
   /** Opens a connection for one client's requests. */
   connect(nodeId: number | null, onEnd: () => void): BrokerSocket {
-    const socket = this.#open(this.addressOf(nodeId), this.#accepts === 'all', () => {
+    const socket = this.#open(this.addressOf(nodeId), this.#allowedConnections === 'all', () => {
       this.#clients.delete(socket);
       onEnd();
     });
@@ -74,7 +74,7 @@ export class Brokers {
     const key = addressText(address);
     const socket =
       this.#internalSockets.get(key) ??
-      this.#open(address, this.#accepts !== 'nothing', () => this.#internalSockets.delete(key));
+      this.#open(address, this.#allowedConnections !== 'nothing', () => this.#internalSockets.delete(key));
     this.#internalSockets.set(key, socket);
     const version = Math.min(internalVersions[api].max, this.versions.get(api)?.max ?? internalVersions[api].min);
     return socket.send<A>({ api, version, clientId: 'inbox-sim', body }, forwardLimits.answerMilliseconds);
@@ -82,15 +82,13 @@ export class Brokers {
 
   /** Tries each broker in turn, so the request must be read-only. */
   async requestFromAny<A extends InternalApi>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
-    const first = this.#anyBroker;
+    const first = this.#lastResponder;
     let failure: unknown;
-    for (const address of [
-      first,
-      ...this.addresses.filter((candidate) => addressText(candidate) !== addressText(first)),
-    ]) {
+    const others = this.addresses.filter((candidate) => addressText(candidate) !== addressText(first));
+    for (const address of [first, ...others]) {
       try {
         const reply = await this.request(address, api, body);
-        this.#anyBroker = address;
+        this.#lastResponder = address;
         return reply;
       } catch (error) {
         if (!(error instanceof SocketFailure)) throw error;
@@ -109,13 +107,13 @@ export class Brokers {
   }
 
   closeClients(): void {
-    this.#accepts = 'own requests';
+    this.#allowedConnections = 'own requests';
     for (const socket of this.#clients) socket.close();
   }
 
   close(): void {
     this.closeClients();
-    this.#accepts = 'nothing';
+    this.#allowedConnections = 'nothing';
     for (const socket of this.#internalSockets.values()) socket.close();
   }
 

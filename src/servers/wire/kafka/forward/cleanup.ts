@@ -5,21 +5,23 @@ import type { ForwardingState } from './exchange.js';
 import { forwardLimits } from './forward-limits.js';
 import { byName } from './owned-topics.js';
 
-const attempts = 5;
+const maxAttempts = 5;
 
 /** Deletes the resources that the run provably created, and closes all connections. */
 export async function cleanUp(forwarding: ForwardingState): Promise<CleanupResult> {
   const { brokers, topics, groups, transactions } = forwarding;
   const removed = { topics: [] as string[], groups: [] as string[] };
-  let doubtful = topics.unconfirmed;
+  let possiblyCreatedTopics = topics.unconfirmed;
   brokers.closeClients();
   // At the deadline, closing the connections fails all pending requests.
   const deadline = setTimeout(() => brokers.close(), forwardLimits.cleanupMilliseconds);
   const removeTopics = async () => {
     const responses = await topics.delete(() => topics.live);
     removed.topics.push(...responses.flatMap(({ name, errorCode }) => (name && errorCode === 0 ? name : [])));
-    const verdicts = await topics.authorize(topics.unconfirmed.map(byName), 0);
-    doubtful = topics.unconfirmed.filter((_, index) => verdicts[index]?.error !== 'UNKNOWN_TOPIC_OR_PARTITION');
+    const decisions = await topics.authorize(topics.unconfirmed.map(byName), { maxAgeMilliseconds: 0 });
+    possiblyCreatedTopics = topics.unconfirmed.filter(
+      (_, index) => decisions[index]?.error !== 'UNKNOWN_TOPIC_OR_PARTITION',
+    );
     return topics.live.length === 0;
   };
   const removeGroups = async () => {
@@ -41,8 +43,8 @@ export async function cleanUp(forwarding: ForwardingState): Promise<CleanupResul
   return {
     removed: { topics: sorted(removed.topics), groups: sorted(removed.groups) },
     left: {
-      topics: sorted([...topics.live.map(({ name }) => name), ...doubtful]),
-      groups: sorted([...groups.names, ...groups.lost]),
+      topics: sorted([...topics.live.map(({ name }) => name), ...possiblyCreatedTopics]),
+      groups: sorted([...groups.names, ...groups.unprovable]),
     },
   };
 }
@@ -52,7 +54,7 @@ export async function cleanUp(forwarding: ForwardingState): Promise<CleanupResul
  * flight.
  */
 async function retry(step: () => Promise<boolean>): Promise<void> {
-  for (let attempt = 0; attempt < attempts; attempt++) {
+  for (let attempt = 0; attempt < maxAttempts; attempt++) {
     if (attempt > 0) await sleep(50 * attempt);
     try {
       if (await step()) return;
@@ -63,15 +65,15 @@ async function retry(step: () => Promise<boolean>): Promise<void> {
 }
 
 async function removeGroup({ brokers, groups }: ForwardingState, groupId: string, removed: string[]): Promise<void> {
-  const finding = await groups.inspect(groupId);
-  if (finding.is !== 'own') return;
+  const inspection = await groups.inspect(groupId);
+  if (inspection.kind !== 'own') return;
   // DescribeGroups omits a member that received an id but has not joined with it, yet that member keeps the group in
   // use.
-  const ids = new Set([...finding.members.map(({ memberId }) => memberId), ...groups.memberIdsOf(groupId)]);
+  const ids = new Set([...inspection.members.map(({ memberId }) => memberId), ...groups.memberIdsOf(groupId)]);
   const members = [...ids].map((memberId) => ({ memberId }));
-  if (members.length > 0) await brokers.request(finding.coordinator, 'LeaveGroup', { groupId, members });
+  if (members.length > 0) await brokers.request(inspection.coordinator, 'LeaveGroup', { groupId, members });
   if (!brokers.versions.has('DeleteGroups')) return;
-  const { results } = await brokers.request(finding.coordinator, 'DeleteGroups', { groupsNames: [groupId] });
+  const { results } = await brokers.request(inspection.coordinator, 'DeleteGroups', { groupsNames: [groupId] });
   const error = errorName(results[0]?.errorCode ?? -1);
   if (error === null) removed.push(groupId);
   if (error === null || error === 'GROUP_ID_NOT_FOUND') groups.forget(groupId);

@@ -23,7 +23,7 @@ const neverForwarded: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeart
 /**
  * APIs that the cluster may lack. Without DeleteGroups, the run's groups are left behind and reported during cleanup.
  */
-const optional: readonly ApiName[] = ['SaslHandshake', 'DeleteGroups', 'InitProducerId'];
+const optionalApis: readonly ApiName[] = ['SaslHandshake', 'DeleteGroups', 'InitProducerId'];
 
 /** Discovers the brokers and their API versions, and lists topics and groups. Throws `ClusterUnavailable`. */
 export async function discoverCluster(brokers: Brokers): Promise<ClusterInventory> {
@@ -31,7 +31,7 @@ export async function discoverCluster(brokers: Brokers): Promise<ClusterInventor
     await negotiateVersions(brokers, brokers.addressOf(null));
     const { topics, errorCode } = await brokers.metadata(null);
     if (errorCode !== 0 || brokers.addresses.length === 0)
-      throw cannotList(brokers.addressOf(null), `Metadata: ${errorName(errorCode) ?? 'no brokers'}`);
+      throw cannotListError(brokers.addressOf(null), `Metadata: ${errorName(errorCode) ?? 'no brokers'}`);
     const groups = await Promise.all(brokers.addresses.map((address) => listGroups(brokers, address)));
     const { finalizedFeatures } = await brokers.requestFromAny('ApiVersions', ownSoftware);
     const level = finalizedFeatures.find(({ name }) => name === transactionFeature)?.maxVersionLevel ?? 0;
@@ -45,20 +45,20 @@ export async function discoverCluster(brokers: Brokers): Promise<ClusterInventor
 async function listGroups(brokers: Brokers, address: Address): Promise<string[]> {
   await negotiateVersions(brokers, address);
   const { errorCode, groups } = await brokers.request(address, 'ListGroups', {});
-  if (errorCode !== 0) throw cannotList(address, `ListGroups: ${errorName(errorCode)}`);
+  if (errorCode !== 0) throw cannotListError(address, `ListGroups: ${errorName(errorCode)}`);
   return groups.map(({ groupId }) => groupId);
 }
 
-function cannotList(address: Address, detail: string): ClusterUnavailable {
+function cannotListError(address: Address, detail: string): ClusterUnavailable {
   return new ClusterUnavailable('cannot-list', addressText(address), detail);
 }
 
 /** Narrows the API versions to those that this broker also supports. */
 async function negotiateVersions(brokers: Brokers, address: Address): Promise<void> {
   const { apiKeys } = await brokers.request(address, 'ApiVersions', ownSoftware);
-  const known = brokers.versions.size > 0 ? brokers.versions : codecVersions();
-  const common = new Map(
-    [...known].flatMap(([api, ours]) => {
+  const currentVersions = brokers.versions.size > 0 ? brokers.versions : codecVersions();
+  const commonVersions = new Map(
+    [...currentVersions].flatMap(([api, ours]) => {
       const theirs = apiKeys.find(({ apiKey }) => apiKey === apis[api].key);
       if (theirs === undefined) return [];
       const range = { min: Math.max(ours.min, theirs.minVersion), max: Math.min(ours.max, theirs.maxVersion) };
@@ -66,12 +66,13 @@ async function negotiateVersions(brokers: Brokers, address: Address): Promise<vo
     }),
   );
   for (const api of Object.keys(internalVersions) as InternalApi[]) {
-    const range = common.get(api);
-    const needed = internalVersions[api];
-    if (optional.includes(api) || (range && range.max >= needed.min && range.min <= needed.max)) continue;
-    throw new ClusterUnavailable('too-old', addressText(address), `no ${api} v${needed.min}`);
+    const range = commonVersions.get(api);
+    const requiredRange = internalVersions[api];
+    const isSupported = range && range.max >= requiredRange.min && range.min <= requiredRange.max;
+    if (isSupported || optionalApis.includes(api)) continue;
+    throw new ClusterUnavailable('too-old', addressText(address), `no ${api} v${requiredRange.min}`);
   }
-  brokers.versions = common;
+  brokers.versions = commonVersions;
 }
 
 function codecVersions(): Cluster['versions'] {

@@ -39,10 +39,10 @@ export type Handlers<Names extends ApiName> = { readonly [A in Names]: Handler<A
 /** Reports each attempt to access a topic or group that the run does not own, and returns its input. */
 export function reportForeignAccess(
   { refuse }: Pick<ForwardContext<ApiName>, 'refuse'>,
-  verdicts: readonly AccessDecision[],
+  decisions: readonly AccessDecision[],
 ) {
-  for (const { foreign } of verdicts) if (foreign) refuse({ reason: 'foreign', ...foreign });
-  return verdicts;
+  for (const { foreign } of decisions) if (foreign) refuse({ reason: 'foreign', ...foreign });
+  return decisions;
 }
 
 /** Replaces a broker's address with the address of its local proxy listener. */

@@ -12,6 +12,6 @@ export const forwardLimits = {
   /** The timeout for a forwarded request, in addition to the wait time that the request specifies. */
   clientAnswerMilliseconds: 120_000,
   /** How long an ownership check for a topic or group name is cached. */
-  trustMilliseconds: 1000,
+  ownershipCacheMilliseconds: 1000,
   cleanupMilliseconds: 4000,
 } as const;

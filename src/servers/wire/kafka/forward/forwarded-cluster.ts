@@ -20,15 +20,15 @@ import { OwnedTransactions } from './owned-transactions.js';
  */
 export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
   const brokers = new Brokers(bootstrap);
-  const before = await discoverCluster(brokers).catch((error: unknown) => {
+  const inventory = await discoverCluster(brokers).catch((error: unknown) => {
     brokers.close();
     throw error;
   });
   let host: PortHost | null = null;
   let cleanup: ReturnType<typeof cleanUp> | null = null;
   const notify: EmitChange = (change) => host?.report({ kind: 'broker', event: { ...change, at: Date.now() } });
-  const topics = new OwnedTopics(brokers, notify, before.topics);
-  const groups = new OwnedGroups(brokers, topics, before.groups);
+  const topics = new OwnedTopics(brokers, notify, inventory.topics);
+  const groups = new OwnedGroups(brokers, topics, inventory.groups);
   const groupEvents = new GroupEvents(notify);
   const transactions = new OwnedTransactions(brokers, notify);
   const forwarding: ForwardingState = {
@@ -43,15 +43,15 @@ export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
   brokers.onUnreachable = ({ address, message }) =>
     host?.report({ kind: 'cluster-unreachable', address: addressText(address), detail: message });
   return {
-    attach(given) {
-      host = given;
+    attach(portHost) {
+      host = portHost;
     },
     versions: brokers.versions,
-    transactionVersion: before.transactionVersion,
+    transactionVersion: inventory.transactionVersion,
     nodes: null,
-    connect: (nodeId, hangUp) => new ForwardedConnection(forwarding, present(host, 'the port'), nodeId, hangUp),
+    connect: (nodeId, disconnect) => new ForwardedConnection(forwarding, present(host, 'the port'), nodeId, disconnect),
     topicName: (topicId) => topics.nameOf(topicId),
-    members: () => groupEvents.members().filter(({ group }) => groups.has(group)),
+    members: () => groupEvents.members().filter(({ group }) => groups.owns(group)),
     expire: (member) => expire(forwarding, member),
     transactions: () => transactions.open,
     timeOut: async ({ transactionalId }) => void (await transactions.abort(transactionalId)),

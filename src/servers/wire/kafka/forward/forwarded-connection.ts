@@ -29,7 +29,7 @@ const handlers: Handlers<ApiName> = {
 /** Forwards one client connection over a dedicated connection to a real broker. */
 export class ForwardedConnection implements ClusterConnection {
   #socket: BrokerSocket | null = null;
-  #current: ApiName | null = null;
+  #inFlightApi: ApiName | null = null;
   #isClosed = false;
 
   constructor(
@@ -41,11 +41,11 @@ export class ForwardedConnection implements ClusterConnection {
 
   async send(request: WireRequest): Promise<Draft<ReplyBody<ApiName>>> {
     if (this.#isClosed) throw new ConnectionLost('the connection is closed');
-    this.#current = request.api;
+    this.#inFlightApi = request.api;
     try {
       return await this.#handle(request);
     } finally {
-      this.#current = null;
+      this.#inFlightApi = null;
       if (this.#isClosed) this.#socket?.close();
     }
   }
@@ -59,24 +59,29 @@ export class ForwardedConnection implements ClusterConnection {
       refuse: (refusal) => this.host.report({ kind: 'refused', clientId, refusal }),
       send: async (changes, version = request.version) => {
         this.#socket ??= this.forwarding.brokers.connect(this.nodeId, () => this.#onClosed());
-        const changed = { ...body, ...changes } as NonNullable<typeof changes>;
-        return this.#socket.send<A>({ api, version, clientId, body: changed }, replyTimeoutFor(request as WireRequest));
+        const changedBody = { ...body, ...changes } as NonNullable<typeof changes>;
+        return this.#socket.send<A>(
+          { api, version, clientId, body: changedBody },
+          replyTimeoutFor(request as WireRequest),
+        );
       },
     });
   }
 
   #onClosed(): void {
-    const isIdle = this.#current === null && !this.#isClosed;
+    const isIdle = this.#inFlightApi === null && !this.#isClosed;
     if (isIdle) this.disconnect();
   }
 
   /** Gives an in-flight request time to finish, because its reply shows what the cluster did. */
   close(): void {
     this.#isClosed = true;
-    if (this.#current === null || this.#current === 'Fetch') this.#socket?.close();
+    if (this.#inFlightApi === null || this.#inFlightApi === 'Fetch') this.#socket?.close();
     else setTimeout(() => this.#socket?.close(), forwardLimits.answerMilliseconds).unref();
   }
 }
+
+const maxRebalanceMilliseconds = 60 * 60 * 1000;
 
 /**
  * Returns the timeout for a request. SyncGroup can block for a whole rebalance, but does not carry the rebalance
@@ -85,6 +90,6 @@ export class ForwardedConnection implements ClusterConnection {
 function replyTimeoutFor({ api, body }: WireRequest): number {
   const margin = forwardLimits.clientAnswerMilliseconds;
   if (api === 'Fetch') return margin + Math.max(0, body.maxWaitMs);
-  if (api === 'JoinGroup' || api === 'SyncGroup') return margin + 3_600_000;
+  if (api === 'JoinGroup' || api === 'SyncGroup') return margin + maxRebalanceMilliseconds;
   return margin + ('timeoutMs' in body ? Math.max(0, body.timeoutMs) : 0);
 }

@@ -36,26 +36,27 @@ export class GroupEvents {
       this.onReply(body, errorCode);
       return;
     }
-    const known = this.#groups.get(groupId);
-    if (known && known.state !== 'Empty' && generation < known.generation) return;
-    const members = known?.members ?? new Map<string, Member>();
-    const isNew = !members.has(memberId);
-    if (isNew) {
+    const previous = this.#groups.get(groupId);
+    if (previous && previous.state !== 'Empty' && generation < previous.generation) return;
+    const members = previous?.members ?? new Map<string, Member>();
+    const isNewMember = !members.has(memberId);
+    if (isNewMember) {
       const replaced = [...members.values()].find((member) => instanceId !== null && member.instanceId === instanceId);
-      if (replaced) this.#drop(groupId, replaced.memberId, 'fenced');
+      if (replaced) this.#removeMember(groupId, replaced.memberId, 'fenced');
       members.set(memberId, { memberId, clientId, instanceId, assignment: replaced?.assignment ?? noBytes });
       this.emit({ kind: 'member-joined', group: groupId, memberId, clientId, instanceId });
     }
-    const isCurrent = known !== undefined && known.state !== 'Empty' && generation === known.generation;
-    const state = isCurrent ? known.state : 'CompletingRebalance';
+    const isSameGeneration = previous !== undefined && previous.state !== 'Empty' && generation === previous.generation;
+    const state = isSameGeneration ? previous.state : 'CompletingRebalance';
     const group = { group: groupId, state, generation, protocolType, protocolName, leader, members };
     this.#groups.set(groupId, group);
     if (memberId === leader) {
-      const listed = new Set(reply.members.map((member) => member.memberId));
-      for (const id of members.keys()) if (!listed.has(id)) this.#drop(groupId, id, 'session-timeout');
+      const listedIds = new Set(reply.members.map((member) => member.memberId));
+      for (const id of members.keys()) if (!listedIds.has(id)) this.#removeMember(groupId, id, 'session-timeout');
     }
     // A returning static member takes over without a rebalance.
-    if (state === 'Stable' ? isNew : memberId === leader) this.#change(group, state);
+    const hasGroupChanged = state === 'Stable' ? isNewMember : memberId === leader;
+    if (hasGroupChanged) this.#setState(group, state);
   }
 
   onSync(request: RequestBody<'SyncGroup'>, { errorCode }: ReplyBody<'SyncGroup'>): void {
@@ -66,7 +67,7 @@ export class GroupEvents {
     const assignments = new Map(request.assignments.map(({ memberId, assignment }) => [memberId, assignment]));
     for (const [memberId, member] of group.members)
       group.members.set(memberId, { ...member, assignment: assignments.get(memberId)?.slice() ?? noBytes });
-    this.#change(group, 'Stable');
+    this.#setState(group, 'Stable');
   }
 
   /** Checks the error code in the reply to any member request, to detect an expired session. */
@@ -77,8 +78,10 @@ export class GroupEvents {
   onLeave({ version, body }: WireRequest<'LeaveGroup'>, reply: ReplyBody<'LeaveGroup'>): void {
     if (reply.errorCode !== 0) return;
     const members = [...(this.#groups.get(body.groupId)?.members.values() ?? [])];
-    const gone = version < 3 ? [{ memberId: body.memberId, groupInstanceId: null, errorCode: 0 }] : reply.members;
-    for (const { memberId, groupInstanceId, errorCode } of gone) {
+    // Before version 3, a LeaveGroup has a single member, and its reply lists none.
+    const leavingMembers =
+      version < 3 ? [{ memberId: body.memberId, groupInstanceId: null, errorCode: 0 }] : reply.members;
+    for (const { memberId, groupInstanceId, errorCode } of leavingMembers) {
       const id = memberId || members.find(({ instanceId }) => instanceId && instanceId === groupInstanceId)?.memberId;
       if (errorCode === 0 && id) this.onRemove(body.groupId, id, 'left');
     }
@@ -87,14 +90,14 @@ export class GroupEvents {
   onRemove(groupId: string, memberId: string, cause: RemovalCause): void {
     const group = this.#groups.get(groupId);
     if (!group?.members.has(memberId)) return;
-    this.#drop(groupId, memberId, cause);
+    this.#removeMember(groupId, memberId, cause);
     if (group.members.size === 0)
-      this.#change({ ...group, generation: group.generation + 1, protocolName: null, leader: null }, 'Empty');
-    else if (group.state !== 'PreparingRebalance') this.#change(group, 'PreparingRebalance');
+      this.#setState({ ...group, generation: group.generation + 1, protocolName: null, leader: null }, 'Empty');
+    else if (group.state !== 'PreparingRebalance') this.#setState(group, 'PreparingRebalance');
   }
 
   /** `topicId` distinguishes a topic from a deleted topic with the same name. */
-  committed(
+  onCommit(
     clientId: string,
     group: string,
     topic: { name: string; topicId: string },
@@ -120,12 +123,12 @@ export class GroupEvents {
 
   onDelete(groupId: string): void {
     const group = this.#groups.get(groupId);
-    if (group) this.#change({ ...group, members: new Map() }, 'Dead');
+    if (group) this.#setState({ ...group, members: new Map() }, 'Dead');
     this.#groups.delete(groupId);
     this.#offsets.delete(groupId);
   }
 
-  #drop(group: string, memberId: string, cause: RemovalCause): void {
+  #removeMember(group: string, memberId: string, cause: RemovalCause): void {
     const members = this.#groups.get(group)?.members;
     const member = members?.get(memberId);
     if (!member) return;
@@ -134,7 +137,7 @@ export class GroupEvents {
     this.emit({ kind: 'member-removed', group, cause, memberId, clientId, instanceId });
   }
 
-  #change(group: Group, state: GroupState): void {
+  #setState(group: Group, state: GroupState): void {
     this.#groups.set(group.group, { ...group, state });
     this.emit({ kind: 'group-changed', ...group, state, members: [...group.members.values()] });
   }

@@ -10,6 +10,9 @@ export type AuthorizationContext = Pick<ForwardContext<ApiName>, 'groups' | 'top
 type Options = Parameters<OwnedGroups['authorize']>[2];
 type Commit = RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>;
 
+/** Pass this as `ifAbsent` for a request that may name a group that does not exist yet. */
+export const allowIfAbsent = null;
+
 /** Checks the groups sequentially, so that a long list does not flood the cluster. */
 export async function authorizeGroups(
   exchange: AuthorizationContext,
@@ -17,24 +20,27 @@ export async function authorizeGroups(
   ifAbsent: ErrorName | null,
   options?: Options,
 ) {
-  const verdicts: AccessDecision[] = [];
-  for (const name of names) verdicts.push(await exchange.groups.authorize(name, ifAbsent, options));
-  return reportForeignAccess(exchange, verdicts);
+  const decisions: AccessDecision[] = [];
+  for (const name of names) decisions.push(await exchange.groups.authorize(name, ifAbsent, options));
+  return reportForeignAccess(exchange, decisions);
 }
 
-export async function errorFor(
+export async function checkGroupAccess(
   exchange: AuthorizationContext,
   group: string,
   ifAbsent: ErrorName | null,
   memberId = '',
 ) {
-  const [verdict] = await authorizeGroups(exchange, [group], ifAbsent, { memberId });
-  return verdict?.error ?? null;
+  const [decision] = await authorizeGroups(exchange, [group], ifAbsent, { memberId });
+  return decision?.error ?? null;
 }
 
 /** The coordinator ignores the member id of a commit that has no generation. */
-export function commitError(exchange: AuthorizationContext, { groupId, memberId, generationIdOrMemberEpoch }: Commit) {
-  return errorFor(exchange, groupId, null, generationIdOrMemberEpoch < 0 ? '' : memberId);
+export function checkCommitAccess(
+  exchange: AuthorizationContext,
+  { groupId, memberId, generationIdOrMemberEpoch }: Commit,
+) {
+  return checkGroupAccess(exchange, groupId, allowIfAbsent, generationIdOrMemberEpoch < 0 ? '' : memberId);
 }
 
 /**
@@ -53,10 +59,10 @@ export function acceptedOffsets(
       ),
     ),
   );
-  return reply.topics.flatMap((answered) => {
-    const topic = topics.find(answered);
-    return answered.partitions.flatMap(({ partitionIndex: partition, errorCode }) => {
-      const offset = offsets.get(`${answered.name || answered.topicId} ${partition}`);
+  return reply.topics.flatMap((replyTopic) => {
+    const topic = topics.find(replyTopic);
+    return replyTopic.partitions.flatMap(({ partitionIndex: partition, errorCode }) => {
+      const offset = offsets.get(`${replyTopic.name || replyTopic.topicId} ${partition}`);
       groupEvents.onReply(body, errorCode);
       return topic && offset !== undefined && errorCode === 0 ? { topic, partition, offset } : [];
     });

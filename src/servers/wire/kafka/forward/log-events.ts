@@ -18,7 +18,8 @@ const rememberedBatches = 50_000;
 /** Infers partition events from the cluster's replies. */
 export class LogEvents {
   /** Recent batch keys in two generations, so that the older one can be dropped as a whole. */
-  #batches = [new Set<string>(), new Set<string>()] as const;
+  #newerBatches = new Set<string>();
+  #olderBatches = new Set<string>();
   readonly #logStarts = new Map<string, number>();
 
   constructor(readonly emit: EmitChange) {}
@@ -28,28 +29,39 @@ export class LogEvents {
     clientId: string,
     topic: Topic,
     { index, baseOffset, logAppendTimeMs }: PartitionResponse,
-    sent: RecordBatch,
-    transactionOf: () => TransactionName | undefined,
+    sentBatch: RecordBatch,
+    recordInTransaction: () => TransactionName | undefined,
   ): void {
-    const place = { clientId, topic: topic.name, partition: index };
-    if (sent.producerId >= 0 && this.#isDuplicate(`${topic.topicId} ${index} ${sent.producerId} ${baseOffset}`)) {
-      this.emit({ kind: 'batch-repeated', ...place, baseOffset });
+    const source = { clientId, topic: topic.name, partition: index };
+    if (
+      sentBatch.producerId >= 0 &&
+      this.#isDuplicate(`${topic.topicId} ${index} ${sentBatch.producerId} ${baseOffset}`)
+    ) {
+      this.emit({ kind: 'batch-repeated', ...source, baseOffset });
       return;
     }
-    const stamped: Partial<RecordBatch> =
+    const appendTimeFields: Partial<RecordBatch> =
       logAppendTimeMs < 0
         ? {}
         : {
             timestampType: 'LogAppendTime',
-            records: sent.records.map((record) => ({ ...record, timestamp: logAppendTimeMs })),
+            records: sentBatch.records.map((record) => ({ ...record, timestamp: logAppendTimeMs })),
           };
-    this.emit({ kind: 'batch-appended', ...place, batch: { ...sent, baseOffset, ...stamped }, ...transactionOf() });
+    this.emit({
+      kind: 'batch-appended',
+      ...source,
+      batch: { ...sentBatch, baseOffset, ...appendTimeFields },
+      ...recordInTransaction(),
+    });
   }
 
   #isDuplicate(key: string): boolean {
-    const [newer, older] = this.#batches;
-    if (newer.has(key) || older.has(key)) return true;
-    if (newer.add(key).size >= rememberedBatches / 2) this.#batches = [new Set(), newer];
+    if (this.#newerBatches.has(key) || this.#olderBatches.has(key)) return true;
+    this.#newerBatches.add(key);
+    if (this.#newerBatches.size >= rememberedBatches / 2) {
+      this.#olderBatches = this.#newerBatches;
+      this.#newerBatches = new Set();
+    }
     return false;
   }
 

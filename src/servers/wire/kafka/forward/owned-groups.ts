@@ -10,7 +10,7 @@ interface OwnedGroup {
   /** False until the cluster confirms that this run's request created the group. */
   isProven: boolean;
   /** The number of in-flight requests that would create the group if it did not exist. */
-  writes: number;
+  pendingWrites: number;
   seenAt: number;
   /** Every member id issued to one of our clients. */
   readonly memberIds: Set<string>;
@@ -21,9 +21,9 @@ interface OwnedGroup {
 type Members = ReplyBody<'DescribeGroups'>['groups'][number]['members'];
 
 export type GroupInspection =
-  | { readonly is: 'own'; readonly coordinator: Address; readonly members: Members }
-  | { readonly is: 'absent' | 'foreign' }
-  | { readonly is: 'unknown'; readonly error: ErrorName };
+  | { readonly kind: 'own'; readonly coordinator: Address; readonly members: Members }
+  | { readonly kind: 'absent' | 'foreign' }
+  | { readonly kind: 'unknown'; readonly error: ErrorName };
 
 /**
  * Tracks which groups this run owns. Groups have no unique id and no explicit create request, so ownership is inferred:
@@ -32,7 +32,7 @@ export type GroupInspection =
  */
 export class OwnedGroups {
   /** Groups that the run wrote to but can no longer prove that it owns. */
-  readonly lost = new Set<string>();
+  readonly unprovable = new Set<string>();
   readonly #owned = new Map<string, OwnedGroup>();
   readonly #foreign: Set<string>;
   readonly #inspections = new Map<string, Promise<GroupInspection>>();
@@ -40,16 +40,16 @@ export class OwnedGroups {
   constructor(
     readonly brokers: Brokers,
     readonly topics: OwnedTopics,
-    before: readonly string[],
+    existingGroups: readonly string[],
   ) {
-    this.#foreign = new Set(before);
+    this.#foreign = new Set(existingGroups);
   }
 
   get names(): readonly string[] {
     return [...this.#owned.keys()];
   }
 
-  has(group: string): boolean {
+  owns(group: string): boolean {
     return this.#owned.has(group);
   }
 
@@ -68,16 +68,21 @@ export class OwnedGroups {
   async authorize(
     group: string,
     ifAbsent: ErrorName | null,
-    { memberId = '', trust = forwardLimits.trustMilliseconds }: { memberId?: string; trust?: number } = {},
+    {
+      memberId = '',
+      maxAgeMilliseconds = forwardLimits.ownershipCacheMilliseconds,
+    }: { memberId?: string; maxAgeMilliseconds?: number } = {},
   ): Promise<AccessDecision> {
     const owned = this.#owned.get(group);
-    if (owned && (owned.memberIds.has(memberId) || performance.now() - owned.seenAt < trust)) return { error: null };
-    const finding = await this.inspect(group);
-    if (finding.is === 'unknown') return { error: finding.error };
-    if (finding.is === 'foreign')
+    if (owned?.memberIds.has(memberId)) return { error: null };
+    if (owned && performance.now() - owned.seenAt < maxAgeMilliseconds) return { error: null };
+    const inspection = await this.inspect(group);
+    if (inspection.kind === 'unknown') return { error: inspection.error };
+    if (inspection.kind === 'foreign')
       return { error: 'GROUP_AUTHORIZATION_FAILED', foreign: { what: 'group', name: group } };
-    if (finding.is === 'own') return { error: null };
-    return { error: ifAbsent ?? (this.#owned.size < forwardLimits.groups ? null : 'POLICY_VIOLATION') };
+    if (inspection.kind === 'own') return { error: null };
+    if (ifAbsent !== null) return { error: ifAbsent };
+    return { error: this.#owned.size < forwardLimits.groups ? null : 'POLICY_VIOLATION' };
   }
 
   /** Sends a JoinGroup that `authorize` allowed. */
@@ -111,66 +116,73 @@ export class OwnedGroups {
   async #write<Reply>(group: string, send: (owned: OwnedGroup) => Promise<Reply>): Promise<Reply> {
     const owned = this.#owned.get(group) ?? newGroup();
     this.#owned.set(group, owned);
-    owned.writes++;
+    owned.pendingWrites++;
     try {
       return await send(owned);
     } finally {
+      owned.pendingWrites--;
       // A failed request may still have created the group. Check now: later it would look like a foreign group.
-      if (--owned.writes === 0 && !owned.isProven) {
-        const finding = await this.inspect(group).catch(() => null);
-        const isUndecided = finding === null || finding.is === 'unknown';
-        if (isUndecided && owned.writes === 0 && !owned.isProven) this.#owned.delete(group);
+      if (owned.pendingWrites === 0 && !owned.isProven) {
+        const inspection = await this.inspect(group).catch(() => null);
+        const isUndecided = inspection === null || inspection.kind === 'unknown';
+        if (isUndecided && owned.pendingWrites === 0 && !owned.isProven) this.#owned.delete(group);
       }
     }
   }
 
   /** Queries the group's coordinator. Concurrent callers share the result, so none of them writes before it arrives. */
   inspect(group: string): Promise<GroupInspection> {
-    if (this.#foreign.has(group)) return Promise.resolve({ is: 'foreign' });
-    const running = this.#inspections.get(group);
-    if (running) return running;
+    if (this.#foreign.has(group)) return Promise.resolve({ kind: 'foreign' });
+    const pendingInspection = this.#inspections.get(group);
+    if (pendingInspection) return pendingInspection;
     const inspection = this.#find(group)
-      .then((finding) => this.#recordInspection(group, finding))
+      .then((inspection) => this.#recordInspection(group, inspection))
       .finally(() => this.#inspections.delete(group));
     this.#inspections.set(group, inspection);
     return inspection;
   }
 
-  #recordInspection(group: string, finding: GroupInspection): GroupInspection {
+  #recordInspection(group: string, inspection: GroupInspection): GroupInspection {
     const owned = this.#owned.get(group);
-    if (owned && finding.is === 'own') owned.seenAt = performance.now();
-    if (owned && finding.is === 'own' && owned.writes === 0) owned.isProven = true;
-    if (owned && finding.is === 'foreign') this.lost.add(group);
-    if (finding.is === 'foreign') this.#foreign.add(group);
-    if (finding.is === 'foreign' || finding.is === 'absent') this.#owned.delete(group);
-    return finding;
+    if (owned && inspection.kind === 'own') owned.seenAt = performance.now();
+    if (owned && inspection.kind === 'own' && owned.pendingWrites === 0) owned.isProven = true;
+    if (owned && inspection.kind === 'foreign') this.unprovable.add(group);
+    if (inspection.kind === 'foreign') this.#foreign.add(group);
+    if (inspection.kind === 'foreign' || inspection.kind === 'absent') this.#owned.delete(group);
+    return inspection;
   }
 
   async #find(group: string): Promise<GroupInspection> {
     const owned = this.#owned.get(group);
-    const isBeingCreated = owned !== undefined && owned.writes > 0;
+    const isBeingCreated = owned !== undefined && owned.pendingWrites > 0;
     const coordinator = await this.brokers.requestFromAny('FindCoordinator', { key: group });
     if (coordinator.errorCode !== 0) return unknownInspection(coordinator.errorCode);
     const [described] = (await this.brokers.request(coordinator, 'DescribeGroups', { groups: [group] })).groups;
     if (described?.errorCode !== 0) return unknownInspection(described?.errorCode ?? -1);
     const { groupState, members } = described;
     if (groupState === 'Dead') {
-      if (isBeingCreated) return { is: 'own', coordinator, members };
+      if (isBeingCreated) return { kind: 'own', coordinator, members };
       // DescribeGroups gives the same response for a group that does not use the classic protocol.
       const { errorCode, groups } = await this.brokers.request(coordinator, 'ListGroups', {});
       if (errorCode !== 0) return unknownInspection(errorCode);
-      return { is: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };
+      return { kind: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };
     }
-    if (!owned || !members.every((member) => isOwnMember(owned, member))) return { is: 'foreign' };
+    if (!owned || !members.every((member) => isOwnMember(owned, member))) return { kind: 'foreign' };
     const offsets = await this.brokers.request(coordinator, 'OffsetFetch', { groupId: group, topics: null });
     if (offsets.errorCode !== 0) return unknownInspection(offsets.errorCode);
     const isOwn = offsets.topics.every(({ name }) => this.topics.hasCreated(name));
-    return isOwn ? { is: 'own', coordinator, members } : { is: 'foreign' };
+    return isOwn ? { kind: 'own', coordinator, members } : { kind: 'foreign' };
   }
 }
 
 function newGroup(): OwnedGroup {
-  return { isProven: false, writes: 0, seenAt: performance.now(), memberIds: new Set(), unansweredJoins: new Set() };
+  return {
+    isProven: false,
+    pendingWrites: 0,
+    seenAt: performance.now(),
+    memberIds: new Set(),
+    unansweredJoins: new Set(),
+  };
 }
 
 function isOwnMember({ memberIds, unansweredJoins }: OwnedGroup, { memberId, clientId }: Members[number]): boolean {
@@ -178,5 +190,5 @@ function isOwnMember({ memberIds, unansweredJoins }: OwnedGroup, { memberId, cli
 }
 
 function unknownInspection(errorCode: number): GroupInspection {
-  return { is: 'unknown', error: errorName(errorCode) ?? 'UNKNOWN_SERVER_ERROR' };
+  return { kind: 'unknown', error: errorName(errorCode) ?? 'UNKNOWN_SERVER_ERROR' };
 }

@@ -15,7 +15,7 @@ export interface OwnedTopic {
   readonly name: string;
   readonly topicId: string;
   partitions: number;
-  /** When the cluster last confirmed that this name has this id. */
+  /** When the cluster last confirmed that this name has this id; -Infinity until it first does. */
   seenAt: number;
 }
 
@@ -25,7 +25,8 @@ type CreateTopicResult = Draft<ReplyBody<'CreateTopics'>['topics'][number]>;
 type CreatePartitionsResult = Draft<ReplyBody<'CreatePartitions'>['results'][number]>;
 
 const timeoutMs = forwardLimits.answerMilliseconds / 2;
-const overLimit = {
+const visibilityPoll = { attempts: 50, intervalMilliseconds: 20 };
+const overLimitError = {
   errorCode: errorNumber('POLICY_VIOLATION'),
   errorMessage: `inbox-sim creates at most ${forwardLimits.partitions} partitions in a real cluster.`,
 };
@@ -40,7 +41,7 @@ export const byName = (name: string): TopicName => ({ name, topicId: noUuid });
 /** Tracks which topics this run owns: those whose id the cluster returned in reply to our CreateTopics. */
 export class OwnedTopics {
   /** The owned topics that still exist, keyed by id. */
-  readonly #live = new Map<string, OwnedTopic>();
+  readonly #liveTopics = new Map<string, OwnedTopic>();
   readonly #byName = new Map<string, OwnedTopic>();
   /** The names of all topics that the run ever created, keyed by id. */
   readonly #created = new Map<string, string>();
@@ -48,18 +49,18 @@ export class OwnedTopics {
   readonly #foreign = new Map<string, string>();
   /** Topics whose creation has an unknown outcome. */
   readonly #unconfirmed = new Set<string>();
-  #last: Promise<unknown> = Promise.resolve();
+  #lastOperation: Promise<unknown> = Promise.resolve();
 
   constructor(
     readonly brokers: Brokers,
     readonly emit: EmitChange,
-    before: readonly TopicMetadata[],
+    existingTopics: readonly TopicMetadata[],
   ) {
-    for (const topic of before) this.#recordMetadata(topic);
+    for (const topic of existingTopics) this.#recordMetadata(topic);
   }
 
   get live(): readonly Readonly<OwnedTopic>[] {
-    return [...this.#live.values()];
+    return [...this.#liveTopics.values()];
   }
 
   get unconfirmed(): readonly string[] {
@@ -77,25 +78,25 @@ export class OwnedTopics {
 
   /** Returns the topic that the run most recently created with this name or id. */
   find({ name, topicId }: TopicName): Readonly<OwnedTopic> | undefined {
-    return topicId === noUuid ? this.#byName.get(name ?? '') : this.#live.get(topicId);
+    return topicId === noUuid ? this.#byName.get(name ?? '') : this.#liveTopics.get(topicId);
   }
 
   /**
    * Checks whether a request may access these topics. Queries the cluster for those that are unknown or were last
-   * confirmed more than `maxAge` milliseconds ago.
+   * confirmed more than `maxAgeMilliseconds` ago.
    */
   async authorize(
     topics: readonly TopicName[],
-    maxAge: number = forwardLimits.trustMilliseconds,
+    { maxAgeMilliseconds = forwardLimits.ownershipCacheMilliseconds }: { maxAgeMilliseconds?: number } = {},
   ): Promise<AccessDecision[]> {
-    const now = performance.now();
-    const known = topics.map((topic) => this.#cachedDecision(topic, now - maxAge));
-    if (known.every((verdict) => verdict !== undefined)) return known;
+    const seenSince = performance.now() - maxAgeMilliseconds;
+    const cachedDecisions = topics.map((topic) => this.#cachedDecision(topic, seenSince));
+    if (cachedDecisions.every((decision) => decision !== undefined)) return cachedDecisions;
     return this.#serialize(async () => {
-      const errors = await this.#lookUp(topics.filter((topic) => !this.#cachedDecision(topic, now - maxAge)));
+      const errors = await this.#lookUp(topics.filter((topic) => !this.#cachedDecision(topic, seenSince)));
       return topics.map((topic) => {
         const error = errors.get(topic.topicId === noUuid ? topic.name : topic.topicId) ?? 'LEADER_NOT_AVAILABLE';
-        return this.#cachedDecision(topic, now - maxAge) ?? { error };
+        return this.#cachedDecision(topic, seenSince) ?? { error };
       });
     });
   }
@@ -104,8 +105,8 @@ export class OwnedTopics {
     const { name, topicId } = topic;
     const isById = topicId !== noUuid;
     // This prefix marks Kafka's internal topics, which a cluster creates lazily.
-    const internal = !isById && name?.startsWith('__') ? name : undefined;
-    const foreign = this.#foreign.get(isById ? `id ${topicId}` : normalizeTopicName(name ?? '')) ?? internal;
+    const internalName = !isById && name?.startsWith('__') ? name : undefined;
+    const foreign = this.#foreign.get(isById ? `id ${topicId}` : normalizeTopicName(name ?? '')) ?? internalName;
     if (foreign !== undefined)
       return { error: 'TOPIC_AUTHORIZATION_FAILED', foreign: { what: 'topic', name: foreign } };
     const owned = this.find(topic);
@@ -119,21 +120,24 @@ export class OwnedTopics {
     const names = topics.filter(({ topicId }) => topicId === noUuid);
     const ids = topics.filter(({ topicId }) => topicId !== noUuid).map(({ topicId }) => ({ name: null, topicId }));
     const errors = new Map<string | null, ErrorName | null>();
-    for (const asked of [names, ids].filter(({ length }) => length > 0)) {
-      for (const topic of (await this.brokers.metadata(asked)).topics) {
+    for (const requestedTopics of [names, ids].filter(({ length }) => length > 0)) {
+      for (const topic of (await this.brokers.metadata(requestedTopics)).topics) {
         this.#recordMetadata(topic);
-        errors.set(asked === ids ? topic.topicId : topic.name, errorName(topic.errorCode));
+        errors.set(requestedTopics === ids ? topic.topicId : topic.name, errorName(topic.errorCode));
       }
     }
     return errors;
   }
 
   #recordMetadata({ name, topicId, errorCode, partitions }: TopicMetadata): void {
-    const owned = this.#live.get(topicId);
+    const owned = this.#liveTopics.get(topicId);
     if (owned && name === owned.name) {
       owned.seenAt = performance.now();
       owned.partitions = Math.max(owned.partitions, partitions.length);
-    } else if (name && !this.#created.has(topicId) && (errorCode === 0 || topicId !== noUuid)) {
+      return;
+    }
+    const exists = errorCode === 0 || topicId !== noUuid;
+    if (name && exists && !this.#created.has(topicId)) {
       this.#foreign.set(normalizeTopicName(name), name).set(`id ${topicId}`, name);
     }
   }
@@ -144,22 +148,22 @@ export class OwnedTopics {
    */
   create(topics: readonly NewTopic[], validateOnly: boolean, clientId: string): Promise<CreateTopicResult[]> {
     return this.#serialize(async () => {
-      const fits = this.#checkPartitionLimit(
+      const fitsLimit = this.#checkPartitionLimit(
         topics.map((topic) => Math.max(1, topic.numPartitions, topic.assignments.length)),
       );
-      const refused = topics.filter((_, index) => !fits[index]).map(({ name }) => ({ name, ...overLimit }));
-      const asked = topics.filter((_, index) => fits[index]);
-      if (asked.length === 0) return refused;
-      const wereDoubtful = new Set(this.#unconfirmed);
-      if (!validateOnly) for (const { name } of asked) this.#unconfirmed.add(name);
-      const body = { topics: asked, validateOnly, timeoutMs };
+      const refused = topics.filter((_, index) => !fitsLimit[index]).map(({ name }) => ({ name, ...overLimitError }));
+      const requestedTopics = topics.filter((_, index) => fitsLimit[index]);
+      if (requestedTopics.length === 0) return refused;
+      const previouslyUnconfirmed = new Set(this.#unconfirmed);
+      if (!validateOnly) for (const { name } of requestedTopics) this.#unconfirmed.add(name);
+      const body = { topics: requestedTopics, validateOnly, timeoutMs };
       const reply = await this.brokers.request(this.brokers.controller, 'CreateTopics', body);
       for (const { name, topicId, errorCode, numPartitions } of validateOnly ? [] : reply.topics) {
         const isCreated = errorCode === 0 && topicId !== noUuid;
         if (isCreated)
           this.#add({ name, topicId, partitions: Math.max(1, numPartitions), seenAt: -Infinity }, clientId);
         const isRefused = errorCode !== 0 && !ambiguousErrors.includes(errorName(errorCode));
-        if (isCreated || (isRefused && !wereDoubtful.has(name))) this.#unconfirmed.delete(name);
+        if (isCreated || (isRefused && !previouslyUnconfirmed.has(name))) this.#unconfirmed.delete(name);
       }
       await this.#waitUntilVisible(reply.topics);
       return [...reply.topics, ...refused];
@@ -167,7 +171,7 @@ export class OwnedTopics {
   }
 
   #add(topic: OwnedTopic, clientId: string): void {
-    this.#live.set(topic.topicId, topic);
+    this.#liveTopics.set(topic.topicId, topic);
     this.#byName.set(topic.name, topic);
     this.#created.set(topic.topicId, topic.name);
     this.emit({ kind: 'topic-created', clientId, topic: topic.name, partitions: topic.partitions });
@@ -175,20 +179,20 @@ export class OwnedTopics {
 
   /** Waits for new topics to appear in metadata. Brokers learn about them shortly after the controller replies. */
   async #waitUntilVisible(topics: readonly TopicName[]): Promise<void> {
-    for (let attempt = 0; attempt < 50; attempt++) {
-      const unseen = topics.filter(({ topicId }) => this.#live.get(topicId)?.seenAt === -Infinity);
+    for (let attempt = 0; attempt < visibilityPoll.attempts; attempt++) {
+      const unseen = topics.filter(({ topicId }) => this.#liveTopics.get(topicId)?.seenAt === -Infinity);
       if (unseen.length === 0) return;
-      if (attempt > 0) await sleep(20);
+      if (attempt > 0) await sleep(visibilityPoll.intervalMilliseconds);
       await this.#lookUp(unseen.map(({ name }) => byName(name ?? '')));
     }
   }
 
   /** Returns, for each requested partition count, whether it fits within the limit. */
   #checkPartitionLimit(counts: readonly number[]): boolean[] {
-    let room = forwardLimits.partitions - this.live.reduce((sum, { partitions }) => sum + partitions, 0);
+    let remainingPartitions = forwardLimits.partitions - this.live.reduce((sum, { partitions }) => sum + partitions, 0);
     return counts.map((count) => {
-      if (count > room) return false;
-      room -= count;
+      if (count > remainingPartitions) return false;
+      remainingPartitions -= count;
       return true;
     });
   }
@@ -203,30 +207,35 @@ export class OwnedTopics {
     send: (topics: readonly Topic[]) => Promise<ReplyBody<'CreatePartitions'>>,
   ): Promise<CreatePartitionsResult[]> {
     return this.#serialize(async () => {
-      const added = ({ name, count }: Topic) => Math.max(0, count - (this.#byName.get(name)?.partitions ?? 0));
-      const fits = this.#checkPartitionLimit(topics.map(added));
-      const { results } = await send(topics.filter((_, index) => fits[index]));
+      const countNewPartitions = ({ name, count }: Topic) =>
+        Math.max(0, count - (this.#byName.get(name)?.partitions ?? 0));
+      const fitsLimit = this.#checkPartitionLimit(topics.map(countNewPartitions));
+      const { results } = await send(topics.filter((_, index) => fitsLimit[index]));
       for (const { name, count } of validateOnly ? [] : topics) {
         const owned = this.#byName.get(name);
         if (!owned || !results.some((result) => result.name === name && result.errorCode === 0)) continue;
         this.emit({ kind: 'partitions-added', topic: name, from: owned.partitions, to: count });
         owned.partitions = count;
       }
-      return [...results, ...topics.filter((_, index) => !fits[index]).map(({ name }) => ({ name, ...overLimit }))];
+      return [
+        ...results,
+        ...topics.filter((_, index) => !fitsLimit[index]).map(({ name }) => ({ name, ...overLimitError })),
+      ];
     });
   }
 
   /** Deletes by id, so that it cannot delete a foreign topic with the same name. */
-  delete(pick: () => readonly TopicName[]): Promise<ReplyBody<'DeleteTopics'>['responses']> {
+  delete(selectTopics: () => readonly TopicName[]): Promise<ReplyBody<'DeleteTopics'>['responses']> {
     return this.#serialize(async () => {
-      const ids = new Set(pick().flatMap((topic) => this.find(topic)?.topicId ?? []));
+      const ids = new Set(selectTopics().flatMap((topic) => this.find(topic)?.topicId ?? []));
       if (ids.size === 0) return [];
       const topics = [...ids].map((topicId) => ({ topicId }));
       const { responses } = await this.brokers.request(this.brokers.controller, 'DeleteTopics', { topics, timeoutMs });
       for (const { topicId, errorCode } of responses) {
-        const owned = this.#live.get(topicId);
-        if (!owned || (errorCode !== 0 && errorName(errorCode) !== 'UNKNOWN_TOPIC_ID')) continue;
-        this.#live.delete(topicId);
+        const owned = this.#liveTopics.get(topicId);
+        const isGone = errorCode === 0 || errorName(errorCode) === 'UNKNOWN_TOPIC_ID';
+        if (!owned || !isGone) continue;
+        this.#liveTopics.delete(topicId);
         if (this.#byName.get(owned.name) === owned) this.#byName.delete(owned.name);
       }
       return responses.map((response) => ({ ...response, name: this.nameOf(response.topicId) }));
@@ -235,8 +244,8 @@ export class OwnedTopics {
 
   /** Runs operations one at a time. Otherwise a lookup could mistake a topic that we are creating for a foreign one. */
   #serialize<Result>(work: () => Promise<Result>): Promise<Result> {
-    const result = this.#last.then(work);
-    this.#last = result.catch(() => {});
+    const result = this.#lastOperation.then(work);
+    this.#lastOperation = result.catch(() => {});
     return result;
   }
 }

@@ -31,7 +31,7 @@ interface Producer {
 export class OwnedTransactions {
   readonly #prefix = `inbox-sim-${randomBytes(8).toString('hex')}-`;
   readonly #producers = new Map<string, Producer>();
-  #count = 0;
+  #transactionCount = 0;
 
   constructor(
     readonly brokers: Brokers,
@@ -76,7 +76,7 @@ export class OwnedTransactions {
   }
 
   /** Handles an InitProducerId reply. */
-  initialized(
+  onInitialized(
     transactionalId: string,
     clientId: string,
     isNewSession: boolean,
@@ -84,7 +84,7 @@ export class OwnedTransactions {
   ): void {
     const producer = this.#producers.get(transactionalId);
     const error = errorName(reply.errorCode);
-    if (error === null || error === 'CONCURRENT_TRANSACTIONS') this.ended(transactionalId, 'abort', 'fenced');
+    if (error === null || error === 'CONCURRENT_TRANSACTIONS') this.onEnded(transactionalId, 'abort', 'fenced');
     if (!producer || error !== null) return;
     const previousClientId = isNewSession && producer.identity ? producer.clientId : null;
     const { producerId, producerEpoch } = reply;
@@ -109,11 +109,14 @@ export class OwnedTransactions {
    * Records an accepted transactional write and returns its transaction. `onCommit` replaces any callback with the same
    * key.
    */
-  recordWrite(transactionalId: string, onCommit?: readonly [key: string, act: (name: TransactionName) => void]) {
+  recordWrite(
+    transactionalId: string,
+    onCommit?: { readonly key: string; readonly callback: (name: TransactionName) => void },
+  ) {
     const producer = this.#producers.get(transactionalId);
     if (!producer?.identity) return undefined;
     if (!producer.open) {
-      producer.open = { name: { transactionalId, transaction: ++this.#count }, onCommit: new Map() };
+      producer.open = { name: { transactionalId, transaction: ++this.#transactionCount }, onCommit: new Map() };
       this.emit({
         kind: 'transaction-began',
         ...producer.open.name,
@@ -122,18 +125,18 @@ export class OwnedTransactions {
       });
     }
     const { name } = producer.open;
-    if (onCommit) producer.open.onCommit.set(onCommit[0], () => onCommit[1](name));
+    if (onCommit) producer.open.onCommit.set(onCommit.key, () => onCommit.callback(name));
     return name;
   }
 
-  ended(transactionalId: string, outcome: TransactionOutcome, cause: TransactionEndCause): void {
+  onEnded(transactionalId: string, outcome: TransactionOutcome, cause: TransactionEndCause): void {
     const producer = this.#producers.get(transactionalId);
     if (!producer?.open || !producer.identity) return;
     const { open, clientId, identity } = producer;
     producer.open = null;
     producer.mayBeOpen = false;
     this.emit({ kind: 'transaction-ended', ...open.name, clientId, ...identity, outcome, cause });
-    if (outcome === 'commit') for (const act of open.onCommit.values()) act();
+    if (outcome === 'commit') for (const callback of open.onCommit.values()) callback();
   }
 
   get open(): { readonly transactionalId: string; readonly clientId: string }[] {
@@ -145,7 +148,8 @@ export class OwnedTransactions {
   /** Aborts the run's open transactions. Returns false if any may still be open. */
   async abortAll(): Promise<boolean> {
     const ids = [...this.#producers].flatMap(([id, { mayBeOpen }]) => (mayBeOpen ? id : []));
-    return !(await Promise.all(ids.map((id) => this.abort(id)))).includes(false);
+    const results = await Promise.all(ids.map((id) => this.abort(id)));
+    return results.every((isAborted) => isAborted);
   }
 
   /**
@@ -169,7 +173,7 @@ export class OwnedTransactions {
       if (error instanceof ConnectionLost) return false;
       throw error;
     }
-    this.ended(transactionalId, 'abort', 'timeout');
+    this.onEnded(transactionalId, 'abort', 'timeout');
     return true;
   }
 }

@@ -14,14 +14,14 @@ type ProducedTopics = RequestBody<'Produce'>['topicData'];
 
 /** The replica id of a consumer. Any other id would be treated as a follower, and could advance the high watermark. */
 const consumerReplicaId = -1;
-const produceById = 13;
+const produceByIdVersion = 13;
 
 export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'OffsetForLeaderEpoch' | 'DeleteRecords'> =
   {
     async Produce(request, exchange) {
       const { topicData } = request.body;
-      const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(topicData));
-      return sendAllowed(request, ['topicData', 'responses'], verdicts, (allowed) =>
+      const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(topicData));
+      return sendAllowed(request, { list: 'topicData', replyList: 'responses' }, decisions, (allowed) =>
         produce(request, exchange, allowed).catch((error: unknown) => {
           if (!(error instanceof BrokenBatch)) throw error;
           if (error.errorName === 'MESSAGE_TOO_LARGE') exchange.refuse({ reason: 'limit', limit: 'unpackedBytes' });
@@ -37,8 +37,8 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
       const { body } = request;
       if (body.sessionEpoch > 0) return { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND') };
       const names = body.topics.map(({ topic, topicId }) => ({ name: topic, topicId }));
-      const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(names));
-      return sendAllowed(request, ['topics', 'responses'], verdicts, async (topics) => {
+      const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(names));
+      return sendAllowed(request, { list: 'topics', replyList: 'responses' }, decisions, async (topics) => {
         const reply = await exchange.send({
           topics,
           replicaId: consumerReplicaId,
@@ -54,23 +54,32 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
     },
 
     async ListOffsets(request, exchange) {
-      const verdicts = await exchange.topics.authorize(request.body.topics.map(({ name }) => byName(name)));
-      return sendAllowed(request, ['topics', 'topics'], reportForeignAccess(exchange, verdicts), (topics) =>
-        exchange.send({ topics, replicaId: consumerReplicaId }),
+      const decisions = await exchange.topics.authorize(request.body.topics.map(({ name }) => byName(name)));
+      return sendAllowed(
+        request,
+        { list: 'topics', replyList: 'topics' },
+        reportForeignAccess(exchange, decisions),
+        (topics) => exchange.send({ topics, replicaId: consumerReplicaId }),
       );
     },
 
     async OffsetForLeaderEpoch(request, exchange) {
-      const verdicts = await exchange.topics.authorize(request.body.topics.map(({ topic }) => byName(topic)));
-      return sendAllowed(request, ['topics', 'topics'], reportForeignAccess(exchange, verdicts), (topics) =>
-        exchange.send({ topics, replicaId: consumerReplicaId }),
+      const decisions = await exchange.topics.authorize(request.body.topics.map(({ topic }) => byName(topic)));
+      return sendAllowed(
+        request,
+        { list: 'topics', replyList: 'topics' },
+        reportForeignAccess(exchange, decisions),
+        (topics) => exchange.send({ topics, replicaId: consumerReplicaId }),
       );
     },
 
     async DeleteRecords(request, exchange) {
       const names = request.body.topics.map(({ name }) => byName(name));
-      const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(names, 0));
-      return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
+      const decisions = reportForeignAccess(
+        exchange,
+        await exchange.topics.authorize(names, { maxAgeMilliseconds: 0 }),
+      );
+      return sendAllowed(request, { list: 'topics', replyList: 'topics' }, decisions, async (topics) => {
         const reply = await exchange.send({ topics });
         for (const { name, partitions } of reply.topics) {
           const topic = exchange.topics.find(byName(name));
@@ -100,28 +109,31 @@ async function produce(
   });
   const batches = await decodeProducedBatches(topicData, exchange.host.limits.unpackedBytes);
   const id = body.transactionalId ?? '';
-  const inTransaction = [...batches.values()].filter(({ isTransactional }) => isTransactional);
-  const error = inTransaction
+  const transactionalBatches = [...batches.values()].filter(({ isTransactional }) => isTransactional);
+  const error = transactionalBatches
     .map(({ producerId }) => transactions.admit(id, producerId))
     .find((error) => error !== null);
   if (error) return errorReply<'Produce'>({ ...request, body: { ...body, topicData: allowed } }, error);
-  const transactionalId = inTransaction.length > 0 ? transactions.addPrefix(id) : null;
-  const isById = transactionalId === null && exchange.brokers.has('Produce', produceById);
-  const sentVersion = isById ? Math.max(version, produceById) : version;
-  const reply = await exchange.send({ topicData, transactionalId, acks: body.acks || 1 }, sentVersion);
-  const sent = new Map(topicData.map((topic) => [sentVersion < produceById ? topic.name : topic.topicId, topic]));
+  const transactionalId = transactionalBatches.length > 0 ? transactions.addPrefix(id) : null;
+  const isById = transactionalId === null && exchange.brokers.supportsVersion('Produce', produceByIdVersion);
+  const sentVersion = isById ? Math.max(version, produceByIdVersion) : version;
+  const acks = body.acks === 0 ? 1 : body.acks;
+  const reply = await exchange.send({ topicData, transactionalId, acks }, sentVersion);
+  const sentTopics = new Map(
+    topicData.map((topic) => [sentVersion < produceByIdVersion ? topic.name : topic.topicId, topic]),
+  );
   const responses = reply.responses.map((response) => {
-    const { name, topicId } = sent.get(response.name || response.topicId) ?? response;
-    for (const stored of response.partitionResponses) {
-      const batch = batches.get(`${topicId} ${stored.index}`);
-      if (!batch || stored.errorCode !== 0) continue;
-      const transactionOf = () => (batch.isTransactional ? transactions.recordWrite(id) : undefined);
-      exchange.logEvents.onProduce(clientId, { name, topicId }, stored, batch, transactionOf);
+    const { name, topicId } = sentTopics.get(response.name || response.topicId) ?? response;
+    for (const partitionResponse of response.partitionResponses) {
+      const batch = batches.get(`${topicId} ${partitionResponse.index}`);
+      if (!batch || partitionResponse.errorCode !== 0) continue;
+      const recordInTransaction = () => (batch.isTransactional ? transactions.recordWrite(id) : undefined);
+      exchange.logEvents.onProduce(clientId, { name, topicId }, partitionResponse, batch, recordInTransaction);
     }
-    const partitionResponses = response.partitionResponses.map((stored) =>
-      version < produceById && errorName(stored.errorCode) === 'UNKNOWN_TOPIC_ID'
-        ? { ...stored, errorCode: errorNumber('UNKNOWN_TOPIC_OR_PARTITION') }
-        : stored,
+    const partitionResponses = response.partitionResponses.map((partitionResponse) =>
+      version < produceByIdVersion && errorName(partitionResponse.errorCode) === 'UNKNOWN_TOPIC_ID'
+        ? { ...partitionResponse, errorCode: errorNumber('UNKNOWN_TOPIC_OR_PARTITION') }
+        : partitionResponse,
     );
     return { name, topicId, partitionResponses };
   });
@@ -135,11 +147,11 @@ async function decodeProducedBatches(
   maxUnpackedBytes: number,
 ): Promise<Map<string, RecordBatch>> {
   const batches = new Map<string, RecordBatch>();
-  let room = maxUnpackedBytes;
+  let remainingBytes = maxUnpackedBytes;
   for (const { topicId, partitionData } of topics) {
     for (const { index, records } of partitionData) {
-      for (const batch of await decodeBatches(records ?? new Uint8Array(), room)) {
-        room -= batchBytes(batch);
+      for (const batch of await decodeBatches(records ?? new Uint8Array(), remainingBytes)) {
+        remainingBytes -= batchBytes(batch);
         batches.set(`${topicId} ${index}`, batch);
       }
     }

@@ -4,8 +4,11 @@ import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
 import { sendAllowed } from './access-decision.js';
 import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
-import { acceptedOffsets, commitError, errorFor } from './group-guard.js';
+import { acceptedOffsets, allowIfAbsent, checkCommitAccess, checkGroupAccess } from './group-guard.js';
 import { byName } from './owned-topics.js';
+
+/** Before this version, a FindCoordinator has a single key. */
+export const batchedCoordinatorVersion = 4;
 
 /** If the producer's epoch is current, these errors mean that the coordinator aborted the transaction. */
 const timeoutErrors: readonly (ErrorName | null)[] = ['INVALID_PRODUCER_EPOCH', 'INVALID_TXN_STATE', 'PRODUCER_FENCED'];
@@ -19,20 +22,28 @@ export const transactionRequests: Handlers<
     const error = transactions.register(transactionalId, request.clientId);
     if (error) return errorReply<'InitProducerId'>(request, error);
     const reply = await send({ transactionalId: transactions.addPrefix(transactionalId) });
-    transactions.initialized(transactionalId, request.clientId, producerId === -1, reply);
+    const isNewSession = producerId === -1;
+    transactions.onInitialized(transactionalId, request.clientId, isNewSession, reply);
     return reply;
   },
 
   /** As in Kafka, if one topic is rejected, none is added. */
   async AddPartitionsToTxn(request, exchange) {
     const { transactions, topics, send } = exchange;
-    const { v3AndBelowTransactionalId: id, v3AndBelowProducerId: producerId, v3AndBelowTopics: asked } = request.body;
-    const verdicts = reportForeignAccess(exchange, await topics.authorize(asked.map(({ name }) => byName(name))));
-    if (verdicts.some(({ error }) => error !== null)) {
-      const results = asked.flatMap((topic, index) => {
-        const part = { ...request, body: { ...request.body, v3AndBelowTopics: [topic] } };
-        const error = verdicts[index]?.error ?? 'OPERATION_NOT_ATTEMPTED';
-        return errorReply<'AddPartitionsToTxn'>(part, error).resultsByTopicV3AndBelow ?? [];
+    const {
+      v3AndBelowTransactionalId: id,
+      v3AndBelowProducerId: producerId,
+      v3AndBelowTopics: requestedTopics,
+    } = request.body;
+    const decisions = reportForeignAccess(
+      exchange,
+      await topics.authorize(requestedTopics.map(({ name }) => byName(name))),
+    );
+    if (decisions.some(({ error }) => error !== null)) {
+      const results = requestedTopics.flatMap((topic, index) => {
+        const singleTopicRequest = { ...request, body: { ...request.body, v3AndBelowTopics: [topic] } };
+        const error = decisions[index]?.error ?? 'OPERATION_NOT_ATTEMPTED';
+        return errorReply<'AddPartitionsToTxn'>(singleTopicRequest, error).resultsByTopicV3AndBelow ?? [];
       });
       return { resultsByTopicV3AndBelow: results };
     }
@@ -43,7 +54,9 @@ export const transactionRequests: Handlers<
 
   async AddOffsetsToTxn(request, exchange) {
     const { transactionalId, producerId, groupId } = request.body;
-    const error = (await errorFor(exchange, groupId, null)) ?? exchange.transactions.admit(transactionalId, producerId);
+    const error =
+      (await checkGroupAccess(exchange, groupId, allowIfAbsent)) ??
+      exchange.transactions.admit(transactionalId, producerId);
     if (error) return errorReply<'AddOffsetsToTxn'>(request, error);
     return exchange.send({ transactionalId: exchange.transactions.addPrefix(transactionalId) });
   },
@@ -52,18 +65,18 @@ export const transactionRequests: Handlers<
     const { transactions, groups, groupEvents, emit } = exchange;
     const { clientId, body } = request;
     const { transactionalId: id, groupId: group } = body;
-    const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(body.topics));
-    const error = (await commitError(exchange, body)) ?? transactions.admit(id, body.producerId);
+    const decisions = reportForeignAccess(exchange, await exchange.topics.authorize(body.topics));
+    const error = (await checkCommitAccess(exchange, body)) ?? transactions.admit(id, body.producerId);
     if (error) return errorReply<'TxnOffsetCommit'>(request, error);
-    return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
+    return sendAllowed(request, { list: 'topics', replyList: 'topics' }, decisions, async (topics) => {
       const reply = await groups.commit(group, () =>
         exchange.send({ topics, transactionalId: transactions.addPrefix(id) }),
       );
       for (const { topic, partition, offset } of acceptedOffsets(exchange, body, reply)) {
-        const name = transactions.recordWrite(id, [
-          JSON.stringify([group, topic.topicId, partition]),
-          (transaction) => groupEvents.committed(clientId, group, topic, partition, offset, transaction),
-        ]);
+        const name = transactions.recordWrite(id, {
+          key: JSON.stringify([group, topic.topicId, partition]),
+          callback: (transaction) => groupEvents.onCommit(clientId, group, topic, partition, offset, transaction),
+        });
         if (name) emit({ kind: 'offset-sent', clientId, group, topic: topic.name, partition, offset, ...name });
       }
       return reply;
@@ -78,8 +91,8 @@ export const transactionRequests: Handlers<
     const reply = await send({ transactionalId: transactions.addPrefix(id) });
     const { errorCode, producerId, producerEpoch } = reply;
     if (!transactions.isCurrent(id, body)) return reply;
-    if (errorCode === 0) transactions.ended(id, body.committed ? 'commit' : 'abort', 'producer');
-    else if (timeoutErrors.includes(errorName(errorCode))) transactions.ended(id, 'abort', 'timeout');
+    if (errorCode === 0) transactions.onEnded(id, body.committed ? 'commit' : 'abort', 'producer');
+    else if (timeoutErrors.includes(errorName(errorCode))) transactions.onEnded(id, 'abort', 'timeout');
     if (errorCode === 0 && producerId >= 0) transactions.updateIdentity(id, { producerId, producerEpoch });
     return reply;
   },
@@ -91,8 +104,9 @@ export async function findTransactionCoordinator(
 ): Promise<Draft<ReplyBody<'FindCoordinator'>>> {
   const { transactions } = exchange;
   const { key, coordinatorKeys } = request.body;
-  const isBatched = request.version >= 4;
-  if (!(isBatched ? coordinatorKeys : [key]).every((id) => transactions.isValid(id)))
+  const isBatched = request.version >= batchedCoordinatorVersion;
+  const transactionalIds = isBatched ? coordinatorKeys : [key];
+  if (!transactionalIds.every((id) => transactions.isValid(id)))
     return errorReply<'FindCoordinator'>(request, 'INVALID_REQUEST');
   if (!isBatched) return withProxyAddress(exchange, await exchange.send({ key: transactions.addPrefix(key) }));
   const reply = await exchange.send({ coordinatorKeys: coordinatorKeys.map((id) => transactions.addPrefix(id)) });

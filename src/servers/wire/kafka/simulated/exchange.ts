@@ -12,8 +12,9 @@ export interface RequestContext {
   readonly version: number;
   readonly host: Pick<PortHost, 'address' | 'limits' | 'listenerFor'>;
   readonly topics: Pick<Broker, 'topicId' | 'topicName' | 'nodeCount'>;
-  ask<A extends Api>(api: A, body: Body<A>): Promise<Reply<A>>;
-  refused(refusal: Refusal): void;
+  /** Passes a request to the simulated broker. */
+  callBroker<A extends Api>(api: A, body: Body<A>): Promise<Reply<A>>;
+  reportRefusal(refusal: Refusal): void;
 }
 
 /** Converts a request of any version to the simulated broker's format, and converts the reply back. */
@@ -40,7 +41,7 @@ export function resolveTopicName({ topics }: RequestContext, name: string, topic
 }
 
 /** Returns a partition's error code, accounting for a topic that was requested by an unknown id. */
-export function errorFor({ topics }: RequestContext, topicId: string, error: ErrorCode): number {
+export function toPartitionErrorCode({ topics }: RequestContext, topicId: string, error: ErrorCode): number {
   const isUnknownId =
     error === 'UNKNOWN_TOPIC_OR_PARTITION' && topicId !== noUuid && topics.topicName(topicId) === null;
   return errorNumber(isUnknownId ? 'UNKNOWN_TOPIC_ID' : error);

@@ -7,38 +7,38 @@ import { authorizedOperations } from './nodes.js';
 /** Before this version, LeaveGroup has a single member, whose error is returned at the top level. */
 const batchedLeaveVersion = 3;
 
-export const joinGroup: Converter<'JoinGroup'> = async (body, { ask }) => {
+export const joinGroup: Converter<'JoinGroup'> = async (body, { callBroker }) => {
   const protocols = body.protocols.map(({ name, metadata }) => ({ name, metadata: copyBytes(metadata) }));
-  return withErrorNumber(await ask('JoinGroup', { ...body, protocols }));
+  return withErrorNumber(await callBroker('JoinGroup', { ...body, protocols }));
 };
 
-export const syncGroup: Converter<'SyncGroup'> = async (body, { ask }) => {
+export const syncGroup: Converter<'SyncGroup'> = async (body, { callBroker }) => {
   const assignments = body.assignments.map(({ memberId, assignment }) => ({
     memberId,
     assignment: copyBytes(assignment),
   }));
-  return withErrorNumber(await ask('SyncGroup', { ...body, assignments }));
+  return withErrorNumber(await callBroker('SyncGroup', { ...body, assignments }));
 };
 
-export const leaveGroup: Converter<'LeaveGroup'> = async ({ groupId, memberId, members }, { ask, version }) => {
+export const leaveGroup: Converter<'LeaveGroup'> = async ({ groupId, memberId, members }, { callBroker, version }) => {
   if (version >= batchedLeaveVersion) {
-    const reply = await ask('LeaveGroup', { groupId, members });
+    const reply = await callBroker('LeaveGroup', { groupId, members });
     return { ...withErrorNumber(reply), members: reply.members.map(withErrorNumber) };
   }
-  const reply = await ask('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId: null }] });
+  const reply = await callBroker('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId: null }] });
   return { errorCode: errorNumber(reply.errorCode ?? reply.members[0]?.errorCode ?? null) };
 };
 
-export const describeGroups: Converter<'DescribeGroups'> = async (body, { ask, host }) => ({
-  groups: (await ask('DescribeGroups', body)).groups.map((group) => ({
+export const describeGroups: Converter<'DescribeGroups'> = async (body, { callBroker, host }) => ({
+  groups: (await callBroker('DescribeGroups', body)).groups.map((group) => ({
     ...withErrorNumber(group),
     members: group.members.map((member) => ({ ...member, clientHost: `/${host.address.host}` })),
     authorizedOperations: authorizedOperations('group', body.includeAuthorizedOperations && !group.errorCode),
   })),
 });
 
-export const deleteGroups: Converter<'DeleteGroups'> = async (body, { ask }) => ({
-  results: (await ask('DeleteGroups', body)).results.map((result) => ({
+export const deleteGroups: Converter<'DeleteGroups'> = async (body, { callBroker }) => ({
+  results: (await callBroker('DeleteGroups', body)).results.map((result) => ({
     ...withErrorNumber(result),
     errorMessage: null,
   })),

@@ -4,13 +4,19 @@ import { present } from '../../../../common/base/assert.js';
 import { isolationLevels } from '../../../kafka/protocol/fetch.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { encodeStoredBatches } from '../codec/raw-batches.js';
-import { type Converter, errorFor, resolveTopicName, withErrorNumber, withErrorNumbersByTopic } from './exchange.js';
+import {
+  type Converter,
+  resolveTopicName,
+  toPartitionErrorCode,
+  withErrorNumber,
+  withErrorNumbersByTopic,
+} from './exchange.js';
 
 /** The session id 0 in the reply declines a fetch session, so each request names all its partitions (KIP-227). */
 export const fetch: Converter<'Fetch'> = async (body, exchange) => {
   if (body.sessionEpoch > 0) return { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND') };
   const { maxWaitMs, minBytes, maxBytes, isolationLevel } = body;
-  const { responses } = await exchange.ask('Fetch', {
+  const { responses } = await exchange.callBroker('Fetch', {
     maxWaitMs,
     minBytes,
     maxBytes,
@@ -26,7 +32,7 @@ export const fetch: Converter<'Fetch'> = async (body, exchange) => {
       topicId,
       partitions: present(responses[position], 'topic of a reply').partitions.map((partition) => ({
         ...partition,
-        errorCode: errorFor(exchange, topicId, partition.errorCode),
+        errorCode: toPartitionErrorCode(exchange, topicId, partition.errorCode),
         abortedTransactions:
           isolationLevel === isolationLevels.read_committed || partition.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION'
             ? (partition.abortedTransactions ?? [])
@@ -37,15 +43,15 @@ export const fetch: Converter<'Fetch'> = async (body, exchange) => {
   };
 };
 
-export const listOffsets: Converter<'ListOffsets'> = async (body, { ask }) => ({
-  topics: withErrorNumbersByTopic((await ask('ListOffsets', body)).topics),
+export const listOffsets: Converter<'ListOffsets'> = async (body, { callBroker }) => ({
+  topics: withErrorNumbersByTopic((await callBroker('ListOffsets', body)).topics),
 });
 
-export const offsetForLeaderEpoch: Converter<'OffsetForLeaderEpoch'> = async (body, { ask }) => {
-  const { topics } = await ask('OffsetForLeaderEpoch', body);
+export const offsetForLeaderEpoch: Converter<'OffsetForLeaderEpoch'> = async (body, { callBroker }) => {
+  const { topics } = await callBroker('OffsetForLeaderEpoch', body);
   return { topics: topics.map(({ topic, partitions }) => ({ topic, partitions: partitions.map(withErrorNumber) })) };
 };
 
-export const deleteRecords: Converter<'DeleteRecords'> = async (body, { ask }) => ({
-  topics: withErrorNumbersByTopic((await ask('DeleteRecords', body)).topics),
+export const deleteRecords: Converter<'DeleteRecords'> = async (body, { callBroker }) => ({
+  topics: withErrorNumbersByTopic((await callBroker('DeleteRecords', body)).topics),
 });

@@ -9,30 +9,53 @@ import { type Converter, type RequestContext, withErrorNumber } from './exchange
 const clusterId = 'inbox-sim-kafka-brokeQ';
 const endpointTypes = { broker: 1, controller: 2 };
 
-/** Bit masks of the operations allowed without ACLs, which is all operations for each resource type (`AclEntry`). */
-const operations = {
-  topic: toBitMask(3, 4, 5, 6, 7, 8, 10, 11),
-  group: toBitMask(3, 6, 8, 10, 11),
-  cluster: toBitMask(5, 7, 8, 9, 10, 11, 12),
+/** The codes of Kafka's `AclOperation`. */
+const aclOperations = {
+  read: 3,
+  write: 4,
+  create: 5,
+  delete: 6,
+  alter: 7,
+  describe: 8,
+  clusterAction: 9,
+  describeConfigs: 10,
+  alterConfigs: 11,
+  idempotentWrite: 12,
 };
 
-function toBitMask(...positions: number[]): number {
-  return positions.reduce((bits, position) => bits | (1 << position), 0);
+/** Bit masks of the operations allowed without ACLs, which is all operations for each resource type (`AclEntry`). */
+const operations = {
+  topic: toBitMask('read', 'write', 'create', 'delete', 'alter', 'describe', 'describeConfigs', 'alterConfigs'),
+  group: toBitMask('read', 'delete', 'describe', 'describeConfigs', 'alterConfigs'),
+  cluster: toBitMask(
+    'create',
+    'alter',
+    'describe',
+    'clusterAction',
+    'describeConfigs',
+    'alterConfigs',
+    'idempotentWrite',
+  ),
+};
+
+function toBitMask(...names: (keyof typeof aclOperations)[]): number {
+  return names.reduce((bits, name) => bits | (1 << aclOperations[name]), 0);
 }
 
-export function authorizedOperations(resource: keyof typeof operations, isAsked: boolean): number | undefined {
-  return isAsked ? operations[resource] : undefined;
+export function authorizedOperations(resource: keyof typeof operations, isRequested: boolean): number | undefined {
+  return isRequested ? operations[resource] : undefined;
 }
 
 export const metadata: Converter<'Metadata'> = async (body, exchange) => {
   const { version } = exchange;
-  const asked = version === 0 && body.topics?.length === 0 ? null : body.topics;
-  const { names, unknownIds } = resolve(asked ?? [], exchange);
-  const { topics } = await exchange.ask('Metadata', {
-    topics: asked && names.map((name) => ({ name })),
+  // Null requests all topics, and so does an empty list in version 0.
+  const requestedTopics = version === 0 && body.topics?.length === 0 ? null : body.topics;
+  const { names, unknownIds } = resolveTopicNames(requestedTopics ?? [], exchange);
+  const { topics } = await exchange.callBroker('Metadata', {
+    topics: requestedTopics && names.map((name) => ({ name })),
     allowAutoTopicCreation: body.allowAutoTopicCreation,
   });
-  const known = topics.map((topic) => ({
+  const knownTopics = topics.map((topic) => ({
     ...withErrorNumber(topic),
     topicId: topic.topicId ?? noUuid,
     partitions: topic.partitions.map((partition) => ({
@@ -43,12 +66,16 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
     })),
     topicAuthorizedOperations: authorizedOperations('topic', body.includeTopicAuthorizedOperations),
   }));
-  const unknown = unknownIds.map((topicId) => ({ errorCode: errorNumber('UNKNOWN_TOPIC_ID'), name: null, topicId }));
+  const unknownTopics = unknownIds.map((topicId) => ({
+    errorCode: errorNumber('UNKNOWN_TOPIC_ID'),
+    name: null,
+    topicId,
+  }));
   return {
     brokers: await listNodes(exchange),
     clusterId,
     controllerId: nodeId,
-    topics: [...unknown, ...known],
+    topics: [...unknownTopics, ...knownTopics],
     clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
   };
 };
@@ -64,14 +91,18 @@ function listNodes({ topics, host }: RequestContext) {
 }
 
 /** If a request has any id, Kafka ignores its names (`KafkaApis.handleTopicMetadataRequest`). */
-function resolve(asked: readonly { name: string | null; topicId: string }[], { topics }: RequestContext) {
-  const ids = [...new Set(asked.map(({ topicId }) => topicId))].filter((id) => id !== noUuid);
-  const names = ids.length > 0 ? ids.flatMap((id) => topics.topicName(id) ?? []) : asked.map(({ name }) => name ?? '');
+function resolveTopicNames(
+  requestedTopics: readonly { name: string | null; topicId: string }[],
+  { topics }: RequestContext,
+) {
+  const ids = [...new Set(requestedTopics.map(({ topicId }) => topicId))].filter((id) => id !== noUuid);
+  const names =
+    ids.length > 0 ? ids.flatMap((id) => topics.topicName(id) ?? []) : requestedTopics.map(({ name }) => name ?? '');
   return { names, unknownIds: ids.filter((id) => topics.topicName(id) === null) };
 }
 
 export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, coordinatorKeys }, { host }) => {
-  const found =
+  const coordinator =
     keyType === coordinatorTypes.group || keyType === coordinatorTypes.transaction
       ? { errorCode: 0, errorMessage: null, nodeId, ...host.address }
       : {
@@ -80,7 +111,7 @@ export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, c
           nodeId: -1,
           port: -1,
         };
-  return { ...found, coordinators: coordinatorKeys.map((key) => ({ key, ...found })) };
+  return { ...coordinator, coordinators: coordinatorKeys.map((key) => ({ key, ...coordinator })) };
 };
 
 export const describeCluster: Converter<'DescribeCluster'> = async (body, exchange) => {

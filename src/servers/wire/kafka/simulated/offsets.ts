@@ -5,9 +5,9 @@ import { errorNumber } from '../codec/error-codes.js';
 import { noUuid, type RequestBody } from '../codec/messages.js';
 import {
   type Converter,
-  errorFor,
   type RequestContext,
   resolveTopicName,
+  toPartitionErrorCode,
   withErrorNumber,
   withErrorNumbersByTopic,
 } from './exchange.js';
@@ -20,7 +20,7 @@ const groupNotFoundVersion = 9;
 const batchedFetchVersion = 8;
 
 export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) => {
-  const { topics } = await exchange.ask('OffsetCommit', {
+  const { topics } = await exchange.callBroker('OffsetCommit', {
     ...body,
     topics: body.topics.map(({ name, topicId, partitions }) => ({
       name: resolveTopicName(exchange, name, topicId),
@@ -32,8 +32,11 @@ export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) =>
       name,
       topicId,
       partitions: present(topics[position], 'topic of a reply').partitions.map(({ partitionIndex, errorCode }) => {
-        const isTooNew = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < groupNotFoundVersion;
-        return { partitionIndex, errorCode: errorFor(exchange, topicId, isTooNew ? 'ILLEGAL_GENERATION' : errorCode) };
+        const isUnknownToClient = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < groupNotFoundVersion;
+        return {
+          partitionIndex,
+          errorCode: toPartitionErrorCode(exchange, topicId, isUnknownToClient ? 'ILLEGAL_GENERATION' : errorCode),
+        };
       }),
     })),
   };
@@ -42,35 +45,41 @@ export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) =>
 export const offsetFetch: Converter<'OffsetFetch'> = async (body, exchange) => {
   const { requireStable } = body;
   if (exchange.version < batchedFetchVersion) {
-    const { groups } = await exchange.ask('OffsetFetch', {
+    const { groups } = await exchange.callBroker('OffsetFetch', {
       requireStable,
       groups: [{ groupId: body.groupId, topics: body.topics }],
     });
     const group = present(groups[0], 'group of a reply');
     return { ...withErrorNumber(group), topics: withErrorNumbersByTopic(group.topics) };
   }
-  const asked = body.groups.map(({ groupId, topics }) => ({ groupId, ...splitUnknownTopics(topics, exchange) }));
-  const unknownOf = new Map(asked.map(({ groupId, unknown }) => [groupId, unknown]));
-  const { groups } = await exchange.ask('OffsetFetch', { requireStable, groups: asked });
+  const requested = body.groups.map(({ groupId, topics }) => ({ groupId, ...splitUnknownTopics(topics, exchange) }));
+  const unknownTopicsByGroup = new Map(requested.map(({ groupId, unknown }) => [groupId, unknown]));
+  const { groups } = await exchange.callBroker('OffsetFetch', { requireStable, groups: requested });
   return {
     groups: groups.map((group) => {
       const known = withErrorNumbersByTopic(group.topics).map((topic) => ({
         ...topic,
         topicId: exchange.topics.topicId(topic.name) ?? noUuid,
       }));
-      return { ...withErrorNumber(group), topics: [...known, ...(unknownOf.get(group.groupId) ?? [])] };
+      return { ...withErrorNumber(group), topics: [...known, ...(unknownTopicsByGroup.get(group.groupId) ?? [])] };
     }),
   };
 };
 
 /** Splits the requested topics into those to pass to the broker, and error replies for unknown topic ids. */
-function splitUnknownTopics(asked: RequestBody<'OffsetFetch'>['groups'][number]['topics'], exchange: RequestContext) {
-  const named = asked?.map((topic) => ({ ...topic, name: resolveTopicName(exchange, topic.name, topic.topicId) }));
+function splitUnknownTopics(
+  requested: RequestBody<'OffsetFetch'>['groups'][number]['topics'],
+  exchange: RequestContext,
+) {
+  const namedTopics = requested?.map((topic) => ({
+    ...topic,
+    name: resolveTopicName(exchange, topic.name, topic.topicId),
+  }));
   const isUnknown = ({ name, topicId }: { name: string; topicId: string }) => name === '' && topicId !== noUuid;
   const failure = { committedOffset: -1, metadata: '', errorCode: errorNumber('UNKNOWN_TOPIC_ID') };
   return {
-    topics: named?.filter((topic) => !isUnknown(topic)) ?? null,
-    unknown: (named ?? []).filter(isUnknown).map(({ topicId, partitionIndexes }) => ({
+    topics: namedTopics?.filter((topic) => !isUnknown(topic)) ?? null,
+    unknown: (namedTopics ?? []).filter(isUnknown).map(({ topicId, partitionIndexes }) => ({
       topicId,
       partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...failure })),
     })),

@@ -4,7 +4,7 @@ import { maxBatchItems } from '../codec/batches.js';
 import { BrokenBatch } from '../codec/codec-errors.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { decodeForStorage } from '../codec/raw-batches.js';
-import { type Converter, errorFor, type RequestContext, resolveTopicName } from './exchange.js';
+import { type Converter, type RequestContext, resolveTopicName, toPartitionErrorCode } from './exchange.js';
 
 /** The remaining budget for decompressing and parsing one request's records. */
 interface Budget {
@@ -17,43 +17,48 @@ export const produce: Converter<'Produce'> = async ({ transactionalId, acks, tim
   const budget = { bytes: exchange.host.limits.unpackedBytes, items: maxBatchItems };
   const topics = [];
   for (const { name, topicId, partitionData } of topicData) {
-    const sound = [];
-    const broken = [];
+    const validPartitions = [];
+    const brokenPartitions = [];
     for (const { index, records: bytes } of partitionData) {
       try {
-        sound.push({ index, records: await decode(bytes ?? new Uint8Array(), budget) });
+        validPartitions.push({ index, records: await decode(bytes ?? new Uint8Array(), budget) });
       } catch (error) {
         if (!(error instanceof BrokenBatch)) throw error;
         report(error, exchange);
-        broken.push({ index, errorCode: errorNumber(error.errorName), baseOffset: -1, errorMessage: error.message });
+        brokenPartitions.push({
+          index,
+          errorCode: errorNumber(error.errorName),
+          baseOffset: -1,
+          errorMessage: error.message,
+        });
       }
     }
-    topics.push({ name, topicId, sound, broken });
+    topics.push({ name, topicId, sound: validPartitions, broken: brokenPartitions });
   }
-  const { responses } = await exchange.ask('Produce', {
+  const { responses } = await exchange.callBroker('Produce', {
     transactionalId,
     acks,
     timeoutMs,
-    topicData: topics.map(({ name, topicId, sound }) => ({
+    topicData: topics.map(({ name, topicId, sound: validPartitions }) => ({
       name: resolveTopicName(exchange, name, topicId),
-      partitionData: sound,
+      partitionData: validPartitions,
     })),
   });
   return {
-    responses: topics.map(({ name, topicId, broken }, position) => {
-      const answered = present(responses[position], 'topic of a reply').partitionResponses.map((response) => ({
+    responses: topics.map(({ name, topicId, broken: brokenPartitions }, position) => {
+      const brokerResponses = present(responses[position], 'topic of a reply').partitionResponses.map((response) => ({
         ...response,
-        errorCode: errorFor(exchange, topicId, response.errorCode),
+        errorCode: toPartitionErrorCode(exchange, topicId, response.errorCode),
       }));
-      return { name, topicId, partitionResponses: [...answered, ...broken] };
+      return { name, topicId, partitionResponses: [...brokerResponses, ...brokenPartitions] };
     }),
   };
 };
 
 /** Once the request is over the limit, its other partitions fail without being unpacked. */
 async function decode(bytes: Uint8Array, budget: Budget): Promise<RecordBatch[]> {
-  const tooMany = () => new BrokenBatch('MESSAGE_TOO_LARGE', 'the request has too many records');
-  if (budget.items < 0) throw tooMany();
+  const tooManyRecordsError = () => new BrokenBatch('MESSAGE_TOO_LARGE', 'the request has too many records');
+  if (budget.items < 0) throw tooManyRecordsError();
   const batches = await decodeForStorage(bytes, Math.max(0, budget.bytes)).catch((error: unknown) => {
     if (error instanceof BrokenBatch && error.errorName === 'MESSAGE_TOO_LARGE') budget.items = -1;
     throw error;
@@ -65,11 +70,11 @@ async function decode(bytes: Uint8Array, budget: Budget): Promise<RecordBatch[]>
       for (const header of headers) budget.bytes -= header.key.length + (header.value?.length ?? 0);
     }
   }
-  if (budget.items < 0) throw tooMany();
+  if (budget.items < 0) throw tooManyRecordsError();
   return batches;
 }
 
-function report({ errorName, message }: BrokenBatch, { refused }: RequestContext): void {
-  if (errorName === 'MESSAGE_TOO_LARGE') refused({ reason: 'limit', limit: 'unpackedBytes' });
-  else refused({ reason: 'broken-batch', detail: message });
+function report({ errorName, message }: BrokenBatch, { reportRefusal }: RequestContext): void {
+  if (errorName === 'MESSAGE_TOO_LARGE') reportRefusal({ reason: 'limit', limit: 'unpackedBytes' });
+  else reportRefusal({ reason: 'broken-batch', detail: message });
 }

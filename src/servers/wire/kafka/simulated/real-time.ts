@@ -5,7 +5,7 @@ import type { Broker } from '../../../kafka/broker/broker.js';
 const maxSleepMilliseconds = 60_000;
 
 /** The pause after a tick is `factor` times the tick's duration, clamped to these bounds in milliseconds. */
-const tickPause = { factor: 10, least: 2, most: 100 };
+const tickPause = { factor: 10, min: 2, max: 100 };
 
 /**
  * Drives the broker's timers from the system clock with a single Node timer. A tick scans every partition and group, so
@@ -40,23 +40,25 @@ export class RealTimeTicker {
 
   stop(): void {
     clearTimeout(this.#timer);
+    // This makes `#wakeBy` ignore all later calls.
     this.#wakesAt = Number.NEGATIVE_INFINITY;
   }
 
   #wake(): void {
     this.#wakesAt = Number.POSITIVE_INFINITY;
-    const next = this.#tick();
-    if (next !== null) this.#wakeBy(Math.max(performance.now() + next - Date.now(), this.#pausedUntil));
+    const nextTickAt = this.#tick();
+    if (nextTickAt !== null) this.#wakeBy(Math.max(performance.now() + nextTickAt - Date.now(), this.#pausedUntil));
     this.afterWork();
   }
 
   #tick(): Instant | null {
-    const began = performance.now();
+    const startedAt = performance.now();
     this.broker.tick(Date.now());
-    const next = this.broker.nextInstant();
-    const ended = performance.now();
-    this.#pausedUntil = ended + Math.min(Math.max((ended - began) * tickPause.factor, tickPause.least), tickPause.most);
-    return next;
+    const nextTickAt = this.broker.nextInstant();
+    const endedAt = performance.now();
+    const pause = (endedAt - startedAt) * tickPause.factor;
+    this.#pausedUntil = endedAt + Math.min(Math.max(pause, tickPause.min), tickPause.max);
+    return nextTickAt;
   }
 
   #wakeBy(time: number): void {

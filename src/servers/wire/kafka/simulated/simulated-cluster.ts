@@ -25,7 +25,7 @@ import { createPartitions, createTopics, deleteTopics, describeConfigs } from '.
 import { addPartitionsToTxn, txnOffsetCommit } from './transactions.js';
 
 const converters: { readonly [A in ApiName]?: Converter<A> } = {
-  AddOffsetsToTxn: async (body, { ask }) => withErrorNumber(await ask('AddOffsetsToTxn', body)),
+  AddOffsetsToTxn: async (body, { callBroker }) => withErrorNumber(await callBroker('AddOffsetsToTxn', body)),
   AddPartitionsToTxn: addPartitionsToTxn,
   CreatePartitions: createPartitions,
   CreateTopics: createTopics,
@@ -35,14 +35,14 @@ const converters: { readonly [A in ApiName]?: Converter<A> } = {
   DescribeCluster: describeCluster,
   DescribeConfigs: describeConfigs,
   DescribeGroups: describeGroups,
-  EndTxn: async (body, { ask }) => withErrorNumber(await ask('EndTxn', body)),
+  EndTxn: async (body, { callBroker }) => withErrorNumber(await callBroker('EndTxn', body)),
   Fetch: fetch,
   FindCoordinator: findCoordinator,
-  Heartbeat: async (body, { ask }) => withErrorNumber(await ask('Heartbeat', body)),
-  InitProducerId: async (body, { ask }) => withErrorNumber(await ask('InitProducerId', body)),
+  Heartbeat: async (body, { callBroker }) => withErrorNumber(await callBroker('Heartbeat', body)),
+  InitProducerId: async (body, { callBroker }) => withErrorNumber(await callBroker('InitProducerId', body)),
   JoinGroup: joinGroup,
   LeaveGroup: leaveGroup,
-  ListGroups: (body, { ask }) => ask('ListGroups', body),
+  ListGroups: (body, { callBroker }) => callBroker('ListGroups', body),
   ListOffsets: listOffsets,
   Metadata: metadata,
   OffsetCommit: offsetCommit,
@@ -71,18 +71,18 @@ class SimulatedCluster implements Cluster {
   readonly nodes: Nodes = {
     count: () => this.#broker.nodeCount,
     state: (node) => this.#broker.nodeState(node),
-    set: (node, state) => this.#time.run((now) => this.#broker.setNode(node, state, now)),
+    set: (node, state) => this.#ticker.run((now) => this.#broker.setNode(node, state, now)),
   };
   readonly #broker: Broker;
-  readonly #time: RealTimeTicker;
+  readonly #ticker: RealTimeTicker;
   #attachedTo: PortHost | undefined;
   #isClosed = false;
   /** Whether the broker hit its memory limit during the current request. */
-  #wasFull = false;
+  #hitMemoryLimit = false;
 
   constructor(broker: Broker) {
     this.#broker = broker;
-    this.#time = new RealTimeTicker(broker, () => {
+    this.#ticker = new RealTimeTicker(broker, () => {
       for (const event of broker.takeEvents()) this.#host.report({ kind: 'broker', event });
     });
   }
@@ -94,15 +94,15 @@ class SimulatedCluster implements Cluster {
   attach(host: PortHost): void {
     this.#attachedTo = host;
     this.#broker.limitMemory(host.limits.storedBytes, () => {
-      this.#wasFull = true;
+      this.#hitMemoryLimit = true;
     });
-    this.#time.start();
+    this.#ticker.start();
   }
 
   connect(): ClusterConnection {
     let abandon = () => {};
     let isOpen = true;
-    const ask = <A extends Api>(sender: WireRequest, api: A, body: Body<A>) =>
+    const callBroker = <A extends Api>(sender: WireRequest, api: A, body: Body<A>) =>
       new Promise<Reply<A>>((resolve) => {
         if (!isOpen || this.#isClosed) throw new ConnectionLost();
         abandon = () => this.#broker.abandon(resolve);
@@ -114,8 +114,8 @@ class SimulatedCluster implements Cluster {
           version: request.version,
           host: this.#host,
           topics: this.#broker,
-          ask: (api, body) => ask(request, api, body),
-          refused: (refusal) => this.#reportRefusal(request, refusal),
+          callBroker: (api, body) => callBroker(request, api, body),
+          reportRefusal: (refusal) => this.#reportRefusal(request, refusal),
         }),
       close: () => {
         isOpen = false;
@@ -135,11 +135,11 @@ class SimulatedCluster implements Cluster {
   }
 
   setSessionExpiry(isOn: boolean): void {
-    this.#time.run((now) => this.#broker.setSessionExpiry(isOn, now));
+    this.#ticker.run((now) => this.#broker.setSessionExpiry(isOn, now));
   }
 
   async expire({ group, memberId }: GroupMember): Promise<void> {
-    this.#time.run((now) => this.#broker.expireMember(group, memberId, now));
+    this.#ticker.run((now) => this.#broker.expireMember(group, memberId, now));
   }
 
   transactions(): readonly OpenTransaction[] {
@@ -147,21 +147,21 @@ class SimulatedCluster implements Cluster {
   }
 
   async timeOut({ transactionalId }: OpenTransaction): Promise<void> {
-    this.#time.run((now) => this.#broker.timeOutTransaction(transactionalId, now));
+    this.#ticker.run((now) => this.#broker.timeOutTransaction(transactionalId, now));
   }
 
   async close(): Promise<null> {
     this.#isClosed = true;
-    this.#time.stop();
+    this.#ticker.stop();
     return null;
   }
 
   /** `respond` resolves a promise, so the events are reported before anything sees the reply. */
   #handle<A extends Api>(sender: WireRequest, api: A, body: Body<A>, respond: Respond<A>): void {
     const { clientId, version: apiVersion } = sender;
-    this.#wasFull = false;
-    this.#time.run((now) => this.#broker.handle({ api, apiVersion, clientId, now, body }, respond));
-    if (this.#wasFull) this.#reportRefusal(sender, { reason: 'limit', limit: 'storedBytes' });
+    this.#hitMemoryLimit = false;
+    this.#ticker.run((now) => this.#broker.handle({ api, apiVersion, clientId, now, body }, respond));
+    if (this.#hitMemoryLimit) this.#reportRefusal(sender, { reason: 'limit', limit: 'storedBytes' });
   }
 
   #reportRefusal({ clientId }: WireRequest, refusal: Refusal): void {

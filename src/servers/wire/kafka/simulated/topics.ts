@@ -3,10 +3,10 @@
 import { noUuid } from '../codec/messages.js';
 import { type Converter, withErrorNumber } from './exchange.js';
 
-export const createTopics: Converter<'CreateTopics'> = async (body, { ask, refused }) => {
-  const { topics } = await ask('CreateTopics', body);
+export const createTopics: Converter<'CreateTopics'> = async (body, { callBroker, reportRefusal }) => {
+  const { topics } = await callBroker('CreateTopics', body);
   for (const { name, notSimulated } of topics)
-    if (notSimulated !== null) refused({ reason: 'topic-setting', topic: name, setting: notSimulated });
+    if (notSimulated !== null) reportRefusal({ reason: 'topic-setting', topic: name, setting: notSimulated });
   return {
     topics: topics.map((topic) => ({
       ...withErrorNumber(topic),
@@ -15,8 +15,8 @@ export const createTopics: Converter<'CreateTopics'> = async (body, { ask, refus
   };
 };
 
-export const deleteTopics: Converter<'DeleteTopics'> = async ({ topics, topicNames }, { ask }) => {
-  const { responses } = await ask('DeleteTopics', {
+export const deleteTopics: Converter<'DeleteTopics'> = async ({ topics, topicNames }, { callBroker }) => {
+  const { responses } = await callBroker('DeleteTopics', {
     topics: [
       ...topicNames.map((name) => ({ name, topicId: null })),
       ...topics.map(({ name, topicId }) => ({ name, topicId: topicId === noUuid ? null : topicId })),
@@ -27,12 +27,12 @@ export const deleteTopics: Converter<'DeleteTopics'> = async ({ topics, topicNam
   };
 };
 
-export const createPartitions: Converter<'CreatePartitions'> = async (body, { ask }) => ({
-  results: (await ask('CreatePartitions', body)).results.map(withErrorNumber),
+export const createPartitions: Converter<'CreatePartitions'> = async (body, { callBroker }) => ({
+  results: (await callBroker('CreatePartitions', body)).results.map(withErrorNumber),
 });
 
-export const describeConfigs: Converter<'DescribeConfigs'> = async (body, { ask }) => ({
-  results: (await ask('DescribeConfigs', body)).results.map((result) => ({
+export const describeConfigs: Converter<'DescribeConfigs'> = async (body, { callBroker }) => ({
+  results: (await callBroker('DescribeConfigs', body)).results.map((result) => ({
     ...withErrorNumber(result),
     configs: result.configs.map((config) => ({
       ...config,

@@ -2,13 +2,13 @@
 
 import { present } from '../../../../common/base/assert.js';
 import { errorNumber } from '../codec/error-codes.js';
-import { type Converter, errorFor, resolveTopicName } from './exchange.js';
+import { type Converter, resolveTopicName, toPartitionErrorCode } from './exchange.js';
 
 /** Before this version, clients do not expect GROUP_ID_NOT_FOUND in this reply, and get ILLEGAL_GENERATION instead. */
 const groupNotFoundVersion = 6;
 
-export const addPartitionsToTxn: Converter<'AddPartitionsToTxn'> = async (body, { ask }) => {
-  const { topics } = await ask('AddPartitionsToTxn', {
+export const addPartitionsToTxn: Converter<'AddPartitionsToTxn'> = async (body, { callBroker }) => {
+  const { topics } = await callBroker('AddPartitionsToTxn', {
     transactionalId: body.v3AndBelowTransactionalId,
     producerId: body.v3AndBelowProducerId,
     producerEpoch: body.v3AndBelowProducerEpoch,
@@ -26,7 +26,7 @@ export const addPartitionsToTxn: Converter<'AddPartitionsToTxn'> = async (body, 
 };
 
 export const txnOffsetCommit: Converter<'TxnOffsetCommit'> = async (body, exchange) => {
-  const { topics } = await exchange.ask('TxnOffsetCommit', {
+  const { topics } = await exchange.callBroker('TxnOffsetCommit', {
     ...body,
     generationId: body.generationIdOrMemberEpoch,
     topics: body.topics.map(({ name, topicId, partitions }) => ({
@@ -39,8 +39,11 @@ export const txnOffsetCommit: Converter<'TxnOffsetCommit'> = async (body, exchan
       name,
       topicId,
       partitions: present(topics[position], 'topic of a reply').partitions.map(({ partitionIndex, errorCode }) => {
-        const isTooNew = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < groupNotFoundVersion;
-        return { partitionIndex, errorCode: errorFor(exchange, topicId, isTooNew ? 'ILLEGAL_GENERATION' : errorCode) };
+        const isUnknownToClient = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < groupNotFoundVersion;
+        return {
+          partitionIndex,
+          errorCode: toPartitionErrorCode(exchange, topicId, isUnknownToClient ? 'ILLEGAL_GENERATION' : errorCode),
+        };
       }),
     })),
   };

@@ -10,20 +10,23 @@ import { requestedDatabaseSetting } from './slot-sql.js';
 /** Returns the database name to show to this session, or null to show the real name. */
 export function chooseShownDatabase(parameters: ReadonlyMap<string, string>): string | null {
   const isDebezium = parameters.get('application_name')?.startsWith('Debezium ');
-  return (isDebezium && parameters.get(requestedDatabaseSetting)) || null;
+  if (!isDebezium) return null;
+  return parameters.get(requestedDatabaseSetting) || null;
 }
 
 export function withDatabaseName(text: string, name: string): string {
   const tokens = [...tokenize(text)];
   let replaced = '';
-  let at = 0;
+  let copiedUpTo = 0;
   for (const [index, token] of tokens.entries()) {
     const isCall = isWord(token, 'current_database') && isOperator(tokens[index + 1], '(');
     const catalogKeyword = isWord(token, 'current_catalog') ? token : undefined;
-    const last = isCall ? tokens[index + 2] : catalogKeyword;
-    if (!last || isOperator(tokens[index - 1], '.')) continue;
-    replaced += `${text.slice(at, token.start)}${literal(name)}::name`;
-    at = last.end;
+    const closingParenthesis = tokens[index + 2];
+    const lastToken = isCall ? closingParenthesis : catalogKeyword;
+    const isQualified = isOperator(tokens[index - 1], '.');
+    if (!lastToken || isQualified) continue;
+    replaced += `${text.slice(copiedUpTo, token.start)}${literal(name)}::name`;
+    copiedUpTo = lastToken.end;
   }
-  return replaced + text.slice(at);
+  return replaced + text.slice(copiedUpTo);
 }

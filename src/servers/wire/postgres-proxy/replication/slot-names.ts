@@ -4,7 +4,9 @@ import { createHash } from 'node:crypto';
 import { headerBytes, messageType } from '../../../postgres/framing.js';
 import { type Token, tokenize } from '../../../postgres/sql/lexer.js';
 import { isWord } from '../../../postgres/sql/split.js';
+import { replyType } from '../../postgres-framing/message-types.js';
 import { encodeMessage } from '../../postgres-framing/messages.js';
+import { sqlState } from '../../postgres-framing/sql-state.js';
 import { ConnectionRejected } from '../proxy-event.js';
 
 export const prefixLength = 7;
@@ -38,16 +40,16 @@ const slotCommands = ['create', 'drop', 'read', 'alter'].map((verb) => `${verb}_
  */
 export function parseSlotCommand(text: string, prefix: string): SlotCommand | null {
   const tokens = [...tokenize(text)].filter(({ kind }) => kind !== 'comment');
-  const starts = isWord(tokens[0], 'start_replication') && isWord(tokens[1], 'slot');
+  const isStartReplication = isWord(tokens[0], 'start_replication') && isWord(tokens[1], 'slot');
   const commandArgument = isWord(tokens[0], ...slotCommands) ? tokens[1] : undefined;
-  const name = starts ? tokens[2] : commandArgument;
+  const name = isStartReplication ? tokens[2] : commandArgument;
   if (!name?.closed || (name.kind !== 'word' && name.kind !== 'identifier')) return null;
   if (name.value.length > maxSlotNameLength)
-    throw new ConnectionRejected({ reason: 'slot-name' }, '42622', tooLongName);
+    throw new ConnectionRejected({ reason: 'slot-name' }, sqlState.nameTooLong, tooLongName);
   return {
     text: `${text.slice(0, name.start)}"${prefix}${name.value.replaceAll('"', '""')}"${text.slice(name.end)}`,
     slot: name.value,
-    options: starts ? parseOptions(tokens) : null,
+    options: isStartReplication ? parseOptions(tokens) : null,
   };
 }
 
@@ -55,17 +57,22 @@ function parseOptions(tokens: readonly Token[]): string[] {
   return tokens.flatMap((token, at) => (token.kind === 'string' ? [tokens[at - 1]?.value ?? '', token.value] : []));
 }
 
+/** The sizes of the fields before the first value of a DataRow. */
+const columnCountBytes = 2;
+const valueLengthBytes = 4;
+
 /** Removes the prefix from an error, or from the result row that starts with a new slot's name. */
 export function withoutPrefix(message: Buffer, prefix: string): Buffer {
-  if (messageType(message) === 'E') {
+  if (messageType(message) === replyType.error) {
     const text = message.toString('latin1', headerBytes);
-    return encodeMessage('E', Buffer.from(text.replaceAll(`"${prefix}`, '"'), 'latin1'));
+    return encodeMessage(replyType.error, Buffer.from(text.replaceAll(`"${prefix}`, '"'), 'latin1'));
   }
-  const valueAt = headerBytes + 6;
-  if (message.toString('latin1', valueAt, valueAt + prefixLength) !== prefix) return message;
-  const head = Buffer.from(message.subarray(headerBytes, valueAt));
-  head.writeInt32BE(head.readInt32BE(2) - prefixLength, 2);
-  return encodeMessage('D', head, message.subarray(valueAt + prefixLength));
+  const nameStart = headerBytes + columnCountBytes + valueLengthBytes;
+  if (message.toString('latin1', nameStart, nameStart + prefixLength) !== prefix) return message;
+  const head = Buffer.from(message.subarray(headerBytes, nameStart));
+  const nameLength = head.readInt32BE(columnCountBytes);
+  head.writeInt32BE(nameLength - prefixLength, columnCountBytes);
+  return encodeMessage(replyType.dataRow, head, message.subarray(nameStart + prefixLength));
 }
 
 /** Whether the SQL itself calls the function that creates a logical slot. */

@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { headerBytes, messageType } from '../../../postgres/framing.js';
+import { replyType, requestType } from '../../postgres-framing/message-types.js';
 import { encodeMessage } from '../../postgres-framing/messages.js';
 import type { CommitSession } from '../commits.js';
 import type { Gatekeeper } from '../gatekeeper.js';
@@ -12,7 +13,7 @@ import type { Upstream } from '../upstream.js';
 import type { ConfirmRule } from './confirm-rule.js';
 import { parseLsn, type Slot } from './slot.js';
 import { parseSlotCommand, type SlotCommand, slotPrefix, withoutPrefix } from './slot-names.js';
-import type { SlotNotice } from './slot-sql.js';
+import { parseSlotNotice } from './slot-sql.js';
 import type { Slots } from './slots.js';
 
 export interface SlotHost {
@@ -23,7 +24,7 @@ export interface SlotHost {
   report(event: ProxyEvent): void;
 }
 
-interface SessionControl extends Pick<CommitSession, 'cut' | 'endWith' | 'clientWaits'> {
+interface SessionControl extends Pick<CommitSession, 'cut' | 'endWith' | 'isClientWaiting'> {
   hasEnded(): boolean;
 }
 
@@ -35,8 +36,14 @@ const byteOffsets = {
   change: headerBytes + 25,
 };
 
+const lsnBytes = 8;
+
+/** The first byte of a CopyData message in a replication stream. */
+const streamKind = { walData: 'w', keepalive: 'k', statusUpdate: 'r' } as const;
+
 /** How long to poll the server for the confirmed position. The server does not acknowledge status updates. */
 const confirmMilliseconds = 5000;
+const pollIntervalMilliseconds = 2;
 
 /** Tracks one session's use of slots, through the replication protocol or the functions in slot-sql.ts. */
 export class SlotSession {
@@ -46,7 +53,8 @@ export class SlotSession {
   /**
    * The in-flight SQL call that advances a slot. `slot` is null if the position confirms no transaction.
    */
-  #call: { readonly ticket: string; readonly slot: Slot | null; readonly rule: ConfirmRule | null } | null = null;
+  #advanceCall: { readonly ticket: string; readonly slot: Slot | null; readonly rule: ConfirmRule | null } | null =
+    null;
 
   constructor(
     private readonly host: SlotHost,
@@ -60,33 +68,37 @@ export class SlotSession {
    * Rewrites a request for the server.
    * @throws ConnectionRejected
    */
-  request(message: Buffer): Buffer {
-    if (!this.isReplication || messageType(message) !== 'Q') return message;
+  rewriteRequest(message: Buffer): Buffer {
+    if (!this.isReplication || messageType(message) !== requestType.query) return message;
     this.#command = parseSlotCommand(message.toString('latin1', headerBytes, message.length - 1), this.#prefix);
-    return this.#command ? encodeMessage('Q', Buffer.from(`${this.#command.text}\0`, 'latin1')) : message;
+    return this.#command ? encodeMessage(requestType.query, Buffer.from(`${this.#command.text}\0`, 'latin1')) : message;
   }
 
   /** Whether the request is a status update that confirms a transaction. It must then go through {@link confirm}. */
-  confirms(message: Buffer): boolean {
-    if (!this.#streamingSlot || kindOf(message) !== 'r' || message.length < byteOffsets.flushed + 8) return false;
-    return this.#streamingSlot.advances(message.readBigUInt64BE(byteOffsets.flushed));
+  isConfirmation(message: Buffer): boolean {
+    if (!this.#streamingSlot || kindOf(message) !== streamKind.statusUpdate) return false;
+    if (message.length < byteOffsets.flushed + lsnBytes) return false;
+    return this.#streamingSlot.confirmsTransaction(message.readBigUInt64BE(byteOffsets.flushed));
   }
 
   /** Forwards a confirmation, and returns whether the session is still open. */
   async confirm(message: Buffer, send: () => Promise<void>): Promise<boolean> {
-    const { slots } = this.host;
     const slot = this.#streamingSlot;
     const position = message.readBigUInt64BE(byteOffsets.flushed);
     const rule = slot ? await this.#beforeConfirm(slot) : null;
     if (rule === 'ended') return false;
     await send();
-    for (const end = performance.now() + confirmMilliseconds; slot; await sleep(2)) {
-      const isLast = this.session.hasEnded() || performance.now() > end;
-      const confirmed = await slots.confirmedPosition(slot);
-      if (confirmed !== null && slot.advances(confirmed)) return this.#afterConfirm(slot, confirmed, rule);
-      if (isLast || confirmed === null || confirmed >= position) break;
+    if (!slot) return true;
+
+    const deadline = performance.now() + confirmMilliseconds;
+    while (true) {
+      const isLastAttempt = this.session.hasEnded() || performance.now() > deadline;
+      const storedPosition = await this.host.slots.confirmedPosition(slot);
+      if (storedPosition === null) return true;
+      if (slot.confirmsTransaction(storedPosition)) return this.#afterConfirm(slot, storedPosition, rule);
+      if (isLastAttempt || storedPosition >= position) return true;
+      await sleep(pollIntervalMilliseconds);
     }
-    return true;
   }
 
   get isStreaming(): boolean {
@@ -94,80 +106,96 @@ export class SlotSession {
   }
 
   /** Whether result rows may contain a slot name. */
-  get readsRows(): boolean {
+  get mayRewriteRows(): boolean {
     return this.#command !== null;
   }
 
   /** Rewrites a reply for the client. */
-  async reply(message: Buffer): Promise<Buffer> {
+  async rewriteReply(message: Buffer): Promise<Buffer> {
     const type = messageType(message);
-    if (type === 'W' && this.#command?.options) {
+    if (type === replyType.copyBothResponse && this.#command?.options) {
       this.#streamingSlot = await this.host.slots.open(this.#command.slot, this.#command.options);
-      this.#countStream(1);
+      this.#adjustStreamCount(1);
     }
-    if (type === 'd' && this.#streamingSlot) await this.#onStreamMessage(this.#streamingSlot, message);
-    if (type === 'Z') this.endCommand();
-    if (type === 'E') this.#endCall();
-    const mayContainSlotName = type === 'E' ? this.host.upstream.ownsServer : type === 'D' && this.readsRows;
+    if (type === replyType.copyData && this.#streamingSlot) await this.#onStreamMessage(this.#streamingSlot, message);
+    if (type === replyType.readyForQuery) this.endCommand();
+    if (type === replyType.error) this.#endCall();
+    const mayContainSlotName =
+      type === replyType.error ? this.host.upstream.ownsServer : type === replyType.dataRow && this.mayRewriteRows;
     return mayContainSlotName ? withoutPrefix(message, this.#prefix) : message;
   }
 
   /** Must also be called when the backend exits. */
   endCommand(): void {
-    this.#countStream(-1);
+    this.#adjustStreamCount(-1);
     this.#command = null;
     this.#streamingSlot = undefined;
   }
 
-  async notice(hex: string): Promise<void> {
+  /** Handles a `SlotNotice`, given as hex-encoded JSON. */
+  async handleNotice(hex: string): Promise<void> {
     const { slots, gatekeeper } = this.host;
-    const notice: SlotNotice = JSON.parse(Buffer.from(hex, 'hex').toString());
-    const slot = slots.get(notice[1]);
-    if (notice[0] === 'confirms') {
-      const advanced = slot?.advances(parseLsn(notice[2])) ? slot : null;
-      const rule = advanced && (await this.#beforeConfirm(advanced));
-      if (rule === 'ended') return;
-      this.#call = { ticket: notice[3], slot: advanced, rule };
-      await gatekeeper.decide(notice[3], 'pass');
-    } else if (notice[0] === 'confirmed') {
-      const call = this.#endCall();
-      const position = parseLsn(notice[2] ?? '0/0');
-      if (call?.slot) await this.#afterConfirm(call.slot, position, call.rule);
-      else if (slot) this.#updateSlot(slot, () => slot.markConfirmed(position));
-    } else if (notice[0] === 'read' && notice[2] !== null) {
-      if (!slot) return void (await slots.open(notice[1], notice[3]));
-      slot.markConfirmed(parseLsn(notice[2]));
-      slots.emit('read', slot);
-    } else if (slot && notice[0] === 'change') {
-      if (slot.trackMessage(parseLsn(notice[2]), Buffer.from(notice[3], 'hex'))) slots.emit('sent', slot);
-    } else if (slot && notice[0] === 'passed') this.#updateSlot(slot, () => slot.markDecoded(parseLsn(notice[2])));
+    const notice = parseSlotNotice(hex);
+    if (!notice) return;
+    const slot = slots.get(notice.slot);
+    switch (notice.kind) {
+      case 'before-confirm': {
+        const advancedSlot = slot?.confirmsTransaction(parseLsn(notice.position)) ? slot : null;
+        const rule = advancedSlot ? await this.#beforeConfirm(advancedSlot) : null;
+        if (rule === 'ended') return;
+        this.#advanceCall = { ticket: notice.ticket, slot: advancedSlot, rule };
+        await gatekeeper.decide(notice.ticket, 'pass');
+        return;
+      }
+      case 'after-confirm': {
+        const call = this.#endCall();
+        const position = parseLsn(notice.position ?? '0/0');
+        if (call?.slot) await this.#afterConfirm(call.slot, position, call.rule);
+        else if (slot) this.#updateSlot(slot, () => slot.markConfirmed(position));
+        return;
+      }
+      case 'read':
+        if (notice.confirmedPosition === null) return;
+        if (!slot) return void (await slots.open(notice.slot, notice.options));
+        slot.markConfirmed(parseLsn(notice.confirmedPosition));
+        slots.emit('read', slot);
+        return;
+      case 'change': {
+        if (!slot) return;
+        const endsTransaction = slot.trackMessage(parseLsn(notice.position), Buffer.from(notice.hexHead, 'hex'));
+        if (endsTransaction) slots.emit('sent', slot);
+        return;
+      }
+      case 'decoded':
+        if (slot) this.#updateSlot(slot, () => slot.markDecoded(parseLsn(notice.position)));
+    }
   }
 
   async #onStreamMessage(slot: Slot, message: Buffer): Promise<void> {
     const kind = kindOf(message);
-    if (kind !== 'k' && kind !== 'w') return;
+    if (kind !== streamKind.keepalive && kind !== streamKind.walData) return;
     const position = message.readBigUInt64BE(byteOffsets.position);
-    if (kind === 'k') return this.#updateSlot(slot, () => slot.markDecoded(position));
+    if (kind === streamKind.keepalive) return this.#updateSlot(slot, () => slot.markDecoded(position));
     await this.host.watcher?.change?.();
-    if (slot.trackMessage(position, message.subarray(byteOffsets.change))) this.host.slots.emit('sent', slot);
-    else this.host.slots.emit('lag', slot);
+    const endsTransaction = slot.trackMessage(position, message.subarray(byteOffsets.change));
+    this.host.slots.emit(endsTransaction ? 'sent' : 'lag', slot);
   }
 
-  #countStream(step: 1 | -1): void {
+  #adjustStreamCount(delta: 1 | -1): void {
     if (!this.#streamingSlot) return;
-    this.#streamingSlot.streams += step;
+    this.#streamingSlot.streamCount += delta;
     this.host.slots.emit('lag', this.#streamingSlot);
   }
 
-  #updateSlot(slot: Slot, move: () => void): void {
+  #updateSlot(slot: Slot, update: () => void): void {
     const { unconfirmed } = slot.state;
-    move();
+    update();
     if (slot.state.unconfirmed !== unconfirmed) this.host.slots.emit('lag', slot);
   }
 
   #endCall() {
-    const call = this.#call;
-    this.#call = null;
+    const call = this.#advanceCall;
+    this.#advanceCall = null;
     if (call) this.host.gatekeeper.releaseDecision(call.ticket, 'pass').catch(() => {});
     return call;
   }
@@ -175,7 +203,7 @@ export class SlotSession {
   /** Injects any request fault. Returns the matching rule, or `ended` if the fault closed the session. */
   async #beforeConfirm(slot: Slot): Promise<ConfirmRule | null | 'ended'> {
     const { faults } = this.host.slots;
-    const rule = faults.take(() => (this.session.clientWaits() ? slot.state : null))?.rule ?? null;
+    const rule = faults.take(() => (this.session.isClientWaiting() ? slot.state : null))?.rule ?? null;
     if (!rule || rule.fault.kind === 'lost-reply' || rule.fault.kind === 'late-reply') return rule;
     const { fault } = rule;
     const shouldContinue = fault.kind === 'delay' && faults.hold(fault.milliseconds);
@@ -208,5 +236,7 @@ export class SlotSession {
 }
 
 function kindOf(message: Buffer): string | null {
-  return messageType(message) === 'd' ? message.toString('latin1', byteOffsets.kind, byteOffsets.kind + 1) : null;
+  return messageType(message) === replyType.copyData
+    ? message.toString('latin1', byteOffsets.kind, byteOffsets.kind + 1)
+    : null;
 }

@@ -13,11 +13,38 @@ const headBytes = 32;
 
 /** The INFO messages that the wrapper functions send. Positions are LSNs in text form. */
 export type SlotNotice =
-  | readonly ['read', slot: string, confirmed: string | null, options: readonly string[]]
-  | readonly ['change', slot: string, position: string, hexHead: string]
-  | readonly ['passed', slot: string, position: string]
-  | readonly ['confirms', slot: string, position: string, ticket: string]
-  | readonly ['confirmed', slot: string, position: string | null];
+  /** A function starts to read changes. The position is null if the slot does not exist. */
+  | {
+      readonly kind: 'read';
+      readonly slot: string;
+      readonly confirmedPosition: string | null;
+      readonly options: readonly string[];
+    }
+  | { readonly kind: 'change'; readonly slot: string; readonly position: string; readonly hexHead: string }
+  /** The function has read every change up to this position. */
+  | { readonly kind: 'decoded'; readonly slot: string; readonly position: string }
+  /** The function waits for the proxy's decision on `ticket`. */
+  | { readonly kind: 'before-confirm'; readonly slot: string; readonly position: string; readonly ticket: string }
+  | { readonly kind: 'after-confirm'; readonly slot: string; readonly position: string | null };
+
+/** Decodes a notice from the hex-encoded JSON array that `notify` builds. */
+export function parseSlotNotice(hex: string): SlotNotice | null {
+  const [tag, slot, position, detail] = JSON.parse(Buffer.from(hex, 'hex').toString());
+  switch (tag) {
+    case 'read':
+      return { kind: 'read', slot, confirmedPosition: position, options: detail };
+    case 'change':
+      return { kind: 'change', slot, position, hexHead: detail };
+    case 'passed':
+      return { kind: 'decoded', slot, position };
+    case 'confirms':
+      return { kind: 'before-confirm', slot, position, ticket: detail };
+    case 'confirmed':
+      return { kind: 'after-confirm', slot, position };
+    default:
+      return null;
+  }
+}
 
 const plpgsql = 'LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp';
 const isProxySession = `coalesce(current_setting('${keySetting}', true), '') <> ''`;
@@ -28,14 +55,14 @@ const notify = (...parts: string[]) => `PERFORM inbox_sim_tell(json_build_array(
  * in the middle of a record from an open transaction in any database. The decoder would wait for the rest of that
  * record, which can take 15 s or more.
  */
-const readable = `CREATE FUNCTION pg_catalog.inbox_sim_readable() RETURNS pg_lsn SECURITY DEFINER ${plpgsql} AS $$
+const readableLsnSql = `CREATE FUNCTION pg_catalog.inbox_sim_readable() RETURNS pg_lsn SECURITY DEFINER ${plpgsql} AS $$
   DECLARE flushed pg_lsn := pg_current_wal_flush_lsn(); BEGIN
     IF (flushed - '0/0') % current_setting('wal_block_size')::int <> 0 THEN RETURN flushed; END IF;
     RETURN pg_switch_wal();
   END $$`;
 
 /** Ticket numbers are far above the transaction ids of a new server, to avoid collisions. */
-const helpers = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS name STRICT ${plpgsql} AS $$ BEGIN
+const helperFunctionsSql = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS name STRICT ${plpgsql} AS $$ BEGIN
     IF length(slot) > ${maxSlotNameLength} THEN RAISE name_too_long USING MESSAGE = '${tooLongName}'; END IF;
     RETURN ${slotPrefixSql} || slot;
   END $$;
@@ -61,27 +88,30 @@ const notifyConfirmed = (slot: string) => notify("'confirmed'", slot, `inbox_sim
 
 /** A `get` confirms the changes that it reads, so the wrapper peeks at them first. */
 function changesBody(verb: 'peek' | 'get', form: 'changes' | 'binary_changes'): string {
-  const call = (which: string) =>
-    `SELECT * FROM inbox_sim_pg_logical_slot_${which}_${form}(inbox_sim_slot(slot_name), upto, upto_nchanges, VARIADIC options)`;
+  const selectChanges = (callVerb: string) =>
+    `SELECT * FROM inbox_sim_pg_logical_slot_${callVerb}_${form}(inbox_sim_slot(slot_name), upto, upto_nchanges, VARIADIC options)`;
   const bytes = form === 'changes' ? `convert_to(left(data, ${headBytes}), 'UTF8')` : `substr(data, 1, ${headBytes})`;
-  const takes = `PERFORM inbox_sim_confirms(slot_name, lsn); RETURN QUERY ${call('get')}; ${notifyConfirmed('slot_name')};`;
+  const consumeSql = `PERFORM inbox_sim_confirms(slot_name, lsn); RETURN QUERY ${selectChanges('get')}; ${notifyConfirmed('slot_name')};`;
   return `DECLARE upto pg_lsn := least(upto_lsn, inbox_sim_readable()); BEGIN
     ${notify("'read'", 'slot_name', 'inbox_sim_position(slot_name)', 'options')};
-    FOR lsn, xid, data IN ${call('peek')} LOOP
+    FOR lsn, xid, data IN ${selectChanges('peek')} LOOP
       ${notify("'change'", 'slot_name', 'lsn', `encode(${bytes}, 'hex')`)};
       ${verb === 'peek' ? 'RETURN NEXT;' : ''}
     END LOOP;
     IF upto_nchanges IS NULL OR lsn IS NULL THEN ${notify("'passed'", 'slot_name', 'upto')}; END IF;
-    ${verb === 'get' ? takes : ''}
+    ${verb === 'get' ? consumeSql : ''}
   END`;
 }
 
-const named = (call: string) => `SELECT substr(slot_name, ${prefixLength + 1})::name, lsn FROM inbox_sim_${call}`;
+const selectWithoutPrefix = (call: string) =>
+  `SELECT substr(slot_name, ${prefixLength + 1})::name, lsn FROM inbox_sim_${call}`;
 
 /** `%1$s` expands to the third and later arguments, which differ between PostgreSQL versions. */
 const sqlBodies = {
-  pg_create_logical_replication_slot: named('pg_create_logical_replication_slot(inbox_sim_slot($1), $2%1$s)'),
-  pg_copy_logical_replication_slot: named(
+  pg_create_logical_replication_slot: selectWithoutPrefix(
+    'pg_create_logical_replication_slot(inbox_sim_slot($1), $2%1$s)',
+  ),
+  pg_copy_logical_replication_slot: selectWithoutPrefix(
     'pg_copy_logical_replication_slot(inbox_sim_slot($1), inbox_sim_slot($2)%1$s)',
   ),
   pg_drop_replication_slot: 'SELECT inbox_sim_pg_drop_replication_slot(inbox_sim_slot($1))',
@@ -108,7 +138,7 @@ function replaceFunction(name: string, language: string, body: string): string {
  * A client looks up its slot by the database name that it connected with, unless its query asks the server for the
  * name.
  */
-const shownDatabase = `CASE WHEN current_query() ~* 'current_(database|catalog)' THEN database
+const shownDatabaseSql = `CASE WHEN current_query() ~* 'current_(database|catalog)' THEN database
   ELSE coalesce(current_setting('${requestedDatabaseSetting}', true)::name, database) END AS database`;
 
 /** The row in `pg_init_privs` keeps the grant out of a dump. */
@@ -119,7 +149,7 @@ function replaceView(name: string): string {
         WHERE starts_with(slot_name, ${slotPrefixSql})',
       (SELECT string_agg(CASE attname
           WHEN 'slot_name' THEN format('substr(slot_name, ${prefixLength + 1})::%s AS slot_name', atttypid::regtype)
-          WHEN 'database' THEN $column$${shownDatabase}$column$
+          WHEN 'database' THEN $column$${shownDatabaseSql}$column$
           ELSE quote_ident(attname) END, ', ' ORDER BY attnum)
         FROM pg_attribute WHERE attrelid = 'inbox_sim_${name}'::regclass));
   END $do$;
@@ -131,8 +161,8 @@ function replaceView(name: string): string {
 export const slotSql = [
   'SET LOCAL allow_system_table_mods = on; SET LOCAL check_function_bodies = off',
   ...['pg_replication_slots', 'pg_stat_replication_slots'].map(replaceView),
-  readable,
-  helpers,
+  readableLsnSql,
+  helperFunctionsSql,
   ...Object.entries(sqlBodies).map(([name, body]) => replaceFunction(name, 'sql', body)),
   ...(['peek', 'get'] as const).flatMap((verb) =>
     (['changes', 'binary_changes'] as const).map((form) =>

@@ -11,11 +11,9 @@ export interface SlotState {
   readonly source: string;
   /** The tables listed in the publications. Empty if the slot receives all tables. */
   readonly tables: readonly string[];
-  /**
-   * The number of unconfirmed transactions with changes for this slot. The next field counts those not yet sent to the
-   * relay.
-   */
+  /** The number of unconfirmed transactions with changes for this slot. */
   readonly unconfirmed: number;
+  /** How many of the unconfirmed transactions have not been sent to the relay yet. */
   readonly unsent: number;
   readonly isStreamed: boolean;
 }
@@ -33,17 +31,20 @@ export function parseLsn(text: string): bigint {
 const textBegin = /^(?:BEGIN\b|\{"action":"B")/;
 const textCommit = /^(?:COMMIT\b|\{"action":"C")/;
 
+/** The layout of pgoutput's Begin and Commit messages, which start with a type letter and have a fixed size. */
+const pgoutput = { beginBytes: 21, commitBytes: 26, commitLsnOffset: 2 };
+
 /** Tracks one slot's transactions. Each is identified by the lowest LSN that confirms it. */
 export class Slot {
   /** The number of active streams. A new stream may start before the proxy sees the previous one end. */
-  streams = 0;
+  streamCount = 0;
   #unsent: bigint[] = [];
   readonly #sent = new Set<bigint>();
   /** The server has decoded the WAL up to here. */
   #decodedUpTo = 0n;
-  #confirmed = 0n;
+  #confirmedUpTo = 0n;
   /** The number of changes in the transaction being sent; null between transactions. */
-  #changes: number | null = null;
+  #changeCount: number | null = null;
 
   constructor(
     readonly id: string,
@@ -56,13 +57,21 @@ export class Slot {
     const { id, name, source } = this;
     const unsent = this.#unsent.length;
     const tables = [...(this.published?.keys() ?? [])];
-    return { id, name, source, tables, unconfirmed: unsent + this.#sent.size, unsent, isStreamed: this.streams > 0 };
+    return {
+      id,
+      name,
+      source,
+      tables,
+      unconfirmed: unsent + this.#sent.size,
+      unsent,
+      isStreamed: this.streamCount > 0,
+    };
   }
 
-  /** Records a committed transaction. `before` is a WAL position between its rows and its commit record. */
-  committed(rows: readonly RowChange[], before: bigint): void {
+  /** Records a committed transaction. `positionBeforeCommit` is a WAL position between its rows and its commit record. */
+  recordCommit(rows: readonly RowChange[], positionBeforeCommit: bigint): void {
     const isPublished = rows.some(({ table, kind }) => !this.published || this.published.get(table)?.includes(kind));
-    if (isPublished && before >= this.#decodedUpTo) this.#unsent.push(before + 1n);
+    if (isPublished && positionBeforeCommit >= this.#decodedUpTo) this.#unsent.push(positionBeforeCommit + 1n);
   }
 
   /**
@@ -71,7 +80,7 @@ export class Slot {
    */
   markDecoded(position: bigint): void {
     if (position > this.#decodedUpTo) this.#decodedUpTo = position;
-    this.#unsent = this.#unsent.filter((end) => end > position);
+    this.#unsent = this.#unsent.filter((transactionEnd) => transactionEnd > position);
   }
 
   /**
@@ -80,33 +89,33 @@ export class Slot {
    */
   trackMessage(position: bigint, head: Buffer): boolean {
     const text = head.toString('latin1', 0, 32);
-    // These pgoutput messages have a type letter and a fixed size.
-    if (textBegin.test(text) || (text[0] === 'B' && head.length === 21)) {
-      this.#changes = 0;
+    const isBinaryBegin = text.startsWith('B') && head.length === pgoutput.beginBytes;
+    if (isBinaryBegin || textBegin.test(text)) {
+      this.#changeCount = 0;
       return false;
     }
-    const isBinaryCommit = text.startsWith('C\0') && head.length === 26;
-    if (this.#changes !== null && !isBinaryCommit && !textCommit.test(text)) {
-      this.#changes++;
+    const isBinaryCommit = text.startsWith('C\0') && head.length === pgoutput.commitBytes;
+    if (this.#changeCount !== null && !isBinaryCommit && !textCommit.test(text)) {
+      this.#changeCount++;
       return false;
     }
     // The server sends a transaction again unless its commit record begins before the confirmed position.
-    const needed = isBinaryCommit ? head.readBigUInt64BE(2) + 1n : position;
-    const counts = this.#changes !== 0 && needed > this.#confirmed;
-    this.#changes = null;
+    const confirmingPosition = isBinaryCommit ? head.readBigUInt64BE(pgoutput.commitLsnOffset) + 1n : position;
+    const needsConfirmation = this.#changeCount !== 0 && confirmingPosition > this.#confirmedUpTo;
+    this.#changeCount = null;
     this.markDecoded(position);
-    if (counts) this.#sent.add(needed);
-    return counts;
+    if (needsConfirmation) this.#sent.add(confirmingPosition);
+    return needsConfirmation;
   }
 
   /** Whether this position confirms a transaction, rather than only WAL that is irrelevant to the slot. */
-  advances(position: bigint): boolean {
-    return [...this.#sent, ...this.#unsent].some((end) => end <= position);
+  confirmsTransaction(position: bigint): boolean {
+    return [...this.#sent, ...this.#unsent].some((transactionEnd) => transactionEnd <= position);
   }
 
   markConfirmed(position: bigint): void {
-    this.#confirmed = position;
+    this.#confirmedUpTo = position;
     this.markDecoded(position);
-    for (const end of this.#sent) if (end <= position) this.#sent.delete(end);
+    for (const transactionEnd of this.#sent) if (transactionEnd <= position) this.#sent.delete(transactionEnd);
   }
 }

@@ -11,14 +11,14 @@ import type { ConfirmFaults } from './confirm-rule.js';
 import { type PublishedChanges, parseLsn, Slot } from './slot.js';
 import { prefixLength, slotPrefix } from './slot-names.js';
 
-const kinds = ['insert', 'update', 'delete', 'truncate'] as const;
+const changeKinds = ['insert', 'update', 'delete', 'truncate'] as const;
 
 /**
  * Avoids the `pg_publication_tables` view, which would wait for a table lock whose holder may be waiting at the commit
  * gate.
  */
 const publishedSql = (names: readonly string[]) => `SELECT ${tableNameSql('root')}, puballtables,
-    ${kinds.map((kind) => `pub${kind}`).join(', ')}
+    ${changeKinds.map((kind) => `pub${kind}`).join(', ')}
   FROM pg_publication p
     LEFT JOIN pg_class c ON c.relkind IN ('r', 'p') AND (
       c.oid IN (SELECT prrelid FROM pg_publication_rel WHERE prpubid = p.oid)
@@ -48,12 +48,14 @@ export class Slots {
   async open(name: string, options: readonly string[]): Promise<Slot | undefined> {
     const publications = parsePublications(options);
     const published = await this.#publishedBy(publications);
-    const rows = await this.#listSlots();
-    const [, plugin, position] = rows.find(([slotName]) => slotName === name) ?? [];
+    const serverSlots = await this.#listSlots();
+    const { plugin, position } = serverSlots.find((serverSlot) => serverSlot.name === name) ?? {};
     // A temporary slot is dropped when its session ends.
-    for (const gone of [...this.#slots.values()].filter((slot) => !rows.some(([slotName]) => slotName === slot.name))) {
-      this.#slots.delete(gone.name);
-      this.emit('gone', gone);
+    const serverNames = new Set(serverSlots.map((serverSlot) => serverSlot.name));
+    const droppedSlots = [...this.#slots.values()].filter((slot) => !serverNames.has(slot.name));
+    for (const dropped of droppedSlots) {
+      this.#slots.delete(dropped.name);
+      this.emit('gone', dropped);
     }
     if (!plugin || !position) return undefined;
     const source = reportedName(this.upstream, publications.join(', ') || plugin);
@@ -66,16 +68,17 @@ export class Slots {
     return slot;
   }
 
-  committed(rows: readonly RowChange[], before: string): void {
+  recordCommit(rows: readonly RowChange[], positionBeforeCommit: string): void {
     for (const slot of this.#slots.values()) {
-      slot.committed(rows, parseLsn(before));
+      slot.recordCommit(rows, parseLsn(positionBeforeCommit));
       this.emit('lag', slot);
     }
   }
 
   /** Queries the confirmed position on the server. Returns null if the slot no longer exists. */
   async confirmedPosition({ name }: Slot): Promise<bigint | null> {
-    const [, , position] = (await this.#listSlots()).find(([listed]) => listed === name) ?? [];
+    const serverSlots = await this.#listSlots();
+    const position = serverSlots.find((serverSlot) => serverSlot.name === name)?.position;
     return position ? parseLsn(position) : null;
   }
 
@@ -86,17 +89,20 @@ export class Slots {
   async #publishedBy(publications: readonly string[]): Promise<PublishedChanges> {
     if (publications.length === 0) return null;
     const tables = new Map<string, RowChange['kind'][]>();
-    for (const [name, isOfAll, ...flags] of await this.#queryDatabase(publishedSql(publications))) {
-      if (isOfAll === 't') return null;
+    for (const [name, isForAllTables, ...kindFlags] of await this.#queryDatabase(publishedSql(publications))) {
+      if (isForAllTables === 't') return null;
       const table = name && reportedName(this.upstream, name);
-      if (table) tables.set(table, [...(tables.get(table) ?? []), ...kinds.filter((_, at) => flags[at] === 't')]);
+      if (!table) continue;
+      const publishedKinds = changeKinds.filter((_, index) => kindFlags[index] === 't');
+      tables.set(table, [...(tables.get(table) ?? []), ...publishedKinds]);
     }
     return tables;
   }
 
-  #listSlots() {
-    return this.gatekeeper.query(`SELECT substr(slot_name, ${prefixLength + 1}), plugin, confirmed_flush_lsn
+  async #listSlots() {
+    const rows = await this.gatekeeper.query(`SELECT substr(slot_name, ${prefixLength + 1}), plugin, confirmed_flush_lsn
       FROM pg_replication_slots WHERE starts_with(slot_name, '${slotPrefix(this.upstream.database)}')`);
+    return rows.map(([name, plugin, position]) => ({ name, plugin, position }));
   }
 
   async #queryDatabase(sql: string) {
@@ -106,10 +112,13 @@ export class Slots {
   }
 }
 
+/** A quoted or bare name. Unlike SQL, the list needs no quotes around a name with a hyphen. */
+const publicationName = /"(?:[^"]|"")+"|[^\s,"]+/g;
+
+/** `options` holds alternating names and values. */
 function parsePublications(options: readonly string[]): string[] {
   const list = options.find((_, at) => at % 2 === 1 && options[at - 1] === 'publication_names') ?? '';
-  // Unlike SQL, the list needs no quotes around a name with a hyphen.
-  return (list.match(/"(?:[^"]|"")+"|[^\s,"]+/g) ?? []).map((name) =>
+  return (list.match(publicationName) ?? []).map((name) =>
     name.startsWith('"') ? ([...tokenize(name)][0]?.value ?? name) : name.toLowerCase(),
   );
 }

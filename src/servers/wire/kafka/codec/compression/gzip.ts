@@ -2,6 +2,7 @@ import { gunzipSync } from 'node:zlib';
 import { checkSize, tooLargeError } from './size-limit.js';
 
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {
+  // zlib requires an output limit of at least one byte.
   checkSize(1, limit);
   try {
     // Without the copy, a small batch would keep zlib's whole chunk in memory.

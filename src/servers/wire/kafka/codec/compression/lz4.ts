@@ -7,6 +7,9 @@ import { checkSize } from './size-limit.js';
 
 const magic = 0x184d2204;
 const flags = { version: 0xc0, blockChecksum: 0x10, contentSize: 0x08, dictionary: 0x01 };
+/** The version bits of frame format version 1. */
+const supportedVersion = 0x40;
+const minMatchBytes = 4;
 
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   let size = 0;
@@ -14,10 +17,10 @@ export function unpack(packed: Uint8Array, limit: number): Uint8Array {
     size = isUncompressed ? size + bytes.length : findDecompressedEnd(bytes, size);
   checkSize(size, limit);
   const unpacked = new Uint8Array(size);
-  let at = 0;
+  let offset = 0;
   for (const { bytes, isUncompressed } of readBlocks(packed)) {
-    if (isUncompressed) unpacked.set(bytes, at);
-    at = isUncompressed ? at + bytes.length : decompressBlock(bytes, unpacked, 0, bytes.length, at);
+    if (isUncompressed) unpacked.set(bytes, offset);
+    offset = isUncompressed ? offset + bytes.length : decompressBlock(bytes, unpacked, 0, bytes.length, offset);
   }
   return unpacked;
 }
@@ -27,10 +30,14 @@ function* readBlocks(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array;
   const reader = new ByteReader(frame);
   if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
   const descriptor = reader.uint8();
-  if ((descriptor & (flags.version | flags.dictionary)) !== 0x40) throw new BrokenMessage('an unknown kind of frame');
-  reader.skip(descriptor & flags.contentSize ? 10 : 2);
-  for (let head = reader.littleEndian(4); head !== 0; head = reader.littleEndian(4)) {
-    yield { bytes: reader.bytes(head & 0x7fffffff), isUncompressed: head >= 2 ** 31 };
+  if ((descriptor & (flags.version | flags.dictionary)) !== supportedVersion)
+    throw new BrokenMessage('an unknown kind of frame');
+  const contentSizeBytes = descriptor & flags.contentSize ? 8 : 0;
+  // The block descriptor and the header checksum take one byte each.
+  reader.skip(contentSizeBytes + 2);
+  for (let blockHeader = reader.littleEndian(4); blockHeader !== 0; blockHeader = reader.littleEndian(4)) {
+    // The top bit marks an uncompressed block, and the other bits hold the size.
+    yield { bytes: reader.bytes(blockHeader & 0x7fffffff), isUncompressed: blockHeader >= 2 ** 31 };
     if (descriptor & flags.blockChecksum) reader.skip(4);
   }
 }
@@ -41,16 +48,17 @@ function findDecompressedEnd(block: Uint8Array, start: number): number {
   let end = start;
   for (;;) {
     const token = reader.uint8();
-    const literals = readLength(token >> 4, reader);
-    reader.skip(literals);
-    end += literals;
+    const literalBytes = readLength(token >> 4, reader);
+    reader.skip(literalBytes);
+    end += literalBytes;
     if (reader.remaining === 0) return end;
     const distance = reader.littleEndian(2);
     if (distance === 0 || distance > end) throw new BrokenMessage('a match starts outside the output');
-    end += 4 + readLength(token & 0x0f, reader);
+    end += minMatchBytes + readLength(token & 0x0f, reader);
   }
 }
 
+/** A nibble of 15 is followed by bytes to add to it, up to the first one below 255. */
 function readLength(nibble: number, reader: ByteReader): number {
   let length = nibble;
   for (let shouldContinue = nibble === 0x0f; shouldContinue; ) {

@@ -15,11 +15,11 @@ export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   for (const block of readBlocks(packed)) size += readUncompressedSize(block);
   checkSize(size, limit);
   const unpacked = new Uint8Array(size);
-  let at = 0;
+  let offset = 0;
   for (const block of readBlocks(packed)) {
     const part = uncompress(block, readUncompressedSize(block));
-    unpacked.set(part, at);
-    at += part.length;
+    unpacked.set(part, offset);
+    offset += part.length;
   }
   return unpacked;
 }
@@ -31,6 +31,7 @@ function readUncompressedSize(block: Uint8Array): number {
 function* readBlocks(packed: Uint8Array): Generator<Uint8Array> {
   if (!xerialMagic.equals(packed.subarray(0, xerialMagic.length))) return yield packed;
   const reader = new ByteReader(packed);
-  reader.skip(xerialMagic.length + 8);
+  const versionFieldBytes = 8;
+  reader.skip(xerialMagic.length + versionFieldBytes);
   while (reader.remaining > 0) yield reader.bytes(reader.int32());
 }

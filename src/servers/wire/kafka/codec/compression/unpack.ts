@@ -11,7 +11,7 @@ const formats: Readonly<Record<number, { readonly name: string; load(): Promise<
   3: { name: 'lz4', load: () => import('./lz4.js') },
   4: { name: 'zstd', load: async () => (await import('./zstd.js')).initialize() },
 };
-const loaded = new Map<number, Unpacker>();
+const loadedUnpackers = new Map<number, Unpacker>();
 
 /** @throws BrokenBatch */
 export async function unpack(compression: number, packed: Uint8Array, limit: number): Promise<Uint8Array> {
@@ -21,8 +21,8 @@ export async function unpack(compression: number, packed: Uint8Array, limit: num
   }
   const format = formats[compression];
   if (format === undefined) throw new BrokenBatch('UNSUPPORTED_COMPRESSION_TYPE', `no compression is ${compression}`);
-  const unpacker = loaded.get(compression) ?? (await format.load()).unpack;
-  loaded.set(compression, unpacker);
+  const unpacker = loadedUnpackers.get(compression) ?? (await format.load()).unpack;
+  loadedUnpackers.set(compression, unpacker);
   try {
     return unpacker(packed, limit);
   } catch (error) {
@@ -37,5 +37,7 @@ export async function unpack(compression: number, packed: Uint8Array, limit: num
  * size is checked.
  */
 export function unpackSync(compression: number, packed: Uint8Array): Uint8Array {
-  return loaded.get(compression)?.(packed, 2 ** 31 - 1) ?? packed;
+  const unpacker = loadedUnpackers.get(compression);
+  const noLimit = 2 ** 31 - 1;
+  return unpacker ? unpacker(packed, noLimit) : packed;
 }

@@ -18,35 +18,39 @@ export async function initialize(): Promise<{ unpack: typeof unpack }> {
 
 function unpack(packed: Uint8Array, limit: number): Uint8Array {
   const reader = new ByteReader(packed);
-  let bound = 0;
-  while (reader.remaining > 0) bound += frameBound(reader);
+  let maxSize = 0;
+  while (reader.remaining > 0) maxSize += readMaxFrameSize(reader);
   // The library never exceeds the given output size. It returns no bytes if that size is too small or the data is
   // corrupt.
-  const room = Math.min(bound, limit);
-  const unpacked = room > 0 ? decoder.decode(packed, room) : new Uint8Array();
+  const outputBytes = Math.min(maxSize, limit);
+  const unpacked = outputBytes > 0 ? decoder.decode(packed, outputBytes) : new Uint8Array();
   if (unpacked.length > 0) return unpacked;
-  checkSize(bound, limit);
+  checkSize(maxSize, limit);
   throw new BrokenMessage('the frames are empty');
 }
 
 /** Returns an upper bound for a frame's decompressed size (RFC 8878, 3.1.1). The Java client omits the content size. */
-function frameBound(reader: ByteReader): number {
+function readMaxFrameSize(reader: ByteReader): number {
   if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
   const descriptor = reader.uint8();
   const isSingleSegment = (descriptor & flags.singleSegment) !== 0;
   const windowBytes = isSingleSegment ? 0 : 1;
+  // The flag values 0 to 3 mean 0, 1, 2 and 4 bytes.
   const dictionaryBytes = (1 << (descriptor & flags.dictionaryId)) >> 1;
-  const sizeBytes = descriptor >> 6 === 0 ? 1 - windowBytes : 1 << (descriptor >> 6);
+  const sizeFlag = descriptor >> 6;
+  const minSizeBytes = isSingleSegment ? 1 : 0;
+  const sizeBytes = sizeFlag === 0 ? minSizeBytes : 2 ** sizeFlag;
   reader.skip(windowBytes + dictionaryBytes + sizeBytes);
-  let bound = 0;
+  let maxSize = 0;
   for (let isLast = false; !isLast; ) {
-    const head = reader.littleEndian(3);
-    const type = (head >> 1) & 3;
-    const size = head >> 3;
+    // From the lowest bit: the last-block flag, two bits of type, and the size.
+    const blockHeader = reader.littleEndian(3);
+    const type = (blockHeader >> 1) & 3;
+    const size = blockHeader >> 3;
     reader.skip(type === blockTypes.repeatedByte ? 1 : size);
-    bound += type === blockTypes.compressed ? maxBlockBytes : size;
-    isLast = (head & 1) === 1;
+    maxSize += type === blockTypes.compressed ? maxBlockBytes : size;
+    isLast = (blockHeader & 1) === 1;
   }
   if (descriptor & flags.checksum) reader.skip(4);
-  return bound;
+  return maxSize;
 }
