@@ -20,7 +20,7 @@ export interface BatchEntry extends StoredBatch, SegmentEntry {
   /** The total size of the preceding batches. The origin is arbitrary, so only differences are meaningful. */
   readonly position: number;
   /** An upper bound for all timestamps up to and including this batch. */
-  readonly newest: Instant;
+  readonly maxTimestampSoFar: Instant;
 }
 
 /** Stores a partition's batches, with lookups by offset and timestamp. */
@@ -50,10 +50,13 @@ export class BatchLog extends OffsetLog<BatchEntry> {
   read(offset: number, limit: number, maxBytes: number, firstAlwaysFits: boolean) {
     const batches: RecordBatch[] = [];
     let bytes = 0;
-    for (let entry = this.#firstEntry(offset, limit); entry; entry = this.#firstEntry(lastOffsetIn(entry) + 1, limit)) {
-      if (bytes + entry.bytes > maxBytes && !(firstAlwaysFits && bytes === 0)) break;
+    let entry = this.#firstEntry(offset, limit);
+    while (entry) {
+      const fits = bytes + entry.bytes <= maxBytes || (firstAlwaysFits && bytes === 0);
+      if (!fits) break;
       batches.push(entry.batch);
       bytes += entry.bytes;
+      entry = this.#firstEntry(lastOffsetIn(entry) + 1, limit);
     }
     return { batches, bytes };
   }
@@ -72,7 +75,11 @@ export class BatchLog extends OffsetLog<BatchEntry> {
   /** The first readable record with this timestamp or a later one. A marker counts as a record. */
   firstRecordSince(timestamp: Instant): RecordPosition | null {
     const { entries } = this;
-    for (let index = this.countBelow(timestamp, ({ newest }) => newest); index < entries.length; index++) {
+    for (
+      let index = this.countBelow(timestamp, ({ maxTimestampSoFar }) => maxTimestampSoFar);
+      index < entries.length;
+      index++
+    ) {
       const entry = entries[index] as BatchEntry;
       if (entry.timestamp < timestamp) continue;
       const record = this.#readableRecords(entry).find((record) => record.timestamp >= timestamp);
@@ -84,15 +91,15 @@ export class BatchLog extends OffsetLog<BatchEntry> {
   /** The first of the readable records with the largest timestamp. */
   newestRecord(): RecordPosition | null {
     const { entries } = this;
-    const known = this.firstRecordSince(Math.max(0, entries.at(-1)?.newest ?? 0));
-    if (known) return known;
+    const indexedNewest = this.firstRecordSince(Math.max(0, entries.at(-1)?.maxTimestampSoFar ?? 0));
+    if (indexedNewest) return indexedNewest;
     // That record is deleted or not replicated.
     let newest = -1;
     for (const entry of entries) {
-      const isWhole = entry.offset >= this.start && lastOffsetIn(entry) < this.highWatermark;
+      const isFullyReadable = entry.offset >= this.start && lastOffsetIn(entry) < this.highWatermark;
       const isEmptied = !entry.batch.encoded && entry.batch.records.length === 0;
-      for (const { timestamp } of isWhole && !isEmptied ? [entry] : this.#readableRecords(entry))
-        newest = Math.max(newest, timestamp);
+      const candidates = isFullyReadable && !isEmptied ? [entry] : this.#readableRecords(entry);
+      for (const { timestamp } of candidates) newest = Math.max(newest, timestamp);
     }
     return newest < 0 ? null : this.firstRecordSince(newest);
   }
@@ -104,7 +111,8 @@ export class BatchLog extends OffsetLog<BatchEntry> {
   }
 
   #readableRecords({ batch }: BatchEntry): RecordPosition[] {
-    return (batch.marker ? [{ offsetDelta: 0, timestamp: batch.marker.timestamp }] : batch.records)
+    const records = batch.marker ? [{ offsetDelta: 0, timestamp: batch.marker.timestamp }] : batch.records;
+    return records
       .map(({ offsetDelta, timestamp }) => ({ offset: batch.baseOffset + offsetDelta, timestamp }))
       .filter(({ offset }) => offset >= this.start && offset < this.highWatermark);
   }
@@ -113,9 +121,17 @@ export class BatchLog extends OffsetLog<BatchEntry> {
 function buildEntry({ batch: given, transaction }: StoredBatch, previous: BatchEntry | undefined): BatchEntry {
   const batch = given.encoded && !(given instanceof LazyBatch) ? new LazyBatch(given, given.encoded) : given;
   const timestamp = maxTimestampOf(batch);
-  const newest = Math.max(previous?.newest ?? timestamp, timestamp);
+  const maxTimestampSoFar = Math.max(previous?.maxTimestampSoFar ?? timestamp, timestamp);
   const position = endPositionOf(previous);
-  return { batch, transaction, offset: batch.baseOffset, bytes: batchBytes(batch), timestamp, position, newest };
+  return {
+    batch,
+    transaction,
+    offset: batch.baseOffset,
+    bytes: batchBytes(batch),
+    timestamp,
+    position,
+    maxTimestampSoFar,
+  };
 }
 
 function lastOffsetIn({ batch }: BatchEntry): number {

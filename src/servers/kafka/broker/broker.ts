@@ -162,13 +162,13 @@ export class Broker implements Endpoint {
   }
 
   /**
-   * Empties all partitions without resetting their offsets, and deletes the committed offsets for which `shouldKeepOffsets` returns
-   * false. A real broker would not delete the offsets of a group that has members.
+   * Empties all partitions without resetting their offsets, and deletes the committed offsets for which
+   * `shouldKeepOffsets` returns false. A real broker would not delete the offsets of a group that has members.
    */
   purge(shouldKeepOffsets: (group: string, topic: string) => boolean): void {
     const { topics, offsets, coordinator } = this.#state;
     for (const { name } of topics.all()) for (const log of this.partitions(name)) log.deleteBefore(log.highWatermark);
-    for (const { group } of coordinator.groups().map((known) => known.view()))
+    for (const { id: group } of coordinator.groups())
       for (const committed of offsets.forGroup(group))
         if (!shouldKeepOffsets(group, committed.topic)) offsets.delete(group, committed);
   }
@@ -183,7 +183,7 @@ export class Broker implements Endpoint {
   timeOutTransaction(transactionalId: string, now: Instant): void {
     const { transactions, replies } = this.#state;
     const producer = transactions.get(transactionalId);
-    if (producer?.state === 'Ongoing') transactions.end(producer, 'abort', 'timeout', true, now);
+    if (producer?.state === 'Ongoing') transactions.abortAndFence(producer, 'timeout', now);
     replies.flush(now);
   }
 

@@ -26,12 +26,12 @@ export function fingerprintBroker(state: BrokerState, scope: FingerprintScope): 
   const { topics, coordinator, offsets, outages } = state;
   const groups = coordinator.groups().map((group) => {
     // If a group ever had members, its offset retention starts when it becomes empty, not at commit time.
-    const isAging = scope.commitTimes && group.protocolType === null;
+    const expiresFromCommitTime = scope.commitTimes && group.protocolType === null;
     const committed = offsets
       .forGroup(group.id)
       .map(({ topic, partition, offset, metadata, committedAt }) => [
         `${topic}-${partition}`,
-        [offset, metadata, isAging && committedAt],
+        [offset, metadata, expiresFromCommitTime && committedAt],
       ]);
     return [group.id, [Object.fromEntries(committed), group.protocolType !== null && fingerprintMembers(group, scope)]];
   });
@@ -58,7 +58,7 @@ function fingerprintTransaction(
   return [
     [clientId, state, epoch, lastEpoch, timeoutMs, Object.fromEntries(logs), [...producer.groups].sort()],
     Object.fromEntries(
-      [...producer.firstTries].map(([{ topic, partition }, tried]) => [`${topic}-${partition}`, tried]),
+      [...producer.firstTries].map(([{ topic, partition }, firstTry]) => [`${topic}-${partition}`, firstTry]),
     ),
     offsets.pending.fingerprint(transactionalId),
     timers && [startedAt, updatedAt],
@@ -88,26 +88,26 @@ function fingerprintLog(log: PartitionLog, scope: FingerprintScope): unknown {
 }
 
 function fingerprintReplicas(replicas: ReplicaSet, { timers }: FingerprintScope): unknown {
-  const hidden = replicas.all.map(({ diverged, caughtUpAt }) => [
+  const stateOutsideView = replicas.all.map(({ diverged, caughtUpAt }) => [
     diverged.map(({ batch }) => serializeBatch(batch)),
     timers && caughtUpAt,
   ]);
-  return [replicas.view(), hidden];
+  return [replicas.view(), stateOutsideView];
 }
 
 /** Cached because stored batches are immutable, and `explore` fingerprints them after every move. */
-const contents = new WeakMap<RecordBatch, string>();
+const serializedBatches = new WeakMap<RecordBatch, string>();
 
 function serializeBatch(batch: RecordBatch): string {
-  const known = contents.get(batch);
-  if (known !== undefined) return known;
-  const field = (bytes: Uint8Array | null) => bytes && bytesToText(bytes);
+  const cached = serializedBatches.get(batch);
+  if (cached !== undefined) return cached;
+  const toText = (bytes: Uint8Array | null) => bytes && bytesToText(bytes);
   const records = batch.records.map(({ offsetDelta, key, value, headers }) => [
-    [offsetDelta, field(key), field(value)],
-    headers.map((header) => [header.key, field(header.value)]),
+    [offsetDelta, toText(key), toText(value)],
+    headers.map((header) => [header.key, toText(header.value)]),
   ]);
   const content = JSON.stringify([batch.baseOffset, batch.lastOffsetDelta, batch.marker?.outcome ?? records]);
-  contents.set(batch, content);
+  serializedBatches.set(batch, content);
   return content;
 }
 

@@ -5,6 +5,8 @@ import { Group, sessionDeadline } from './group.js';
 import { Rebalancer } from './rebalancer.js';
 import type { ReplyQueue } from './replies.js';
 
+const maxMemberIdPrefixLength = 10_000;
+
 /**
  * Manages classic protocol groups and their timers (`GroupMetadataManager`). Member metadata and assignments are opaque
  * bytes, which the coordinator passes to the leader and back.
@@ -25,7 +27,7 @@ export class GroupCoordinator {
 
   /** Uses a counter instead of Kafka's UUID, so that runs are deterministic. The id must fit in a protocol string. */
   newMemberId(prefix: string): string {
-    return `${prefix.slice(0, 10_000)}-${++this.#memberCount}`;
+    return `${prefix.slice(0, maxMemberIdPrefixLength)}-${++this.#memberCount}`;
   }
 
   group(id: string): Group | undefined {

@@ -7,7 +7,7 @@ import { type Group, type Member, noBytes } from './group.js';
 /** Whether the client shares a protocol with all members (`ClassicGroup.supportsProtocols`). */
 export function supportsProtocols(group: Group | undefined, { protocolType, protocols }: JoinGroupRequest): boolean {
   if (!group || group.state === 'Empty') return protocolType !== '' && protocols.length > 0;
-  const isShared = sharedBy(group);
+  const isShared = createSharedProtocolCheck(group);
   return protocolType === group.protocolType && protocols.some(isShared);
 }
 
@@ -17,13 +17,13 @@ export function supportsProtocols(group: Group | undefined, { protocolType, prot
  */
 export function selectProtocol(group: Group): string | null {
   const votes = new Map<string, number>();
-  const isShared = sharedBy(group);
+  const isShared = createSharedProtocolCheck(group);
   for (const { protocols } of group.members.values()) {
     const vote = protocols.find(isShared);
     if (vote) votes.set(vote.name, (votes.get(vote.name) ?? 0) + 1);
   }
-  const max = Math.max(...votes.values());
-  return [...votes.keys()].find((name) => votes.get(name) === max) ?? null;
+  const mostVotes = Math.max(...votes.values());
+  return [...votes.keys()].find((name) => votes.get(name) === mostVotes) ?? null;
 }
 
 /** The member's metadata for the group's protocol. */
@@ -51,10 +51,10 @@ export function computeSubscribedTopics(group: Group): ReadonlySet<string> | nul
 }
 
 /** Returns a predicate that checks whether all members support a protocol. */
-function sharedBy({ members }: Group): (protocol: GroupProtocol) => boolean {
-  const supporters = new Map<string, number>();
+function createSharedProtocolCheck({ members }: Group): (protocol: GroupProtocol) => boolean {
+  const supporterCounts = new Map<string, number>();
   for (const { protocols } of members.values())
     for (const name of new Set(protocols.map((protocol) => protocol.name)))
-      supporters.set(name, (supporters.get(name) ?? 0) + 1);
-  return ({ name }) => (supporters.get(name) ?? 0) === members.size;
+      supporterCounts.set(name, (supporterCounts.get(name) ?? 0) + 1);
+  return ({ name }) => (supporterCounts.get(name) ?? 0) === members.size;
 }

@@ -50,7 +50,7 @@ export class Group {
   readonly members = new Map<string, Member>();
   /** The expiry time of each member id that was issued with MEMBER_ID_REQUIRED and has not joined yet. */
   readonly pendingMembers = new Map<string, Instant>();
-  readonly #staticIds = new Map<string, string>();
+  readonly #memberIdsByInstanceId = new Map<string, string>();
 
   constructor(
     readonly id: string,
@@ -68,7 +68,7 @@ export class Group {
   add(member: Member): void {
     this.pendingMembers.delete(member.memberId);
     this.members.set(member.memberId, member);
-    if (member.instanceId !== null) this.#staticIds.set(member.instanceId, member.memberId);
+    if (member.instanceId !== null) this.#memberIdsByInstanceId.set(member.instanceId, member.memberId);
     this.leader ??= member.memberId;
   }
 
@@ -76,20 +76,21 @@ export class Group {
     const member = this.members.get(memberId);
     this.members.delete(memberId);
     this.pendingSync.delete(memberId);
-    if (member && member.instanceId !== null) this.#staticIds.delete(member.instanceId);
+    if (member && member.instanceId !== null) this.#memberIdsByInstanceId.delete(member.instanceId);
     if (this.leader === memberId) this.leader = [...this.members.keys()][0] ?? null;
   }
 
-  /** Replaces a static member. If it was the leader, `next` becomes the leader. */
-  replace(memberId: string, next: Member): void {
+  /** Replaces a static member. If it was the leader, `replacement` becomes the leader. */
+  replace(memberId: string, replacement: Member): void {
     const wasLeader = this.leader === memberId;
     this.remove(memberId);
-    this.add(next);
-    if (wasLeader) this.leader = next.memberId;
+    this.add(replacement);
+    if (wasLeader) this.leader = replacement.memberId;
   }
 
   staticMember(instanceId: string | null): Member | undefined {
-    return this.members.get((instanceId === null ? undefined : this.#staticIds.get(instanceId)) ?? '');
+    const memberId = instanceId === null ? undefined : this.#memberIdsByInstanceId.get(instanceId);
+    return this.members.get(memberId ?? '');
   }
 
   /**
@@ -98,9 +99,9 @@ export class Group {
    */
   validateMember({ memberId, groupInstanceId }: Omit<MemberIdentity, 'generationId'>): BrokerErrorName | null {
     if (groupInstanceId !== null) {
-      const mapped = this.#staticIds.get(groupInstanceId);
-      if (mapped === undefined) return 'UNKNOWN_MEMBER_ID';
-      if (mapped !== memberId) return 'FENCED_INSTANCE_ID';
+      const currentMemberId = this.#memberIdsByInstanceId.get(groupInstanceId);
+      if (currentMemberId === undefined) return 'UNKNOWN_MEMBER_ID';
+      if (currentMemberId !== memberId) return 'FENCED_INSTANCE_ID';
     }
     return this.members.has(memberId) ? null : 'UNKNOWN_MEMBER_ID';
   }

@@ -28,7 +28,7 @@ export class LeaderEpochs {
     if (this.#starts.at(-1)?.epoch !== epoch) this.#starts.push({ epoch, offset });
   }
 
-  at(offset: number): number {
+  epochAt(offset: number): number {
     return this.#starts.findLast((start) => start.offset <= offset)?.epoch ?? -1;
   }
 
@@ -42,7 +42,7 @@ export class LeaderEpochs {
   }
 
   /** Validates the leader epoch that a client sent. The value -1 skips the check. */
-  errorFor(clientEpoch = -1): BrokerErrorName | null {
+  validateClientEpoch(clientEpoch = -1): BrokerErrorName | null {
     if (clientEpoch === -1 || clientEpoch === this.#current) return null;
     return clientEpoch < this.#current ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
   }

@@ -61,12 +61,12 @@ export class MemoryBudget {
   /** Reserves memory, or returns false if the limit would be exceeded. */
   reserve(bytes: number, purpose: 'logs' | 'groups'): boolean {
     if (!this.#limit || bytes <= 0) return true;
-    const max = this.#limit.bytes * (purpose === 'logs' ? shareOfLogs : 1) - bytes;
-    if (this.#reserved > max && !this.#isMeasured) {
+    const maxReserved = this.#limit.bytes * (purpose === 'logs' ? shareOfLogs : 1) - bytes;
+    if (this.#reserved > maxReserved && !this.#isMeasured) {
       this.#reserved = this.measure();
       this.#isMeasured = true;
     }
-    const fits = this.#reserved <= max;
+    const fits = this.#reserved <= maxReserved;
     if (fits) this.#reserved += bytes;
     else this.#limit.onRefusal();
     return fits;
@@ -78,27 +78,25 @@ export function memoryOfText(...texts: readonly (string | null)[]): number {
   return sum(texts, (text) => 2 * (text?.length ?? 0));
 }
 
-export function memoryOfTopic(
-  name: string,
-  { given }: TopicSetup,
-  partitions: number,
-  replicas: number | null,
-): number {
-  const settings = sum(given, (setting) => overhead.setting + memoryOfText(...setting));
-  return (
-    overhead.topic +
-    memoryOfText(name) +
-    settings +
-    partitions * (overhead.partition + overhead.segment + (replicas ?? 0) * overhead.replica)
-  );
+export function memoryOfTopic(name: string, setup: TopicSetup, partitions: number, replicas: number | null): number {
+  const partitionBytes = overhead.partition + overhead.segment + (replicas ?? 0) * overhead.replica;
+  return memoryOfEmptyTopic(name, setup) + partitions * partitionBytes;
+}
+
+function memoryOfEmptyTopic(name: string, { given }: TopicSetup): number {
+  const settingBytes = sum(given, (setting) => overhead.setting + memoryOfText(...setting));
+  return overhead.topic + memoryOfText(name) + settingBytes;
 }
 
 export function memoryOfMember(names: readonly (string | null)[], protocols: readonly GroupProtocol[]): number {
-  const offered = sum(
+  return overhead.member + memoryOfText(...names) + memoryOfProtocols(protocols);
+}
+
+export function memoryOfProtocols(protocols: readonly GroupProtocol[]): number {
+  return sum(
     protocols,
     ({ name, metadata }) => overhead.protocol + memoryOfText(name) + metadata.length * overhead.byteOfMetadata,
   );
-  return overhead.member + memoryOfText(...names) + offered;
 }
 
 /** The topic name counts twice, because it is also part of the key. */
@@ -110,11 +108,12 @@ export function memoryOfState(topics: readonly Topic[], groups: readonly Group[]
   const offsetBytes = (group: Group) =>
     sum(offsets.forGroup(group.id), (offset) => memoryOfOffset(offset.topic, offset.metadata));
   return (
-    sum(topics, ({ name, setup, logs }) => memoryOfTopic(name, setup, 0, null) + sum(logs, memoryOfLog)) +
+    sum(topics, ({ name, setup, logs }) => memoryOfEmptyTopic(name, setup) + sum(logs, memoryOfLog)) +
     sum(groups, (group) => memoryOfGroup(group) + offsetBytes(group))
   );
 }
 
+/** The group name counts twice, because it is also part of the key. */
 export function memoryOfPendingOffset(group: string, topic: string, metadata: string): number {
   return overhead.pendingOffset + memoryOfText(group, group) + memoryOfOffset(topic, metadata);
 }
@@ -138,8 +137,8 @@ export function memoryOfTransactions(all: Iterable<TransactionMetadata>, { pendi
 
 function memoryOfLog(log: PartitionLog): number {
   const { batches, bytes } = log.size;
-  const producers = log.producers.count * overhead.producer + 2 * log.producers.nameLengths;
-  const replicas = sum(
+  const producerBytes = log.producers.count * overhead.producer + 2 * log.producers.nameLengths;
+  const replicaBytes = sum(
     log.replicas?.all ?? [],
     ({ diverged }) => overhead.replica + sum(diverged, ({ batch }) => overhead.batch + batchBytes(batch)),
   );
@@ -148,8 +147,8 @@ function memoryOfLog(log: PartitionLog): number {
     log.segments().length * overhead.segment +
     batches * overhead.batch +
     bytes +
-    producers +
-    replicas
+    producerBytes +
+    replicaBytes
   );
 }
 

@@ -160,7 +160,7 @@ export class PartitionLog {
 
   /** Applies retention (rules R1 to R5) and returns each move of the log start. */
   deleteOldSegments(now: Instant): { readonly from: number; readonly to: number; readonly cause: RetentionCause }[] {
-    return this.#segments.deleteOld(this, now).flatMap(([base, cause]) => {
+    return this.#segments.deleteOld(this, now).flatMap(({ base, cause }) => {
       const from = this.start;
       this.deleteBefore(base);
       return from === this.start ? [] : [{ from, to: this.start, cause }];

@@ -19,7 +19,8 @@ export class PeriodicCheck {
     const due = this.dueAt();
     if (due === null) return null;
     const checksDone = Math.floor((this.#checkedUntil - startedAt) / interval);
-    return startedAt + Math.max(checksDone + 1, Math.ceil((due - startedAt) / interval)) * interval;
+    const firstCheckWithWork = Math.ceil((due - startedAt) / interval);
+    return startedAt + Math.max(checksDone + 1, firstCheckWithWork) * interval;
   }
 
   tick(now: Instant): void {

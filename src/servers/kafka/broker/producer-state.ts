@@ -45,10 +45,10 @@ export class ProducerState {
     if (!producer) return null;
     if (epoch < producer.epoch)
       throw new KafkaRefusal('INVALID_PRODUCER_EPOCH', `epoch ${epoch} is older than ${producer.epoch}`);
-    const earlier = epoch === producer.epoch ? producer.batches : [];
+    const earlierBatches = epoch === producer.epoch ? producer.batches : [];
     const original = findOriginalBatch(batch, producer);
     if (original) return original;
-    const expected = earlier.at(-1)?.nextSequence ?? 0;
+    const expected = earlierBatches.at(-1)?.nextSequence ?? 0;
     if (baseSequence === expected) return null;
     throw new KafkaRefusal(
       'OUT_OF_ORDER_SEQUENCE_NUMBER',
@@ -83,16 +83,16 @@ export class ProducerState {
     const { producerId, producerEpoch: epoch, baseSequence, baseOffset } = batch;
     if (producerId < 0) return;
     const producer = this.#producers.get(producerId);
-    const earlier = producer?.epoch === epoch ? producer.batches : [];
-    const place = { baseOffset, lastOffset: lastOffsetOf(batch), timestamp: maxTimestampOf(batch) };
+    const earlierBatches = producer?.epoch === epoch ? producer.batches : [];
+    const metadata = { baseOffset, lastOffset: lastOffsetOf(batch), timestamp: maxTimestampOf(batch) };
     const batches = isControl(batch)
-      ? earlier
-      : [...earlier, { ...place, baseSequence, nextSequence: nextSequenceOf(batch) }];
+      ? earlierBatches
+      : [...earlierBatches, { ...metadata, baseSequence, nextSequence: nextSequenceOf(batch) }];
     this.#nameLengths += clientId.length - (producer?.clientId.length ?? 0);
     this.#producers.set(producerId, {
       clientId,
       epoch,
-      lastOffset: place.lastOffset,
+      lastOffset: metadata.lastOffset,
       batches: batches.slice(-batchesKept),
     });
   }
@@ -102,17 +102,17 @@ export class ProducerState {
    * from `log`.
    */
   truncate(offset: number, log: readonly RecordBatch[]): void {
-    const forgotten = new Map<number, string>();
+    const clientIdsToRebuild = new Map<number, string>();
     for (const [producerId, producer] of this.#producers) {
       if (producer.lastOffset < offset) continue;
       const batches = producer.batches.filter(({ lastOffset }) => lastOffset < offset);
       const last = batches.at(-1);
       if (last) this.#producers.set(producerId, { ...producer, lastOffset: last.lastOffset, batches });
-      else forgotten.set(producerId, producer.clientId);
+      else clientIdsToRebuild.set(producerId, producer.clientId);
     }
-    for (const producerId of forgotten.keys()) this.#producers.delete(producerId);
+    for (const producerId of clientIdsToRebuild.keys()) this.#producers.delete(producerId);
     for (const batch of log) {
-      const clientId = forgotten.get(batch.producerId);
+      const clientId = clientIdsToRebuild.get(batch.producerId);
       if (clientId !== undefined) this.addBatch(batch, clientId);
     }
   }
@@ -127,9 +127,9 @@ export class ProducerState {
 
 function findOriginalBatch(batch: RecordBatch, producer: KnownProducer | undefined): BatchMetadata | undefined {
   if (producer?.epoch !== batch.producerEpoch) return undefined;
-  const next = nextSequenceOf(batch);
+  const nextSequence = nextSequenceOf(batch);
   return producer.batches.find(
-    (candidate) => candidate.baseSequence === batch.baseSequence && candidate.nextSequence === next,
+    (candidate) => candidate.baseSequence === batch.baseSequence && candidate.nextSequence === nextSequence,
   );
 }
 

@@ -40,33 +40,33 @@ export class Rebalancer {
     this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  /** Handles a JoinGroup from an existing member. `next` holds the values from that request. */
-  rejoin(group: Group, member: Member, next: Member, now: Instant): void {
-    const metadataChanged = !areEqualProtocols(member.protocols, next.protocols);
-    const { protocols, sessionTimeout, rebalanceTimeout, awaitingJoin } = next;
+  /** Handles a JoinGroup from an existing member. `incoming` holds the values from that request. */
+  rejoin(group: Group, member: Member, incoming: Member, now: Instant): void {
+    const hasMetadataChanged = !areEqualProtocols(member.protocols, incoming.protocols);
+    const { protocols, sessionTimeout, rebalanceTimeout, awaitingJoin } = incoming;
     Object.assign(member, { protocols, sessionTimeout, rebalanceTimeout, awaitingJoin, lastSeen: now });
     // A member with unchanged metadata gets its last reply again. The leader of a Stable group starts a rebalance
     // instead, because it may have seen new partitions.
     const canRepeatReply =
       group.state === 'CompletingRebalance' || (group.state === 'Stable' && group.leader !== member.memberId);
-    if (canRepeatReply && !metadataChanged) this.#acceptJoin(group, member, false, now);
+    if (canRepeatReply && !hasMetadataChanged) this.#acceptJoin(group, member, now);
     else this.#rebalanceOrCompleteJoin(group, now);
   }
 
   /**
-   * Replaces a static member. In a Stable group that keeps its protocol, `next` inherits the assignment without a
+   * Replaces a static member. In a Stable group that keeps its protocol, `incoming` inherits the assignment without a
    * rebalance (rule G7).
    */
-  replace(group: Group, old: Member, next: Member, now: Instant): void {
-    this.#replyToJoin(old, joinErrorReply('FENCED_INSTANCE_ID', old.memberId), now);
-    this.replyToSync(old, syncErrorReply('FENCED_INSTANCE_ID'), now);
-    group.replace(old.memberId, next);
-    next.assignment = old.assignment;
-    this.#emitRemoval(group, old, 'fenced', now);
-    this.emit({ kind: 'member-joined', ...toMemberName(group, next) }, now);
+  replace(group: Group, replaced: Member, incoming: Member, now: Instant): void {
+    this.#replyToJoin(replaced, joinErrorReply('FENCED_INSTANCE_ID', replaced.memberId), now);
+    this.replyToSync(replaced, syncErrorReply('FENCED_INSTANCE_ID'), now);
+    group.replace(replaced.memberId, incoming);
+    incoming.assignment = replaced.assignment;
+    this.#emitRemoval(group, replaced, 'fenced', now);
+    this.emit({ kind: 'member-joined', ...toMemberName(group, incoming) }, now);
     if (group.state === 'Stable' && selectProtocol(group) === group.protocolName) {
       this.emit({ kind: 'group-changed', ...group.view() }, now);
-      this.#acceptJoin(group, next, true, now);
+      this.#acceptJoin(group, incoming, now, { skipAssignment: true });
     } else this.#rebalanceOrCompleteJoin(group, now);
   }
 
@@ -129,7 +129,7 @@ export class Rebalancer {
     group.syncDeadline = now + group.rebalanceTimeout;
     for (const member of group.members.values()) {
       group.pendingSync.add(member.memberId);
-      this.#acceptJoin(group, member, false, now);
+      this.#acceptJoin(group, member, now);
     }
   }
 
@@ -157,7 +157,7 @@ export class Rebalancer {
     if (group.state === 'PreparingRebalance') this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  #acceptJoin(group: Group, member: Member, skipAssignment: boolean, now: Instant): void {
+  #acceptJoin(group: Group, member: Member, now: Instant, { skipAssignment = false } = {}): void {
     const isLeader = group.leader === member.memberId;
     member.lastSeen = now;
     if (member.heartbeats) member.heartbeats = { ...member.heartbeats, since: now };

@@ -16,31 +16,31 @@ interface DelayedOperation {
 export class ReplyQueue {
   readonly #queue: (() => void)[] = [];
   /** Maps each delayed operation to the watcher registered on its logs. */
-  readonly #waits = new Map<DelayedOperation, () => void>();
+  readonly #delayed = new Map<DelayedOperation, () => void>();
   readonly #changed = new Set<DelayedOperation>();
-  #flushing = false;
+  #isFlushing = false;
 
   queue(respond: () => void): void {
     this.#queue.push(respond);
   }
 
   /** Responds as soon as the request is ready, or else at its deadline. */
-  wait(wait: DelayedOperation, now: Instant): void {
-    if (wait.deadline <= now || wait.isReady()) {
-      wait.respond(now);
+  wait(operation: DelayedOperation, now: Instant): void {
+    if (operation.deadline <= now || operation.isReady()) {
+      operation.respond(now);
       return;
     }
-    const watcher = () => void this.#changed.add(wait);
-    for (const log of wait.logs) log.watchers.add(watcher);
-    this.#waits.set(wait, watcher);
+    const watcher = () => void this.#changed.add(operation);
+    for (const log of operation.logs) log.watchers.add(watcher);
+    this.#delayed.set(operation, watcher);
   }
 
   abandon(sender: object): void {
-    for (const [wait, watcher] of this.#waits) if (wait.sender === sender) this.#end(wait, watcher);
+    for (const [operation, watcher] of this.#delayed) if (operation.sender === sender) this.#end(operation, watcher);
   }
 
   nextInstant(): Instant | null {
-    return earliest([...this.#waits.keys()].map(({ deadline }) => deadline));
+    return earliest([...this.#delayed.keys()].map(({ deadline }) => deadline));
   }
 
   /**
@@ -48,23 +48,25 @@ export class ReplyQueue {
    * queue.
    */
   flush(now: Instant): void {
-    for (const [wait, watcher] of this.#waits) {
-      if (wait.deadline > now && !(this.#changed.delete(wait) && wait.isReady())) continue;
-      this.#end(wait, watcher);
-      this.queue(() => wait.respond(now));
+    for (const [operation, watcher] of this.#delayed) {
+      const hasLogChanged = this.#changed.delete(operation);
+      const isComplete = operation.deadline <= now || (hasLogChanged && operation.isReady());
+      if (!isComplete) continue;
+      this.#end(operation, watcher);
+      this.queue(() => operation.respond(now));
     }
-    if (this.#flushing) return;
-    this.#flushing = true;
+    if (this.#isFlushing) return;
+    this.#isFlushing = true;
     try {
       for (let respond = this.#queue.shift(); respond; respond = this.#queue.shift()) respond();
     } finally {
-      this.#flushing = false;
+      this.#isFlushing = false;
     }
   }
 
-  #end(wait: DelayedOperation, watcher: () => void): void {
-    this.#waits.delete(wait);
-    this.#changed.delete(wait);
-    for (const log of wait.logs) log.watchers.delete(watcher);
+  #end(operation: DelayedOperation, watcher: () => void): void {
+    this.#delayed.delete(operation);
+    this.#changed.delete(operation);
+    for (const log of operation.logs) log.watchers.delete(watcher);
   }
 }

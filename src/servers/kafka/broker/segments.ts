@@ -20,36 +20,42 @@ export interface SegmentEntry {
 
 export type RetentionCause = 'retention-time' | 'retention-size';
 
+interface Deletion {
+  /** The log's base offset after the deletion. */
+  readonly base: number;
+  readonly cause: RetentionCause;
+}
+
 /** The segments of one partition, oldest first. There is always at least one, and the last is the active segment. */
 export class Segments {
-  #list: Segment[];
+  #segments: Segment[];
 
   constructor(
     readonly config: TopicConfig,
     created: Instant,
   ) {
-    this.#list = [emptySegment(0, created)];
+    this.#segments = [emptySegment(0, created)];
   }
 
   list(): readonly Segment[] {
-    return this.#list;
+    return this.#segments;
   }
 
   /** The total size. Records below the log start count until their segment is dropped. */
   get bytes(): number {
-    return this.#list.reduce((sum, segment) => sum + segment.bytes, 0);
+    return this.#segments.reduce((sum, segment) => sum + segment.bytes, 0);
   }
 
   /** Appends to the active segment, after rolling it if it is too full or too old (`LogSegment.shouldRoll`). */
   write(entry: SegmentEntry, now: Instant): void {
     if (this.#shouldRoll(entry, now)) this.#roll(entry.offset, now);
-    this.#list[this.#list.length - 1] = withEntry(this.#activeSegment(), entry);
+    this.#segments[this.#segments.length - 1] = withEntry(this.#activeSegment(), entry);
   }
 
   /** Drops the segments that are entirely below `start`. */
   dropBelow(start: number): void {
-    const first = this.#list.findLastIndex(({ base }) => base <= start);
-    if (first > 0) this.#list = this.#list.slice(first);
+    const first = this.#segments.findLastIndex(({ base }) => base <= start);
+    if (first > 0) this.#segments = this.#segments.slice(first);
   }
 
   /**
@@ -57,16 +63,17 @@ export class Segments {
    * offset.
    */
   truncate(end: number, lost: readonly SegmentEntry[], timestampsFrom: (base: number) => readonly Instant[]): void {
-    const remaining = this.#list.filter(({ base }, index) => base < end || index === 0);
+    const remaining = this.#segments.filter(({ base }, index) => base < end || index === 0);
     const last = remaining.at(-1);
     if (!last) return;
     // Later segments are dropped whole, so subtract only the lost batches of this one.
-    const nextBase = this.#list[remaining.length]?.base ?? Number.POSITIVE_INFINITY;
+    const nextBase = this.#segments[remaining.length]?.base ?? Number.POSITIVE_INFINITY;
+    const lostBytes = lost.filter(({ offset }) => offset < nextBase).reduce((sum, { bytes }) => sum + bytes, 0);
     const timestamps = timestampsFrom(last.base);
-    this.#list = remaining.with(-1, {
+    this.#segments = remaining.with(-1, {
       ...last,
       base: Math.min(last.base, end),
-      bytes: lost.reduce((rest, { offset, bytes }) => (offset < nextBase ? rest - bytes : rest), last.bytes),
+      bytes: last.bytes - lostBytes,
       firstTimestamp: timestamps[0] ?? null,
       largestTimestamp: timestamps.length > 0 ? timestamps.reduce((one, other) => Math.max(one, other)) : null,
     });
@@ -77,46 +84,52 @@ export class Segments {
    * (`Cleaner.groupSegmentsBySize`). `entriesIn` returns the remaining batches between two offsets.
    */
   mergeBelow(end: number, entriesIn: (from: number, to: number) => readonly SegmentEntry[]): void {
-    const firsts: Segment[] = [];
+    const groupStarts: Segment[] = [];
+    // Infinity makes the first segment start a group.
     let bytes = Number.POSITIVE_INFINITY;
-    for (const segment of this.#list.filter(({ base }) => base < end)) {
+    for (const segment of this.#segments.filter(({ base }) => base < end)) {
       bytes += segment.bytes;
       if (bytes <= this.config['segment.bytes']) continue;
-      firsts.push(segment);
+      groupStarts.push(segment);
       bytes = segment.bytes;
     }
-    const merged = firsts.map(({ base, created }, index) =>
-      entriesIn(base, firsts[index + 1]?.base ?? end).reduce(withEntry, emptySegment(base, created)),
+    const merged = groupStarts.map(({ base, created }, index) =>
+      entriesIn(base, groupStarts[index + 1]?.base ?? end).reduce(withEntry, emptySegment(base, created)),
     );
-    this.#list = [...merged, ...this.#list.filter(({ base }) => base >= end)];
+    this.#segments = [...merged, ...this.#segments.filter(({ base }) => base >= end)];
   }
 
   /**
    * Applies retention by size, then by time (`UnifiedLog.deleteOldSegments`). Deletes from the oldest segment up to the
    * first that must stay, and nothing at or above the high watermark. A deleted active segment is replaced with an
    * empty one (rule R4).
-   * @returns the log's new base offset and the cause, for each deletion.
    */
-  deleteOld(log: { readonly end: number; readonly highWatermark: number }, now: Instant): [number, RetentionCause][] {
+  deleteOld(log: { readonly end: number; readonly highWatermark: number }, now: Instant): Deletion[] {
     if (!this.#hasDeletePolicy) return [];
     const causes = ['retention-size', 'retention-time'] as const;
-    return causes.flatMap((cause): [number, RetentionCause][] => {
-      const count = this.#countDeletable(log, cause === 'retention-size' ? this.#tooLarge() : this.#tooOld(now));
+    return causes.flatMap((cause): Deletion[] => {
+      const count = this.#countDeletable(
+        log,
+        cause === 'retention-size' ? this.#createSizeCheck() : this.#createAgeCheck(now),
+      );
       if (count === 0) return [];
-      if (count === this.#list.length) this.#roll(log.end, now);
-      this.#list = this.#list.slice(count);
-      return [[this.#list[0]?.base ?? log.end, cause]];
+      if (count === this.#segments.length) this.#roll(log.end, now);
+      this.#segments = this.#segments.slice(count);
+      return [{ base: this.#segments[0]?.base ?? log.end, cause }];
     });
   }
 
   /** The earliest time at which `deleteOld` would delete a segment, possibly in the past; null for never. */
   nextDeletion(log: { readonly end: number; readonly highWatermark: number }): Instant | null {
     if (!this.#hasDeletePolicy) return null;
-    if (this.#countDeletable(log, this.#tooLarge()) > 0) return Number.NEGATIVE_INFINITY;
-    // Compaction can leave a segment without batches.
-    const oldest = this.#list[0]?.largestTimestamp ?? (this.#list.length > 1 ? this.#list[0]?.created : null) ?? null;
+    if (this.#countDeletable(log, this.#createSizeCheck()) > 0) return Number.NEGATIVE_INFINITY;
+    const [first, second] = this.#segments;
+    if (!first) return null;
+    // Compaction can leave a closed segment without batches. An empty active segment is never deleted.
+    const oldest = first.largestTimestamp ?? (second ? first.created : null);
     const retention = this.config['retention.ms'];
-    if (oldest === null || retention < 0 || log.highWatermark < (this.#list[1]?.base ?? log.end)) return null;
+    const isReplicated = log.highWatermark >= (second?.base ?? log.end);
+    if (oldest === null || retention < 0 || !isReplicated) return null;
     return oldest + retention + 1;
   }
 
@@ -129,23 +142,24 @@ export class Segments {
     shouldDelete: (segment: Segment) => boolean,
   ): number {
     let count = 0;
-    for (const [index, segment] of this.#list.entries()) {
-      const next = this.#list[index + 1];
+    for (const [index, segment] of this.#segments.entries()) {
+      const next = this.#segments[index + 1];
       const isLastAndEmpty = !next && segment.bytes === 0;
-      if (log.highWatermark < (next?.base ?? log.end) || isLastAndEmpty || !shouldDelete(segment)) break;
+      const isReplicated = log.highWatermark >= (next?.base ?? log.end);
+      if (!isReplicated || isLastAndEmpty || !shouldDelete(segment)) break;
       count++;
     }
     return count;
   }
 
   /** Age counts from the segment's largest record timestamp, not from the time of the append (rule R2). */
-  #tooOld(now: Instant): (segment: Segment) => boolean {
+  #createAgeCheck(now: Instant): (segment: Segment) => boolean {
     const retention = this.config['retention.ms'];
     return ({ largestTimestamp, created }) => retention >= 0 && now - (largestTimestamp ?? created) > retention;
   }
 
   /** Matches while at least `retention.bytes` would remain (rule R3). Call the predicate once per segment, in order. */
-  #tooLarge(): (segment: Segment) => boolean {
+  #createSizeCheck(): (segment: Segment) => boolean {
     const limit = this.config['retention.bytes'];
     if (limit < 0) return () => false;
     let excess = this.bytes - limit;
@@ -159,18 +173,22 @@ export class Segments {
   #shouldRoll({ bytes, timestamp }: SegmentEntry, now: Instant): boolean {
     const { bytes: size, firstTimestamp, created } = this.#activeSegment();
     const age = firstTimestamp === null ? now - created : timestamp - firstTimestamp;
-    const { 'segment.ms': longest, 'max.compaction.lag.ms': lag, 'cleanup.policy': policy } = this.config;
-    const maxAge = policy === 'delete' ? longest : Math.min(longest, lag);
+    const {
+      'segment.ms': segmentMs,
+      'max.compaction.lag.ms': maxCompactionLag,
+      'cleanup.policy': policy,
+    } = this.config;
+    const maxAge = policy === 'delete' ? segmentMs : Math.min(segmentMs, maxCompactionLag);
     return size > this.config['segment.bytes'] - bytes || (size > 0 && age > maxAge);
   }
 
   /** Starts a new segment, unless the active one already starts at `base` and so is empty. */
   #roll(base: number, now: Instant): void {
-    if (this.#activeSegment().base !== base) this.#list.push(emptySegment(base, now));
+    if (this.#activeSegment().base !== base) this.#segments.push(emptySegment(base, now));
   }
 
   #activeSegment(): Segment {
-    return this.#list.at(-1) ?? emptySegment(0, 0);
+    return this.#segments.at(-1) ?? emptySegment(0, 0);
   }
 }
 

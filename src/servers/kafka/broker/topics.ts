@@ -18,7 +18,7 @@ export class Topics {
   readonly #byName = new Map<string, Topic>();
   readonly #byId = new Map<string, Topic>();
   readonly #byMetricName = new Map<string, Topic>();
-  #created = 0;
+  #createdCount = 0;
   /** The nodes that are not running. */
   readonly nodeStates = new Map<number, NodeState>();
   /** The highest replica count that any topic has had. Nodes are numbered from 1. */
@@ -55,7 +55,7 @@ export class Topics {
   }
 
   create(name: string, partitions: number, setup: TopicSetup, now: Instant, replicas: number | null = null): Topic {
-    const topic = { name, id: generateTopicId(++this.#created, now), setup, replicas, logs: [] };
+    const topic = { name, id: generateTopicId(++this.#createdCount, now), setup, replicas, logs: [] };
     this.nodeCount = Math.max(this.nodeCount, replicas ?? 1);
     this.#byName.set(name, topic);
     this.#byId.set(topic.id, topic);
@@ -88,7 +88,7 @@ function toMetricName(name: string): string {
  * Uses a counter instead of Kafka's random UUID, so that runs are deterministic. The time is included so that an id
  * cached from an earlier broker cannot match a different topic. The last of the 22 characters holds only two bits.
  */
-function generateTopicId(number: number, now: Instant): string {
-  const digits = (value: number) => Math.abs(Math.trunc(value)).toString(36).padStart(10, '0').slice(-10);
-  return `T${digits(now)}${digits(number)}A`;
+function generateTopicId(topicNumber: number, now: Instant): string {
+  const toTenDigits = (value: number) => Math.abs(Math.trunc(value)).toString(36).padStart(10, '0').slice(-10);
+  return `T${toTenDigits(now)}${toTenDigits(topicNumber)}A`;
 }

@@ -14,14 +14,14 @@ export class Admin {
 
   /** Grows the topic to `count` partitions (rule L11). */
   createPartitions(name: string, count: number, now: Instant): void {
-    const { results } = this.#link.ask('CreatePartitions', { topics: [{ name, count }], validateOnly: false }, now);
+    const { results } = this.#link.request('CreatePartitions', { topics: [{ name, count }], validateOnly: false }, now);
     const { errorCode, errorMessage } = singleEntry(results);
     if (errorCode) throw new KafkaRefusal(errorCode, errorMessage ?? '');
   }
 
   /** Deletes the records below `offset` and returns the new log start (rule R6). */
   deleteRecords(name: string, partitionIndex: number, offset: number, now: Instant): number {
-    const { topics } = this.#link.ask(
+    const { topics } = this.#link.request(
       'DeleteRecords',
       { topics: [{ name, partitions: [{ partitionIndex, offset }] }] },
       now,

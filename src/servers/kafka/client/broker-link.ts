@@ -33,7 +33,7 @@ export class BrokerLink {
   }
 
   /** Sends a request that the broker answers immediately, and returns the reply. */
-  ask<A extends Api>(api: A, body: Body<A>, now: Instant = this.network.now): Reply<A> {
+  request<A extends Api>(api: A, body: Body<A>, now: Instant = this.network.now): Reply<A> {
     let answer: Reply<A> | null = null;
     this.send(api, body, now, (reply) => {
       answer = reply;

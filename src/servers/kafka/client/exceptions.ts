@@ -112,7 +112,7 @@ export function isRetriedSend(code: string): boolean {
 }
 
 function reactionOf(call: keyof ClientReactions, code: string, fallback: string): string | null {
-  const errors: Readonly<Record<string, string | null | undefined>> = clientReactions[call];
-  const reaction = errors[code];
+  const reactions: Readonly<Record<string, string | null | undefined>> = clientReactions[call];
+  const reaction = reactions[code];
   return reaction === undefined ? fallback : reaction;
 }

@@ -30,6 +30,6 @@ export function sendOffsetCommit(
     { partitionIndex: partition, committedOffset: offset, committedLeaderEpoch: epoch, committedMetadata: metadata },
   ];
   const sender = { groupId: group, generationIdOrMemberEpoch: generationId, memberId, groupInstanceId };
-  const { topics } = link.ask('OffsetCommit', { ...sender, topics: [{ name: topic, partitions }] }, now);
+  const { topics } = link.request('OffsetCommit', { ...sender, topics: [{ name: topic, partitions }] }, now);
   return singleEntry(singleEntry(topics).partitions).errorCode;
 }

@@ -4,7 +4,7 @@ import { type BrokerLink, singleEntry } from './broker-link.js';
 
 /** Fetches the topic's partition count from the broker. Returns 0 if the topic does not exist. */
 function partitionCount(link: BrokerLink, name: string): number {
-  return singleEntry(link.ask('Metadata', { topics: [{ name }] }).topics).partitions.length;
+  return singleEntry(link.request('Metadata', { topics: [{ name }] }).topics).partitions.length;
 }
 
 /** @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION */
@@ -37,7 +37,8 @@ export class TopicMetadata {
 
   /** Refreshes an expired partition count, and returns whether it changed. */
   refreshIfExpired(now: Instant): boolean {
-    return this.#cached && now < this.#cached.at + this.maxAge ? false : this.refresh(now);
+    const isFresh = this.#cached !== null && now < this.#cached.at + this.maxAge;
+    return isFresh ? false : this.refresh(now);
   }
 
   /**
@@ -46,16 +47,17 @@ export class TopicMetadata {
    */
   refresh(now: Instant): boolean {
     const partitions = requireTopic(this.link, this.topic);
-    const changed = partitions !== this.#cached?.partitions;
+    const hasChanged = partitions !== this.#cached?.partitions;
     this.#cached = { partitions, at: now };
-    return changed;
+    return hasChanged;
   }
 
   /** The time of the first periodic refresh after `now`. */
   nextRefresh(now: Instant): Instant {
-    const age = Math.max(1, this.maxAge);
-    const at = this.#cached?.at ?? now;
-    return at + (Math.floor(Math.max(0, now - at) / age) + 1) * age;
+    const interval = Math.max(1, this.maxAge);
+    const refreshedAt = this.#cached?.at ?? now;
+    const elapsedIntervals = Math.floor(Math.max(0, now - refreshedAt) / interval);
+    return refreshedAt + (elapsedIntervals + 1) * interval;
   }
 }
 

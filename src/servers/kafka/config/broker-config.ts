@@ -3,7 +3,7 @@ import type { Overrides, ResolvedConfig, Settings, SettingTable } from './settin
 
 const day = 86_400_000;
 const unlimited = Number.MAX_SAFE_INTEGER;
-const int32 = 2 ** 31 - 1;
+const maxInt32 = 2 ** 31 - 1;
 
 const topicTable = {
   'cleanup.policy': {
@@ -16,7 +16,7 @@ const topicTable = {
   /** Per partition; -1 means no limit (rule R3). */
   'retention.bytes': { type: 'int', default: -1, min: -1, max: unlimited },
   /** Kafka 4 requires at least 1 MiB, but lessons need segments of a few records. */
-  'segment.bytes': { type: 'int', default: 2 ** 30, min: 14, max: int32 },
+  'segment.bytes': { type: 'int', default: 2 ** 30, min: 14, max: maxInt32 },
   'segment.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: unlimited },
   'message.timestamp.type': { type: 'enum', default: 'CreateTime', values: ['CreateTime', 'LogAppendTime'] },
   /** How far in the future a CreateTime may be (rule L10). */
@@ -27,7 +27,7 @@ const topicTable = {
   'min.compaction.lag.ms': { type: 'duration-ms', default: 0, min: 0, max: unlimited },
   'max.compaction.lag.ms': { type: 'duration-ms', default: unlimited, min: 1, max: unlimited },
   /** This setting and the next apply only if the topic declares replicas. */
-  'min.insync.replicas': { type: 'int', default: 1, min: 1, max: int32 },
+  'min.insync.replicas': { type: 'int', default: 1, min: 1, max: maxInt32 },
   'unclean.leader.election.enable': { type: 'bool', default: false },
 } as const satisfies SettingTable;
 
@@ -53,30 +53,30 @@ const brokerTable = {
   /** The default partition count for topics that real clients create. */
   'num.partitions': { type: 'int', default: 1, min: 1, max: limits.partitions },
   /** How long the first rebalance of an empty group waits for more members (rule G2). */
-  'group.initial.rebalance.delay.ms': { type: 'duration-ms', default: 3_000, min: 0, max: int32 },
-  'group.min.session.timeout.ms': { type: 'duration-ms', default: 6_000, min: 1, max: int32 },
-  'group.max.session.timeout.ms': { type: 'duration-ms', default: 1_800_000, min: 1, max: int32 },
+  'group.initial.rebalance.delay.ms': { type: 'duration-ms', default: 3_000, min: 0, max: maxInt32 },
+  'group.min.session.timeout.ms': { type: 'duration-ms', default: 6_000, min: 1, max: maxInt32 },
+  'group.max.session.timeout.ms': { type: 'duration-ms', default: 1_800_000, min: 1, max: maxInt32 },
   /** How long unused committed offsets are kept (rule C14). */
-  'offsets.retention.minutes': { type: 'int', default: 10_080, min: 1, max: int32 },
+  'offsets.retention.minutes': { type: 'int', default: 10_080, min: 1, max: maxInt32 },
   'offsets.retention.check.interval.ms': { type: 'duration-ms', default: 600_000, min: 1, max: unlimited },
   'log.retention.check.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: unlimited },
   /** How often the cleaner looks for a log to compact. */
   'log.cleaner.backoff.ms': { type: 'duration-ms', default: 15_000, min: 1, max: unlimited },
   /** A follower that lacks a record leaves the in-sync set if it has not caught up for this long (rule N1). */
   'replica.lag.time.max.ms': { type: 'duration-ms', default: 30_000, min: 2, max: unlimited },
-  'transaction.max.timeout.ms': { type: 'duration-ms', default: 900_000, min: 1, max: int32 },
+  'transaction.max.timeout.ms': { type: 'duration-ms', default: 900_000, min: 1, max: maxInt32 },
   'transaction.abort.timed.out.transaction.cleanup.interval.ms': {
     type: 'duration-ms',
     default: 10_000,
     min: 1,
-    max: int32,
+    max: maxInt32,
   },
-  'transactional.id.expiration.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: int32 },
+  'transactional.id.expiration.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: maxInt32 },
   'transaction.remove.expired.transaction.cleanup.interval.ms': {
     type: 'duration-ms',
     default: 3_600_000,
     min: 1,
-    max: int32,
+    max: maxInt32,
   },
 } as const satisfies SettingTable;
 

@@ -5,22 +5,22 @@ import { KafkaRefusal } from '../errors.js';
 import { PARTITIONERS } from '../producer/partitioner.js';
 import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './settings.js';
 
-const int32 = 2 ** 31 - 1;
+const maxInt32 = 2 ** 31 - 1;
 
 const consumerTable = {
   /** Makes the member static: it keeps its partitions across a restart (rule G7). */
   'group.instance.id': { type: 'text', default: null },
   /** Null means the Java client's default, `consumer-<group>-1`. */
   'client.id': { type: 'text', default: null },
-  'session.timeout.ms': { type: 'duration-ms', default: 45_000, min: 1, max: int32 },
-  'heartbeat.interval.ms': { type: 'duration-ms', default: 3_000, min: 1, max: int32 },
+  'session.timeout.ms': { type: 'duration-ms', default: 45_000, min: 1, max: maxInt32 },
+  'heartbeat.interval.ms': { type: 'duration-ms', default: 3_000, min: 1, max: maxInt32 },
   /** The longest time between two polls, and the rebalance timeout of the member (rules G3, G5). */
-  'max.poll.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: int32 },
-  'max.poll.records': { type: 'int', default: 500, min: 1, max: int32 },
+  'max.poll.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: maxInt32 },
+  'max.poll.records': { type: 'int', default: 500, min: 1, max: maxInt32 },
   'enable.auto.commit': { type: 'bool', default: true },
-  'auto.commit.interval.ms': { type: 'duration-ms', default: 5_000, min: 0, max: int32 },
+  'auto.commit.interval.ms': { type: 'duration-ms', default: 5_000, min: 0, max: maxInt32 },
   /** How long the client caches a topic's partition count (rule L11). */
-  'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: int32 },
+  'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: maxInt32 },
   /** The assignors that the member offers, in order of preference (rule G16). */
   'partition.assignment.strategy': {
     type: 'enum',
@@ -78,18 +78,18 @@ export function configureConsumer(overrides: ConsumerOverrides): ConsumerConfig 
 const producerTable = {
   acks: { type: 'enum', default: 'all', values: ['0', '1', 'all', '-1'] },
   'enable.idempotence': { type: 'bool', default: true },
-  'max.in.flight.requests.per.connection': { type: 'int', default: 5, min: 1, max: int32 },
+  'max.in.flight.requests.per.connection': { type: 'int', default: 5, min: 1, max: maxInt32 },
   /** Records without a key switch partitions after this many bytes (rule P1). */
-  'batch.size': { type: 'int', default: limits.producerBatchBytes, min: 0, max: int32 },
+  'batch.size': { type: 'int', default: limits.producerBatchBytes, min: 0, max: maxInt32 },
   /** How long the client caches a topic's partition count (rules L11, P2). */
-  'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: int32 },
-  retries: { type: 'int', default: int32, min: 0, max: int32 },
+  'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: maxInt32 },
+  retries: { type: 'int', default: maxInt32, min: 0, max: maxInt32 },
   /** Selects the client library whose partitioner is simulated (rule P2). */
   'partitioner.class': { type: 'enum', default: 'murmur2', values: PARTITIONERS },
   /** Makes the producer transactional, and fences an earlier producer with the same id (rules X1, X4). */
   'transactional.id': { type: 'text', default: null },
   /** The coordinator aborts a transaction that stays open for longer (rule X5). */
-  'transaction.timeout.ms': { type: 'duration-ms', default: 60_000, min: 1, max: int32 },
+  'transaction.timeout.ms': { type: 'duration-ms', default: 60_000, min: 1, max: maxInt32 },
 } as const satisfies SettingTable;
 
 /** Mirrors Kafka's `ProducerConfig`. */

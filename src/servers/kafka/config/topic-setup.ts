@@ -17,7 +17,7 @@ export interface TopicSetup {
   /** Whether `cleanup.policy` has `compact`. Records then need a key. */
   readonly isCompacted: boolean;
   /** Whether `cleanup.policy` has `delete`. */
-  readonly deletes: boolean;
+  readonly hasDeletePolicy: boolean;
 }
 
 interface KafkaSetting {
@@ -30,21 +30,32 @@ const maxLong = '9223372036854775807';
 const maxArraySize = 2 ** 31 - 9;
 /** The broker's `message.max.bytes`. */
 export const defaultBatchBytes = 1_048_588;
-const { known } = topicSettings;
+const { known: simulatedSettings } = topicSettings;
 
-function integerSetting(type: 'int' | 'long', initial: number | string, min: number, max?: number): KafkaSetting {
+function integerSetting(
+  type: 'int' | 'long',
+  {
+    default: defaultValue,
+    min,
+    max,
+  }: { readonly default: number | string; readonly min: number; readonly max?: number },
+): KafkaSetting {
   const largest = BigInt(max ?? (type === 'int' ? 2 ** 31 - 1 : maxLong));
   const accepts = (value: string) => /^[+-]?\d{1,30}$/.test(value) && Number(value) >= min && BigInt(value) <= largest;
-  return { type, default: String(initial), accepts };
+  return { type, default: String(defaultValue), accepts };
 }
 
-function oneOf(initial: string, values: readonly string[]): KafkaSetting {
-  return { type: 'string', default: initial, accepts: (value) => values.includes(value) };
+function oneOf(defaultValue: string, values: readonly string[]): KafkaSetting {
+  return { type: 'string', default: defaultValue, accepts: (value) => values.includes(value) };
 }
 
 const splitList = (list: string) => (list === '' ? [] : list.split(',').map((item) => item.trim()));
-const flag: KafkaSetting = { type: 'boolean', default: 'false', accepts: (value) => /^(?:true|false)$/i.test(value) };
-const replicas: KafkaSetting = {
+const booleanSetting: KafkaSetting = {
+  type: 'boolean',
+  default: 'false',
+  accepts: (value) => /^(?:true|false)$/i.test(value),
+};
+const throttledReplicasSetting: KafkaSetting = {
   type: 'list',
   default: '',
   accepts: (value) => value === '*' || splitList(value).every((item) => /^(?:\d+:\d+)?$/.test(item)),
@@ -55,59 +66,73 @@ const kafkaSettings = new Map<string, KafkaSetting>(
   Object.entries({
     'cleanup.policy': {
       type: 'list',
-      default: known['cleanup.policy'].default,
+      default: simulatedSettings['cleanup.policy'].default,
       accepts: (value) => splitList(value).every((item) => item === 'compact' || item === 'delete'),
     },
-    'compression.gzip.level': integerSetting('int', -1, -1, 9),
-    'compression.lz4.level': integerSetting('int', 9, 1, 17),
+    'compression.gzip.level': integerSetting('int', { default: -1, min: -1, max: 9 }),
+    'compression.lz4.level': integerSetting('int', { default: 9, min: 1, max: 17 }),
     'compression.type': oneOf('producer', ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer']),
-    'compression.zstd.level': integerSetting('int', 3, -131_072, 22),
-    'delete.retention.ms': integerSetting('long', 86_400_000, 0),
-    'errors.deadletterqueue.group.enable': flag,
-    'file.delete.delay.ms': integerSetting('long', 60_000, 0),
-    'flush.messages': integerSetting('long', maxLong, 1),
-    'flush.ms': integerSetting('long', maxLong, 0),
-    'follower.replication.throttled.replicas': replicas,
-    'index.interval.bytes': integerSetting('int', 4096, 0),
-    'leader.replication.throttled.replicas': replicas,
-    'local.retention.bytes': integerSetting('long', -2, -2),
-    'local.retention.ms': integerSetting('long', -2, -2),
-    'max.compaction.lag.ms': integerSetting('long', maxLong, 1),
-    'max.decompressed.message.bytes': integerSetting('int', maxArraySize, 1),
-    'max.message.bytes': integerSetting('int', defaultBatchBytes, 0),
-    'message.timestamp.after.max.ms': integerSetting('long', known['message.timestamp.after.max.ms'].default, 0),
-    'message.timestamp.before.max.ms': integerSetting('long', maxLong, 0),
-    'message.timestamp.type': oneOf(known['message.timestamp.type'].default, known['message.timestamp.type'].values),
+    'compression.zstd.level': integerSetting('int', { default: 3, min: -131_072, max: 22 }),
+    'delete.retention.ms': integerSetting('long', { default: 86_400_000, min: 0 }),
+    'errors.deadletterqueue.group.enable': booleanSetting,
+    'file.delete.delay.ms': integerSetting('long', { default: 60_000, min: 0 }),
+    'flush.messages': integerSetting('long', { default: maxLong, min: 1 }),
+    'flush.ms': integerSetting('long', { default: maxLong, min: 0 }),
+    'follower.replication.throttled.replicas': throttledReplicasSetting,
+    'index.interval.bytes': integerSetting('int', { default: 4096, min: 0 }),
+    'leader.replication.throttled.replicas': throttledReplicasSetting,
+    'local.retention.bytes': integerSetting('long', { default: -2, min: -2 }),
+    'local.retention.ms': integerSetting('long', { default: -2, min: -2 }),
+    'max.compaction.lag.ms': integerSetting('long', { default: maxLong, min: 1 }),
+    'max.decompressed.message.bytes': integerSetting('int', { default: maxArraySize, min: 1 }),
+    'max.message.bytes': integerSetting('int', { default: defaultBatchBytes, min: 0 }),
+    'message.timestamp.after.max.ms': integerSetting('long', {
+      default: simulatedSettings['message.timestamp.after.max.ms'].default,
+      min: 0,
+    }),
+    'message.timestamp.before.max.ms': integerSetting('long', { default: maxLong, min: 0 }),
+    'message.timestamp.type': oneOf(
+      simulatedSettings['message.timestamp.type'].default,
+      simulatedSettings['message.timestamp.type'].values,
+    ),
     'min.cleanable.dirty.ratio': {
       type: 'double',
       default: '0.5',
       accepts: (value) => value !== '' && Number(value) >= 0 && Number(value) <= 1,
     },
-    'min.compaction.lag.ms': integerSetting('long', 0, 0),
-    'min.insync.replicas': integerSetting('int', 1, 1),
-    preallocate: flag,
-    'remote.copy.lag.bytes': integerSetting('long', -1, -1),
-    'remote.copy.lag.ms': integerSetting('long', 0, -1),
-    'remote.log.copy.disable': flag,
-    'remote.log.delete.on.disable': flag,
-    'remote.storage.enable': flag,
-    'retention.bytes': integerSetting('long', known['retention.bytes'].default, -(2 ** 63)),
-    'retention.ms': integerSetting('long', known['retention.ms'].default, -1),
-    'segment.bytes': integerSetting('int', known['segment.bytes'].default, 2 ** 20),
-    'segment.index.bytes': integerSetting('int', 10_485_760, 4),
-    'segment.jitter.ms': integerSetting('long', 0, 0),
-    'segment.ms': integerSetting('long', known['segment.ms'].default, 1),
-    'unclean.leader.election.enable': flag,
+    'min.compaction.lag.ms': integerSetting('long', { default: 0, min: 0 }),
+    'min.insync.replicas': integerSetting('int', { default: 1, min: 1 }),
+    preallocate: booleanSetting,
+    'remote.copy.lag.bytes': integerSetting('long', { default: -1, min: -1 }),
+    'remote.copy.lag.ms': integerSetting('long', { default: 0, min: -1 }),
+    'remote.log.copy.disable': booleanSetting,
+    'remote.log.delete.on.disable': booleanSetting,
+    'remote.storage.enable': booleanSetting,
+    'retention.bytes': integerSetting('long', {
+      default: simulatedSettings['retention.bytes'].default,
+      min: -(2 ** 63),
+    }),
+    'retention.ms': integerSetting('long', { default: simulatedSettings['retention.ms'].default, min: -1 }),
+    'segment.bytes': integerSetting('int', { default: simulatedSettings['segment.bytes'].default, min: 2 ** 20 }),
+    'segment.index.bytes': integerSetting('int', { default: 10_485_760, min: 4 }),
+    'segment.jitter.ms': integerSetting('long', { default: 0, min: 0 }),
+    'segment.ms': integerSetting('long', { default: simulatedSettings['segment.ms'].default, min: 1 }),
+    'unclean.leader.election.enable': booleanSetting,
   } satisfies Record<string, KafkaSetting>),
 );
 
 /** Kafka's own tests use this setting for segments below 1 MiB. DescribeConfigs omits it unless it is set. */
-const smallSegments = { name: 'internal.segment.bytes', setting: integerSetting('int', 0, known['segment.bytes'].min) };
+const smallSegments = {
+  name: 'internal.segment.bytes',
+  setting: integerSetting('int', { default: 0, min: simulatedSettings['segment.bytes'].min }),
+};
 
-const settingOf = (name: string) => (name === smallSegments.name ? smallSegments.setting : kafkaSettings.get(name));
+const findSetting = (name: string) => (name === smallSegments.name ? smallSegments.setting : kafkaSettings.get(name));
 
 /** The settings that a client can give a topic, but a scenario cannot. */
-export const clientOnlySettings: readonly string[] = [...kafkaSettings.keys()].filter((name) => !(name in known));
+export const clientOnlySettings: readonly string[] = [...kafkaSettings.keys()].filter(
+  (name) => !(name in simulatedSettings),
+);
 
 /**
  * The setup of a topic that exists from the start. The caller must have checked any of the `clientOnlySettings` with
@@ -128,7 +153,7 @@ export function declaredSetup(overrides: TopicOverrides): TopicSetup {
 export function requestedSetup(configs: readonly { name: string; value: string | null }[]): TopicSetup {
   const given = new Map<string, string>();
   for (const { name, value } of configs) {
-    const setting = settingOf(name);
+    const setting = findSetting(name);
     if (!setting) throw new KafkaRefusal('INVALID_CONFIG', `a topic has no setting ${name.slice(0, 200)}`);
     if (value === null || !setting.accepts(value.trim()))
       throw new KafkaRefusal('INVALID_CONFIG', `${name} cannot be ${value?.slice(0, 200) ?? null}`);
@@ -154,7 +179,7 @@ export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
       value: getString(given, name),
       readOnly: false,
       configSource: synonyms[0]?.source ?? configSources.default,
-      configType: configTypes[settingOf(name)?.type ?? 'string'],
+      configType: configTypes[findSetting(name)?.type ?? 'string'],
       synonyms,
     };
   });
@@ -162,7 +187,7 @@ export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
 
 function listSynonyms(name: string, givenValue: string | undefined): ConfigSynonym[] {
   const synonyms: ConfigSynonym[] = [];
-  const value = settingOf(name)?.default ?? '';
+  const value = findSetting(name)?.default ?? '';
   const brokerName = brokerNames[name];
   if (givenValue !== undefined) synonyms.push({ name, value: givenValue, source: configSources.topic });
   // A new cluster sets this for all its brokers (KIP-966).
@@ -174,14 +199,14 @@ function listSynonyms(name: string, givenValue: string | undefined): ConfigSynon
 function buildSetup(given: ReadonlyMap<string, string>): TopicSetup {
   const policies = splitList(getString(given, 'cleanup.policy'));
   const isCompacted = policies.includes('compact');
-  const deletes = policies.includes('delete');
-  const compactPolicy = deletes ? 'compact,delete' : 'compact';
+  const hasDeletePolicy = policies.includes('delete');
+  const compactPolicy = hasDeletePolicy ? 'compact,delete' : 'compact';
   return {
     given,
     config: {
       'cleanup.policy': isCompacted ? compactPolicy : 'delete',
-      'retention.ms': deletes ? getNumber(given, 'retention.ms') : -1,
-      'retention.bytes': deletes ? getNumber(given, 'retention.bytes') : -1,
+      'retention.ms': hasDeletePolicy ? getNumber(given, 'retention.ms') : -1,
+      'retention.bytes': hasDeletePolicy ? getNumber(given, 'retention.bytes') : -1,
       'segment.bytes': getNumber(given, given.has(smallSegments.name) ? smallSegments.name : 'segment.bytes'),
       'segment.ms': getNumber(given, 'segment.ms'),
       'message.timestamp.type':
@@ -197,12 +222,12 @@ function buildSetup(given: ReadonlyMap<string, string>): TopicSetup {
     maxBatchBytes: getNumber(given, 'max.message.bytes'),
     maxRecordAge: getNumber(given, 'message.timestamp.before.max.ms'),
     isCompacted,
-    deletes,
+    hasDeletePolicy,
   };
 }
 
 function getString(given: ReadonlyMap<string, string>, name: string): string {
-  return given.get(name) ?? settingOf(name)?.default ?? '';
+  return given.get(name) ?? findSetting(name)?.default ?? '';
 }
 
 function getNumber(given: ReadonlyMap<string, string>, name: string): number {

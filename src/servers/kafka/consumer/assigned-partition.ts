@@ -35,7 +35,7 @@ export class AssignedPartition implements TopicPartition {
   /** The leader epoch in which the position was last validated. */
   #leaderEpoch = 0;
   /** The time of the last lookup, if `by_duration` found no recent record. */
-  #failedLookup: Instant | null = null;
+  #lookupFailedAt: Instant | null = null;
 
   constructor(
     readonly fetcher: Fetcher,
@@ -53,7 +53,7 @@ export class AssignedPartition implements TopicPartition {
   /** The partition state that is not in the trace; null if there is none. */
   get fingerprint(): unknown {
     const epoch = Math.max(0, this.#position?.epoch ?? 0);
-    const hasEpoch = this.#leaderEpoch + epoch > 0;
+    const hasEpoch = this.#leaderEpoch > 0 || epoch > 0;
     if (!this.isPaused && !this.waitsFor && !hasEpoch) return null;
     return [partitionName(this), this.isPaused, this.waitsFor, this.#leaderEpoch, this.#position?.epoch];
   }
@@ -76,9 +76,9 @@ export class AssignedPartition implements TopicPartition {
    * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException, LogTruncationException
    */
   isReady(now: Instant): boolean {
-    const isLookupDue = this.#failedLookup !== null && now >= this.#failedLookup + requestTimeout;
+    const isLookupDue = this.#lookupFailedAt !== null && now >= this.#lookupFailedAt + requestTimeout;
     if (isLookupDue || this.waitsFor === 'no-leader') this.#resetPosition(now);
-    if (this.#failedLookup !== null || this.waitsFor) return false;
+    if (this.#lookupFailedAt !== null || this.waitsFor) return false;
     if (!this.#position) this.#findCommitted();
     if (this.isPaused) return false;
     try {
@@ -93,20 +93,23 @@ export class AssignedPartition implements TopicPartition {
   }
 
   get emptyFetchReason(): EmptyPartitionReason | null {
-    if (this.isPaused || this.waitsFor) return this.isPaused ? 'paused' : this.waitsFor;
-    const fetched = this.#position && this.#fetch(1);
-    if (this.#position && !fetched) return 'no-leader';
-    return fetched?.isHeldBack ? 'transaction' : null;
+    if (this.isPaused) return 'paused';
+    if (this.waitsFor) return this.waitsFor;
+    if (!this.#position) return null;
+    const fetched = this.#fetch(1);
+    if (!fetched) return 'no-leader';
+    return fetched.isHeldBack ? 'transaction' : null;
   }
 
-  peek(max: number): LogRecord[] {
-    return this.#fetch(max)?.records ?? [];
+  peek(maxRecords: number): LogRecord[] {
+    return this.#fetch(maxRecords)?.records ?? [];
   }
 
   read(): LogRecord | null {
-    const { records: [record] = [], next = null } = this.#fetch(1) ?? {};
-    if (!record) return null;
-    this.#position = next;
+    const fetched = this.#fetch(1);
+    const record = fetched?.records[0];
+    if (!fetched || !record) return null;
+    this.#position = fetched.next;
     this.gapStart = record.offset + 1;
     return record;
   }
@@ -125,33 +128,33 @@ export class AssignedPartition implements TopicPartition {
   seek(offset: number): void {
     this.isProvisional = false;
     this.waitsFor = null;
-    this.#failedLookup = null;
+    this.#lookupFailedAt = null;
     this.#position = null;
     this.#move({ offset, epoch: -1 }, 'seek');
   }
 
   /** Returns when an offset lookup will next succeed for a consumer waiting in poll; null if never. */
   nextLookup(now: Instant): Instant | null {
-    const since = this.#failedLookup;
-    if (since === null && this.waitsFor !== 'no-leader') return null;
-    const at = since === null ? now : since + Math.max(1, Math.ceil((now - since) / requestTimeout)) * requestTimeout;
+    const failedAt = this.#lookupFailedAt;
+    if (failedAt === null && this.waitsFor !== 'no-leader') return null;
+    const at = failedAt === null ? now : nextRetryAt(failedAt, now);
     return typeof this.#offsetForReset(at) === 'number' ? at : null;
   }
 
   /** Accounts for the lookups that the consumer made while it waited in poll until `now`. */
   catchUp(now: Instant): void {
     if (this.waitsFor === 'no-leader') this.#resetPosition(now);
-    const since = this.#failedLookup;
-    if (since === null) return;
-    const last = since + Math.floor((now - since) / requestTimeout) * requestTimeout;
-    if (last === now && last > since) this.#resetPosition(now);
-    else this.#failedLookup = last;
+    const failedAt = this.#lookupFailedAt;
+    if (failedAt === null) return;
+    const lastRetryAt = failedAt + Math.floor((now - failedAt) / requestTimeout) * requestTimeout;
+    if (lastRetryAt === now && lastRetryAt > failedAt) this.#resetPosition(now);
+    else this.#lookupFailedAt = lastRetryAt;
   }
 
   /** Fetches from the current position. Returns null if the partition has no position or no leader. */
-  #fetch(max: number, leaderEpoch = -1): FetchResult | null {
+  #fetch(maxRecords: number, leaderEpoch = -1): FetchResult | null {
     try {
-      return this.#position && this.fetcher.fetch(this.partition, this.#position, max, leaderEpoch);
+      return this.#position && this.fetcher.fetch(this.partition, this.#position, maxRecords, leaderEpoch);
     } catch (error) {
       if (hasNoLeader(error)) return null;
       throw error;
@@ -213,7 +216,7 @@ export class AssignedPartition implements TopicPartition {
   /** If `by_duration` finds no recent record, the partition has no position until a retry finds one (rule C5). */
   #resetPosition(now: Instant): void {
     const offset = this.#offsetForReset(now);
-    this.#failedLookup = offset === null ? now : null;
+    this.#lookupFailedAt = offset === null ? now : null;
     this.waitsFor = offset === 'no-leader' ? offset : null;
     if (typeof offset === 'number') this.#move({ offset, epoch: -1 }, 'reset');
     else this.#position = null;
@@ -238,4 +241,10 @@ export class AssignedPartition implements TopicPartition {
     this.#position = position;
     if (cause !== 'skipped') this.gapStart = offset;
   }
+}
+
+/** A failed lookup is retried after each `requestTimeout`. Returns the first retry that is not before `now`. */
+function nextRetryAt(failedAt: Instant, now: Instant): Instant {
+  const retries = Math.max(1, Math.ceil((now - failedAt) / requestTimeout));
+  return failedAt + retries * requestTimeout;
 }

@@ -54,15 +54,15 @@ export class Assignment {
   }
 
   /** Revokes all partitions except `kept`, and returns whether any were revoked. */
-  revoke(kept: readonly TopicPartition[], how: { readonly lost: boolean; readonly cooperative: boolean }): boolean {
-    const names = new Set(kept.map(partitionName));
-    const revoked = this.all.filter((partition) => !names.has(partitionName(partition)));
+  revoke(kept: readonly TopicPartition[], flags: { readonly lost: boolean; readonly cooperative: boolean }): boolean {
+    const keptNames = new Set(kept.map(partitionName));
+    const revoked = this.all.filter((partition) => !keptNames.has(partitionName(partition)));
     for (const partition of revoked) this.#partitions.delete(partitionName(partition));
     for (const topic of new Set(revoked.map((partition) => partition.topic))) {
       const numbers = { partitions: partitionNumbers(revoked, topic), kept: partitionNumbers(this.all, topic) };
       if (revoked.some((partition) => partition.topic === topic && partition.isPaused))
         this.#reportPaused(topic, 'rebalance');
-      this.emit({ kind: 'partitions-revoked', topic, ...numbers, ...how });
+      this.emit({ kind: 'partitions-revoked', topic, ...numbers, ...flags });
     }
     return revoked.length > 0;
   }
@@ -101,18 +101,18 @@ export class Assignment {
 
   /** Replaces provisional positions with real ones, and asks again for pending offsets. */
   poll(now: Instant): void {
-    const starting = this.all.filter(({ isProvisional, waitsFor }) => isProvisional || waitsFor === 'pending-offset');
-    for (const partition of starting) partition.isProvisional = false;
-    this.#start(starting, now);
+    const unstarted = this.all.filter(({ isProvisional, waitsFor }) => isProvisional || waitsFor === 'pending-offset');
+    for (const partition of unstarted) partition.isProvisional = false;
+    this.#start(unstarted, now);
     this.#discover(now);
   }
 
   /** When a consumer waiting in poll next discovers a partition or finds a position; null if never. */
   nextInstant(now: Instant): Instant | null {
     const waiting = this.#waitingForOffsets();
-    const isStable = waiting.length > 0 && !startingPoints(waiting).includes('pending');
+    const arePendingOffsetsResolved = waiting.length > 0 && !startingPoints(waiting).includes('pending');
     return earliest([
-      isStable ? now : null,
+      arePendingOffsetsResolved ? now : null,
       ...this.all.map((partition) => partition.nextLookup(now)),
       ...this.#metadata.map((metadata) => (metadata.isOutdated() ? metadata.nextRefresh(now) : null)),
     ]);
@@ -130,14 +130,16 @@ export class Assignment {
   }
 
   #replace(partitions: readonly TopicPartition[], now: Instant): void {
-    const before = this.#partitions;
+    const previousPartitions = this.#partitions;
     const create = ({ topic, partition }: TopicPartition) =>
       new AssignedPartition(present(this.fetchers.get(topic), topic), partition, this.reset, this.emit);
     this.#partitions = new Map(
       partitions.map((partition) => [partitionName(partition), this.find(partition) ?? create(partition)]),
     );
     this.#start(
-      this.all.filter((partition) => !before.has(partitionName(partition)) || partition.waitsFor === 'pending-offset'),
+      this.all.filter(
+        (partition) => !previousPartitions.has(partitionName(partition)) || partition.waitsFor === 'pending-offset',
+      ),
       now,
     );
   }

@@ -9,7 +9,7 @@ export class AsyncCommits {
 
   constructor(
     /** Delivers a commit to the broker. `inBackground` means that no caller is waiting for it. */
-    readonly send: (commit: SentCommit, now: Instant, inBackground: boolean) => void,
+    readonly send: (commit: SentCommit, now: Instant, options: { readonly inBackground: boolean }) => void,
     readonly emit: (event: ConsumerEvent) => void,
   ) {}
 
@@ -21,10 +21,10 @@ export class AsyncCommits {
   /** See `Consumer.deliver`. */
   deliver(commit: SentCommit, now: Instant): boolean {
     const arriving = this.#pending.splice(0, this.#pending.indexOf(commit) + 1);
-    const last = arriving.pop();
+    const requestedCommit = arriving.pop();
     for (const earlier of arriving) this.trySend(earlier.topic, () => earlier, now);
-    if (last) this.send(last, now, false);
-    return last !== undefined;
+    if (requestedCommit) this.send(requestedCommit, now, { inBackground: false });
+    return requestedCommit !== undefined;
   }
 
   /** Delivers all commits in flight. A synchronous commit must not overtake them. */
@@ -38,7 +38,7 @@ export class AsyncCommits {
    */
   trySend(topic: string, prepare: () => SentCommit, now: Instant): boolean {
     try {
-      this.send(prepare(), now, true);
+      this.send(prepare(), now, { inBackground: true });
       return true;
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;

@@ -21,7 +21,7 @@ export interface AutoCommitHost {
 export class AutoCommit {
   #dueAt: Instant = 0;
   /** Suspends the timer until the next poll, since a retry would fail in the same way. */
-  #lastFailed = false;
+  #hasLastCommitFailed = false;
 
   constructor(
     readonly config: ConsumerConfig,
@@ -35,7 +35,7 @@ export class AutoCommit {
 
   /** Commits if the interval has elapsed, even if the last commit failed. */
   poll(now: Instant): void {
-    this.#lastFailed = false;
+    this.#hasLastCommitFailed = false;
     if (now >= this.#dueAt) this.commit(now);
   }
 
@@ -49,20 +49,21 @@ export class AutoCommit {
    * that changes an offset gets its own tick (see `nextInstant`).
    */
   catchUp(now: Instant): void {
-    if (now < this.#dueAt || this.#lastFailed) return;
+    if (now < this.#dueAt || this.#hasLastCommitFailed) return;
     const interval = Math.max(1, this.config['auto.commit.interval.ms']);
-    this.commit(this.#dueAt + Math.floor((now - this.#dueAt) / interval) * interval);
+    const lastDueAt = this.#dueAt + Math.floor((now - this.#dueAt) / interval) * interval;
+    this.commit(lastDueAt);
   }
 
   commit(now: Instant): void {
     if (!this.config['enable.auto.commit']) return;
     this.restartInterval(now);
-    this.#lastFailed = this.host.positions().some((position) => !this.host.send(position, now));
+    this.#hasLastCommitFailed = this.host.positions().some((position) => !this.host.send(position, now));
   }
 
   /** When the next commit is due; null if it would change no offset. */
   nextInstant(): Instant | null {
-    if (!this.config['enable.auto.commit'] || this.#lastFailed) return null;
+    if (!this.config['enable.auto.commit'] || this.#hasLastCommitFailed) return null;
     const hasChanges = this.host.positions().some((position) => this.host.committed(position) !== position.offset);
     return hasChanges ? this.#dueAt : null;
   }

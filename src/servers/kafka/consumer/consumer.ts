@@ -20,11 +20,11 @@ import { RecordReader } from './record-reader.js';
 export class Consumer extends RecordReader implements BackgroundClient {
   readonly #membership: Membership | null;
   readonly #asyncCommits = new AsyncCommits(
-    (commit, now, inBackground) => this.#send(commit, 'async', now, inBackground),
+    (commit, now, { inBackground }) => this.#send(commit, 'async', now, { inBackground }),
     this.emit,
   );
   readonly #autoCommit: AutoCommit;
-  #waitingInPoll = false;
+  #isWaitingInPoll = false;
   #state: 'new' | 'alive' | 'frozen' | 'closed' = 'new';
 
   /** @throws KafkaRefusal ConfigException */
@@ -52,14 +52,15 @@ export class Consumer extends RecordReader implements BackgroundClient {
     const { topics, partitions } = this.options;
     this.#state = 'alive';
     this.#autoCommit.restartInterval(now);
-    const counts = topics.map((topic) => requireTopic(this.link, topic));
+    const partitionCounts = topics.map((topic) => requireTopic(this.link, topic));
     this.network.attach(this);
     if (!partitions) return;
-    const assigned = topics.flatMap((topic, index) =>
-      partitions.flatMap((partition) =>
-        topics.length > 1 && partition >= (counts[index] ?? 0) ? [] : { topic, partition },
-      ),
-    );
+    const assigned = topics.flatMap((topic, index) => {
+      const partitionCount = partitionCounts[index] ?? 0;
+      // With several topics, each gets only the partitions that it has.
+      const numbers = topics.length > 1 ? partitions.filter((partition) => partition < partitionCount) : partitions;
+      return numbers.map((partition) => ({ topic, partition }));
+    });
     this.partitions.assignProvisionally(assigned, now);
   }
 
@@ -110,7 +111,7 @@ export class Consumer extends RecordReader implements BackgroundClient {
 
   /** Stays inside an empty poll until the next `poll`. Meanwhile the consumer rejoins and auto-commits on ticks. */
   waitInPoll(): void {
-    this.#waitingInPoll = true;
+    this.#isWaitingInPoll = true;
     this.#autoCommit.waitInPoll(this.network.now);
     this.#membership?.waitInPoll();
   }
@@ -142,7 +143,7 @@ export class Consumer extends RecordReader implements BackgroundClient {
   /** Delivers a prepared commit synchronously; see `commit`. */
   sendCommit(commit: SentCommit, now: Instant): void {
     this.#asyncCommits.flush(now);
-    this.#send(commit, 'sync', now, false);
+    this.#send(commit, 'sync', now, { inBackground: false });
   }
 
   /** Puts a commit in flight; follow up with `deliver` or `loseCommit`. Throws like `prepareCommit`. */
@@ -207,8 +208,9 @@ export class Consumer extends RecordReader implements BackgroundClient {
   }
 
   nextInstant(): Instant | null {
-    const inPoll = [this.#autoCommit.nextInstant(), this.partitions.nextInstant(this.network.now)];
-    return earliest([...(this.#isActiveInPoll() ? inPoll : []), this.#membership?.nextInstant() ?? null]);
+    const instantsInPoll = [this.#autoCommit.nextInstant(), this.partitions.nextInstant(this.network.now)];
+    const instants = this.#isActiveInPoll() ? instantsInPoll : [];
+    return earliest([...instants, this.#membership?.nextInstant() ?? null]);
   }
 
   tick(now: Instant): void {
@@ -218,10 +220,10 @@ export class Consumer extends RecordReader implements BackgroundClient {
 
   #poll(now: Instant): void {
     this.#catchUp(now);
-    this.#waitingInPoll = false;
+    this.#isWaitingInPoll = false;
     this.#membership?.poll(now);
     this.partitions.poll(now);
-    if (this.#inGroup()) this.#autoCommit.poll(now);
+    if (this.#isInGroup()) this.#autoCommit.poll(now);
   }
 
   #catchUp(now: Instant): void {
@@ -232,10 +234,10 @@ export class Consumer extends RecordReader implements BackgroundClient {
 
   /** Whether the consumer waits in poll and can work there: it is not frozen, rebalancing or out of its group. */
   #isActiveInPoll(): boolean {
-    return this.#waitingInPoll && this.#state === 'alive' && this.#inGroup();
+    return this.#isWaitingInPoll && this.#state === 'alive' && this.#isInGroup();
   }
 
-  #inGroup(): boolean {
+  #isInGroup(): boolean {
     return !this.#membership || this.#membership.state === 'stable';
   }
 
@@ -244,7 +246,12 @@ export class Consumer extends RecordReader implements BackgroundClient {
     this.network.detach(this);
   }
 
-  #send(commit: SentCommit, kind: 'sync' | 'async', now: Instant, inBackground: boolean): void {
+  #send(
+    commit: SentCommit,
+    kind: 'sync' | 'async',
+    now: Instant,
+    { inBackground }: { readonly inBackground: boolean },
+  ): void {
     const error = sendOffsetCommit(this.link, this.options.group, commit, now);
     if (error)
       throw new KafkaRefusal(error, `the broker answers ${error}`, this.handleCommitError(commit, kind, error));

@@ -18,7 +18,8 @@ export interface Position {
 export interface FetchResult {
   readonly records: LogRecord[];
   /**
-   * The position after the last record if `max` records were returned; otherwise the position after all readable data.
+   * The position after the last record if `maxRecords` records were returned; otherwise the position after all readable
+   * data.
    */
   readonly next: Position;
   /** Whether an open transaction hides more records. */
@@ -36,13 +37,13 @@ export class Fetcher {
 
   /** The group's committed offset; null if there is none. */
   committed(partition: number): number | null {
-    const { committedOffset } = this.#fetchOffset(partition, false);
+    const { committedOffset } = this.#fetchOffset(partition, { requireStable: false });
     return committedOffset < 0 ? null : committedOffset;
   }
 
   /** Where a consumer starts. It is `pending` while an open transaction has an offset for the partition (rule X7). */
   startingPoint(partition: number): Position | 'pending' | null {
-    const { committedOffset, committedLeaderEpoch, errorCode } = this.#fetchOffset(partition, true);
+    const { committedOffset, committedLeaderEpoch, errorCode } = this.#fetchOffset(partition, { requireStable: true });
     if (errorCode === 'UNSTABLE_OFFSET_COMMIT') return 'pending';
     return committedOffset < 0 ? null : { offset: committedOffset, epoch: committedLeaderEpoch };
   }
@@ -53,7 +54,7 @@ export class Fetcher {
    */
   offsetFor(partitionIndex: number, timestamp: Instant): number | null {
     const topics = [{ name: this.topic, partitions: [{ partitionIndex, timestamp }] }];
-    const reply = this.link.ask('ListOffsets', { isolationLevel: this.isolationLevel, topics });
+    const reply = this.link.request('ListOffsets', { isolationLevel: this.isolationLevel, topics });
     const { errorCode, offset } = singleEntry(singleEntry(reply.topics).partitions);
     if (errorCode) throw new KafkaRefusal(errorCode, `${this.topic} has no partition ${partitionIndex}`);
     return offset < 0 ? null : offset;
@@ -66,25 +67,26 @@ export class Fetcher {
   /** Returns an epoch's end offset in the leader's log (rule L12). */
   endOfEpoch(partition: number, leaderEpoch: number): EpochEnd {
     const topics = [{ topic: this.topic, partitions: [{ partition, leaderEpoch, currentLeaderEpoch: -1 }] }];
-    return singleEntry(singleEntry(this.link.ask('OffsetForLeaderEpoch', { topics }).topics).partitions);
+    return singleEntry(singleEntry(this.link.request('OffsetForLeaderEpoch', { topics }).topics).partitions);
   }
 
   leaderEpoch(partition: number): number {
-    const { topics } = this.link.ask('Metadata', { topics: [{ name: this.topic }] });
+    const { topics } = this.link.request('Metadata', { topics: [{ name: this.topic }] });
     return singleEntry(topics).partitions[partition]?.leaderEpoch ?? 0;
   }
 
   /**
-   * Up to `max` records from a position on, without markers and, for `read_committed`, aborted records (rules L5, L7).
+   * Up to `maxRecords` records from a position on, without markers and, for `read_committed`, aborted records (rules
+   * L5, L7).
    * @throws KafkaRefusal OFFSET_OUT_OF_RANGE, FENCED_LEADER_EPOCH, or an error of a partition without a leader.
    */
-  fetch(partition: number, from: Position, max: number, leaderEpoch = -1): FetchResult {
+  fetch(partition: number, from: Position, maxRecords: number, leaderEpoch = -1): FetchResult {
     const records: LogRecord[] = [];
     let next = from;
-    while (records.length < max) {
+    while (records.length < maxRecords) {
       // Every batch is larger than its header, so this limit never returns more batches than the number of records
       // needed.
-      const reply = this.#fetch(partition, next.offset, (max - records.length) * batchHeaderBytes, leaderEpoch);
+      const reply = this.#fetch(partition, next.offset, (maxRecords - records.length) * batchHeaderBytes, leaderEpoch);
       if (reply.errorCode)
         throw new KafkaRefusal(reply.errorCode, `cannot fetch offset ${next.offset} of ${this.topic}-${partition}`);
       if (reply.records.length === 0) {
@@ -98,7 +100,7 @@ export class Fetcher {
           const offset = batch.baseOffset + record.offsetDelta;
           if (offset < from.offset) continue;
           records.push(toLogRecord(this.topic, partition, batch, record));
-          if (records.length === max) return { records, next: { offset: offset + 1, epoch }, isHeldBack: false };
+          if (records.length === maxRecords) return { records, next: { offset: offset + 1, epoch }, isHeldBack: false };
         }
         next = { offset: lastOffsetOf(batch) + 1, epoch };
       }
@@ -106,10 +108,11 @@ export class Fetcher {
     return { records, next, isHeldBack: false };
   }
 
-  #fetchOffset(partition: number, requireStable: boolean) {
+  #fetchOffset(partition: number, { requireStable }: { readonly requireStable: boolean }) {
     const topics = [{ name: this.topic, partitionIndexes: [partition] }];
-    const { groups } = this.link.ask('OffsetFetch', { requireStable, groups: [{ groupId: this.group, topics }] });
-    return singleEntry(singleEntry(singleEntry(groups).topics).partitions);
+    const { groups } = this.link.request('OffsetFetch', { requireStable, groups: [{ groupId: this.group, topics }] });
+    const group = singleEntry(groups);
+    return singleEntry(singleEntry(group.topics).partitions);
   }
 
   #fetch(partition: number, fetchOffset: number, maxBytes: number, currentLeaderEpoch: number): FetchedPartition {
@@ -117,7 +120,7 @@ export class Fetcher {
     const topics = [
       { topic, partitions: [{ partition, currentLeaderEpoch, fetchOffset, partitionMaxBytes: maxBytes }] },
     ];
-    const { responses } = this.link.ask('Fetch', { maxWaitMs: 0, minBytes: 1, maxBytes, isolationLevel, topics });
+    const { responses } = this.link.request('Fetch', { maxWaitMs: 0, minBytes: 1, maxBytes, isolationLevel, topics });
     return singleEntry(singleEntry(responses).partitions);
   }
 }
@@ -126,11 +129,12 @@ export class Fetcher {
 function isAborted(batch: RecordBatch, { abortedTransactions, records: batches }: FetchedPartition): boolean {
   if (!batch.isTransactional || !abortedTransactions?.length) return false;
   const { producerId, baseOffset } = batch;
-  const marker = batches.findLast(
+  const previousMarker = batches.findLast(
     (candidate) => candidate.marker && candidate.producerId === producerId && candidate.baseOffset < baseOffset,
   );
-  const since = marker?.baseOffset ?? -1;
+  const previousMarkerOffset = previousMarker?.baseOffset ?? -1;
   return abortedTransactions.some(
-    ({ producerId: id, firstOffset }) => id === producerId && firstOffset > since && firstOffset <= baseOffset,
+    ({ producerId: id, firstOffset }) =>
+      id === producerId && firstOffset > previousMarkerOffset && firstOffset <= baseOffset,
   );
 }

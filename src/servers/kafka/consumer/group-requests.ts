@@ -45,9 +45,16 @@ export class GroupRequests {
   join(owned: readonly TopicPartition[], now: Instant, respond: Respond<'JoinGroup'>): void {
     const { group, topics, config } = this.options;
     const { generationId: generation, userDataVersion } = this;
-    const common = encodeMemberMetadata(topics, generation, { partitions: owned, generation }, userDataVersion);
+    const defaultMetadata = encodeMemberMetadata(
+      topics,
+      generation,
+      { partitions: owned, generation },
+      userDataVersion,
+    );
     const metadataFor = (name: AssignorName) =>
-      name === 'sticky' ? encodeMemberMetadata(topics, generation, this.lastAssignment, userDataVersion) : common;
+      name === 'sticky'
+        ? encodeMemberMetadata(topics, generation, this.lastAssignment, userDataVersion)
+        : defaultMetadata;
     const request = {
       groupId: group,
       sessionTimeoutMs: config['session.timeout.ms'],
@@ -65,31 +72,36 @@ export class GroupRequests {
   }
 
   /** Sends SyncGroup. The leader includes the assignment for the whole group. */
-  sync(joined: JoinGroupReply, countOf: (topic: string) => number, now: Instant, respond: Respond<'SyncGroup'>): void {
+  sync(
+    joined: JoinGroupReply,
+    partitionCountOf: (topic: string) => number,
+    now: Instant,
+    respond: Respond<'SyncGroup'>,
+  ): void {
     const protocol = { protocolType: consumerProtocolType, protocolName: joined.protocolName };
-    const assignments = joined.skipAssignment ? [] : assignGroup(joined, countOf);
+    const assignments = joined.skipAssignment ? [] : assignGroup(joined, partitionCountOf);
     this.link.send('SyncGroup', { ...this.#sender(), ...protocol, assignments }, now, respond);
   }
 
   heartbeat(now: Instant): ErrorCode {
-    return this.link.ask('Heartbeat', this.#sender(), now).errorCode;
+    return this.link.request('Heartbeat', this.#sender(), now).errorCode;
   }
 
   /** The error that a heartbeat would get now. Does not renew the session. */
   heartbeatError(): ErrorCode {
-    return this.link.ask('ImpliedHeartbeats', this.#sender()).errorCode;
+    return this.link.request('ImpliedHeartbeats', this.#sender()).errorCode;
   }
 
   /** Starts the regular heartbeats, or stops them if `schedule` is null. */
   implyHeartbeats(schedule: HeartbeatSchedule | null, now: Instant): void {
-    this.link.ask('ImpliedHeartbeats', { ...this.#sender(), schedule }, now);
+    this.link.request('ImpliedHeartbeats', { ...this.#sender(), schedule }, now);
   }
 
   /** A dynamic member leaves the group; a static one only stops its heartbeats (rule G7). */
   leave(now: Instant): void {
     const { groupId, memberId, groupInstanceId } = this.#sender();
     if (groupInstanceId !== null) this.implyHeartbeats(null, now);
-    else this.link.ask('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId }] }, now);
+    else this.link.request('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId }] }, now);
   }
 
   #sender(): MemberIdentity & { readonly groupId: string } {

@@ -4,12 +4,12 @@ import type { GroupRequests } from './group-requests.js';
 /** A member's background thread: when its heartbeats are due, and whether it runs at all. */
 export class HeartbeatThread {
   /** Heartbeats are due at multiples of the interval from this time. */
-  #since: Instant = 0;
+  #scheduleStart: Instant = 0;
   #ranUntil: Instant = 0;
   #isFrozen = false;
   #frozenSince: Instant = 0;
   /** A heartbeat fell due while the client was frozen and has not been sent yet. */
-  #overdue = false;
+  #isOverdue = false;
 
   constructor(
     private readonly requests: GroupRequests,
@@ -30,20 +30,20 @@ export class HeartbeatThread {
   }
 
   restart(now: Instant): void {
-    this.#since = now;
+    this.#scheduleStart = now;
     this.#ranUntil = now;
-    this.#overdue = false;
+    this.#isOverdue = false;
   }
 
   /** Sends a heartbeat, and returns the broker's error code. */
   send(now: Instant): ReturnType<GroupRequests['heartbeat']> {
-    this.#overdue = false;
+    this.#isOverdue = false;
     this.#ranUntil = now;
     return this.requests.heartbeat(now);
   }
 
   /** Lets the broker assume regular heartbeats from `since` on, so that they need no ticks. */
-  resume(now: Instant, since = this.#since): void {
+  resume(now: Instant, since = this.#scheduleStart): void {
     this.requests.implyHeartbeats({ since, interval: this.interval }, now);
   }
 
@@ -60,8 +60,8 @@ export class HeartbeatThread {
   /** If a heartbeat was missed, it is due now and the timer restarts. The caller decides whether to {@link resume}. */
   thaw(now: Instant): void {
     if (now >= this.#heartbeatAfter(this.#frozenSince)) {
-      this.#since = now;
-      this.#overdue = true;
+      this.#scheduleStart = now;
+      this.#isOverdue = true;
     }
     this.#isFrozen = false;
     this.#ranUntil = now;
@@ -69,10 +69,11 @@ export class HeartbeatThread {
 
   nextDue(now: Instant): Instant {
     const from = Math.max(this.#ranUntil, now);
-    return this.#overdue ? from : this.#heartbeatAfter(from);
+    return this.#isOverdue ? from : this.#heartbeatAfter(from);
   }
 
   #heartbeatAfter(instant: Instant): Instant {
-    return this.#since + (Math.floor((instant - this.#since) / this.interval) + 1) * this.interval;
+    const elapsedIntervals = Math.floor((instant - this.#scheduleStart) / this.interval);
+    return this.#scheduleStart + (elapsedIntervals + 1) * this.interval;
   }
 }

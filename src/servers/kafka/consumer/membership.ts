@@ -20,14 +20,14 @@ import type { RebalanceListener } from './rebalance-listener.js';
 export class Membership {
   #state: MembershipState = 'unjoined';
   #isLeader = false;
-  #rejoinNeeded = true;
+  #needsRejoin = true;
   /** The next poll throws this error, once. */
   #failure: KafkaRefusal | null = null;
-  #closed = false;
+  #isClosed = false;
   /** While the client waits in poll, `max.poll.interval.ms` does not apply. */
-  #waitingInPoll = false;
+  #isWaitingInPoll = false;
   /** Whether poll returned records to the application in the middle of a rebalance. */
-  #isBusy = false;
+  #leftPollDuringRebalance = false;
   /** An assignment that arrived while the application was outside poll. */
   #pendingAssignment: Uint8Array | null = null;
   #lastPoll: Instant = 0;
@@ -68,7 +68,7 @@ export class Membership {
     const { assignors, lastAssignment } = this.#requests;
     if (assignors.includes('sticky')) return [lastAssignment];
     return isCooperative(assignors)
-      ? [this.#state, this.#isBusy, this.#pendingAssignment && [...this.#pendingAssignment]]
+      ? [this.#state, this.#leftPollDuringRebalance, this.#pendingAssignment && [...this.#pendingAssignment]]
       : [];
   }
 
@@ -85,7 +85,7 @@ export class Membership {
    */
   handleCommitError(code: string, sender: MemberIdentity): string | null {
     const isOutdated = sender.memberId !== this.memberId || sender.generationId !== this.generation;
-    if (code === 'REBALANCE_IN_PROGRESS') this.#rejoinNeeded = true;
+    if (code === 'REBALANCE_IN_PROGRESS') this.#needsRejoin = true;
     if (code !== 'UNKNOWN_MEMBER_ID' && code !== 'ILLEGAL_GENERATION' && code !== 'FENCED_INSTANCE_ID') return null;
     if (isOutdated && this.#state === 'joining') return 'RebalanceInProgressException';
     if (code === 'FENCED_INSTANCE_ID') return isOutdated ? 'CommitFailedException' : null;
@@ -95,13 +95,13 @@ export class Membership {
 
   /** Sends a heartbeat if one is due, and rejoins if needed. */
   poll(now: Instant): void {
-    this.#waitingInPoll = false;
+    this.#isWaitingInPoll = false;
     this.#enterPoll(now);
-    this.#maintain(now);
+    this.#maintainMembership(now);
   }
 
   leavePoll(): void {
-    this.#isBusy ||= this.#reply.isPending;
+    this.#leftPollDuringRebalance ||= this.#reply.isPending;
     if (this.#cannotReadReply) this.#heartbeats.pause(this.link.network.now);
   }
 
@@ -113,53 +113,53 @@ export class Membership {
   }
 
   changeMetadata(): void {
-    this.#rejoinNeeded = true;
+    this.#needsRejoin = true;
     this.#requests.userDataVersion++;
   }
 
   /** See `Consumer.waitInPoll`. */
   waitInPoll(): void {
-    this.#waitingInPoll = true;
+    this.#isWaitingInPoll = true;
     this.#enterPoll(this.link.network.now);
   }
 
   /** When the client next needs a tick. Heartbeats that would succeed need no tick. */
   nextInstant(): Instant | null {
-    if (this.#heartbeats.isFrozen || this.#closed || this.#failure) return null;
-    if (this.#waitingInPoll && this.#rejoinNeeded && !this.#reply.isPending) return this.link.network.now;
+    if (this.#heartbeats.isFrozen || this.#isClosed || this.#failure) return null;
+    if (this.#isWaitingInPoll && this.#needsRejoin && !this.#reply.isPending) return this.link.network.now;
     if (this.#state !== 'stable') return null;
-    const instants = this.#waitingInPoll ? [] : [this.#lastPoll + this.options.config['max.poll.interval.ms']];
-    if (!this.#rejoinNeeded && this.#requests.heartbeatError() !== null) instants.push(this.#nextHeartbeat());
-    if (this.#waitingInPoll && this.#isLeader && this.#metadata.isOutdated())
+    const instants = this.#isWaitingInPoll ? [] : [this.#lastPoll + this.options.config['max.poll.interval.ms']];
+    if (!this.#needsRejoin && this.#requests.heartbeatError() !== null) instants.push(this.#nextHeartbeat());
+    if (this.#isWaitingInPoll && this.#isLeader && this.#metadata.isOutdated())
       instants.push(this.#metadata.nextRefresh(this.#heartbeats.ranUntil));
     return earliest(instants);
   }
 
   tick(now: Instant): void {
-    if (this.#heartbeats.isFrozen || this.#closed || this.#failure) return;
+    if (this.#heartbeats.isFrozen || this.#isClosed || this.#failure) return;
     if (this.#state !== 'stable') {
-      if (this.#waitingInPoll) this.#maintain(now);
+      if (this.#isWaitingInPoll) this.#maintainMembership(now);
       return;
     }
-    if (!this.#waitingInPoll && now >= this.#lastPoll + this.options.config['max.poll.interval.ms']) {
+    if (!this.#isWaitingInPoll && now >= this.#lastPoll + this.options.config['max.poll.interval.ms']) {
       // The application polled too late and is now a zombie (rule G5).
       this.#requests.leave(now);
       this.#resetMembership('max.poll.interval.ms');
       return;
     }
-    if (!this.#rejoinNeeded && now >= this.#nextHeartbeat()) this.#heartbeat(now);
+    if (!this.#needsRejoin && now >= this.#nextHeartbeat()) this.#heartbeat(now);
     this.#heartbeats.runUntil(now);
-    if (this.#waitingInPoll) this.#maintain(now);
+    if (this.#isWaitingInPoll) this.#maintainMembership(now);
   }
 
   close(now: Instant): void {
-    this.#closed = true;
+    this.#isClosed = true;
     this.#reply.cancel();
     this.#requests.leave(now);
   }
 
   crash(now: Instant): void {
-    this.#closed = true;
+    this.#isClosed = true;
     this.#reply.cancel();
     this.#heartbeats.pause(now);
   }
@@ -177,33 +177,33 @@ export class Membership {
 
   /** The heartbeat thread is disabled during a JoinGroup, so only poll can read the reply. */
   get #cannotReadReply(): boolean {
-    return this.#isBusy && this.#state === 'joining';
+    return this.#leftPollDuringRebalance && this.#state === 'joining';
   }
 
   #enterPoll(now: Instant): void {
-    if (!this.#isBusy) return;
-    this.#isBusy = false;
+    if (!this.#leftPollDuringRebalance) return;
+    this.#leftPollDuringRebalance = false;
     if (this.#state === 'joining') this.#heartbeats.resume(now, now);
     this.#reply.release(now);
     if (this.#pendingAssignment) this.#applyAssignment(this.#pendingAssignment, now);
   }
 
-  #maintain(now: Instant): void {
-    if (this.#failure || this.#closed) return;
+  #maintainMembership(now: Instant): void {
+    if (this.#failure || this.#isClosed) return;
     this.#lastPoll = now;
     if (this.#reply.isPending) return;
     // Poll sends a heartbeat only if one is due (`AbstractCoordinator.pollHeartbeat`).
     if (this.#state === 'stable' && now >= this.#nextHeartbeat()) this.#heartbeat(now);
     // Only the leader starts a rebalance for new partitions, once a metadata refresh shows them (rule L11).
-    if (this.#metadata.refreshIfExpired(now) && this.#isLeader) this.#rejoinNeeded = true;
-    if (this.#rejoinNeeded && !this.#failure) this.#join(now);
+    if (this.#metadata.refreshIfExpired(now) && this.#isLeader) this.#needsRejoin = true;
+    if (this.#needsRejoin && !this.#failure) this.#join(now);
   }
 
   #heartbeat(now: Instant): void {
     const error = this.#heartbeats.send(now);
     // Another instance replaced this one. The next poll throws, and the one after it rejoins (rule G7).
     if (error === 'FENCED_INSTANCE_ID') this.#fail(error);
-    if (error === 'REBALANCE_IN_PROGRESS') this.#rejoinNeeded = true;
+    if (error === 'REBALANCE_IN_PROGRESS') this.#needsRejoin = true;
     else if (error) this.#resetMembership(error);
   }
 
@@ -215,13 +215,14 @@ export class Membership {
         now,
       );
     this.#state = 'joining';
-    this.#rejoinNeeded = false;
+    this.#needsRejoin = false;
     const onReply = this.#reply.expect<JoinGroupReply>(
       (reply, at) => (reply.errorCode ? this.#onError(reply.errorCode, at) : this.#onJoin(reply, at)),
-      ({ errorCode, memberId }, since) => {
+      ({ errorCode, memberId }, arrivedAt) => {
         // A static member learns its id only now, even if another instance has fenced it.
         this.#requests.memberId ||= memberId;
-        if (!errorCode && !this.#heartbeats.isFrozen && !this.#cannotReadReply) this.#heartbeats.resume(since, since);
+        if (!errorCode && !this.#heartbeats.isFrozen && !this.#cannotReadReply)
+          this.#heartbeats.resume(arrivedAt, arrivedAt);
       },
     );
     this.#requests.join(this.listener.owned, now, onReply);
@@ -240,7 +241,7 @@ export class Membership {
 
   #onSync({ assignment }: SyncGroupReply, now: Instant): void {
     this.#state = 'stable';
-    if (this.#isBusy) this.#pendingAssignment = assignment;
+    if (this.#leftPollDuringRebalance) this.#pendingAssignment = assignment;
     else this.#applyAssignment(assignment, now);
   }
 
@@ -256,7 +257,8 @@ export class Membership {
     this.#lastPoll = now;
     this.#requests.lastAssignment = { partitions, generation };
     const cooperative = isCooperative(this.#requests.assignors);
-    if (this.listener.afterSync(partitions, { memberId, generation, cooperative }, now)) this.#join(now);
+    const hasRevoked = this.listener.afterSync(partitions, { memberId, generation, cooperative }, now);
+    if (hasRevoked) this.#join(now);
   }
 
   /** After a JoinGroup or SyncGroup error, either rejoins at once or makes poll throw (`joinGroupIfNeeded`). */
@@ -265,11 +267,11 @@ export class Membership {
     else if (error !== 'REBALANCE_IN_PROGRESS') {
       // The client keeps its member id, so a fenced member fails on every poll until it restarts.
       this.listener.onLost(this.memberId, error);
-      this.#rejoinNeeded = true;
+      this.#needsRejoin = true;
       this.#fail(error);
       return;
     }
-    if (this.#isBusy) this.#rejoinNeeded = true;
+    if (this.#leftPollDuringRebalance) this.#needsRejoin = true;
     else this.#join(now);
   }
 
@@ -283,7 +285,7 @@ export class Membership {
     this.#state = 'unjoined';
     this.#requests.generationId = -1;
     this.#isLeader = false;
-    this.#rejoinNeeded = true;
+    this.#needsRejoin = true;
     this.#reply.cancel();
     this.#pendingAssignment = null;
     if (cause !== 'ILLEGAL_GENERATION') this.#requests.memberId = '';

@@ -5,14 +5,14 @@ type ReplyHandler<Reply> = (reply: Reply, now: Instant) => void;
 /** Tracks a client's one request in flight. While the client does not read the connection, the reply is held back. */
 export class PendingReply {
   /** The number of the request in flight, if any. */
-  #request: number | null = null;
-  #lastRequest = 0;
-  #held: ((now: Instant) => void) | null = null;
+  #requestNumber: number | null = null;
+  #lastRequestNumber = 0;
+  #deliverHeldReply: ((now: Instant) => void) | null = null;
 
-  constructor(readonly isUnread: () => boolean) {}
+  constructor(readonly isReadingPaused: () => boolean) {}
 
   get isPending(): boolean {
-    return this.#request !== null;
+    return this.#requestNumber !== null;
   }
 
   /**
@@ -20,29 +20,29 @@ export class PendingReply {
    * `onArrival` runs first, even if the reply is held back.
    */
   expect<Reply>(onReply: ReplyHandler<Reply>, onArrival?: ReplyHandler<Reply>): ReplyHandler<Reply> {
-    const request = ++this.#lastRequest;
-    this.#request = request;
+    const requestNumber = ++this.#lastRequestNumber;
+    this.#requestNumber = requestNumber;
     return (reply, at) => {
-      if (request === this.#request) onArrival?.(reply, at);
+      if (requestNumber === this.#requestNumber) onArrival?.(reply, at);
       const deliver = (now: Instant) => {
-        if (request !== this.#request) return;
-        this.#request = null;
+        if (requestNumber !== this.#requestNumber) return;
+        this.#requestNumber = null;
         onReply(reply, now);
       };
-      if (this.isUnread()) this.#held = deliver;
+      if (this.isReadingPaused()) this.#deliverHeldReply = deliver;
       else deliver(at);
     };
   }
 
   cancel(): void {
-    this.#request = null;
+    this.#requestNumber = null;
   }
 
   /** Delivers the held reply if the client is reading the connection again. */
   release(now: Instant): void {
-    if (this.isUnread()) return;
-    const held = this.#held;
-    this.#held = null;
-    held?.(now);
+    if (this.isReadingPaused()) return;
+    const deliverHeldReply = this.#deliverHeldReply;
+    this.#deliverHeldReply = null;
+    deliverHeldReply?.(now);
   }
 }

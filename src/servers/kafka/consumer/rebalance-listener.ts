@@ -18,9 +18,9 @@ export class RebalanceListener {
   }
 
   /** Auto-commits. Only a cooperative member that is still in the group keeps its partitions (rules C11, G6, G15). */
-  beforeJoin(how: { readonly lost: boolean; readonly cooperative: boolean }, now: Instant): void {
+  beforeJoin(flags: { readonly lost: boolean; readonly cooperative: boolean }, now: Instant): void {
     this.autoCommit.commit(now);
-    if (how.lost || !how.cooperative) this.partitions.revoke([], how);
+    if (flags.lost || !flags.cooperative) this.partitions.revoke([], flags);
   }
 
   /** Returns whether any partitions were revoked. Auto-commit does not cover them (rule G17). */

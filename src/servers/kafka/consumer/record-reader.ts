@@ -83,11 +83,13 @@ export abstract class RecordReader {
   readyPartitions(now: Instant): TopicPartition[] {
     const { topics } = this.options;
     const last = this.#lastRead;
-    const isAfter = ({ topic, partition }: TopicPartition) =>
-      (topics.indexOf(topic) - topics.indexOf(last.topic) || partition - last.partition) > 0;
+    const isAfterLastRead = ({ topic, partition }: TopicPartition) => {
+      const topicOrder = topics.indexOf(topic) - topics.indexOf(last.topic);
+      return topicOrder === 0 ? partition > last.partition : topicOrder > 0;
+    };
     const ready = this.partitions.all.filter((partition) => partition.isReady(now));
-    const inTurn = [...ready.filter(isAfter), ...ready.filter((partition) => !isAfter(partition))];
-    return inTurn.map(({ topic, partition }) => ({ topic, partition }));
+    const rotated = [...ready.filter(isAfterLastRead), ...ready.filter((partition) => !isAfterLastRead(partition))];
+    return rotated.map(({ topic, partition }) => ({ topic, partition }));
   }
 
   /** Returns why a partition that is not ready yields no records; null if it has none or is not assigned. */
@@ -151,7 +153,7 @@ export abstract class RecordReader {
   protected get readerFingerprint(): unknown[] {
     const { topic } = this.#lastRead;
     const partitions = this.partitions.all.map(({ fingerprint }) => fingerprint);
-    return [...partitions, topic === this.firstTopic ? null : topic].filter((name) => name !== null);
+    return [...partitions, topic === this.firstTopic ? null : topic].filter((part) => part !== null);
   }
 
   #fetcherOf(topic: string): Fetcher {

@@ -27,8 +27,8 @@ const lingerMilliseconds = 10;
 export class KeylessPartitioner {
   readonly #random: (count: number) => number;
   #partition = 0;
-  #bytes = 0;
-  #since: Instant | null = null;
+  #batchBytes = 0;
+  #lastSwitchAt: Instant | null = null;
 
   constructor(
     readonly config: ProducerConfig,
@@ -38,19 +38,19 @@ export class KeylessPartitioner {
   }
 
   /** Picks the partition for a record of size `bytes`. */
-  next(partitions: number, bytes: number, now: Instant): number {
+  next(partitionCount: number, bytes: number, now: Instant): number {
     const policy = switchPolicies[this.config['partitioner.class']];
-    if (policy === 'random') return this.#random(partitions);
-    this.#since ??= now;
-    if (policy === 'time' && now - this.#since > lingerMilliseconds) {
+    if (policy === 'random') return this.#random(partitionCount);
+    this.#lastSwitchAt ??= now;
+    if (policy === 'time' && now - this.#lastSwitchAt > lingerMilliseconds) {
       this.#partition++;
-      this.#since = now;
+      this.#lastSwitchAt = now;
     }
-    const partition = this.#partition % partitions;
-    this.#bytes += bytes;
-    if (policy === 'next' || (policy === 'batch' && this.#bytes >= this.config['batch.size'])) {
-      this.#partition = (partition + 1) % partitions;
-      this.#bytes = 0;
+    const partition = this.#partition % partitionCount;
+    this.#batchBytes += bytes;
+    if (policy === 'next' || (policy === 'batch' && this.#batchBytes >= this.config['batch.size'])) {
+      this.#partition = (partition + 1) % partitionCount;
+      this.#batchBytes = 0;
     }
     return partition;
   }

@@ -10,17 +10,17 @@ export function murmur2(data: Uint8Array): number {
 
   const wholeWords = data.length >> 2;
   for (let word = 0; word < wholeWords; word++) {
-    let k = Math.imul(view.getInt32(word * 4, true), multiplier);
-    k ^= k >>> shift;
-    k = Math.imul(k, multiplier);
-    hash = Math.imul(hash, multiplier) ^ k;
+    let mixedWord = Math.imul(view.getInt32(word * 4, true), multiplier);
+    mixedWord ^= mixedWord >>> shift;
+    mixedWord = Math.imul(mixedWord, multiplier);
+    hash = Math.imul(hash, multiplier) ^ mixedWord;
   }
 
-  const tail = wholeWords * 4;
-  const left = data.length - tail;
-  if (left >= 3) hash ^= view.getUint8(tail + 2) << 16;
-  if (left >= 2) hash ^= view.getUint8(tail + 1) << 8;
-  if (left >= 1) hash = Math.imul(hash ^ view.getUint8(tail), multiplier);
+  const tailStart = wholeWords * 4;
+  const tailBytes = data.length - tailStart;
+  if (tailBytes >= 3) hash ^= view.getUint8(tailStart + 2) << 16;
+  if (tailBytes >= 2) hash ^= view.getUint8(tailStart + 1) << 8;
+  if (tailBytes >= 1) hash = Math.imul(hash ^ view.getUint8(tailStart), multiplier);
 
   hash ^= hash >>> 13;
   hash = Math.imul(hash, multiplier);

@@ -6,18 +6,21 @@ export type PartitionerName = (typeof PARTITIONERS)[number];
 
 /** CRC-32 of `data` as zlib computes it, unsigned. */
 export function crc32(data: Uint8Array): number {
+  const reversedPolynomial = 0xedb88320;
   let crc = 0xffffffff;
   for (const byte of data) {
     crc ^= byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? reversedPolynomial : 0);
   }
   return ~crc >>> 0;
 }
 
 /** 32-bit FNV-1a of `data`, as a signed integer. */
 export function fnv1a(data: Uint8Array): number {
-  let hash = 0x811c9dc5 | 0;
-  for (const byte of data) hash = Math.imul(hash ^ byte, 0x01000193);
+  const offsetBasis = 0x811c9dc5;
+  const prime = 0x01000193;
+  let hash = offsetBasis | 0;
+  for (const byte of data) hash = Math.imul(hash ^ byte, prime);
   return hash;
 }
 

@@ -50,14 +50,14 @@ export class Producer {
   readonly #producerId: number;
   readonly #sequences = new Sequences();
   /** The partitioner for keyless records in each topic. */
-  readonly #keyless = new Map<string, KeylessPartitioner>();
+  readonly #keylessPartitioners = new Map<string, KeylessPartitioner>();
   readonly #metadata = new Map<string, TopicMetadata>();
   /** The numbers of unacknowledged sends in each partition, oldest first. */
   readonly #inFlight = new Map<string, number[]>();
   /** Empty without a transactional id. */
-  readonly #records = new TransactionRecords<EnqueuedRecord, Acknowledgement>();
+  readonly #transactionRecords = new TransactionRecords<EnqueuedRecord, Acknowledgement>();
   #lastSend = 0;
-  #firstOfTransaction = 0;
+  #firstSendOfTransaction = 0;
   #hasFatalError = false;
 
   /** @throws KafkaRefusal ConfigException */
@@ -65,10 +65,10 @@ export class Producer {
     this.config = configureProducer(config);
     this.#link = new BrokerLink(network, clientId);
     // Every producer takes an id, because it also seeds the partitioner.
-    this.#producerId = this.#link.ask('InitProducerId', { transactionalId: null }).producerId;
+    this.#producerId = this.#link.request('InitProducerId', { transactionalId: null }).producerId;
     this.transactions = new Transactions(this.#link, this.config, {
       begin: () => {
-        this.#firstOfTransaction = this.#lastSend + 1;
+        this.#firstSendOfTransaction = this.#lastSend + 1;
       },
       flush: (now) => this.#flush(now),
       dropUnsent: () => this.#dropUnsent(),
@@ -91,7 +91,7 @@ export class Producer {
       send: ++this.#lastSend,
     };
     const identity = this.#resolveIdentity(enqueued);
-    if (this.transactions.id !== null) this.#records.add(enqueued, identity);
+    if (this.transactions.id !== null) this.#transactionRecords.add(enqueued, identity);
     this.#inFlightOf(enqueued.record).push(enqueued.send);
     return enqueued;
   }
@@ -116,10 +116,10 @@ export class Producer {
    * record, to retry it after the earlier one.
    */
   ack(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
-    const outcome = this.#records.outcomeOf(enqueued.send);
+    const outcome = this.#transactionRecords.outcomeOf(enqueued.send);
     if (outcome instanceof KafkaRefusal) throw outcome;
     if (outcome) return outcome;
-    if (!this.#records.isSent(enqueued.send)) this.transactions.beforeRecord(now);
+    if (!this.#transactionRecords.isSent(enqueued.send)) this.transactions.beforeRecord(now);
     const timestamp = enqueued.createTime ?? now;
     const { errorCode, errorMessage, baseOffset, logAppendTimeMs } = this.#deliver(enqueued, timestamp, now);
     const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
@@ -129,7 +129,7 @@ export class Producer {
     this.markSent(enqueued);
     if (errorCode !== null && errorCode !== 'REQUEST_TIMED_OUT') {
       const refusal = new KafkaRefusal(errorCode, errorMessage ?? '', produceException(errorCode, this.config.retries));
-      if (this.#records.isUnanswered(enqueued.send) && !isRetriedSend(errorCode))
+      if (this.#transactionRecords.isUnanswered(enqueued.send) && !isRetriedSend(errorCode))
         this.handleSendError(enqueued, errorCode);
       if (this.config.acks !== '0') throw refusal;
       this.#removeFromInFlight(enqueued);
@@ -139,11 +139,17 @@ export class Producer {
     const { topic, partition, key, value, headers } = enqueued.record;
     const storedAt = logAppendTimeMs === -1 ? timestamp : logAppendTimeMs;
     const appended: LogRecord = { topic, partition, offset: baseOffset, key, value, headers, timestamp: storedAt };
+    // After REQUEST_TIMED_OUT, the leader has the record, but the follower does not yet.
     if (errorCode) return { enqueued, appended, offset: null, refusal: null };
     this.#removeFromInFlight(enqueued);
-    const answer = { enqueued: acked, appended, offset: this.config.acks === '0' ? -1 : baseOffset, refusal: null };
-    this.#records.setOutcome(enqueued.send, answer);
-    return answer;
+    const acknowledgement = {
+      enqueued: acked,
+      appended,
+      offset: this.config.acks === '0' ? -1 : baseOffset,
+      refusal: null,
+    };
+    this.#transactionRecords.setOutcome(enqueued.send, acknowledgement);
+    return acknowledgement;
   }
 
   /**
@@ -151,8 +157,8 @@ export class Producer {
    * for the partition and renumbers the remaining sends (KIP-360). A transactional one can only abort (rule X8).
    */
   nack(enqueued: EnqueuedRecord, code = 'REQUEST_TIMED_OUT'): EnqueuedRecord {
-    if (this.transactions.id === null) this.#sequences.renumber(enqueued, true);
-    else if (enqueued.send >= this.#firstOfTransaction) this.transactions.failRecord(code);
+    if (this.transactions.id === null) this.#sequences.renumber(enqueued, { isAbandoned: true });
+    else if (enqueued.send >= this.#firstSendOfTransaction) this.transactions.failRecord(code);
     this.#removeFromInFlight(enqueued);
     return { ...enqueued, state: 'nacked' };
   }
@@ -180,21 +186,21 @@ export class Producer {
     if (this.transactions.id === null) return;
     for (const earlierSend of this.#inFlightOf(record)) {
       if (earlierSend > send) break;
-      this.#records.markSent(earlierSend);
+      this.#transactionRecords.markSent(earlierSend);
     }
   }
 
   /** Delivers the transaction's records before its end. Returns false if one has to wait for a retry. */
   #flush(now: Instant): boolean {
-    for (const enqueued of this.#records.unanswered()) {
+    for (const enqueued of this.#transactionRecords.unanswered()) {
       try {
         if (this.ack(enqueued, now).offset === null) return false;
       } catch (error) {
         if (!(error instanceof KafkaRefusal)) throw error;
         // The earlier records have their replies, so no retry can close the gap.
         if (error.code === 'OUT_OF_ORDER_SEQUENCE_NUMBER') this.nack(enqueued, error.code);
-        if (this.#records.isUnanswered(enqueued.send)) return false;
-        this.#records.setOutcome(enqueued.send, error);
+        if (this.#transactionRecords.isUnanswered(enqueued.send)) return false;
+        this.#transactionRecords.setOutcome(enqueued.send, error);
         if (this.transactions.state !== 'aborting') return false;
       }
     }
@@ -203,8 +209,10 @@ export class Producer {
 
   #dropUnsent(): void {
     const aborted = new KafkaRefusal('TransactionAbortedException', 'the transaction was aborted before it was sent');
-    for (const enqueued of this.#records.unanswered().filter(({ send }) => !this.#records.isSent(send))) {
-      this.#records.setOutcome(enqueued.send, aborted);
+    for (const enqueued of this.#transactionRecords
+      .unanswered()
+      .filter(({ send }) => !this.#transactionRecords.isSent(send))) {
+      this.#transactionRecords.setOutcome(enqueued.send, aborted);
       this.#removeFromInFlight(enqueued);
     }
   }
@@ -218,7 +226,7 @@ export class Producer {
 
   #removeFromInFlight({ record, send }: EnqueuedRecord): void {
     const sends = this.#inFlightOf(record);
-    this.#records.settle(send);
+    this.#transactionRecords.settle(send);
     if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
   }
 
@@ -229,8 +237,9 @@ export class Producer {
   #deliver(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
     const reply = this.#produce(enqueued, timestamp, now);
     if (reply.errorCode !== 'OUT_OF_ORDER_SEQUENCE_NUMBER' || this.transactions.id !== null) return reply;
-    if (this.#inFlightOf(enqueued.record)[0] !== enqueued.send || this.#sequences.isOvertaken(enqueued)) return reply;
-    this.#sequences.renumber(enqueued, false);
+    const [oldestInFlight] = this.#inFlightOf(enqueued.record);
+    if (oldestInFlight !== enqueued.send || this.#sequences.isOvertaken(enqueued)) return reply;
+    this.#sequences.renumber(enqueued, { isAbandoned: false });
     return this.#produce(enqueued, timestamp, now);
   }
 
@@ -238,15 +247,15 @@ export class Producer {
   #produce(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
     const { record } = enqueued;
     const transactionalId = this.transactions.id;
-    const plain = createBatch(
+    const plainBatch = createBatch(
       record,
       timestamp,
-      this.#records.identityOf(enqueued.send) ?? this.#resolveIdentity(enqueued),
+      this.#transactionRecords.identityOf(enqueued.send) ?? this.#resolveIdentity(enqueued),
     );
-    const batch = transactionalId === null ? plain : { ...plain, isTransactional: true };
+    const batch = transactionalId === null ? plainBatch : { ...plainBatch, isTransactional: true };
     const topicData = [{ name: record.topic, partitionData: [{ index: record.partition, records: [batch] }] }];
     const acks = this.config.acks === 'all' ? -1 : Number(this.config.acks);
-    const { responses } = this.#link.ask('Produce', { transactionalId, acks, timeoutMs: 0, topicData }, now);
+    const { responses } = this.#link.request('Produce', { transactionalId, acks, timeoutMs: 0, topicData }, now);
     return singleEntry(singleEntry(responses).partitionResponses);
   }
 
@@ -261,7 +270,8 @@ export class Producer {
   #partitionFor(record: NewRecord): number {
     try {
       const count = this.#partitionCount(record);
-      const partition = record.partition ?? this.#byKey(record.key, count) ?? this.#keylessPartition(record, count);
+      const partition =
+        record.partition ?? this.#keyedPartition(record.key, count) ?? this.#keylessPartition(record, count);
       if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;
       throw new KafkaRefusal('UNKNOWN_TOPIC_OR_PARTITION', `${record.topic} has no partition ${partition}`);
     } catch (error) {
@@ -286,13 +296,14 @@ export class Producer {
     return metadata.partitions;
   }
 
-  #byKey(key: string | null, partitions: number): number | null {
+  #keyedPartition(key: string | null, partitions: number): number | null {
     return key === null ? null : partitionOfKey(this.config['partitioner.class'], key, partitions);
   }
 
   #keylessPartition(record: NewRecord, partitions: number): number {
-    const keyless = this.#keyless.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);
-    this.#keyless.set(record.topic, keyless);
-    return keyless.next(partitions, batchBytes(createBatch(record, 0)), this.#link.network.now);
+    const partitioner =
+      this.#keylessPartitioners.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);
+    this.#keylessPartitioners.set(record.topic, partitioner);
+    return partitioner.next(partitions, batchBytes(createBatch(record, 0)), this.#link.network.now);
   }
 }

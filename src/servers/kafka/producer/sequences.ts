@@ -12,9 +12,9 @@ interface SendState {
 interface PartitionSequence {
   readonly producer: ProducerIdentity;
   epoch: number;
-  next: number;
-  /** The sends, keyed by number. A send is `settled` once it is appended or abandoned, and is then never renumbered. */
-  readonly sends: Map<number, { epoch: number; sequence: number; settled: boolean }>;
+  nextSequence: number;
+  /** The sends, keyed by number. A send is settled once it is appended or abandoned, and is then never renumbered. */
+  readonly sends: Map<number, { epoch: number; sequence: number; isSettled: boolean }>;
 }
 
 /** Numbers the sends of an idempotent producer (rule P6). */
@@ -27,16 +27,16 @@ export class Sequences {
    */
   assignIdentity({ record, send }: SendState, producer: ProducerIdentity): BatchIdentity {
     const { producerId, producerEpoch } = producer;
-    const known = this.#partitions.get(partitionName(record));
-    const isCurrent = known?.producer.producerId === producerId && known.producer.producerEpoch === producerEpoch;
+    const existing = this.#partitions.get(partitionName(record));
+    const isCurrent = existing?.producer.producerId === producerId && existing.producer.producerEpoch === producerEpoch;
     const numbering: PartitionSequence = isCurrent
-      ? known
-      : { producer, epoch: producerEpoch, next: 0, sends: new Map() };
+      ? existing
+      : { producer, epoch: producerEpoch, nextSequence: 0, sends: new Map() };
     this.#partitions.set(partitionName(record), numbering);
     const numbered = numbering.sends.get(send) ?? {
       epoch: numbering.epoch,
-      sequence: numbering.next++,
-      settled: false,
+      sequence: numbering.nextSequence++,
+      isSettled: false,
     };
     numbering.sends.set(send, numbered);
     return { producerId, producerEpoch: numbered.epoch, baseSequence: numbered.sequence };
@@ -44,29 +44,29 @@ export class Sequences {
 
   settle({ record, send }: SendState): void {
     const numbered = this.#partitions.get(partitionName(record))?.sends.get(send);
-    if (numbered) numbered.settled = true;
+    if (numbered) numbered.isSettled = true;
   }
 
   /** Whether a later send to the same partition was already appended or abandoned. */
   isOvertaken({ record, send }: SendState): boolean {
     const sends = this.#partitions.get(partitionName(record))?.sends ?? [];
-    return [...sends].some(([number, { settled }]) => number > send && settled);
+    return [...sends].some(([number, { isSettled }]) => number > send && isSettled);
   }
 
   /**
    * Starts a new epoch for the partition and renumbers the remaining sends, including this one unless it is abandoned.
    */
-  renumber({ record, send: number }: SendState, isAbandoned: boolean): void {
+  renumber({ record, send: sendNumber }: SendState, { isAbandoned }: { readonly isAbandoned: boolean }): void {
     const numbering = this.#partitions.get(partitionName(record));
-    const cause = numbering?.sends.get(number);
-    if (!numbering || !cause) return;
-    cause.settled = isAbandoned;
+    const failedSend = numbering?.sends.get(sendNumber);
+    if (!numbering || !failedSend) return;
+    failedSend.isSettled = isAbandoned;
     numbering.epoch++;
-    numbering.next = 0;
+    numbering.nextSequence = 0;
     for (const send of numbering.sends.values()) {
-      if (send.settled) continue;
+      if (send.isSettled) continue;
       send.epoch = numbering.epoch;
-      send.sequence = numbering.next++;
+      send.sequence = numbering.nextSequence++;
     }
   }
 }

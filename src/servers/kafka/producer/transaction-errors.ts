@@ -11,7 +11,7 @@ export interface TransactionFailure {
   readonly exception: string;
 }
 
-const retried = [
+const retriedErrors = [
   'CONCURRENT_TRANSACTIONS',
   'COORDINATOR_LOAD_IN_PROGRESS',
   'COORDINATOR_NOT_AVAILABLE',
@@ -36,7 +36,7 @@ const endTxnFailures: Failures = {
   INVALID_TXN_STATE: fatal('InvalidTxnStateException'),
 };
 
-const failures: Readonly<Record<TransactionCallName, Failures>> = {
+const failuresByCall: Readonly<Record<TransactionCallName, Failures>> = {
   'init-transactions': {
     CLUSTER_AUTHORIZATION_FAILED: { state: 'uninitialized', exception: 'ClusterAuthorizationException' },
     TRANSACTIONAL_ID_AUTHORIZATION_FAILED: {
@@ -60,7 +60,9 @@ const failures: Readonly<Record<TransactionCallName, Failures>> = {
  * Returns the effect of a broker error on a transactional call, or null if the client retries until the call times out.
  */
 export function classifyCallError(call: TransactionCallName, code: string): TransactionFailure | null {
-  return retried.includes(code) ? null : (failures[call][code] ?? commonFailures[code] ?? fatal('KafkaException'));
+  if (retriedErrors.includes(code)) return null;
+  const knownFailure = failuresByCall[call][code] ?? commonFailures[code];
+  return knownFailure ?? fatal('KafkaException');
 }
 
 const fatalForRecords = [

@@ -43,7 +43,7 @@ export interface RecordQueue {
 }
 
 /** The producer's state during each call that the Java client requires the application to retry after a timeout. */
-const statesDuring = {
+const statesDuringCall = {
   'init-transactions': 'initializing',
   'commit-transaction': 'committing',
   'abort-transaction': 'aborting',
@@ -51,7 +51,7 @@ const statesDuring = {
 
 /** Corresponds to `TransactionManager.State`. */
 export type TransactionState =
-  | (typeof statesDuring)[keyof typeof statesDuring]
+  | (typeof statesDuringCall)[keyof typeof statesDuringCall]
   | TransactionFailure['state']
   | 'ready'
   | 'in-transaction';
@@ -115,16 +115,15 @@ export class Transactions {
 
   /** Runs the client's checks. Throws like `begin`. */
   prepare(call: TransactionCall): TransactionRequest {
-    this.#admit(call);
+    this.#validateAndBeginCall(call);
     const isEnd = call.name === 'commit-transaction' || call.name === 'abort-transaction';
     const isLocal = isEnd && !this.#clientState.isStarted;
-    /** The client's state if the reply is lost. */
-    let unanswered: ClientState | null = null;
+    let stateIfReplyLost: ClientState | null = null;
     let hasTimedOut = false;
     const timeOut = () => {
       if (hasTimedOut) return;
       hasTimedOut = true;
-      this.#clientState = unanswered ?? this.#clientState;
+      this.#clientState = stateIfReplyLost ?? this.#clientState;
       if (call.name === 'send-offsets') this.#update({ lateOffsets: [...this.#clientState.lateOffsets, call] });
     };
     const refuse = (code: string) => {
@@ -134,10 +133,10 @@ export class Transactions {
       return failure?.exception ?? 'TimeoutException';
     };
     const send = (now: Instant) => {
-      const isClear = this.#sendLateOffsets(now) && (!isEnd || this.records.flush(now));
-      this.#throwError();
-      unanswered = this.#clientState;
-      const code = isClear ? this.#sendRequest(call, isLocal, now) : 'REQUEST_TIMED_OUT';
+      const isQueueFlushed = this.#sendLateOffsets(now) && (!isEnd || this.records.flush(now));
+      this.#throwIfFailed();
+      stateIfReplyLost = this.#clientState;
+      const code = isQueueFlushed ? this.#sendRequest(call, isLocal, now) : 'REQUEST_TIMED_OUT';
       if (code) throw new KafkaRefusal(code, `the broker answers ${code}`, refuse(code));
     };
     return { isLocal, send, timeOut, refuse };
@@ -163,7 +162,7 @@ export class Transactions {
   /** @throws KafkaRefusal if the transaction has failed since the record was queued. */
   beforeRecord(now: Instant): void {
     this.#sendLateOffsets(now);
-    this.#throwError();
+    this.#throwIfFailed();
   }
 
   /** Call this when the producer gives up on a record. */
@@ -171,20 +170,21 @@ export class Transactions {
     if (this.state === 'in-transaction' || this.state === 'committing') this.#fail(classifyRecordError(code));
   }
 
-  #admit(call: TransactionCall): void {
+  #validateAndBeginCall(call: TransactionCall): void {
     if (call.name === 'send-offsets') {
-      const negative = call.offsets.find(({ offset }) => offset < 0);
-      if (negative) throw new KafkaRefusal('IllegalArgumentException', `Invalid negative offset ${negative.offset}`);
+      const negativeOffset = call.offsets.find(({ offset }) => offset < 0);
+      if (negativeOffset)
+        throw new KafkaRefusal('IllegalArgumentException', `Invalid negative offset ${negativeOffset.offset}`);
       this.#require('in-transaction', 'send offsets');
       this.#update({ isStarted: true });
       return;
     }
-    const state = statesDuring[call.name];
+    const state = statesDuringCall[call.name];
     const isAbort = call.name === 'abort-transaction';
     if (this.state === state) return;
+    const isAbortAfterError = isAbort && this.state === 'abortable-error';
     if (call.name === 'init-transactions') this.#require('uninitialized', 'initialize transactions');
-    else if (!isAbort || this.state !== 'abortable-error')
-      this.#require('in-transaction', isAbort ? 'abort' : 'commit');
+    else if (!isAbortAfterError) this.#require('in-transaction', isAbort ? 'abort' : 'commit');
     if (isAbort) this.records.dropUnsent();
     this.#update({ state, error: null });
   }
@@ -202,21 +202,22 @@ export class Transactions {
   }
 
   /** Anything queued before an error fails with that error. */
-  #throwError(): void {
+  #throwIfFailed(): void {
     const { error } = this.#clientState;
     if (error) throw new KafkaRefusal('KafkaException', `the transaction has failed with ${error}`, error);
   }
 
   /** Returns false if the client has to retry a call. */
   #sendLateOffsets(now: Instant): boolean {
-    for (let [call] = this.#clientState.lateOffsets; call; [call] = this.#clientState.lateOffsets) {
+    while (true) {
+      const [call] = this.#clientState.lateOffsets;
+      if (!call) return true;
       const code = this.#commitOffsets(call, now);
       const failure = code && classifyCallError(call.name, code);
       if (code && !failure) return false;
       this.#update({ lateOffsets: this.#clientState.lateOffsets.slice(1) });
       if (failure && (this.state !== 'aborting' || failure.state === 'fatal-error')) this.#fail(failure);
     }
-    return true;
   }
 
   #sendRequest(call: TransactionCall, isLocal: boolean, now: Instant): ErrorCode {
@@ -226,13 +227,18 @@ export class Transactions {
       return null;
     }
     const { id: transactionalId, config, link } = this;
-    const ask = () =>
+    const sendOnce = () =>
       call.name === 'init-transactions'
-        ? link.ask('InitProducerId', { transactionalId, transactionTimeoutMs: config['transaction.timeout.ms'] }, now)
-        : link.ask('EndTxn', { ...this.#sender(), committed: call.name === 'commit-transaction' }, now);
-    const first = ask();
+        ? link.request(
+            'InitProducerId',
+            { transactionalId, transactionTimeoutMs: config['transaction.timeout.ms'] },
+            now,
+          )
+        : link.request('EndTxn', { ...this.#sender(), committed: call.name === 'commit-transaction' }, now);
+    const firstReply = sendOnce();
     // The coordinator returns this error while it aborts an earlier producer's transaction.
-    const { errorCode, producerId, producerEpoch } = first.errorCode === 'CONCURRENT_TRANSACTIONS' ? ask() : first;
+    const { errorCode, producerId, producerEpoch } =
+      firstReply.errorCode === 'CONCURRENT_TRANSACTIONS' ? sendOnce() : firstReply;
     if (!errorCode) this.#update({ state: 'ready', producer: { producerId, producerEpoch }, isStarted: false });
     return errorCode;
   }
@@ -242,10 +248,9 @@ export class Transactions {
       name: topic,
       partitions: [{ partitionIndex: partition, committedOffset: offset, committedMetadata: metadata }],
     }));
-    const reply = this.link.ask('TxnOffsetCommit', { ...this.#sender(), ...group, topics }, now);
-    return (
-      reply.topics.map(({ partitions }) => singleEntry(partitions).errorCode).find((code) => code !== null) ?? null
-    );
+    const reply = this.link.request('TxnOffsetCommit', { ...this.#sender(), ...group, topics }, now);
+    const errorCodes = reply.topics.map(({ partitions }) => singleEntry(partitions).errorCode);
+    return errorCodes.find((code) => code !== null) ?? null;
   }
 
   #sender() {

@@ -36,36 +36,36 @@ import type {
 } from './transactions.js';
 
 interface Messages {
-  AddOffsetsToTxn: [AddOffsetsToTxnRequest, AddOffsetsToTxnReply];
-  AddPartitionsToTxn: [AddPartitionsToTxnRequest, AddPartitionsToTxnReply];
-  CreatePartitions: [CreatePartitionsRequest, CreatePartitionsReply];
-  CreateTopics: [CreateTopicsRequest, CreateTopicsReply];
-  DeleteGroups: [DeleteGroupsRequest, DeleteGroupsReply];
-  DeleteRecords: [DeleteRecordsRequest, DeleteRecordsReply];
-  DeleteTopics: [DeleteTopicsRequest, DeleteTopicsReply];
-  DescribeConfigs: [DescribeConfigsRequest, DescribeConfigsReply];
-  DescribeGroups: [DescribeGroupsRequest, DescribeGroupsReply];
-  EndTxn: [EndTxnRequest, EndTxnReply];
-  Fetch: [FetchRequest, FetchReply];
-  Heartbeat: [HeartbeatRequest, HeartbeatReply];
-  ImpliedHeartbeats: [ImpliedHeartbeatsRequest, HeartbeatReply];
-  InitProducerId: [InitProducerIdRequest, InitProducerIdReply];
-  JoinGroup: [JoinGroupRequest, JoinGroupReply];
-  LeaveGroup: [LeaveGroupRequest, LeaveGroupReply];
-  ListGroups: [ListGroupsRequest, ListGroupsReply];
-  ListOffsets: [ListOffsetsRequest, ListOffsetsReply];
-  Metadata: [MetadataRequest, MetadataReply];
-  OffsetCommit: [OffsetCommitRequest, OffsetCommitReply];
-  OffsetFetch: [OffsetFetchRequest, OffsetFetchReply];
-  OffsetForLeaderEpoch: [OffsetForLeaderEpochRequest, OffsetForLeaderEpochReply];
-  Produce: [ProduceRequest, ProduceReply];
-  SyncGroup: [SyncGroupRequest, SyncGroupReply];
-  TxnOffsetCommit: [TxnOffsetCommitRequest, TxnOffsetCommitReply];
+  AddOffsetsToTxn: { request: AddOffsetsToTxnRequest; reply: AddOffsetsToTxnReply };
+  AddPartitionsToTxn: { request: AddPartitionsToTxnRequest; reply: AddPartitionsToTxnReply };
+  CreatePartitions: { request: CreatePartitionsRequest; reply: CreatePartitionsReply };
+  CreateTopics: { request: CreateTopicsRequest; reply: CreateTopicsReply };
+  DeleteGroups: { request: DeleteGroupsRequest; reply: DeleteGroupsReply };
+  DeleteRecords: { request: DeleteRecordsRequest; reply: DeleteRecordsReply };
+  DeleteTopics: { request: DeleteTopicsRequest; reply: DeleteTopicsReply };
+  DescribeConfigs: { request: DescribeConfigsRequest; reply: DescribeConfigsReply };
+  DescribeGroups: { request: DescribeGroupsRequest; reply: DescribeGroupsReply };
+  EndTxn: { request: EndTxnRequest; reply: EndTxnReply };
+  Fetch: { request: FetchRequest; reply: FetchReply };
+  Heartbeat: { request: HeartbeatRequest; reply: HeartbeatReply };
+  ImpliedHeartbeats: { request: ImpliedHeartbeatsRequest; reply: HeartbeatReply };
+  InitProducerId: { request: InitProducerIdRequest; reply: InitProducerIdReply };
+  JoinGroup: { request: JoinGroupRequest; reply: JoinGroupReply };
+  LeaveGroup: { request: LeaveGroupRequest; reply: LeaveGroupReply };
+  ListGroups: { request: ListGroupsRequest; reply: ListGroupsReply };
+  ListOffsets: { request: ListOffsetsRequest; reply: ListOffsetsReply };
+  Metadata: { request: MetadataRequest; reply: MetadataReply };
+  OffsetCommit: { request: OffsetCommitRequest; reply: OffsetCommitReply };
+  OffsetFetch: { request: OffsetFetchRequest; reply: OffsetFetchReply };
+  OffsetForLeaderEpoch: { request: OffsetForLeaderEpochRequest; reply: OffsetForLeaderEpochReply };
+  Produce: { request: ProduceRequest; reply: ProduceReply };
+  SyncGroup: { request: SyncGroupRequest; reply: SyncGroupReply };
+  TxnOffsetCommit: { request: TxnOffsetCommitRequest; reply: TxnOffsetCommitReply };
 }
 
 export type Api = keyof Messages;
-export type Body<A extends Api> = Messages[A][0];
-export type Reply<A extends Api> = Messages[A][1];
+export type Body<A extends Api> = Messages[A]['request'];
+export type Reply<A extends Api> = Messages[A]['reply'];
 
 export interface Request<A extends Api> {
   readonly api: A;

@@ -13,14 +13,22 @@ export type Assignment = ReadonlyMap<string, readonly number[]>;
 export function encodeSubscription(topics: readonly string[], userData: Uint8Array, generationId: number): Uint8Array {
   const version = int16(2);
   const ownedPartitions = int32(0);
-  const data = [...int32(userData.length), ...userData];
-  return Uint8Array.from([...version, ...array(topics, string), ...data, ...ownedPartitions, ...int32(generationId)]);
+  const userDataField = [...int32(userData.length), ...userData];
+  return Uint8Array.from([
+    ...version,
+    ...array(topics, string),
+    ...userDataField,
+    ...ownedPartitions,
+    ...int32(generationId),
+  ]);
 }
 
 /** Encodes a version 0 assignment without user data. */
 export function encodeAssignment(assignment: Assignment): Uint8Array {
   const topics = array([...assignment], ([topic, partitions]) => [...string(topic), ...array(partitions, int32)]);
-  return Uint8Array.from([...int16(0), ...topics, ...int32(-1)]);
+  const version = int16(0);
+  const nullUserData = int32(-1);
+  return Uint8Array.from([...version, ...topics, ...nullUserData]);
 }
 
 /** Decodes a subscription's topics. Returns null if the bytes are not a subscription. */
@@ -33,8 +41,9 @@ export function decodeSubscription(bytes: Uint8Array) {
   return decode(bytes, (reader) => {
     const topics = reader.array(() => reader.string());
     const userData = reader.take(reader.integer(4));
-    reader.take(4);
-    return { topics, userData, generationId: reader.integer(4) | 0 };
+    reader.take(4); // The empty list of owned partitions.
+    const generationId = reader.integer(4) | 0; // `| 0` restores the sign.
+    return { topics, userData, generationId };
   });
 }
 
@@ -75,7 +84,7 @@ function decode<Value>(bytes: Uint8Array, read: (reader: Reader) => Value): Valu
 /** Throws a RangeError at the end of the bytes. */
 class Reader {
   /** Starts after the version. */
-  #at = 2;
+  #offset = 2;
 
   constructor(readonly bytes: Uint8Array) {}
 
@@ -90,13 +99,13 @@ class Reader {
 
   array<Item>(read: () => Item): Item[] {
     const items: Item[] = [];
-    for (let left = this.integer(4); left > 0; left--) items.push(read());
+    for (let remaining = this.integer(4); remaining > 0; remaining--) items.push(read());
     return items;
   }
 
   take(size: number): Uint8Array {
-    this.#at += size;
-    if (this.#at > this.bytes.length) throw new RangeError('the message ends too early');
-    return this.bytes.subarray(this.#at - size, this.#at);
+    this.#offset += size;
+    if (this.#offset > this.bytes.length) throw new RangeError('the message ends too early');
+    return this.bytes.subarray(this.#offset - size, this.#offset);
   }
 }

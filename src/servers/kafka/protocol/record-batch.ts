@@ -64,7 +64,10 @@ export function isControl({ marker, emptied }: RecordBatch): boolean {
 
 /** The timestamp to which the records' timestamp deltas are relative. */
 export function baseTimestampOf(batch: RecordBatch): Instant {
-  return batch.deleteHorizon ?? batch.marker?.timestamp ?? batch.records[0]?.timestamp ?? -1;
+  // Kafka stores the delete horizon in the base timestamp field.
+  if (batch.deleteHorizon !== undefined) return batch.deleteHorizon;
+  const firstRecord = batch.marker ?? batch.records[0];
+  return firstRecord?.timestamp ?? -1;
 }
 
 /**
@@ -73,6 +76,7 @@ export function baseTimestampOf(batch: RecordBatch): Instant {
  */
 export function toWireRecords({ marker, records }: RecordBatch): readonly BatchRecord[] {
   if (!marker) return records;
+  // Both start with an int16 version. The type is an int16, and the epoch an int32.
   const key = Uint8Array.of(0, 0, 0, marker.outcome === 'commit' ? 1 : 0);
   return [{ offsetDelta: 0, timestamp: marker.timestamp, key, value: new Uint8Array(6), headers: [] }];
 }

@@ -13,8 +13,8 @@ export function stringField(text: string): Buffer {
 }
 
 /**
- * Encodes an ErrorResponse. `extraFields` holds additional fields keyed by their one-letter codes; fields without a value are
- * omitted.
+ * Encodes an ErrorResponse. `extraFields` holds additional fields keyed by their one-letter codes; fields without a
+ * value are omitted.
  */
 export function encodeError(
   severity: 'ERROR' | 'FATAL',

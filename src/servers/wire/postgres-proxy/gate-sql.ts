@@ -145,8 +145,8 @@ const resetPrivilegesSql = (tableSchema: string) => `DO $$ DECLARE name text; BE
 END $$`;
 
 /**
- * `tableSchema` is the schema of the gate's table. Nothing reads that table, so it causes no serialization failures. It is
- * unlogged, so no publication includes it.
+ * `tableSchema` is the schema of the gate's table. Nothing reads that table, so it causes no serialization
+ * failures. It is unlogged, so no publication includes it.
  */
 export const gateSql = (tableSchema: string): string => `CREATE SCHEMA inbox_sim;
   CREATE UNLOGGED TABLE ${gateTable(tableSchema)} (is_second boolean);

@@ -28,7 +28,9 @@ export interface ProxyOptions {
   /** Pass 0 to pick a free port. */
   readonly port: number;
   readonly upstream: Upstream | readonly Upstream[];
-  /** Selects the database and the role on the server of `upstream`. By default, a client selects an upstream by name. */
+  /**
+   * Selects the database and the role on the server of `upstream`. By default, a client selects an upstream by name.
+   */
   readonly route?: ((login: Login) => Promise<Route>) | undefined;
   onEvent(event: ProxyEvent): void;
   readonly watcher?: StatementWatcher;

@@ -26,8 +26,8 @@ export interface SessionHost extends CommitHost, SlotHost {
 const graceMilliseconds = 1000;
 
 /**
- * The command tags after which the upstream checks the catalog. CREATE TABLE AS returns the tag SELECT, so the statement
- * text is checked too.
+ * The command tags after which the upstream checks the catalog. CREATE TABLE AS returns the tag SELECT, so the
+ * statement text is checked too.
  */
 const tableTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA|DATABASE|ROLE)|DO\0)/;
 const tableTexts = /\bcreate\s+(?:unlogged\s+)?table\b/i;
@@ -145,9 +145,9 @@ export class Session {
   async endWith(error: InjectedError): Promise<void> {
     this.#terminate();
     this.#addError(error);
-    const request = this.#client.flush();
+    const flushed = this.#client.flush();
     this.#client.socket.destroySoon();
-    await request;
+    await flushed;
   }
 
   #addError(error: InjectedError): void {

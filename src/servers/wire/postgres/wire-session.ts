@@ -13,7 +13,9 @@ export interface PreparedStatement extends StatementDescription {
   readonly command: Command | null;
 }
 
-/** Whether the statement is the last of its batch. It may wait for the client's next message, so call it only if needed. */
+/**
+ * Whether the statement is the last of its batch. It may wait for the client's next message, so call it only if needed.
+ */
 export type EndsBatch = () => Promise<boolean>;
 
 const beginWithoutOptions = /^(?:begin(?:\s+(?:work|transaction))?|start\s+transaction)$/i;

@@ -43,12 +43,15 @@ class Wire {
   }
 
   heartbeat(memberId: string, generationId: number, now = 0): string | null {
-    return this.lab.link.ask('Heartbeat', { groupId: 'history', memberId, generationId, groupInstanceId: null }, now)
-      .errorCode;
+    return this.lab.link.request(
+      'Heartbeat',
+      { groupId: 'history', memberId, generationId, groupInstanceId: null },
+      now,
+    ).errorCode;
   }
 
   leave(memberId: string): void {
-    this.lab.link.ask('LeaveGroup', { groupId: 'history', members: [{ memberId, groupInstanceId: null }] });
+    this.lab.link.request('LeaveGroup', { groupId: 'history', members: [{ memberId, groupInstanceId: null }] });
   }
 
   commit(

@@ -16,13 +16,13 @@ interface CandidateRound {
 }
 
 export function cleanerCheck({ topics, config, emit }: BrokerState, startedAt: Instant): PeriodicCheck {
-  const logs = () => topics.all().flatMap((topic) => (topic.setup.isCompacted ? topic.logs : []));
+  const compactedLogs = () => topics.all().flatMap((topic) => (topic.setup.isCompacted ? topic.logs : []));
   return new PeriodicCheck(
     startedAt,
     config['log.cleaner.backoff.ms'],
-    () => earliest(logs().flatMap((log) => planRounds(log).map(({ dueAt }) => dueAt))),
+    () => earliest(compactedLogs().flatMap((log) => planRounds(log).map(({ dueAt }) => dueAt))),
     (now) => {
-      for (const log of logs()) {
+      for (const log of compactedLogs()) {
         const round = planRounds(log).findLast(({ allowedFrom }) => allowedFrom <= now);
         if (!round || round.dueAt === null || round.dueAt > now) continue;
         const removed = compact(log, round.end, now);
@@ -38,18 +38,21 @@ function planRounds(log: PartitionLog): CandidateRound[] {
   if (log.isOffline) return [];
   const { 'min.compaction.lag.ms': minLag, 'max.compaction.lag.ms': maxLag } = log.config;
   const segments = log.segments();
-  const firstDirty = Math.max(log.cleanedUntil, log.start);
-  const dirty = segments.slice(0, -1).filter((_, index) => (segments[index + 1]?.base ?? 0) > firstDirty);
-  const oldest = earliest(dirty.map(({ firstTimestamp }) => firstTimestamp));
-  const overdueAt = oldest === null || maxLag === Number.MAX_SAFE_INTEGER ? null : oldest + maxLag + 1;
-  const cleanCount = segments.length - 1 - dirty.length;
+  const firstDirtyOffset = Math.max(log.cleanedUntil, log.start);
+  const segmentEnd = (index: number) => segments[index + 1]?.base ?? log.end;
+  const closedSegments = segments.slice(0, -1);
+  const dirtySegments = closedSegments.filter((_, index) => segmentEnd(index) > firstDirtyOffset);
+  const oldestTimestamp = earliest(dirtySegments.map(({ firstTimestamp }) => firstTimestamp));
+  const overdueAt =
+    oldestTimestamp === null || maxLag === Number.MAX_SAFE_INTEGER ? null : oldestTimestamp + maxLag + 1;
+  const cleanCount = closedSegments.length - dirtySegments.length;
   const cleanBytes = segments.slice(0, cleanCount).reduce((sum, { bytes }) => sum + bytes, 0);
   const { lastStableOffset } = log;
   const rounds: CandidateRound[] = [];
   let allowedFrom = Number.NEGATIVE_INFINITY;
   let dirtyBytes = 0;
-  for (const [index, { bytes, largestTimestamp }] of dirty.entries()) {
-    const end = segments[cleanCount + index + 1]?.base ?? log.end;
+  for (const [index, { bytes, largestTimestamp }] of dirtySegments.entries()) {
+    const end = segmentEnd(cleanCount + index);
     if (end > lastStableOffset) break;
     if (minLag > 0 && largestTimestamp !== null) allowedFrom = Math.max(allowedFrom, largestTimestamp + minLag);
     dirtyBytes += bytes;

@@ -17,8 +17,8 @@ interface Removal {
   readonly cause: CompactionCause;
 }
 
-/** `spent` is a marker whose transaction had no batches left when the round started. */
-type BatchStatus = 'plain' | 'aborted' | 'spent';
+/** An `orphaned-marker` is one whose transaction had no batches left when the round started. */
+type BatchStatus = 'plain' | 'aborted' | 'orphaned-marker';
 
 /** Maps each byte to a distinct character, so that binary keys can be compared as strings. */
 const keyDecoder = new TextDecoder('latin1');
@@ -27,23 +27,25 @@ const keyDecoder = new TextDecoder('latin1');
 export function compact(log: PartitionLog, end: number, now: Instant): Removal[] {
   const entries = log.between(log.start, end);
   const statuses = classifyBatches(log, entries, end);
-  const latest = new Map<string, number>();
+  const lastOffsetByKey = new Map<string, number>();
   for (const [index, { batch }] of entries.entries()) {
     if (statuses[index] === 'aborted' || lastOffsetOf(batch) < log.cleanedUntil) continue;
     for (const { key, offsetDelta } of batch.records)
-      if (key) latest.set(keyDecoder.decode(key), batch.baseOffset + offsetDelta);
+      if (key) lastOffsetByKey.set(keyDecoder.decode(key), batch.baseOffset + offsetDelta);
   }
   const removed: Removal[] = [];
   const horizon = now + log.config['delete.retention.ms'];
   const kept = entries.flatMap(({ batch, transaction }, index): StoredBatch[] => {
-    const round = { latest, removed, now, horizon, status: statuses[index] ?? 'plain' };
-    const rest = batch.marker ? cleanMarker(batch, round) : cleanRecords(batch, round);
+    const round = { lastOffsetByKey, removed, now, horizon, status: statuses[index] ?? 'plain' };
+    const cleanedBatch = batch.marker ? cleanMarker(batch, round) : cleanRecords(batch, round);
+    if (cleanedBatch) return [{ batch: cleanedBatch, transaction }];
     // An empty batch is kept if it holds a producer's last sequence number, or marks the end of the cleaned range for
     // consumers.
-    if (!rest && !log.producers.isLast(batch) && lastOffsetOf(batch) + 1 !== end) return [];
-    return [{ batch: rest ?? toEmptyBatch(batch), transaction }];
+    const keepsEmptyBatch = log.producers.isLast(batch) || lastOffsetOf(batch) + 1 === end;
+    return keepsEmptyBatch ? [{ batch: toEmptyBatch(batch), transaction }] : [];
   });
-  log.transactions.forget(new Set(entries.flatMap(({ offset }, index) => (statuses[index] === 'spent' ? offset : []))));
+  const orphanedMarkers = entries.filter((_, index) => statuses[index] === 'orphaned-marker');
+  log.transactions.forget(new Set(orphanedMarkers.map(({ offset }) => offset)));
   log.replaceBelow(end, kept);
   return removed.filter(({ offset }) => offset >= log.start);
 }
@@ -53,28 +55,36 @@ export function compact(log: PartitionLog, end: number, now: Instant): Removal[]
  * (`CleanedTransactionMetadata`).
  */
 function classifyBatches(log: PartitionLog, entries: readonly StoredBatch[], end: number): BatchStatus[] {
-  const ahead = log.transactions.abortedIn(log.start, end).sort((one, other) => other.firstOffset - one.firstOffset);
-  const aborting = new Set<number>();
-  const withBatches = new Set<number>();
+  // A stack, with the transaction that starts first on top.
+  const upcomingAborts = log.transactions
+    .abortedIn(log.start, end)
+    .sort((one, other) => other.firstOffset - one.firstOffset);
+  const abortedProducers = new Set<number>();
+  const producersWithBatches = new Set<number>();
   return entries.map(({ batch }) => {
-    for (let next = ahead.at(-1); next && next.firstOffset <= lastOffsetOf(batch); next = ahead.at(-1)) {
-      aborting.add(next.producerId);
-      ahead.pop();
+    for (
+      let next = upcomingAborts.at(-1);
+      next && next.firstOffset <= lastOffsetOf(batch);
+      next = upcomingAborts.at(-1)
+    ) {
+      abortedProducers.add(next.producerId);
+      upcomingAborts.pop();
     }
     const { producerId } = batch;
     if (!batch.isTransactional) return 'plain';
     if (isControl(batch)) {
-      aborting.delete(producerId);
-      return withBatches.delete(producerId) ? 'plain' : 'spent';
+      abortedProducers.delete(producerId);
+      const hadBatches = producersWithBatches.delete(producerId);
+      return hadBatches ? 'plain' : 'orphaned-marker';
     }
-    withBatches.add(producerId);
-    return aborting.has(producerId) ? 'aborted' : 'plain';
+    producersWithBatches.add(producerId);
+    return abortedProducers.has(producerId) ? 'aborted' : 'plain';
   });
 }
 
 interface CompactionRound {
   /** The last offset of each key in the dirty part. */
-  readonly latest: ReadonlyMap<string, number>;
+  readonly lastOffsetByKey: ReadonlyMap<string, number>;
   readonly removed: Removal[];
   readonly now: Instant;
   /** The delete horizon for batches that do not have one yet. */
@@ -83,7 +93,7 @@ interface CompactionRound {
 }
 
 function cleanMarker(batch: RecordBatch, { status, removed, now, horizon }: CompactionRound): RecordBatch | null {
-  if (status !== 'spent') return batch;
+  if (status !== 'orphaned-marker') return batch;
   if (batch.deleteHorizon === undefined) return { ...batch, deleteHorizon: horizon };
   if (now < batch.deleteHorizon) return batch;
   removed.push({ offset: batch.baseOffset, cause: 'marker' });
@@ -93,25 +103,27 @@ function cleanMarker(batch: RecordBatch, { status, removed, now, horizon }: Comp
 /** Compacts a batch's records. Returns null if none remain. */
 function cleanRecords(
   batch: RecordBatch,
-  { latest, status, removed, now, horizon }: CompactionRound,
+  { lastOffsetByKey, status, removed, now, horizon }: CompactionRound,
 ): RecordBatch | null {
   const findRemovalCause = ({ key, value }: BatchRecord, offset: number): CompactionCause | null => {
     if (status === 'aborted') return 'aborted';
-    if (key && offset < (latest.get(keyDecoder.decode(key)) ?? offset)) return 'superseded';
-    return value === null && now >= (batch.deleteHorizon ?? Number.POSITIVE_INFINITY) ? 'tombstone' : null;
+    if (key && offset < (lastOffsetByKey.get(keyDecoder.decode(key)) ?? offset)) return 'superseded';
+    const isPastHorizon = batch.deleteHorizon !== undefined && now >= batch.deleteHorizon;
+    return value === null && isPastHorizon ? 'tombstone' : null;
   };
-  const all = batch.records;
-  const records = all.filter((record) => {
+  const originalRecords = batch.records;
+  const records = originalRecords.filter((record) => {
     const offset = batch.baseOffset + record.offsetDelta;
     const cause = findRemovalCause(record, offset);
     if (cause) removed.push({ offset, cause });
     return cause === null;
   });
   if (records.length === 0) return null;
-  const deleteHorizon = batch.deleteHorizon ?? (records.some(({ value }) => value === null) ? horizon : undefined);
-  if (records.length === all.length && deleteHorizon === batch.deleteHorizon) return batch;
-  const rest = { ...copyHeader(batch), deleteHorizon, records };
-  return batch.encoded ? { ...rest, encoded: batch.encoded.rewrite(rest) } : rest;
+  const hasTombstone = records.some(({ value }) => value === null);
+  const deleteHorizon = batch.deleteHorizon ?? (hasTombstone ? horizon : undefined);
+  if (records.length === originalRecords.length && deleteHorizon === batch.deleteHorizon) return batch;
+  const cleanedBatch = { ...copyHeader(batch), deleteHorizon, records };
+  return batch.encoded ? { ...cleanedBatch, encoded: batch.encoded.rewrite(cleanedBatch) } : cleanedBatch;
 }
 
 function toEmptyBatch(batch: RecordBatch): RecordBatch {

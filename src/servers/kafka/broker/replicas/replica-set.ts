@@ -67,7 +67,7 @@ export class ReplicaSet {
       return { node, state, end: null, diverged: [], caughtUpAt: null, isInSync: true, isEligible: false };
     });
     this.#leader = this.all.find(isUp) ?? null;
-    this.#shrink((replica) => !isUp(replica));
+    this.#shrinkInSyncSet((replica) => !isUp(replica));
     this.#replicate(now);
   }
 
@@ -97,9 +97,9 @@ export class ReplicaSet {
   /** Applies the node states. A stopped node leaves the in-sync set immediately (rules N1, N3). */
   applyNodeStates(now: Instant): Election | null {
     for (const replica of this.all) replica.state = this.nodeStates.get(replica.node) ?? 'running';
-    this.#shrink((replica) => !isUp(replica));
-    const isLed = this.#leader !== null && isUp(this.#leader);
-    const election = isLed ? null : this.#electLeader(this.#pickCandidate(), now);
+    this.#shrinkInSyncSet((replica) => !isUp(replica));
+    const hasLiveLeader = this.#leader !== null && isUp(this.#leader);
+    const election = hasLiveLeader ? null : this.#electLeader(this.#pickCandidate(), now);
     this.#replicate(now);
     return election;
   }
@@ -113,8 +113,10 @@ export class ReplicaSet {
     return since.length === 0 ? null : Math.min(...since) + maxLag + 1;
   }
 
+  /** Always returns null, because dropping a follower causes no election. */
   dropLagging(maxLag: number, now: Instant): null {
-    this.#shrink((replica) => now - (this.#behindSince(replica) ?? now) > maxLag);
+    const lagOf = (replica: Replica) => now - (this.#behindSince(replica) ?? now);
+    this.#shrinkInSyncSet((replica) => lagOf(replica) > maxLag);
     this.#replicate(now);
     return null;
   }
@@ -127,42 +129,41 @@ export class ReplicaSet {
    * Shrinks the in-sync set. If it falls below the minimum, the removed replicas remain eligible leaders, because the
    * high watermark stops advancing (rule N3).
    */
-  #shrink(leaves: (replica: Replica) => boolean): void {
-    const leaving = this.all.filter((replica) => replica.isInSync && leaves(replica));
+  #shrinkInSyncSet(shouldLeave: (replica: Replica) => boolean): void {
+    const leaving = this.all.filter((replica) => replica.isInSync && shouldLeave(replica));
     for (const replica of leaving) replica.isInSync = false;
     for (const replica of leaving) replica.isEligible = this.isUnderMinimum;
   }
 
   #pickCandidate(): Replica | undefined {
     const mayBeUnclean = this.log.config['unclean.leader.election.enable'];
-    const up = this.all.filter(isUp);
-    return (
-      up.find((replica) => replica.isInSync) ??
-      up.find((replica) => replica.isEligible) ??
-      (mayBeUnclean ? up[0] : undefined)
-    );
+    const liveReplicas = this.all.filter(isUp);
+    const cleanCandidate =
+      liveReplicas.find((replica) => replica.isInSync) ?? liveReplicas.find((replica) => replica.isEligible);
+    if (cleanCandidate) return cleanCandidate;
+    return mayBeUnclean ? liveReplicas[0] : undefined;
   }
 
-  /** Makes `next` the leader and adopts its log. If `next` is undefined, the partition goes offline. */
-  #electLeader(next: Replica | undefined, now: Instant): Election | null {
+  /** Makes `newLeader` the leader and adopts its log. If `newLeader` is undefined, the partition goes offline. */
+  #electLeader(newLeader: Replica | undefined, now: Instant): Election | null {
     const { log } = this;
-    if (!next && !this.#leader) return null;
-    const from = log.end;
-    for (const replica of this.all) Object.assign(replica, { end: replica.end ?? from, caughtUpAt: now });
+    if (!newLeader && !this.#leader) return null;
+    const previousEnd = log.end;
+    for (const replica of this.all) Object.assign(replica, { end: replica.end ?? previousEnd, caughtUpAt: now });
     log.holdHighWatermark(log.highWatermark);
-    this.#leader = next ?? null;
-    const election = next ? this.#adoptLog(next, now) : null;
+    this.#leader = newLeader ?? null;
+    const election = newLeader ? this.#adoptLog(newLeader, now) : null;
     log.epochs.begin(log.end);
     this.#epochStart = log.end;
     return election;
   }
 
-  #adoptLog(next: Replica, now: Instant): Election {
+  #adoptLog(newLeader: Replica, now: Instant): Election {
     const { log } = this;
-    const kind = next.isInSync || next.isEligible ? 'clean' : 'unclean';
-    const truncated = { from: log.end, to: next.end ?? log.end };
+    const kind = newLeader.isInSync || newLeader.isEligible ? 'clean' : 'unclean';
+    const truncated = { from: log.end, to: newLeader.end ?? log.end };
     const lost = truncated.to < truncated.from ? log.truncate(truncated.to) : [];
-    const restored = next.diverged;
+    const restored = newLeader.diverged;
     for (const stored of restored) log.restore(stored, now);
     for (const replica of this.all) {
       if (kind === 'unclean') replica.isEligible = false;
@@ -179,8 +180,8 @@ export class ReplicaSet {
   #replicate(now: Instant): void {
     const { log } = this;
     for (const replica of this.all) {
-      const hasAll = replica === this.#leader || (this.#leader !== null && replica.state === 'running');
-      if (hasAll)
+      const isCaughtUp = replica === this.#leader || (this.#leader !== null && replica.state === 'running');
+      if (isCaughtUp)
         Object.assign(replica, { end: null, diverged: [], caughtUpAt: null, isInSync: true, isEligible: false });
       else if (replica.end === null) Object.assign(replica, { end: log.end, caughtUpAt: now });
     }

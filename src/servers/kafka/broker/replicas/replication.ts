@@ -9,16 +9,16 @@ import type { Election, ReplicaSet } from './replica-set.js';
 
 export function changeReplicas(
   { topics, emit, transactions }: BrokerState,
-  change: (replicas: ReplicaSet) => Election | null,
+  applyChange: (replicas: ReplicaSet) => Election | null,
   now: Instant,
 ): void {
   for (const log of topics.logs()) {
     const { replicas } = log;
     if (!replicas) continue;
     const previous = replicas.view();
-    const election = change(replicas);
+    const election = applyChange(replicas);
     const view = replicas.view();
-    if (election) reportLog(log, election, emit, now);
+    if (election) emitElectionEvents(log, election, emit, now);
     if (JSON.stringify(view) === JSON.stringify(previous)) continue;
     const { topic, partition } = log;
     emit({ kind: 'replicas-changed', topic, partition, ...view, previous, election: election?.kind ?? null }, now);
@@ -26,7 +26,7 @@ export function changeReplicas(
   transactions.writeWaitingMarkers(now);
 }
 
-function reportLog(
+function emitElectionEvents(
   { topic, partition }: PartitionLog,
   { truncated, restored }: Election,
   emit: EmitEvent,

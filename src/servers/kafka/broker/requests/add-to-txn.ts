@@ -10,12 +10,18 @@ export function addPartitionsToTxn(
   { topics, transactions }: BrokerState,
   { body, apiVersion, now }: Request<'AddPartitionsToTxn'>,
 ): Reply<'AddPartitionsToTxn'> {
-  const asked = body.topics.flatMap(({ name, partitions }) => partitions.map((index) => topics.partition(name, index)));
-  const logs = asked.filter((log) => log !== undefined);
+  const requestedLogs = body.topics.flatMap(({ name, partitions }) =>
+    partitions.map((index) => topics.partition(name, index)),
+  );
+  const logs = requestedLogs.filter((log) => log !== undefined);
   const error =
-    logs.length < asked.length
+    logs.length < requestedLogs.length
       ? 'OPERATION_NOT_ATTEMPTED'
-      : downgradeFencedError(transactions.add(body, { logs: [...new Set(logs)] }, now), 2, apiVersion);
+      : downgradeFencedError(
+          transactions.add(body, { logs: [...new Set(logs)] }, now),
+          'AddPartitionsToTxn',
+          apiVersion,
+        );
   return {
     topics: body.topics.map(({ name, partitions }) => ({
       name,
@@ -31,5 +37,11 @@ export function addOffsetsToTxn(
   { transactions }: BrokerState,
   { body, apiVersion, now }: Request<'AddOffsetsToTxn'>,
 ): Reply<'AddOffsetsToTxn'> {
-  return { errorCode: downgradeFencedError(transactions.add(body, { group: body.groupId }, now), 2, apiVersion) };
+  return {
+    errorCode: downgradeFencedError(
+      transactions.add(body, { group: body.groupId }, now),
+      'AddOffsetsToTxn',
+      apiVersion,
+    ),
+  };
 }

@@ -5,35 +5,40 @@ import { memoryMessage, memoryOfTopic } from '../memory.js';
 import { partitionsPerRequest, tooManyPartitions } from './create-topics.js';
 import { distinct } from './distinct.js';
 
+const maxTopicNameLength = 249;
+
 /** Adds partitions to topics. Existing records do not move (rule L11). */
 export function createPartitions(
   { topics, memory, emit }: BrokerState,
   { body, now }: Request<'CreatePartitions'>,
 ): Reply<'CreatePartitions'> {
-  let created = 0;
+  let totalAdded = 0;
   const results = distinct(body.topics, ({ name }) => name).map(({ entry, isRepeated }) => {
     const { name, count, assignments } = entry;
     const failure = (errorCode: BrokerErrorName, errorMessage: string) => ({ name, errorCode, errorMessage });
     if (isRepeated) return failure('INVALID_REQUEST', 'the request names the topic twice');
     const topic = topics.findByName(name);
-    if (!topic) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${name.slice(0, 249)}`);
-    const { length } = topic.logs;
-    const added = count - length;
-    if (added <= 0)
-      return failure('INVALID_PARTITIONS', `topic ${name} has ${length} partitions; ${count} would not be an increase`);
-    if (assignments && assignments.length !== added)
-      return failure('INVALID_REPLICA_ASSIGNMENT', `${added} new partitions need as many assignments`);
+    if (!topic) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${name.slice(0, maxTopicNameLength)}`);
+    const currentCount = topic.logs.length;
+    const addedCount = count - currentCount;
+    if (addedCount <= 0)
+      return failure(
+        'INVALID_PARTITIONS',
+        `topic ${name} has ${currentCount} partitions; ${count} would not be an increase`,
+      );
+    if (assignments && assignments.length !== addedCount)
+      return failure('INVALID_REPLICA_ASSIGNMENT', `${addedCount} new partitions need as many assignments`);
     const problem = assignments
       ?.map(({ brokerIds }) => validateReplicas(brokerIds, topic.replicas ?? 1, topics.nodeCount))
       .find((text) => text !== null);
     if (problem) return failure('INVALID_REPLICA_ASSIGNMENT', problem);
-    if (created + added > partitionsPerRequest) return failure('POLICY_VIOLATION', tooManyPartitions);
-    created += added;
+    if (totalAdded + addedCount > partitionsPerRequest) return failure('POLICY_VIOLATION', tooManyPartitions);
+    totalAdded += addedCount;
     if (!body.validateOnly) {
-      if (!memory.reserve(memoryOfTopic(name, topic.setup, added, topic.replicas), 'logs'))
+      if (!memory.reserve(memoryOfTopic(name, topic.setup, addedCount, topic.replicas), 'logs'))
         return failure('POLICY_VIOLATION', memoryMessage);
       topics.grow(topic, count, now);
-      emit({ kind: 'partitions-added', topic: name, from: length, to: count }, now);
+      emit({ kind: 'partitions-added', topic: name, from: currentCount, to: count }, now);
     }
     return { name, errorCode: null, errorMessage: null };
   });
@@ -42,8 +47,8 @@ export function createPartitions(
 
 /** Returns why a new partition cannot be placed on these brokers, or null. */
 function validateReplicas(brokerIds: readonly number[], replicas: number, nodeCount: number): string | null {
-  const unknown = brokerIds.find((id) => id < 1 || id > nodeCount);
-  if (unknown !== undefined) return `there is no broker ${unknown}`;
+  const unknownId = brokerIds.find((id) => id < 1 || id > nodeCount);
+  if (unknownId !== undefined) return `there is no broker ${unknownId}`;
   if (new Set(brokerIds).size < brokerIds.length) return 'an assignment names a broker twice';
   return brokerIds.length === replicas ? null : `the topic's replication factor is ${replicas}`;
 }

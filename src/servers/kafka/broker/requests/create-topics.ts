@@ -15,9 +15,9 @@ export const tooManyPartitions = `one request can create at most ${partitionsPer
 /** Creates topics (rules T1, T2, `ReplicationControlManager.createTopics`). */
 export function createTopics(state: BrokerState, request: Request<'CreateTopics'>): Reply<'CreateTopics'> {
   const { topics } = request.body;
-  const total = topics.reduce((sum, topic) => sum + Math.max(0, resolvePartitionCount(state, topic)), 0);
+  const totalPartitions = topics.reduce((sum, topic) => sum + Math.max(0, resolvePartitionCount(state, topic)), 0);
   const results = distinct(topics, ({ name }) => name).map(({ entry, isRepeated }) => {
-    if (total > partitionsPerRequest) return failure(entry, 'POLICY_VIOLATION', tooManyPartitions);
+    if (totalPartitions > partitionsPerRequest) return failure(entry, 'POLICY_VIOLATION', tooManyPartitions);
     if (isRepeated) return failure(entry, 'INVALID_REQUEST', 'the request names the topic twice');
     try {
       return create(state, request, entry);
@@ -42,7 +42,16 @@ function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopi
   const numPartitions = resolvePartitionCount(state, topic);
   const replicationFactor = resolveReplicaCount(topic);
   const replicas = replicationFactor > 1 ? replicationFactor : null;
-  const result = { ...failure(topic, null, null), numPartitions, replicationFactor, configs: describeSetup(setup) };
+  const result = {
+    name,
+    topicId: null,
+    errorCode: null,
+    errorMessage: null,
+    notSimulated: null,
+    numPartitions,
+    replicationFactor,
+    configs: describeSetup(setup),
+  };
   if (body.validateOnly) return result;
   if (!state.memory.reserve(memoryOfTopic(name, setup, numPartitions, replicas), 'logs'))
     throw new KafkaRefusal('POLICY_VIOLATION', memoryMessage);
@@ -77,12 +86,14 @@ function checkPartitions({ numPartitions, replicationFactor, assignments }: NewT
 }
 
 function resolvePartitionCount({ config }: BrokerState, { numPartitions, assignments }: NewTopic): number {
-  return assignments.length || (numPartitions === -1 ? config['num.partitions'] : numPartitions);
+  if (assignments.length > 0) return assignments.length;
+  return numPartitions === -1 ? config['num.partitions'] : numPartitions;
 }
 
 /** Returns the requested replica count, capped at the limit. */
 function resolveReplicaCount({ replicationFactor, assignments }: NewTopic): number {
-  return Math.min(Math.max(assignments[0]?.brokerIds?.length ?? replicationFactor, 1), limits.replicas);
+  const requestedCount = assignments[0]?.brokerIds?.length ?? replicationFactor;
+  return Math.min(Math.max(requestedCount, 1), limits.replicas);
 }
 
 function failure({ name }: NewTopic, errorCode: ErrorCode, errorMessage: string | null): CreatedTopic {

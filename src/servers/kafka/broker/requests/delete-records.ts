@@ -10,8 +10,8 @@ export function deleteRecords(state: BrokerState, { body, now }: Request<'Delete
     const log = state.topics.partition(topic, partition);
     if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
     if (log.isOffline) return failure('NOT_LEADER_OR_FOLLOWER');
-    const { isCompacted, deletes } = state.topics.findByName(topic)?.setup ?? {};
-    if (isCompacted && !deletes) return failure('POLICY_VIOLATION');
+    const { isCompacted, hasDeletePolicy } = state.topics.findByName(topic)?.setup ?? {};
+    if (isCompacted && !hasDeletePolicy) return failure('POLICY_VIOLATION');
     if (offset < -1 || offset > log.highWatermark) return failure('OFFSET_OUT_OF_RANGE');
     const from = log.start;
     log.deleteBefore(offset === -1 ? log.highWatermark : offset);

@@ -12,7 +12,8 @@ export function deleteTopics(
   const responses = distinct(body.topics, (reference) => JSON.stringify(reference)).map(({ entry, isRepeated }) => {
     const { name, topicId } = entry;
     const failure = (errorCode: ErrorCode, errorMessage: string) => ({ name, topicId, errorCode, errorMessage });
-    if ((name === null) === (topicId === null)) return failure('INVALID_REQUEST', 'give either a name or an id');
+    const hasExactlyOneReference = (name === null) !== (topicId === null);
+    if (!hasExactlyOneReference) return failure('INVALID_REQUEST', 'give either a name or an id');
     if (isRepeated) return failure('INVALID_REQUEST', 'the request names the topic twice');
     const topic = name === null ? topics.findById(topicId ?? '') : topics.findByName(name);
     if (!topic)

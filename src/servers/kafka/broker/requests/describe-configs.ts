@@ -23,12 +23,11 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
       const configs = all.filter(({ name }) => keys.size === 0 || keys.has(name));
       return { ...resource, errorCode: null, errorMessage: null, configs };
     };
-    // An empty name requests the dynamic cluster-wide defaults.
     if (resourceType === resourceTypes.broker) {
+      // An empty name requests the dynamic cluster-wide defaults.
       if (resourceName === '') return success([]);
-      return /^[1-9]\d*$/.test(resourceName) && Number(resourceName) <= state.topics.nodeCount
-        ? success(describeBroker(state))
-        : failure('INVALID_REQUEST', 'there is no such broker');
+      const isNodeId = /^[1-9]\d*$/.test(resourceName) && Number(resourceName) <= state.topics.nodeCount;
+      return isNodeId ? success(describeBroker(state)) : failure('INVALID_REQUEST', 'there is no such broker');
     }
     if (resourceType !== resourceTypes.topic)
       return failure('INVALID_REQUEST', 'only topics and the broker have settings');
@@ -52,8 +51,10 @@ function describeBroker({ config }: BrokerState): DescribedSetting[] {
   return [...settings, { ...batchBytes, readOnly: false, configType: configTypes.int }];
 }
 
-function describeValue(name: string, value: number | boolean, initial: number | boolean) {
-  const byDefault = { name, value: String(initial), source: configSources.default };
-  const own = value === initial ? byDefault : { name, value: String(value), source: configSources.brokerFile };
-  return { name, value: own.value, configSource: own.source, synonyms: [...new Set([own, byDefault])] };
+function describeValue(name: string, value: number | boolean, defaultValue: number | boolean) {
+  const defaultEntry = { name, value: String(defaultValue), source: configSources.default };
+  const effective =
+    value === defaultValue ? defaultEntry : { name, value: String(value), source: configSources.brokerFile };
+  const synonyms = effective === defaultEntry ? [defaultEntry] : [effective, defaultEntry];
+  return { name, value: effective.value, configSource: effective.source, synonyms };
 }

@@ -6,6 +6,7 @@ import { metadataOf } from '../group-protocols.js';
 
 /** From this version on, an unknown group is an error and not only `Dead` (KIP-1043). */
 const unknownGroupErrorVersion = 6;
+const maxQuotedIdLength = 1000;
 
 /** Describes groups and their members (rule G12, `GroupMetadataManager.describeGroups`). */
 export function describeGroups(
@@ -17,7 +18,11 @@ export function describeGroups(
     if (group) return describe(group);
     const dead = { groupId, groupState: 'Dead', protocolType: '', protocolData: '', members: [] };
     if (apiVersion < unknownGroupErrorVersion) return { errorCode: null, errorMessage: null, ...dead };
-    return { errorCode: 'GROUP_ID_NOT_FOUND', errorMessage: `Group ${groupId.slice(0, 1000)} not found.`, ...dead };
+    return {
+      errorCode: 'GROUP_ID_NOT_FOUND',
+      errorMessage: `Group ${groupId.slice(0, maxQuotedIdLength)} not found.`,
+      ...dead,
+    };
   });
   return { groups };
 }

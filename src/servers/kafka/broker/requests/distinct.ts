@@ -3,12 +3,12 @@ export function distinct<Entry>(
   entries: readonly Entry[],
   keyOf: (entry: Entry) => string,
 ): { readonly entry: Entry; readonly isRepeated: boolean }[] {
-  const firsts = new Map<string, { entry: Entry; isRepeated: boolean }>();
+  const firstByKey = new Map<string, { entry: Entry; isRepeated: boolean }>();
   for (const entry of entries) {
     const key = keyOf(entry);
-    const first = firsts.get(key);
+    const first = firstByKey.get(key);
     if (first) first.isRepeated = true;
-    else firsts.set(key, { entry, isRepeated: false });
+    else firstByKey.set(key, { entry, isRepeated: false });
   }
-  return [...firsts.values()];
+  return [...firstByKey.values()];
 }

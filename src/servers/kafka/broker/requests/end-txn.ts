@@ -15,7 +15,7 @@ type EndTxnDecision = 'end' | 'repeat' | BrokerErrorName;
 export function endTxn({ transactions }: BrokerState, request: Request<'EndTxn'>): Reply<'EndTxn'> {
   const { body, apiVersion, now } = request;
   const reply = (error: BrokerErrorName | null) => ({
-    errorCode: downgradeFencedError(error, 2, apiVersion),
+    errorCode: downgradeFencedError(error, 'EndTxn', apiVersion),
     producerId: -1,
     producerEpoch: -1,
   });
@@ -23,9 +23,10 @@ export function endTxn({ transactions }: BrokerState, request: Request<'EndTxn'>
   const producer = transactions.get(body.transactionalId);
   if (!producer) return reply('INVALID_PRODUCER_ID_MAPPING');
   const isV2 = usesTransactionV2(request);
-  const verdict = isV2 ? validateV2(producer, body) : validateV1(producer, body);
-  if (verdict === 'end') transactions.end(producer, body.committed ? 'commit' : 'abort', 'producer', isV2, now);
-  else if (verdict !== 'repeat') return reply(verdict);
+  const decision = isV2 ? validateV2(producer, body) : validateV1(producer, body);
+  const outcome = body.committed ? 'commit' : 'abort';
+  if (decision === 'end') transactions.end(producer, { outcome, cause: 'producer', bumpsEpoch: isV2 }, now);
+  else if (decision !== 'repeat') return reply(decision);
   if (!isV2) return reply(null);
   if (producer.nextProducerId !== -1) return { errorCode: null, producerId: producer.nextProducerId, producerEpoch: 0 };
   return { errorCode: null, producerId: producer.producerId, producerEpoch: producer.epoch };
@@ -49,10 +50,11 @@ function validateV2(
   { producerId, producerEpoch, committed }: EndTxnRequest,
 ): EndTxnDecision {
   const { state, epoch } = producer;
-  const hadLastEpoch = producerId === producer.previousProducerId && producerEpoch === lastUsableEpoch && epoch === 0;
-  if (producerId !== producer.producerId && !hadLastEpoch) return 'INVALID_PRODUCER_ID_MAPPING';
+  const isRetryAfterEpochOverflow =
+    producerId === producer.previousProducerId && producerEpoch === lastUsableEpoch && epoch === 0;
+  if (producerId !== producer.producerId && !isRetryAfterEpochOverflow) return 'INVALID_PRODUCER_ID_MAPPING';
   const hasEnded = state !== 'Ongoing' && state !== 'Empty';
-  if (hasEnded && (hadLastEpoch || producerEpoch === epoch - 1)) return validateRetry(producer, committed);
+  if (hasEnded && (isRetryAfterEpochOverflow || producerEpoch === epoch - 1)) return validateRetry(producer, committed);
   if (producerEpoch !== epoch || producer.isEnding) return 'PRODUCER_FENCED';
   // An abort is always allowed, because the producer may not know whether its first write arrived.
   return state === 'Ongoing' || !committed ? 'end' : 'INVALID_TXN_STATE';

@@ -7,7 +7,7 @@ import type { PartitionLog } from '../partition-log.js';
 
 /** A requested partition, with its log as resolved when the request arrived. */
 interface FetchSource {
-  readonly asked: FetchPartition;
+  readonly requested: FetchPartition;
   readonly log: PartitionLog | undefined;
 }
 
@@ -15,7 +15,10 @@ interface FetchSource {
 export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respond: Respond<'Fetch'>): void {
   const topics = body.topics.map(({ topic, partitions }) => ({
     topic,
-    sources: partitions.map((asked) => ({ asked, log: state.topics.partition(topic, asked.partition) })),
+    sources: partitions.map((requested) => ({
+      requested,
+      log: state.topics.partition(topic, requested.partition),
+    })),
   }));
   const sources = topics.flatMap((topic) => topic.sources);
   const isCommittedOnly = body.isolationLevel === isolationLevels.read_committed;
@@ -34,9 +37,9 @@ export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respo
 /** Counts bytes without reading a batch (`DelayedFetch.tryComplete`). */
 function isReady(sources: readonly FetchSource[], minBytes: number, isCommittedOnly: boolean): boolean {
   let bytes = 0;
-  for (const { asked, log } of sources) {
-    if (!log || validateFetch(asked, log)) return true;
-    bytes += log.readableBytes(asked.fetchOffset, asked.partitionMaxBytes, readLimit(log, isCommittedOnly));
+  for (const { requested, log } of sources) {
+    if (!log || validateFetch(requested, log)) return true;
+    bytes += log.readableBytes(requested.fetchOffset, requested.partitionMaxBytes, readLimit(log, isCommittedOnly));
     if (bytes >= minBytes) return true;
   }
   return sources.length === 0;
@@ -47,16 +50,17 @@ function read(
   maxBytes: number,
   isCommittedOnly: boolean,
 ): FetchReply {
-  let total = 0;
-  const readPartition = ({ asked, log }: FetchSource): FetchedPartition => {
-    const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = asked;
-    const errorCode = log ? validateFetch(asked, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
+  let totalBytes = 0;
+  const readPartition = ({ requested, log }: FetchSource): FetchedPartition => {
+    const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = requested;
+    const errorCode = log ? validateFetch(requested, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
     if (!log || errorCode)
       return { partitionIndex, errorCode, highWatermark: -1, lastStableOffset: -1, logStartOffset: -1, records: [] };
     // The first batch is returned regardless of its size; otherwise a large batch would block its consumer.
-    const room = Math.min(maxBytes - total, partitionMaxBytes);
-    const { batches, bytes } = log.read(fetchOffset, room, total === 0, readLimit(log, isCommittedOnly));
-    total += bytes;
+    const maxPartitionBytes = Math.min(maxBytes - totalBytes, partitionMaxBytes);
+    const isFirstBatch = totalBytes === 0;
+    const { batches, bytes } = log.read(fetchOffset, maxPartitionBytes, isFirstBatch, readLimit(log, isCommittedOnly));
+    totalBytes += bytes;
     const { start: logStartOffset, highWatermark, lastStableOffset } = log;
     const fetched = { partitionIndex, errorCode, highWatermark, lastStableOffset, logStartOffset, records: batches };
     if (!isCommittedOnly) return fetched;
@@ -77,5 +81,5 @@ function validateFetch({ fetchOffset, currentLeaderEpoch }: FetchPartition, log:
   if (log.isClosed) return 'UNKNOWN_TOPIC_OR_PARTITION';
   if (log.isOffline) return 'NOT_LEADER_OR_FOLLOWER';
   const isOutOfRange = fetchOffset < log.start || fetchOffset > log.end;
-  return log.epochs.errorFor(currentLeaderEpoch) ?? (isOutOfRange ? 'OFFSET_OUT_OF_RANGE' : null);
+  return log.epochs.validateClientEpoch(currentLeaderEpoch) ?? (isOutOfRange ? 'OFFSET_OUT_OF_RANGE' : null);
 }

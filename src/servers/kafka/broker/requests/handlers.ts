@@ -27,34 +27,34 @@ import { txnOffsetCommit } from './txn-offset-commit.js';
 
 type Handler<A extends Api> = (state: BrokerState, request: Request<A>, respond: Respond<A>) => void;
 
-function neverWaits<A extends Api>(replyTo: (state: BrokerState, request: Request<A>) => Reply<A>): Handler<A> {
+function respondImmediately<A extends Api>(replyTo: (state: BrokerState, request: Request<A>) => Reply<A>): Handler<A> {
   return (state, request, respond) => respond(replyTo(state, request), request.now);
 }
 
 export const handlers: { readonly [A in Api]: Handler<A> } = {
-  AddOffsetsToTxn: neverWaits(addOffsetsToTxn),
-  AddPartitionsToTxn: neverWaits(addPartitionsToTxn),
-  CreatePartitions: neverWaits(createPartitions),
-  CreateTopics: neverWaits(createTopics),
-  DeleteGroups: neverWaits(deleteGroups),
-  DeleteRecords: neverWaits(deleteRecords),
-  DeleteTopics: neverWaits(deleteTopics),
-  DescribeConfigs: neverWaits(describeConfigs),
-  DescribeGroups: neverWaits(describeGroups),
-  EndTxn: neverWaits(endTxn),
+  AddOffsetsToTxn: respondImmediately(addOffsetsToTxn),
+  AddPartitionsToTxn: respondImmediately(addPartitionsToTxn),
+  CreatePartitions: respondImmediately(createPartitions),
+  CreateTopics: respondImmediately(createTopics),
+  DeleteGroups: respondImmediately(deleteGroups),
+  DeleteRecords: respondImmediately(deleteRecords),
+  DeleteTopics: respondImmediately(deleteTopics),
+  DescribeConfigs: respondImmediately(describeConfigs),
+  DescribeGroups: respondImmediately(describeGroups),
+  EndTxn: respondImmediately(endTxn),
   Fetch: fetch,
-  Heartbeat: neverWaits(heartbeat),
-  ImpliedHeartbeats: neverWaits(impliedHeartbeats),
-  InitProducerId: neverWaits(initProducerId),
+  Heartbeat: respondImmediately(heartbeat),
+  ImpliedHeartbeats: respondImmediately(impliedHeartbeats),
+  InitProducerId: respondImmediately(initProducerId),
   JoinGroup: joinGroup,
-  LeaveGroup: neverWaits(leaveGroup),
-  ListGroups: neverWaits(listGroups),
-  ListOffsets: neverWaits(listOffsets),
-  Metadata: neverWaits(metadata),
-  OffsetCommit: neverWaits(offsetCommit),
-  OffsetFetch: neverWaits(offsetFetch),
-  OffsetForLeaderEpoch: neverWaits(offsetForLeaderEpoch),
+  LeaveGroup: respondImmediately(leaveGroup),
+  ListGroups: respondImmediately(listGroups),
+  ListOffsets: respondImmediately(listOffsets),
+  Metadata: respondImmediately(metadata),
+  OffsetCommit: respondImmediately(offsetCommit),
+  OffsetFetch: respondImmediately(offsetFetch),
+  OffsetForLeaderEpoch: respondImmediately(offsetForLeaderEpoch),
   Produce: produce,
   SyncGroup: syncGroup,
-  TxnOffsetCommit: neverWaits(txnOffsetCommit),
+  TxnOffsetCommit: respondImmediately(txnOffsetCommit),
 };

@@ -15,8 +15,8 @@ export function impliedHeartbeats(
   if (member && body.schedule !== undefined) {
     if (member.heartbeats && body.schedule === null) {
       const { since, interval } = member.heartbeats;
-      const last = since + Math.floor(Math.max(0, now - since) / interval) * interval;
-      member.lastSeen = Math.max(member.lastSeen, last);
+      const lastHeartbeatAt = since + Math.floor(Math.max(0, now - since) / interval) * interval;
+      member.lastSeen = Math.max(member.lastSeen, lastHeartbeatAt);
     }
     member.heartbeats = body.schedule;
   }

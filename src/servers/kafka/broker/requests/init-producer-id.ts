@@ -16,11 +16,12 @@ export function initProducerId(state: BrokerState, request: Request<'InitProduce
   const { body, clientId, apiVersion, now } = request;
   const { transactionalId, transactionTimeoutMs = 0, producerId = -1, producerEpoch = -1 } = body;
   const failure = (error: BrokerErrorName) => ({
-    errorCode: downgradeFencedError(error, 4, apiVersion),
+    errorCode: downgradeFencedError(error, 'InitProducerId', apiVersion),
     producerId: -1,
     producerEpoch: -1,
   });
-  if (transactionalId === '' || (producerId === -1) !== (producerEpoch === -1)) return failure('INVALID_REQUEST');
+  const hasPartialIdentity = (producerId === -1) !== (producerEpoch === -1);
+  if (transactionalId === '' || hasPartialIdentity) return failure('INVALID_REQUEST');
   if (transactionalId === null) return { errorCode: null, producerId: transactions.newProducerId(), producerEpoch: 0 };
   if (transactionTimeoutMs <= 0 || transactionTimeoutMs > config['transaction.max.timeout.ms'])
     return failure('INVALID_TRANSACTION_TIMEOUT');
@@ -30,15 +31,19 @@ export function initProducerId(state: BrokerState, request: Request<'InitProduce
   if (!isNewSession && !isOwnId(producer, producerId, producerEpoch)) return failure('PRODUCER_FENCED');
   if (producer.isEnding) return failure('CONCURRENT_TRANSACTIONS');
   if (producer.state === 'Ongoing') {
-    transactions.end(producer, 'abort', 'fenced', true, now);
+    transactions.abortAndFence(producer, 'fenced', now);
     return failure('CONCURRENT_TRANSACTIONS');
   }
-  const previousClientId = isNewSession && producer.epoch !== -1 ? producer.clientId : null;
-  if (isNewSession || producer.epoch === -1 || producer.epoch === producerEpoch) {
+  const wasInitialized = producer.epoch !== -1;
+  const previousClientId = isNewSession && wasInitialized ? producer.clientId : null;
+  if (isNewSession || !wasInitialized || producer.epoch === producerEpoch) {
     producer.lastEpoch = isNewSession ? -1 : producer.epoch;
     if (producer.epoch >= lastUsableEpoch) producer.changeProducerId(transactions.newProducerId());
     else producer.epoch++;
-  } else if (producer.lastEpoch !== producerEpoch) return failure('PRODUCER_FENCED');
+  } else if (producer.lastEpoch !== producerEpoch) {
+    // Only a retry of the last epoch bump may carry an older epoch.
+    return failure('PRODUCER_FENCED');
+  }
   Object.assign(producer, { state: 'Empty', clientId, timeoutMs: transactionTimeoutMs, updatedAt: now });
   const identity = { producerId: producer.producerId, producerEpoch: producer.epoch };
   state.emit({ kind: 'producer-initialized', transactionalId, clientId, previousClientId, ...identity }, now);

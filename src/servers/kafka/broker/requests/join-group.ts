@@ -3,7 +3,7 @@ import type { Request, Respond } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { type Member, noBytes } from '../group.js';
 import { supportsProtocols } from '../group-protocols.js';
-import { memoryOfMember, memoryOfText, overhead } from '../memory.js';
+import { memoryOfMember, memoryOfProtocols, memoryOfText, overhead } from '../memory.js';
 import { joinErrorReply } from '../rebalancer.js';
 
 /** From this version on, a new dynamic member first gets its id and then joins with it (KIP-394). */
@@ -29,10 +29,10 @@ export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, res
     return;
   }
   const member = newMember(request, memberId, respond);
-  const known = group.members.get(memberId);
+  const existingMember = group.members.get(memberId);
   const replaced = group.staticMember(body.groupInstanceId);
   group.protocolType = body.protocolType;
-  if (known) rebalancer.rejoin(group, known, member, now);
+  if (existingMember) rebalancer.rejoin(group, existingMember, member, now);
   else if (!replaced) rebalancer.addMember(group, member, now);
   else {
     // Hide the leadership from an older client, or it would compute an assignment that the group ignores.
@@ -63,10 +63,11 @@ function joinError({ config, coordinator }: BrokerState, { body }: Request<'Join
 function reserveMemory({ coordinator, memory }: BrokerState, { body, clientId }: Request<'JoinGroup'>): boolean {
   const { groupId, memberId, groupInstanceId, protocolType, protocols } = body;
   const group = coordinator.group(groupId);
-  const known = group?.members.get(memberId);
-  if (known) return memory.reserve(memoryOfMember([], protocols) - memoryOfMember([], known.protocols), 'groups');
-  const member = memoryOfMember([groupInstanceId ?? clientId, clientId, groupInstanceId, protocolType], protocols);
-  return memory.reserve(member + (group ? 0 : overhead.group + memoryOfText(groupId)), 'groups');
+  const existingMember = group?.members.get(memberId);
+  if (existingMember)
+    return memory.reserve(memoryOfProtocols(protocols) - memoryOfProtocols(existingMember.protocols), 'groups');
+  const memberBytes = memoryOfMember([groupInstanceId ?? clientId, clientId, groupInstanceId, protocolType], protocols);
+  return memory.reserve(memberBytes + (group ? 0 : overhead.group + memoryOfText(groupId)), 'groups');
 }
 
 function newMember(

@@ -3,15 +3,15 @@ import type { BrokerState } from '../broker-state.js';
 
 /** Lists the groups that have members or offsets, or had them until recently (rule G12). */
 export function listGroups({ coordinator }: BrokerState, { body }: Request<'ListGroups'>): Reply<'ListGroups'> {
-  const hasState = createFilter(body.statesFilter);
-  const hasType = createFilter(body.typesFilter);
+  const matchesState = createFilter(body.statesFilter);
+  const matchesType = createFilter(body.typesFilter);
   const groups = coordinator.groups().map(({ id, protocolType, state }) => ({
     groupId: id,
     protocolType: protocolType ?? '',
     groupState: state,
     groupType: 'classic',
   }));
-  return { groups: groups.filter(({ groupState, groupType }) => hasState(groupState) && hasType(groupType)) };
+  return { groups: groups.filter(({ groupState, groupType }) => matchesState(groupState) && matchesType(groupType)) };
 }
 
 function createFilter(values: readonly string[]): (value: string) => boolean {

@@ -18,40 +18,46 @@ const firstVersions = new Map<number, number>([
   [specialTimestamps.earliestPendingUpload, 11],
 ]);
 
+/** The first version that supports OFFSET_NOT_AVAILABLE. */
+const offsetNotAvailableVersion = 5;
+
 /** Looks up an offset in each partition (rule L8). */
 export function listOffsets(state: BrokerState, request: Request<'ListOffsets'>): Reply<'ListOffsets'> {
   const { body, apiVersion = Number.MAX_SAFE_INTEGER } = request;
   const keys = body.topics.flatMap(({ name, partitions }) =>
     partitions.map((partition) => `${partition.partitionIndex} ${name}`),
   );
-  const repeated = new Set(distinct(keys, (key) => key).flatMap(({ entry, isRepeated }) => (isRepeated ? entry : [])));
-  const asked = body.topics.map(({ name, partitions }) => ({
+  const repeatedKeys = new Set(
+    distinct(keys, (key) => key).flatMap(({ entry, isRepeated }) => (isRepeated ? entry : [])),
+  );
+  const requestedTopics = body.topics.map(({ name, partitions }) => ({
     name,
     partitions: distinct(partitions, ({ partitionIndex }) => String(partitionIndex)).map(({ entry }) => entry),
   }));
   const failure = (errorCode: ErrorCode) => ({ errorCode, timestamp: -1, offset: -1, leaderEpoch: -1 });
-  const topics = mapPartitions(asked, (topic, { partitionIndex, timestamp, currentLeaderEpoch }) => {
+  const topics = mapPartitions(requestedTopics, (topic, { partitionIndex, timestamp, currentLeaderEpoch }) => {
     const log = state.topics.partition(topic, partitionIndex);
     if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
-    if (repeated.has(`${partitionIndex} ${topic}`)) return failure('INVALID_REQUEST');
+    if (repeatedKeys.has(`${partitionIndex} ${topic}`)) return failure('INVALID_REQUEST');
     if (timestamp < 0 && apiVersion < (firstVersions.get(timestamp) ?? Number.POSITIVE_INFINITY))
       return failure('UNSUPPORTED_VERSION');
-    const errorCode = log.isOffline ? 'NOT_LEADER_OR_FOLLOWER' : log.epochs.errorFor(currentLeaderEpoch);
+    const errorCode = log.isOffline ? 'NOT_LEADER_OR_FOLLOWER' : log.epochs.validateClientEpoch(currentLeaderEpoch);
     if (errorCode) return failure(errorCode);
     const end = body.isolationLevel === isolationLevels.read_committed ? log.lastStableOffset : log.highWatermark;
-    const place = lookUp(log, timestamp, end);
+    const position = lookUp(log, timestamp, end);
     // A new leader's high watermark may be lower than the one that clients have seen (KIP-207).
-    if (log.replicas?.isBehindItsEpoch && (timestamp === specialTimestamps.latest || !place))
-      return failure(apiVersion < 5 ? 'LEADER_NOT_AVAILABLE' : 'OFFSET_NOT_AVAILABLE');
-    if (!place) return failure(null);
-    const leaderEpoch = timestamp === specialTimestamps.latest ? log.epochs.current : log.epochs.at(place.offset);
-    return { errorCode, ...place, leaderEpoch };
+    if (log.replicas?.isBehindItsEpoch && (timestamp === specialTimestamps.latest || !position))
+      return failure(apiVersion < offsetNotAvailableVersion ? 'LEADER_NOT_AVAILABLE' : 'OFFSET_NOT_AVAILABLE');
+    if (!position) return failure(null);
+    const leaderEpoch =
+      timestamp === specialTimestamps.latest ? log.epochs.current : log.epochs.epochAt(position.offset);
+    return { errorCode, ...position, leaderEpoch };
   });
   return { topics };
 }
 
 function lookUp(log: PartitionLog, timestamp: number, end: number): RecordPosition | null {
-  const ifReadable = (place: RecordPosition | null) => (place && place.offset < end ? place : null);
+  const ifReadable = (position: RecordPosition | null) => (position && position.offset < end ? position : null);
   switch (timestamp) {
     case specialTimestamps.earliest:
     case specialTimestamps.earliestLocal:

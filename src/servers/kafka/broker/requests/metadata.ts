@@ -9,9 +9,9 @@ import { createTopics } from './create-topics.js';
 
 /** Lists topic partitions. An auto-created topic appears only in subsequent requests (rule T4). */
 export function metadata(state: BrokerState, request: Request<'Metadata'>): Reply<'Metadata'> {
-  const { topics: asked, allowAutoTopicCreation = false } = request.body;
-  if (asked === null) return { topics: state.topics.all().map(describe) };
-  const names = [...new Set(asked.map(({ name }) => name))];
+  const { topics: requestedTopics, allowAutoTopicCreation = false } = request.body;
+  if (requestedTopics === null) return { topics: state.topics.all().map(describe) };
+  const names = [...new Set(requestedTopics.map(({ name }) => name))];
   const topics = names.map((name) => {
     const topic = state.topics.findByName(name);
     if (topic) return describe(topic);

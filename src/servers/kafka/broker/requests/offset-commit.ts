@@ -23,13 +23,14 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
     if (!state.topics.partition(topic, partition)) return 'UNKNOWN_TOPIC_OR_PARTITION';
     if (senderError) return senderError;
     if (metadata.length > limits.offsetMetadataChars) return 'OFFSET_METADATA_TOO_LARGE';
-    const old = offsets.get(group, topic, partition);
-    const growth = memoryOfOffset(topic, metadata) - (old ? memoryOfOffset(topic, old.metadata) : 0);
+    const previousCommit = offsets.get(group, topic, partition);
+    const addedBytes =
+      memoryOfOffset(topic, metadata) - (previousCommit ? memoryOfOffset(topic, previousCommit.metadata) : 0);
     const newGroupBytes = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
-    if (!state.memory.reserve(growth + newGroupBytes, 'groups')) return 'INVALID_COMMIT_OFFSET_SIZE';
+    if (!state.memory.reserve(addedBytes + newGroupBytes, 'groups')) return 'INVALID_COMMIT_OFFSET_SIZE';
     const sender = coordinator.ensureGroup(group, now).members.get(memberId);
     if (sender) sender.lastSeen = Math.max(sender.lastSeen, now);
-    const previous = old?.offset ?? null;
+    const previous = previousCommit?.offset ?? null;
     offsets.pending.supersede(group, { topic, partition });
     offsets.set(group, { topic, partition, offset, leaderEpoch, metadata, committedAt: now });
     emit({ kind: 'offset-committed', clientId, group, topic, partition, previous, offset }, now);

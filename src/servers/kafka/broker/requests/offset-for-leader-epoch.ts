@@ -12,13 +12,12 @@ export function offsetForLeaderEpoch(
     topic,
     partitions: partitions.map(({ partition, currentLeaderEpoch, leaderEpoch }) => {
       const log = state.topics.partition(topic, partition);
-      const logError = log?.isOffline ? 'NOT_LEADER_OR_FOLLOWER' : (log?.epochs.errorFor(currentLeaderEpoch) ?? null);
-      const errorCode: ErrorCode = log ? logError : 'UNKNOWN_TOPIC_OR_PARTITION';
-      return {
-        partition,
-        errorCode,
-        ...(log && !errorCode ? log.epochs.endOffsetFor(leaderEpoch, log) : unknownEpoch),
-      };
+      const failure = (errorCode: ErrorCode) => ({ partition, errorCode, ...unknownEpoch });
+      if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
+      if (log.isOffline) return failure('NOT_LEADER_OR_FOLLOWER');
+      const epochError = log.epochs.validateClientEpoch(currentLeaderEpoch);
+      if (epochError) return failure(epochError);
+      return { partition, errorCode: null, ...log.epochs.endOffsetFor(leaderEpoch, log) };
     }),
   }));
   return { topics };

@@ -9,6 +9,9 @@ import type { BrokerState } from '../broker-state.js';
 import { memoryMessage, memoryOfText, overhead } from '../memory.js';
 import { checkFirstSequence, verifyBatch } from '../transactions/admission.js';
 
+/** `acks=all` on the wire. */
+const allReplicas = -1;
+
 /** Returns the current reply for one partition, which is REQUEST_TIMED_OUT while replication is pending. */
 type CurrentReply = () => ProducedPartition;
 
@@ -54,7 +57,7 @@ function append(
   const { logs, setup } = topics.findByName(topic) ?? {};
   const log = logs?.[index];
   if (!log || !setup) return failure('UNKNOWN_TOPIC_OR_PARTITION');
-  if (acks !== 0 && acks !== 1 && acks !== -1) return failure('INVALID_REQUIRED_ACKS');
+  if (acks !== 0 && acks !== 1 && acks !== allReplicas) return failure('INVALID_REQUIRED_ACKS');
   if (!batch || otherBatches.length > 0) return failure('INVALID_RECORD', 'a partition takes one batch');
   if (log.isOffline) return failure('NOT_LEADER_OR_FOLLOWER');
   // Only the batches of real clients have a size limit (rule P10).
@@ -63,11 +66,11 @@ function append(
     return failure('MESSAGE_TOO_LARGE', `a batch of ${size} bytes exceeds max.message.bytes=${setup.maxBatchBytes}`);
   if (!hasValidOffsets(batch))
     return failure('INVALID_RECORD', 'the records of a batch are numbered from 0', log.start);
-  const refusal = outages.findInjectedError(topic, index, batch);
-  if (refusal) return failure(refusal, injectedMessage);
-  const { errorCode: notAdmitted, transaction } = verifyBatch(state, request, log, batch);
-  if (notAdmitted) return failure(notAdmitted);
-  if (acks === -1 && log.replicas?.isUnderMinimum)
+  const injectedError = outages.findInjectedError(topic, index, batch);
+  if (injectedError) return failure(injectedError, injectedMessage);
+  const { errorCode: transactionError, transaction } = verifyBatch(state, request, log, batch);
+  if (transactionError) return failure(transactionError);
+  if (acks === allReplicas && log.replicas?.isUnderMinimum)
     return failure('NOT_ENOUGH_REPLICAS', 'fewer replicas are in sync than min.insync.replicas', log.start);
   try {
     checkRecords(batch, setup, now);
@@ -82,7 +85,7 @@ function append(
     const logAppendTimeMs = stored?.timestampType === 'CreateTime' ? -1 : timestamp;
     const leaderEpoch = log.epochs.current;
     const logStartOffset = log.start;
-    let errorCode: ErrorCode = acks === -1 ? 'REQUEST_TIMED_OUT' : null;
+    let errorCode: ErrorCode = acks === allReplicas ? 'REQUEST_TIMED_OUT' : null;
     return () => {
       if (errorCode === 'REQUEST_TIMED_OUT' && (log.isClosed || log.epochs.current !== leaderEpoch))
         errorCode = 'NOT_LEADER_OR_FOLLOWER';

@@ -49,7 +49,7 @@ function syncError(group: Group | undefined, request: SyncGroupRequest): ErrorCo
   const error = heartbeatError(group, request);
   if (!group || (error && error !== 'REBALANCE_IN_PROGRESS')) return error;
   const { protocolType, protocolName } = group;
-  const fits =
+  const matchesGroupProtocol =
     (request.protocolType ?? protocolType) === protocolType && (request.protocolName ?? protocolName) === protocolName;
-  return fits ? error : 'INCONSISTENT_GROUP_PROTOCOL';
+  return matchesGroupProtocol ? error : 'INCONSISTENT_GROUP_PROTOCOL';
 }

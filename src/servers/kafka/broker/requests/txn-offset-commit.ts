@@ -14,10 +14,10 @@ export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetC
   const { topics, coordinator } = state;
   const { body, now } = request;
   const { groupId: group } = body;
-  const hasPartition = body.topics.some(({ name, partitions }) =>
+  const hasKnownPartition = body.topics.some(({ name, partitions }) =>
     partitions.some(({ partitionIndex }) => topics.partition(name, partitionIndex)),
   );
-  const senderError = hasPartition
+  const senderError = hasKnownPartition
     ? (verifyWithCoordinator(state, request, body, { group }) ?? groupError(coordinator.group(group), body))
     : null;
   return {
@@ -26,12 +26,12 @@ export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetC
       if (!topics.partition(topic, partition)) return { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION' };
       const metadata = committed.committedMetadata ?? '';
       const pending = { group, topic, partition, offset, leaderEpoch, metadata, committedAt: now };
-      return { errorCode: senderError ?? add(state, request, pending) };
+      return { errorCode: senderError ?? addPendingOffset(state, request, pending) };
     }),
   };
 }
 
-function add(
+function addPendingOffset(
   state: BrokerState,
   { body, clientId, now }: Request<'TxnOffsetCommit'>,
   pending: PendingOffset,
@@ -57,6 +57,7 @@ function add(
 function groupError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
   const { generationId, memberId, groupInstanceId } = sender;
   if (!group) return generationId < 0 ? null : 'GROUP_ID_NOT_FOUND';
-  if (generationId < 0 && (group.state === 'Empty' || (memberId === '' && groupInstanceId === null))) return null;
+  const isAnonymous = memberId === '' && groupInstanceId === null;
+  if (generationId < 0 && (group.state === 'Empty' || isAnonymous)) return null;
   return group.validateGeneration(sender);
 }

@@ -45,9 +45,9 @@ export function verifyBatch(
   const sender = { transactionalId, producerId, producerEpoch };
   const producer = state.transactions.get(transactionalId);
   if (!isOngoing && producer?.producerId === producerId && producer.epoch === producerEpoch) {
-    const earlier = producer.firstTries.get(log);
-    if (!earlier && !state.memory.reserve(overhead.setting, 'groups')) return { errorCode: 'POLICY_VIOLATION' };
-    const sequence = earlier?.epoch === producerEpoch ? Math.min(earlier.sequence, baseSequence) : baseSequence;
+    const earlierTry = producer.firstTries.get(log);
+    if (!earlierTry && !state.memory.reserve(overhead.setting, 'groups')) return { errorCode: 'POLICY_VIOLATION' };
+    const sequence = earlierTry?.epoch === producerEpoch ? Math.min(earlierTry.sequence, baseSequence) : baseSequence;
     producer.firstTries.set(log, { epoch: producerEpoch, sequence });
   }
   const error = isOngoing ? null : verifyWithCoordinator(state, request, sender, { logs: [log] });
@@ -69,9 +69,9 @@ export function checkFirstSequence(
 ): void {
   const { isTransactional, producerId, baseSequence } = batch;
   if (!isTransactional || log.transactions.isOpen(producerId)) return;
-  const tried =
-    state.transactions.get(request.body.transactionalId ?? '')?.firstTries.get(log)?.sequence ?? baseSequence;
-  const expected = usesTransactionV2(request) && !log.producers.hasBatches(producerId) ? 0 : tried;
+  const producer = state.transactions.get(request.body.transactionalId ?? '');
+  const lowestTriedSequence = producer?.firstTries.get(log)?.sequence ?? baseSequence;
+  const expected = usesTransactionV2(request) && !log.producers.hasBatches(producerId) ? 0 : lowestTriedSequence;
   if (baseSequence > expected)
     throw new KafkaRefusal(
       'OUT_OF_ORDER_SEQUENCE_NUMBER',

@@ -18,8 +18,8 @@ export class PendingOffsets {
    */
   readonly #byGroup = new Map<string, Map<string, Map<string, boolean>>>();
 
-  has(group: string, place: PartitionRef): boolean {
-    return this.#byGroup.get(group)?.has(keyOf(group, place)) ?? false;
+  has(group: string, partition: PartitionRef): boolean {
+    return this.#byGroup.get(group)?.has(keyOf(group, partition)) ?? false;
   }
 
   hasGroup(group: string): boolean {
@@ -42,8 +42,8 @@ export class PendingOffsets {
    * Marks a partition's pending offsets as superseded by a later commit. With `until`, marks only those sent before
    * that transaction's offset.
    */
-  supersede(group: string, place: PartitionRef, until?: string): void {
-    const senders = this.#sendersOf(group, place);
+  supersede(group: string, partition: PartitionRef, until?: string): void {
+    const senders = this.#sendersOf(group, partition);
     for (const sender of senders?.keys() ?? []) {
       if (sender === until) break;
       senders?.set(sender, false);
@@ -52,11 +52,13 @@ export class PendingOffsets {
 
   /** Removes the offsets of a transaction, and returns those that become the committed ones. */
   end(transactionalId: string, isCommitted: boolean): PendingOffset[] {
-    const all = this.forTransaction(transactionalId);
-    const winners = isCommitted ? all.filter((offset) => this.#canWin(transactionalId, offset)) : [];
-    for (const pending of winners) this.supersede(pending.group, pending, transactionalId);
-    for (const pending of all) this.#delete(transactionalId, pending);
-    return winners;
+    const offsets = this.forTransaction(transactionalId);
+    const effectiveOffsets = isCommitted
+      ? offsets.filter((offset) => this.#canTakeEffect(transactionalId, offset))
+      : [];
+    for (const pending of effectiveOffsets) this.supersede(pending.group, pending, transactionalId);
+    for (const pending of offsets) this.#delete(transactionalId, pending);
+    return effectiveOffsets;
   }
 
   deleteWhere(isDeleted: (pending: PendingOffset) => boolean): void {
@@ -73,11 +75,11 @@ export class PendingOffsets {
     return Object.fromEntries(entries);
   }
 
-  #sendersOf(group: string, place: PartitionRef): Map<string, boolean> | undefined {
-    return this.#byGroup.get(group)?.get(keyOf(group, place));
+  #sendersOf(group: string, partition: PartitionRef): Map<string, boolean> | undefined {
+    return this.#byGroup.get(group)?.get(keyOf(group, partition));
   }
 
-  #canWin(transactionalId: string, pending: PendingOffset): boolean {
+  #canTakeEffect(transactionalId: string, pending: PendingOffset): boolean {
     return this.#sendersOf(pending.group, pending)?.get(transactionalId) ?? false;
   }
 

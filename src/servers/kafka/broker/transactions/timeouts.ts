@@ -6,10 +6,10 @@ import { PeriodicCheck } from '../periodic-check.js';
 import type { TransactionMetadata } from './transaction-metadata.js';
 
 export function transactionChecks({ config, transactions }: BrokerState, startedAt: Instant): PeriodicCheck[] {
-  const check = (
+  const createCheck = (
     interval: number,
     dueAt: (producer: TransactionMetadata) => Instant | null,
-    act: (producer: TransactionMetadata, now: Instant) => void,
+    onDue: (producer: TransactionMetadata, now: Instant) => void,
   ) =>
     new PeriodicCheck(
       startedAt,
@@ -17,16 +17,16 @@ export function transactionChecks({ config, transactions }: BrokerState, started
       () => earliest(transactions.all().map(dueAt)),
       (now) => {
         for (const producer of transactions.all())
-          if ((dueAt(producer) ?? Number.POSITIVE_INFINITY) <= now) act(producer, now);
+          if ((dueAt(producer) ?? Number.POSITIVE_INFINITY) <= now) onDue(producer, now);
       },
     );
   return [
-    check(
+    createCheck(
       config['transaction.abort.timed.out.transaction.cleanup.interval.ms'],
       (producer) => (producer.startedAt === null ? null : producer.startedAt + producer.timeoutMs + 1),
-      (producer, now) => transactions.end(producer, 'abort', 'timeout', true, now),
+      (producer, now) => transactions.abortAndFence(producer, 'timeout', now),
     ),
-    check(
+    createCheck(
       config['transaction.remove.expired.transaction.cleanup.interval.ms'],
       ({ state, isEnding, updatedAt }) =>
         state === 'Ongoing' || isEnding ? null : updatedAt + config['transactional.id.expiration.ms'],

@@ -14,6 +14,12 @@ export interface TxnTargets {
   readonly group?: string;
 }
 
+interface TransactionEnd {
+  readonly outcome: TransactionOutcome;
+  readonly cause: TransactionEndCause;
+  readonly bumpsEpoch: boolean;
+}
+
 /** Manages transactional ids and their transactions (`TransactionCoordinator`). It also allocates all producer ids. */
 export class TransactionCoordinator {
   readonly #producers = new Map<string, TransactionMetadata>();
@@ -54,13 +60,13 @@ export class TransactionCoordinator {
 
   /** Adds to the sender's transaction, which begins with its first partition or group (rule X3). */
   add(sender: TransactionalProducer, { logs = [], group }: TxnTargets, now: Instant): BrokerErrorName | null {
-    const producer = this.#current(sender);
+    const producer = this.#findProducerOrError(sender);
     if (typeof producer === 'string') return producer;
-    const added = logs.filter((log) => !producer.logs.has(log));
+    const newLogs = logs.filter((log) => !producer.logs.has(log));
     const newGroupBytes =
       group === undefined || producer.groups.has(group) ? 0 : overhead.setting + memoryOfText(group);
-    if (!this.memory.reserve(added.length * overhead.marker + newGroupBytes, 'groups')) return 'POLICY_VIOLATION';
-    for (const log of added) producer.logs.set(log, null);
+    if (!this.memory.reserve(newLogs.length * overhead.marker + newGroupBytes, 'groups')) return 'POLICY_VIOLATION';
+    for (const log of newLogs) producer.logs.set(log, null);
     if (group !== undefined) producer.groups.add(group);
     producer.updatedAt = now;
     if (producer.state === 'Ongoing') return null;
@@ -73,25 +79,21 @@ export class TransactionCoordinator {
 
   /** Checks that the sender has added the targets to its transaction. */
   verify(sender: TransactionalProducer, { logs = [], group }: TxnTargets): BrokerErrorName | null {
-    const producer = this.#current(sender);
+    const producer = this.#findProducerOrError(sender);
     if (typeof producer === 'string') return producer;
-    const hasAll = logs.every((log) => producer.logs.has(log)) && (group === undefined || producer.groups.has(group));
-    return hasAll ? null : 'TRANSACTION_ABORTABLE';
+    const hasAllTargets =
+      logs.every((log) => producer.logs.has(log)) && (group === undefined || producer.groups.has(group));
+    return hasAllTargets ? null : 'TRANSACTION_ABORTABLE';
   }
 
   /** Commits or aborts the transaction (rule X2). If none is open, only the epoch and the state change. */
-  end(
-    producer: TransactionMetadata,
-    outcome: TransactionOutcome,
-    cause: TransactionEndCause,
-    raisesEpoch: boolean,
-    now: Instant,
-  ): void {
+  end(producer: TransactionMetadata, { outcome, cause, bumpsEpoch }: TransactionEnd, now: Instant): void {
     if (producer.state === 'Ongoing')
       this.emit({ kind: 'transaction-ended', ...toEventFields(producer), outcome, cause }, now);
-    if (raisesEpoch) {
+    if (bumpsEpoch) {
       if (producer.epoch >= lastUsableEpoch) producer.nextProducerId = this.newProducerId();
-      producer.lastEpoch = producer.epoch++;
+      producer.lastEpoch = producer.epoch;
+      producer.epoch++;
     }
     producer.state = outcome === 'commit' ? 'PrepareCommit' : 'PrepareAbort';
     producer.startedAt = null;
@@ -106,12 +108,17 @@ export class TransactionCoordinator {
     }
   }
 
+  /** Aborts on the coordinator's own initiative, and bumps the epoch so that the producer cannot continue. */
+  abortAndFence(producer: TransactionMetadata, cause: 'timeout' | 'fenced', now: Instant): void {
+    this.end(producer, { outcome: 'abort', cause, bumpsEpoch: true }, now);
+  }
+
   /** Call this when the replicas of a partition have changed, or it is deleted. */
   writeWaitingMarkers(now: Instant): void {
     for (const producer of this.#producers.values()) if (producer.isEnding) this.#writeMarkers(producer, now);
   }
 
-  #current({
+  #findProducerOrError({
     transactionalId,
     producerId,
     producerEpoch,
@@ -125,8 +132,9 @@ export class TransactionCoordinator {
 
   /** A marker is written like a record with acks=all, and again if the leader changes before it is replicated. */
   #writeMarkers(producer: TransactionMetadata, now: Instant): void {
-    for (const [log, earlier] of producer.logs) {
-      const marker = earlier?.leaderEpoch === log.epochs.current ? earlier : this.#writeMarker(producer, log, now);
+    for (const [log, earlierMarker] of producer.logs) {
+      const marker =
+        earlierMarker?.leaderEpoch === log.epochs.current ? earlierMarker : this.#writeMarker(producer, log, now);
       if (log.isClosed || (marker && marker.offset < log.highWatermark)) producer.logs.delete(log);
       else producer.logs.set(log, marker);
     }

@@ -29,8 +29,11 @@ export class TransactionIndex {
     this.isUsed = true;
     const { producerId, baseOffset, marker } = batch;
     const firstOffset = this.#open.get(producerId);
-    if (firstOffset === undefined && !isControl(batch)) this.#open.set(producerId, baseOffset);
-    if (firstOffset === undefined || !isControl(batch)) return;
+    if (!isControl(batch)) {
+      if (firstOffset === undefined) this.#open.set(producerId, baseOffset);
+      return;
+    }
+    if (firstOffset === undefined) return;
     this.#open.delete(producerId);
     const ended = { producerId, firstOffset, markerOffset: baseOffset };
     this.#ended.push(ended);
@@ -41,7 +44,9 @@ export class TransactionIndex {
   firstUnstable(highWatermark: number): number | null {
     if (!this.isUsed) return null;
     this.#ended = this.#ended.filter(({ markerOffset }) => markerOffset >= highWatermark);
-    return this.#ended.reduce((first, { firstOffset }) => Math.min(first ?? firstOffset, firstOffset), this.#firstOpen);
+    let lowest = this.#firstOpen;
+    for (const { firstOffset } of this.#ended) if (lowest === null || firstOffset < lowest) lowest = firstOffset;
+    return lowest;
   }
 
   /** Returns the aborted transactions that overlap the offset range [from, to). */

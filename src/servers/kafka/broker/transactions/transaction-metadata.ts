@@ -69,11 +69,14 @@ export class TransactionMetadata {
   }
 }
 
-/** Maps PRODUCER_FENCED to the older INVALID_PRODUCER_EPOCH for API versions before `since`. */
+/** The first API versions that support PRODUCER_FENCED. */
+const producerFencedVersions = { AddOffsetsToTxn: 2, AddPartitionsToTxn: 2, EndTxn: 2, InitProducerId: 4 } as const;
+
+/** Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for older API versions. */
 export function downgradeFencedError(
   error: BrokerErrorName | null,
-  since: number,
-  apiVersion = since,
+  api: keyof typeof producerFencedVersions,
+  apiVersion = Number.POSITIVE_INFINITY,
 ): BrokerErrorName | null {
-  return error === 'PRODUCER_FENCED' && apiVersion < since ? 'INVALID_PRODUCER_EPOCH' : error;
+  return error === 'PRODUCER_FENCED' && apiVersion < producerFencedVersions[api] ? 'INVALID_PRODUCER_EPOCH' : error;
 }

@@ -18,11 +18,12 @@ export interface Claim {
 }
 
 /**
- * Returns each member's partitions, keyed by member id. `counts` holds the partition count of every subscribed topic.
+ * Returns each member's partitions, keyed by member id. `partitionCounts` holds the partition count of every subscribed
+ * topic.
  */
 export type Assignor = (
   members: readonly Subscriber[],
-  counts: ReadonlyMap<string, number>,
+  partitionCounts: ReadonlyMap<string, number>,
 ) => Map<string, TopicPartition[]>;
 
 export type MemberName = Pick<Subscriber, 'memberId' | 'groupInstanceId'>;
@@ -40,8 +41,8 @@ export function compareMembers(one: MemberName, other: MemberName): number {
 }
 
 /** Lists all partitions, sorted by topic and number. */
-export function allPartitions(counts: ReadonlyMap<string, number>): TopicPartition[] {
-  return [...counts]
+export function allPartitions(partitionCounts: ReadonlyMap<string, number>): TopicPartition[] {
+  return [...partitionCounts]
     .sort(([one], [other]) => compareStrings(one, other))
     .flatMap(([topic, length]) => Array.from({ length }, (_, partition) => ({ topic, partition })));
 }

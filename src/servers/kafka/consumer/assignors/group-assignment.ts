@@ -37,22 +37,28 @@ export function encodeMemberMetadata(
 
 function decodeSubscriber({ memberId, groupInstanceId, metadata }: JoinedMember): Subscriber {
   const { topics, userData, generationId } = present(decodeSubscription(metadata), 'subscription');
-  const [, claim] = bytesToText(userData).split('\n');
+  const [_version, claim] = bytesToText(userData).split('\n');
   return { memberId, groupInstanceId, topics, generation: generationId, claim: claim ? JSON.parse(claim) : noClaim };
 }
 
 /** Computes the assignment for the whole group, as its leader does. */
 export function assignGroup(
   { members, protocolName }: JoinGroupReply,
-  partitionsOf: (topic: string) => number,
+  partitionCountOf: (topic: string) => number,
 ): SyncGroupRequest['assignments'] {
   if (members.length === 0) return [];
   const subscribers = members.map(decodeSubscriber);
-  const counts = new Map(subscribers.flatMap(({ topics }) => topics.map((topic) => [topic, partitionsOf(topic)])));
-  const assignment = present(assignors[protocolName ?? ''], 'assignor')(subscribers, counts);
+  const partitionCounts = new Map(
+    subscribers.flatMap(({ topics }) => topics.map((topic) => [topic, partitionCountOf(topic)])),
+  );
+  const assignor = present(assignors[protocolName ?? ''], 'assignor');
+  const assignment = assignor(subscribers, partitionCounts);
   return subscribers.map(({ memberId, topics }) => {
-    const numbers = (topic: string) =>
+    const sortedPartitionsOf = (topic: string) =>
       partitionNumbers(assignment.get(memberId) ?? [], topic).sort((one, other) => one - other);
-    return { memberId, assignment: encodeAssignment(new Map(topics.map((topic) => [topic, numbers(topic)]))) };
+    return {
+      memberId,
+      assignment: encodeAssignment(new Map(topics.map((topic) => [topic, sortedPartitionsOf(topic)]))),
+    };
   });
 }

@@ -19,9 +19,9 @@ export function assignRanges(members: readonly MemberName[], partitions: number)
 }
 
 /** Kafka's RangeAssignor divides each topic separately, so the first member gets the extra partition of every topic. */
-export const range: Assignor = (members, counts) => {
+export const range: Assignor = (members, partitionCounts) => {
   const assignment = new Map(members.map(({ memberId }) => [memberId, [] as TopicPartition[]]));
-  for (const [topic, count] of counts) {
+  for (const [topic, count] of partitionCounts) {
     const readers = members.filter(({ topics }) => topics.includes(topic));
     for (const [memberId, numbers] of assignRanges(readers, count))
       for (const partition of numbers) assignment.get(memberId)?.push({ topic, partition });

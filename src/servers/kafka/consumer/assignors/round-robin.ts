@@ -1,11 +1,14 @@
 import { type Assignor, allPartitions, compareMembers } from './assignor.js';
 
 /** Kafka's RoundRobinAssignor, for members that subscribe to the same topics (rule G14). */
-export const roundRobin: Assignor = (members, counts) => {
-  const partitions = allPartitions(counts);
+export const roundRobin: Assignor = (members, partitionCounts) => {
+  const partitions = allPartitions(partitionCounts);
   return new Map(
     members
       .toSorted(compareMembers)
-      .map(({ memberId }, seat) => [memberId, partitions.filter((_, index) => index % members.length === seat)]),
+      .map(({ memberId }, memberIndex) => [
+        memberId,
+        partitions.filter((_, index) => index % members.length === memberIndex),
+      ]),
   );
 };

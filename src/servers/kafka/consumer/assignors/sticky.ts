@@ -5,11 +5,11 @@ import { compareStrings } from '../../../../common/base/compare.js';
 import { partitionName, type TopicPartition } from '../../client/topic-partition.js';
 import { type Assignor, allPartitions, type Subscriber } from './assignor.js';
 
-export const sticky: Assignor = (members, counts) => balance(members, counts).assignment;
+export const sticky: Assignor = (members, partitionCounts) => balance(members, partitionCounts).assignment;
 
 /** A partition that moves stays unassigned until its previous owner revokes it and rejoins. */
-export const cooperativeSticky: Assignor = (members, counts) => {
-  const { assignment, owners } = balance(members, counts);
+export const cooperativeSticky: Assignor = (members, partitionCounts) => {
+  const { assignment, owners } = balance(members, partitionCounts);
   const isFree = (partition: TopicPartition, memberId: string) => {
     const owner = owners.get(partitionName(partition));
     return owner === undefined || owner === memberId;
@@ -26,29 +26,31 @@ type Owners = ReadonlyMap<string, string | null>;
  * Each member keeps its partitions up to an even share. The rest are distributed, starting with members below that
  * share.
  */
-function balance(unordered: readonly Subscriber[], counts: ReadonlyMap<string, number>) {
+function balance(unordered: readonly Subscriber[], partitionCounts: ReadonlyMap<string, number>) {
   const members = inHashOrder(unordered);
   const owners = resolveOwners(members);
-  const partitions = allPartitions(counts);
+  const partitions = allPartitions(partitionCounts);
   const share = Math.floor(partitions.length / members.length);
-  let extras = partitions.length % members.length;
+  let remainingExtras = partitions.length % members.length;
   const assignment = new Map<string, TopicPartition[]>();
   const byNumber = partitions.toSorted((one, other) => one.partition - other.partition);
   for (const { memberId } of members) {
     const owned = byNumber.filter((partition) => owners.get(partitionName(partition)) === memberId);
-    const keepsExtra = owned.length > share && extras > 0;
-    if (keepsExtra) extras--;
+    const keepsExtra = owned.length > share && remainingExtras > 0;
+    if (keepsExtra) remainingExtras--;
     assignment.set(memberId, owned.slice(0, keepsExtra ? share + 1 : share));
   }
   const partitionsOf = (memberId: string) => present(assignment.get(memberId), 'member');
   const ids = [...assignment.keys()].sort(compareStrings);
-  const below = ids.filter((id) => partitionsOf(id).length < share);
+  const belowShare = ids.filter((id) => partitionsOf(id).length < share);
   const atShare = ids.filter((id) => partitionsOf(id).length === share);
   const kept = new Set([...assignment.values()].flat());
-  for (const partition of partitions.filter((assigned) => !kept.has(assigned))) {
-    const id = present(below.shift() ?? atShare.shift(), 'member with room');
-    const count = partitionsOf(id).push(partition);
-    if (count <= share) (count < share ? below : atShare).push(id);
+  for (const partition of partitions.filter((candidate) => !kept.has(candidate))) {
+    const id = present(belowShare.shift() ?? atShare.shift(), 'member with room');
+    const memberPartitions = partitionsOf(id);
+    memberPartitions.push(partition);
+    if (memberPartitions.length < share) belowShare.push(id);
+    else if (memberPartitions.length === share) atShare.push(id);
   }
   return { assignment, owners };
 }
@@ -62,9 +64,9 @@ function resolveOwners(members: readonly Subscriber[]): Owners {
   const disputed = new Set<string>();
   for (const member of members) {
     for (const name of member.claim.partitions.map(partitionName)) {
-      const rival = claimants.get(name);
-      if (member.claim.generation === rival?.generation) disputed.add(name);
-      if (!rival || member.claim.generation >= rival.generation) claimants.set(name, member);
+      const otherClaimant = claimants.get(name);
+      if (member.claim.generation === otherClaimant?.generation) disputed.add(name);
+      if (!otherClaimant || member.claim.generation >= otherClaimant.generation) claimants.set(name, member);
     }
   }
   return new Map([...claimants].map(([name, { memberId }]) => [name, disputed.has(name) ? null : memberId]));
@@ -75,9 +77,11 @@ function resolveOwners(members: readonly Subscriber[]): Owners {
  * partition.
  */
 function inHashOrder(members: readonly Subscriber[]): Subscriber[] {
+  // The default capacity and load factor.
   let buckets = 16;
   while (members.length > buckets * 0.75) buckets *= 2;
   const bucketOf = ({ memberId }: Subscriber) => {
+    // `String.hashCode`, and then the bit spreading of `HashMap.hash`.
     const hash = memberId.split('').reduce((sum, unit) => (Math.imul(sum, 31) + unit.charCodeAt(0)) | 0, 0);
     return (hash ^ (hash >>> 16)) & (buckets - 1);
   };

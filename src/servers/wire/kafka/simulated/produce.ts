@@ -33,19 +33,19 @@ export const produce: Converter<'Produce'> = async ({ transactionalId, acks, tim
         });
       }
     }
-    topics.push({ name, topicId, sound: validPartitions, broken: brokenPartitions });
+    topics.push({ name, topicId, validPartitions, brokenPartitions });
   }
   const { responses } = await exchange.callBroker('Produce', {
     transactionalId,
     acks,
     timeoutMs,
-    topicData: topics.map(({ name, topicId, sound: validPartitions }) => ({
+    topicData: topics.map(({ name, topicId, validPartitions }) => ({
       name: resolveTopicName(exchange, name, topicId),
       partitionData: validPartitions,
     })),
   });
   return {
-    responses: topics.map(({ name, topicId, broken: brokenPartitions }, position) => {
+    responses: topics.map(({ name, topicId, brokenPartitions }, position) => {
       const brokerResponses = present(responses[position], 'topic of a reply').partitionResponses.map((response) => ({
         ...response,
         errorCode: toPartitionErrorCode(exchange, topicId, response.errorCode),

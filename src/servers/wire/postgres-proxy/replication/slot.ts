@@ -68,7 +68,9 @@ export class Slot {
     };
   }
 
-  /** Records a committed transaction. `positionBeforeCommit` is a WAL position between its rows and its commit record. */
+  /**
+   * Records a committed transaction. `positionBeforeCommit` is a WAL position between its rows and its commit record.
+   */
   recordCommit(rows: readonly RowChange[], positionBeforeCommit: bigint): void {
     const isPublished = rows.some(({ table, kind }) => !this.published || this.published.get(table)?.includes(kind));
     if (isPublished && positionBeforeCommit >= this.#decodedUpTo) this.#unsent.push(positionBeforeCommit + 1n);
