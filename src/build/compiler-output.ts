@@ -6,10 +6,13 @@ import { platform } from '#platform';
 
 const { packagePath } = platform.files;
 
+const compiledFilePattern = /^(.*?)(?:\.d\.ts|\.js|\.js\.map)$/;
+const relativeImportPattern = /\b(?:from|import\() ?['"](\.[^'"]+)\.js['"]/g;
+
 /** Deletes the output of deleted source files. `tsc` keeps it, so a test could still import it. */
 export function removeOrphanedModules(): void {
   for (const file of readdirSync(packagePath('out'), { recursive: true, encoding: 'utf8' })) {
-    const [, name] = /^(.*?)(?:\.d\.ts|\.js|\.js\.map)$/.exec(file) ?? [];
+    const [, name] = compiledFilePattern.exec(file) ?? [];
     if (name !== undefined && !existsSync(packagePath(`src/${name}.ts`))) unlinkSync(packagePath(`out/${file}`));
   }
 }
@@ -28,7 +31,7 @@ function copyReachable(entries: readonly string[], format: 'esm' | 'cjs'): void 
     mkdirSync(dirname(target), { recursive: true });
     if (format === 'esm') writeFileSync(target, text);
     else writeFileSync(target.replace(/ts$/, 'cts'), text.replaceAll(/\.js(?=['"])/g, '.cjs'));
-    for (const [, name] of text.matchAll(/\b(?:from|import\() ?['"](\.[^'"]+)\.js['"]/g))
+    for (const [, name] of text.matchAll(relativeImportPattern))
       files.add(posix.join(posix.dirname(file), `${name}.d.ts`));
   }
 }

@@ -9,8 +9,11 @@ import { collectLicenses } from './page-bundles.js';
 
 const { packagePath } = platform.files;
 
+/** Captures the first argument of a URL that is resolved against `import.meta.url`, unless a comment quotes it. */
+const moduleRelativeUrlPattern = /(?<!`)new URL\(\s*(.+?),\s*import\.meta\.url/g;
+
 // The code is not minified, so stack traces keep their function names. The maps add the file and the line in `src`.
-const common = {
+const commonOptions = {
   absWorkingDir: packagePath('.'),
   outdir: 'dist/node',
   entryNames: '[name]',
@@ -28,14 +31,14 @@ const common = {
 export async function writeNodeBundle(): Promise<void> {
   const entryPoints = ['src/cli/main.ts', 'src/index.ts', 'src/servers.ts'];
   // Each `import()` becomes a chunk, so a command loads only its own code.
-  const { metafile } = await build({ ...common, entryPoints, splitting: true });
+  const { metafile } = await build({ ...commonOptions, entryPoints, splitting: true });
   const scripts = new Set(findScripts(metafile));
   const names = new Set(entryPoints.map((path) => posix.basename(path)));
   for (const script of scripts) {
     const name = posix.basename(script);
     assert(!names.has(name), `two entry points of the bundle are called ${name}`);
     names.add(name);
-    const result = await build({ ...common, entryPoints: [script] });
+    const result = await build({ ...commonOptions, entryPoints: [script] });
     for (const nested of findScripts(result.metafile)) scripts.add(nested);
   }
   await writeCommonJsServers();
@@ -44,7 +47,7 @@ export async function writeNodeBundle(): Promise<void> {
 /** By default, Jest cannot load an ES module. So this copy of `inbox-sim/servers` also embeds its ESM-only dependencies. */
 async function writeCommonJsServers(): Promise<void> {
   const { metafile } = await build({
-    ...common,
+    ...commonOptions,
     entryPoints: ['src/servers.ts'],
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
@@ -65,7 +68,7 @@ async function writeCommonJsServers(): Promise<void> {
  */
 function findScripts({ inputs }: Metafile): string[] {
   return Object.keys(inputs).flatMap((source) => {
-    const urls = readFileSync(packagePath(source), 'utf8').matchAll(/(?<!`)new URL\(\s*(.+?),\s*import\.meta\.url/g);
+    const urls = readFileSync(packagePath(source), 'utf8').matchAll(moduleRelativeUrlPattern);
     return [...urls].map(([, argument = '']) => {
       const [, name] = /^'\.\/([\w-]+)\.js'$/.exec(argument) ?? [];
       assert(name !== undefined, `${source}: ${argument} does not exist in the bundle; use packagePath()`);

@@ -8,8 +8,10 @@ import { present } from '../common/base/assert.js';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const playgroundFolder = 'dist/lab/assets';
+/** The folder of the package that holds a file. It skips the inputs that esbuild marks as `(disabled)`. */
+const packageFolderPattern = /^[^(]*node_modules\/(?:@[^/]+\/)?[^/]+/;
 
-const common = {
+const commonOptions = {
   absWorkingDir: root,
   bundle: true,
   minify: true,
@@ -55,7 +57,7 @@ export async function writePageBundles(): Promise<void> {
  */
 async function bundleScript(entry: string, outfile: string, define: Record<string, string> = {}): Promise<void> {
   const { outputFiles, metafile } = await build({
-    ...common,
+    ...commonOptions,
     entryPoints: [entry],
     outfile,
     define,
@@ -68,7 +70,7 @@ async function bundleScript(entry: string, outfile: string, define: Record<strin
 
 async function bundlePlayground(entryPoints: Record<string, string>, options: BuildOptions): Promise<Metafile> {
   const { outputFiles, metafile } = await build({
-    ...common,
+    ...commonOptions,
     entryPoints,
     outdir: playgroundFolder,
     ...options,
@@ -86,7 +88,7 @@ async function bundlePlayground(entryPoints: Record<string, string>, options: Bu
 export function collectLicenses(...bundles: Metafile[]): string[] {
   const folders = bundles
     .flatMap(({ inputs }) => Object.keys(inputs))
-    .flatMap((path) => /^[^(]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
+    .flatMap((path) => packageFolderPattern.exec(path) ?? []);
   return [...new Set(folders)].sort().map((folder) => {
     const read = (file: string) => readFileSync(join(root, folder, file), 'utf8');
     const licence = readdirSync(join(root, folder)).find((name) => /^licen[cs]e/i.test(name));

@@ -4,12 +4,12 @@
 import { Worker } from 'node:worker_threads';
 import { falseAssumptionMessage } from '../servers/postgres/backends/pglite-build.js';
 
-const probeMilliseconds = 60_000;
+const probeTimeoutMilliseconds = 60_000;
 
 /** `probes` is a module that posts each assumption before it checks it, and null at the end. */
 export async function checkPglite(
   probes = new URL('./pglite-probes.js', import.meta.url),
-  timeout = probeMilliseconds,
+  timeout = probeTimeoutMilliseconds,
 ): Promise<void> {
   const worker = new Worker(probes);
   let assumption = 'it can be loaded';
@@ -20,9 +20,9 @@ export async function checkPglite(
       timer = setTimeout(() => fail(`The check did not end within ${timeout / 1000} s.`), timeout);
       worker.on('error', (error) => fail(Object(error).message));
       worker.on('exit', () => fail('The thread exited.'));
-      worker.on('message', (next: string | null) => {
-        if (next === null) resolve();
-        else assumption = next;
+      worker.on('message', (nextAssumption: string | null) => {
+        if (nextAssumption === null) resolve();
+        else assumption = nextAssumption;
         timer?.refresh();
       });
     });

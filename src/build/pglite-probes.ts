@@ -36,9 +36,9 @@ const cluster = await probe('PostgreSQL starts in the divided memory', () =>
 );
 const constants = cluster.copyConstants();
 const first = new Connection(cluster.first);
-const add = (id: number) => `UPDATE t SET n = n + 1 WHERE id = ${id} RETURNING n`;
+const incrementSql = (id: number) => `UPDATE t SET n = n + 1 WHERE id = ${id} RETURNING n`;
 
-const [a, b] = await probe('a replay of the startup gives a new backend', () => {
+const [sessionA, sessionB] = await probe('a replay of the startup gives a new backend', () => {
   first.runInternal('CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)');
   const forked = [new Connection(cluster.fork()), new Connection(cluster.fork())] as const;
   const replies = forked.map((connection) => select(connection, 'SELECT pg_backend_pid(), count(*) FROM t'));
@@ -47,78 +47,79 @@ const [a, b] = await probe('a replay of the startup gives a new backend', () => 
 });
 
 await probe('a backend sleeps in WaitLatch(), and a replay gets there again', () => {
-  a.runInternal(`BEGIN; ${add(1)}`);
-  startWaiting(b, add(1));
-  a.runInternal('COMMIT');
-  deepStrictEqual(resume(b), '2');
+  sessionA.runInternal(`BEGIN; ${incrementSql(1)}`);
+  startWaiting(sessionB, incrementSql(1));
+  sessionA.runInternal('COMMIT');
+  deepStrictEqual(resume(sessionB), '2');
 });
 
 await probe('the deadlock check runs on demand', () => {
-  a.runInternal(`BEGIN; ${add(1)}`);
-  b.runInternal(`BEGIN; ${add(2)}`);
-  startWaiting(a, add(2));
-  deepStrictEqual(b.script(add(1)).failure?.code, '40P01');
-  deepStrictEqual(resume(a), '1');
-  for (const connection of [a, b]) connection.runInternal('ROLLBACK');
+  sessionA.runInternal(`BEGIN; ${incrementSql(1)}`);
+  sessionB.runInternal(`BEGIN; ${incrementSql(2)}`);
+  startWaiting(sessionA, incrementSql(2));
+  deepStrictEqual(sessionB.script(incrementSql(1)).failure?.code, '40P01');
+  deepStrictEqual(resume(sessionA), '1');
+  for (const connection of [sessionA, sessionB]) connection.runInternal('ROLLBACK');
 });
 
 await probe('a backend can be shown in pg_stat_activity, or hidden', () => {
-  a.runInternal('SELECT pg_advisory_lock(1)');
-  startWaiting(b, 'SELECT pg_advisory_xact_lock(1)');
-  a.backend.setVisible(false);
+  sessionA.runInternal('SELECT pg_advisory_lock(1)');
+  startWaiting(sessionB, 'SELECT pg_advisory_xact_lock(1)');
+  sessionA.backend.setVisible(false);
   const shown = select(first, 'SELECT pid, backend_type, wait_event FROM pg_stat_activity WHERE pid > 41');
   deepStrictEqual(shown, '43,client backend,advisory');
-  a.backend.setVisible(true);
+  sessionA.backend.setVisible(true);
 });
 
 await probe('signals reach the handlers of another backend', () => {
   first.runInternal('SELECT pg_cancel_backend(43)');
-  deepStrictEqual(resume(b), '57014');
-  const leaving = new Connection(cluster.fork());
-  leaving.runInternal(`BEGIN; ${add(1)}`);
-  startWaiting(b, add(1));
-  leaving.backend.terminate();
-  deepStrictEqual(resume(b), '3');
+  deepStrictEqual(resume(sessionB), '57014');
+  const terminated = new Connection(cluster.fork());
+  terminated.runInternal(`BEGIN; ${incrementSql(1)}`);
+  startWaiting(sessionB, incrementSql(1));
+  terminated.backend.terminate();
+  deepStrictEqual(resume(sessionB), '3');
 });
 
 await probe('locks, settings and the next transaction id can be read without a query', () => {
-  b.runInternal("SET probe.setting = 'on'");
-  const facts = [a, b].map(({ backend }) => [backend.holdsLocks, backend.hasCustomSettings]);
+  sessionB.runInternal("SET probe.setting = 'on'");
+  const facts = [sessionA, sessionB].map(({ backend }) => [backend.holdsLocks, backend.hasCustomSettings]);
   deepStrictEqual(facts.join(' '), 'true,false false,true');
-  deepStrictEqual(cluster.nextTransactionId, Number(select(b, 'SELECT pg_current_xact_id()')));
+  deepStrictEqual(cluster.nextTransactionId, Number(select(sessionB, 'SELECT pg_current_xact_id()')));
 });
 
 await probe('the conflicts of SERIALIZABLE transactions can be read', () => {
-  for (const connection of [a, b]) connection.runInternal('BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT sum(n) FROM t');
+  for (const connection of [sessionA, sessionB])
+    connection.runInternal('BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT sum(n) FROM t');
   const idsBefore = cluster.readSerializableState().transactions.map(({ id }) => id);
-  b.runInternal(`${add(1)}; COMMIT; BEGIN ISOLATION LEVEL SERIALIZABLE; ${add(2)}`);
+  sessionB.runInternal(`${incrementSql(1)}; COMMIT; BEGIN ISOLATION LEVEL SERIALIZABLE; ${incrementSql(2)}`);
   const { transactions, description } = cluster.readSerializableState();
   deepStrictEqual(
-    transactions.map(({ id, pid }) => [idsBefore.indexOf(id), pid]),
+    transactions.map(({ id, pid }) => ({ indexBefore: idsBefore.indexOf(id), pid })),
     [
-      [1, null],
-      [0, 42],
-      [-1, 43],
+      { indexBefore: 1, pid: null },
+      { indexBefore: 0, pid: 42 },
+      { indexBefore: -1, pid: 43 },
     ],
   );
   // The second transaction has read what the first and the third have written.
   deepStrictEqual(description, '[[null],[],[[0,0,[0,2],[],[]],[0,1,[],[1],[1]]]]');
-  for (const connection of [a, b]) connection.runInternal('ROLLBACK');
+  for (const connection of [sessionA, sessionB]) connection.runInternal('ROLLBACK');
 });
 
 await probe('a library can be loaded before a wait, and used by another backend', () => {
-  const stem = "to_tsvector('english', 'waiting')::text";
-  startWaiting(b, `SELECT ${stem}, pg_advisory_xact_lock(1)`);
-  deepStrictEqual(select(a, `SELECT ${stem}, pg_advisory_unlock(1)`), "'wait':1,t");
-  deepStrictEqual(resume(b), "'wait':1,");
+  const stemSql = "to_tsvector('english', 'waiting')::text";
+  startWaiting(sessionB, `SELECT ${stemSql}, pg_advisory_xact_lock(1)`);
+  deepStrictEqual(select(sessionA, `SELECT ${stemSql}, pg_advisory_unlock(1)`), "'wait':1,t");
+  deepStrictEqual(resume(sessionB), "'wait':1,");
 });
 
 await probe('a checkpoint covers all shared memory in use, even if that grows', () => {
-  a.runInternal('BEGIN; SELECT pg_advisory_xact_lock(0)');
-  startWaiting(b, 'SELECT count(pg_advisory_xact_lock(n)) FROM generate_series(5000, 0, -1) n');
-  a.runInternal('COMMIT; SELECT count(pg_advisory_lock(-n)) FROM generate_series(1, 5000) n');
-  deepStrictEqual(resume(b), '5001');
-  deepStrictEqual(select(b, "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'"), '5000');
+  sessionA.runInternal('BEGIN; SELECT pg_advisory_xact_lock(0)');
+  startWaiting(sessionB, 'SELECT count(pg_advisory_xact_lock(n)) FROM generate_series(5000, 0, -1) n');
+  sessionA.runInternal('COMMIT; SELECT count(pg_advisory_lock(-n)) FROM generate_series(1, 5000) n');
+  deepStrictEqual(resume(sessionB), '5001');
+  deepStrictEqual(select(sessionB, "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'"), '5000');
 });
 
 await probe('the memory below the C globals never changes', () => {

@@ -13,11 +13,11 @@ import { detectDiagnosticLayout } from './terminal/terminal.js';
 
 /** Suggests the full command if the first argument is a lesson id or a file. Returns null otherwise. */
 export function suggestMissingCommand([target = '', ...rest]: readonly string[]): string | null {
-  const start = isYaml(target) ? commandForFile(target) : commandForLesson(target, rest);
-  if (start === null) return null;
+  const commandWords = isYaml(target) ? commandForFile(target) : commandForLesson(target, rest);
+  if (commandWords === null) return null;
   // A server's URL may contain a password.
   const options = rest.some((arg) => arg.includes('://')) ? [] : rest;
-  const command = [launcher(), ...[...start, ...options].map(quoteArgument)].join(' ');
+  const command = [launcher(), ...[...commandWords, ...options].map(quoteArgument)].join(' ');
   return `${cliMessages().missingCommand}\n  ${escapeControlChars(command)}\n`;
 }
 
@@ -28,19 +28,19 @@ function commandForFile(path: string): string[] {
 }
 
 function commandForLesson(target: string, options: readonly string[]): string[] | null {
-  const ids = [...ownLessonIds(options), ...catalog().map(({ id }) => id)];
+  const ids = [...customLessonIds(options), ...catalog().map(({ id }) => id)];
   // A single word is more likely a mistyped command than a mistyped id.
   const candidates = target.includes('-') ? ids : [];
   const [id] = ids.includes(target) ? [target] : findSimilarNames(target, candidates);
   return id === undefined ? null : ['run', id];
 }
 
-function ownLessonIds(options: readonly string[]): string[] {
+function customLessonIds(options: readonly string[]): string[] {
   const args = options.flatMap((arg) => arg.split(/(?<=^--course)=/));
   const path = args.find((_, index) => args[index - 1] === '--course');
   if (path === undefined) return [];
-  const own = unlessUsageError(() => loadCourseOrFail(path, detectDiagnosticLayout(process.stderr, process.env)));
-  return [...(own?.lessonPaths.keys() ?? [])];
+  const course = unlessUsageError(() => loadCourseOrFail(path, detectDiagnosticLayout(process.stderr, process.env)));
+  return [...(course?.lessonPaths.keys() ?? [])];
 }
 
 /** The suggested command reports a problem with its file itself. */

@@ -55,6 +55,7 @@ export function standardOutput(stream: NodeJS.WriteStream, sanitize = escapeCiCo
 
 /** Keeps the names of temporary files unique within a folder. */
 let tempFileCount = 0;
+const ownerWriteBit = 0o200;
 
 /**
  * Writes a file atomically, through a temporary file and a rename. A device or a pipe is written directly. It replaces
@@ -92,7 +93,8 @@ export function fileOutput(path: string): Output<string | Uint8Array> {
         close();
         if (destination === null) return;
         // Windows cannot rename over a read-only file. The new file already has the original mode.
-        if (process.platform === 'win32' && mode !== undefined && (mode & 0o200) === 0) chmodSync(destination, 0o666);
+        const isReadOnly = mode !== undefined && (mode & ownerWriteBit) === 0;
+        if (process.platform === 'win32' && isReadOnly) chmodSync(destination, 0o666);
         renameSync(target, destination);
       });
     },
@@ -101,7 +103,8 @@ export function fileOutput(path: string): Output<string | Uint8Array> {
 }
 
 function writeAll(descriptor: number, bytes: Buffer): void {
-  for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written);
+  let offset = 0;
+  while (offset < bytes.length) offset += writeSync(descriptor, bytes, offset);
 }
 
 /** Buffers the text and writes it all at once, after the command's other output to that stream. */
@@ -131,7 +134,8 @@ export function resolveDestination(path: string): Destination {
   // This throws for a cycle of symlinks.
   const stats = statSync(path, { throwIfNoEntry: false });
   const names = [resolve(path)];
-  for (let name = path; ; ) {
+  let name = path;
+  for (;;) {
     const [, descriptor] = /^\/(?:dev|proc\/self)\/(stdout|stderr|fd\/\d+)$/.exec(resolve(name)) ?? [];
     if (descriptor === 'stdout' || descriptor === 'fd/1') return { names, file: null, stream: 'stdout' };
     if (descriptor === 'stderr' || descriptor === 'fd/2') return { names, file: null, stream: 'stderr' };

@@ -27,7 +27,7 @@ const emptyProgress: Progress = { done: [], last: null };
 
 export function progressIn(all: Progress, course: string): TerminalProgress {
   if (course === bundledCourseId) return toTerminalProgress(all);
-  return Object.entries(all.courses ?? {}).find(([id]) => id === course)?.[1] ?? emptyProgress;
+  return new Map(Object.entries(all.courses ?? {})).get(course) ?? emptyProgress;
 }
 
 export function changeProgress(
@@ -80,12 +80,12 @@ function readProgress(path: string): Progress {
   try {
     const stored = JSON.parse(decodeText(readFileSync(path))?.trim() ?? '') as Partial<Progress>;
     const { lang, courses } = stored;
-    const others = Object.entries(isObject(courses) ? courses : {});
+    const otherCourses = Object.entries(isObject(courses) ? courses : {});
     return {
       ...toTerminalProgress(stored),
       ...(lang && LANGUAGES.includes(lang) ? { lang } : {}),
-      ...(others.length > 0 && {
-        courses: Object.fromEntries(others.map(([id, otherProgress]) => [id, toTerminalProgress(otherProgress)])),
+      ...(otherCourses.length > 0 && {
+        courses: Object.fromEntries(otherCourses.map(([id, otherProgress]) => [id, toTerminalProgress(otherProgress)])),
       }),
     };
   } catch {

@@ -10,6 +10,8 @@ import { createCommandLine } from './program.js';
 import { writeStderr } from './stderr.js';
 import { bugText } from './version.js';
 
+const menuOptionPattern = /^--(?:no-progress|plain|(?:lang|course)(?:=.*)?)$/;
+
 /**
  * Runs a command and returns its exit code, also after an error. One process may run several commands in sequence, but
  * not concurrently: they share the language, the course and the standard streams.
@@ -39,7 +41,8 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
     ? ['--lang', args[0].slice('--lang='.length), ...args.slice(1)]
     : args;
   const startsWithLanguage = first === '--lang' && LANGUAGES.some((known) => known === language);
-  if (startsWithLanguage && (rest[0] === 'help' || rest.includes('--help') || rest.includes('-h'))) return rest;
+  const asksForHelp = rest[0] === 'help' || rest.includes('--help') || rest.includes('-h');
+  if (startsWithLanguage && asksForHelp) return rest;
   const count = menuOptionCount(args);
   const command = args[count];
   if (count === 0 && command !== undefined) return args;
@@ -52,8 +55,10 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
  */
 function menuOptionCount(args: readonly string[]): number {
   let count = 0;
-  for (let arg = args[0] ?? ''; /^--(?:no-progress|plain|(?:lang|course)(?:=.*)?)$/.test(arg); arg = args[count] ?? '')
-    count += arg === '--lang' || arg === '--course' ? 2 : 1;
+  while (menuOptionPattern.test(args[count] ?? '')) {
+    const hasSeparateValue = args[count] === '--lang' || args[count] === '--course';
+    count += hasSeparateValue ? 2 : 1;
+  }
   return count;
 }
 

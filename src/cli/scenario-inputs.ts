@@ -17,6 +17,6 @@ export function scenarioInputPaths({ file, scenario }: Pick<LoadedScenario, 'fil
 
 /** Returns the `--course` path, if one was given. */
 export function courseInputPaths(): string[] {
-  const own = customCourse();
-  return own ? [own.path] : [];
+  const course = customCourse();
+  return course ? [course.path] : [];
 }

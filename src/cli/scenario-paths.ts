@@ -19,18 +19,20 @@ import { expandWindowsWildcards } from './files/wildcards.js';
  * file, passes through for `readTarget` to handle. With no targets, returns all lessons and challenges.
  * @throws UsageError if a folder or a pattern has no scenarios, or if only service and course files are left and skipped.
  */
-export function expandTargets(targets: readonly string[], others: 'skip' | 'keep' = 'skip'): string[] {
-  const own = customCourse();
-  if (targets.length === 0) return (own ? courseEntries(own.course) : catalog()).map(({ id }) => resolveLesson(id));
+export function expandTargets(targets: readonly string[], nonScenarios: 'skip' | 'keep' = 'skip'): string[] {
+  const ownCourse = customCourse();
+  if (targets.length === 0)
+    return (ownCourse ? courseEntries(ownCourse.course) : catalog()).map(({ id }) => resolveLesson(id));
   const files = new Map<string, string>();
   for (const path of targets.map(resolveLesson).flatMap(expandWindowsWildcards).flatMap(expandTarget)) {
     const realPath = existsSync(path) ? realpathSync(path) : path;
     if (!files.has(realPath)) files.set(realPath, path);
   }
   const all = [...files.values()].map((path) => ({ path, kind: kindAt(path) }));
-  const kept = all.filter(
-    ({ kind }) => kind !== 'definitions' && (others === 'keep' || (kind !== 'service' && kind !== 'course')),
-  );
+  const kept = all.filter(({ kind }) => {
+    if (kind === 'service' || kind === 'course') return nonScenarios === 'keep';
+    return kind !== 'definitions';
+  });
   if (kept.length > 0) return kept.map(({ path }) => path);
   const course = all.find(({ kind }) => kind === 'course');
   if (course) throw new UsageError(courseMessages().isCourseFile(escapeControlChars(course.path)));
@@ -93,8 +95,8 @@ function similarPaths(path: string): string[] {
 /** The part of a glob pattern before its first wildcard segment. For a plain path, the parent folder. */
 export function globBase(path: string): string {
   const parts = path.split(/[/\\]/);
-  const first = parts.findIndex((part) => isDynamicPattern(part));
-  return parts.slice(0, first < 0 ? -1 : first).join('/') || '.';
+  const firstPatternIndex = parts.findIndex((part) => isDynamicPattern(part));
+  return parts.slice(0, firstPatternIndex < 0 ? -1 : firstPatternIndex).join('/') || '.';
 }
 
 function expandFolder(folder: string): string[] {

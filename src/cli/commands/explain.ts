@@ -45,14 +45,15 @@ function buildExplanation(name: string, lang: Language, columns: number): string
     .flatMap((id) => catalog().filter((entry) => entry.id === id));
   if (terms.length > 0) {
     // Listing every use of a key such as "partition" would push the term off the screen.
-    const key = terms[0]?.kind === 'word' && !name.endsWith(':') ? terms.find(isKey) : undefined;
-    const shown = renderTerms(key ? terms.filter((term) => !isKey(term)) : terms, lang, columns);
-    const text = withLauncher(key ? `${shown}\n${wording.asKey(key.name)}\n` : shown);
+    const asksForWord = terms[0]?.kind === 'word' && !name.endsWith(':');
+    const omittedKey = asksForWord ? terms.find(isKey) : undefined;
+    const shown = renderTerms(omittedKey ? terms.filter((term) => !isKey(term)) : terms, lang, columns);
+    const text = withLauncher(omittedKey ? `${shown}\n${wording.asKey(omittedKey.name)}\n` : shown);
     // A YAML keyword, such as "from" or "course", means something else in the lesson text.
-    const isInLessons =
-      lessons.length > 0 &&
-      (terms.every(isVerifyTerm) ||
-        findTerms(name.replace(/:$/, ''), lang).some(({ kind }) => kind === 'word' || kind === 'identifier'));
+    const isProseTerm = () =>
+      terms.every(isVerifyTerm) ||
+      findTerms(name.replace(/:$/, ''), lang).some(({ kind }) => kind === 'word' || kind === 'identifier');
+    const isInLessons = lessons.length > 0 && isProseTerm();
     return isInLessons ? `${text}\n${renderFoundLessons(wording.mentionedIn, lessons, lang, columns)}` : text;
   }
   const suggestions = findSimilarNames(name.replace(/\s+/g, '-'), suggestedNames(lang));

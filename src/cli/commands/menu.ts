@@ -47,7 +47,8 @@ export async function menu(flags: MenuFlags): Promise<number> {
   rememberLanguage(flags);
   const session = new Menu(createPrompter(flags.plain === true), progress, lang, flags);
   try {
-    while (await session.runNextAction());
+    let isRunning = true;
+    while (isRunning) isRunning = await session.runNextAction();
     return exitCodes.success;
   } catch (error) {
     if (error instanceof PromptCancelled) return error.exitCode;
@@ -74,19 +75,22 @@ class Menu {
   async runNextAction(): Promise<boolean> {
     const texts = cliMessages().menu;
     const { done } = this.#progress();
-    const next = this.#coursePosition().next ?? this.#lessons.find(({ id }) => !done.includes(id));
-    const nameNext = next && isChallenge(next) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
+    const nextLesson = this.#coursePosition().next ?? this.#lessons.find(({ id }) => !done.includes(id));
+    const formatNextLabel =
+      nextLesson && isChallenge(nextLesson) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
     const homework =
       this.#course.homework.length > 0 ? [{ value: () => this.#showHomework(), name: texts.homework }] : [];
     const hasRecap = this.#course.recap && !this.#coursePosition().next;
     const choices: Choice<Action>[] = [
       ...(hasRecap ? [{ value: () => this.#showRecap(), name: pathWordings[this.lang].menu.recap }] : []),
-      ...(next ? [{ value: () => this.#openLesson(next), name: nameNext(this.#titleOf(next)) }] : homework),
+      ...(nextLesson
+        ? [{ value: () => this.#openLesson(nextLesson), name: formatNextLabel(this.#titleOf(nextLesson)) }]
+        : homework),
       ...this.#browseChoices(),
       { value: () => this.#search(), name: texts.search },
       { value: () => this.#spawnCommand(['play']), name: texts.sandbox },
       { value: () => this.#explore(), name: texts.explore },
-      ...(next ? homework : []),
+      ...(nextLesson ? homework : []),
       ...(this.flags.progress ? [{ value: () => this.#saveResults(), name: texts.results }] : []),
       { value: async () => this.#switchLanguage(this.lang === 'en' ? 'ru' : 'en'), name: texts.language },
       { value: () => false, name: texts.quit },
@@ -132,7 +136,8 @@ class Menu {
   async #showHomework(): Promise<void> {
     const pager = this.#createPager(menuLines);
     const homework = `\n${renderHomework(this.#course, listOptions(this.flags))}\n`;
-    for (const paragraph of homework.split(/(?<=\n)(?=\n.)/)) pager.add(paragraph);
+    const paragraphs = homework.split(/(?<=\n)(?=\n.)/);
+    for (const paragraph of paragraphs) pager.add(paragraph);
     await pager.finish();
   }
 
@@ -151,7 +156,8 @@ class Menu {
 
   async #saveResults(): Promise<void> {
     const { done, answers, wins, check } = this.#progress();
-    if (done.length === 0 && !answers && !wins && !check) return void (await this.#spawnCommand(['results']));
+    const hasNothingToSave = done.length === 0 && !answers && !wins && !check;
+    if (hasNothingToSave) return void (await this.#spawnCommand(['results']));
     const name = await askName(this.prompter);
     await this.#spawnCommand(['results', '--save', resultsFileName({ course: this.#course.id, name }), '--name', name]);
   }
@@ -222,11 +228,11 @@ class Menu {
     // Only the challenge itself knows whether it was won.
     if (isChallenge(entry)) return void (await this.#spawnCommand(['run', id]));
     const { whichMode, modes, back } = cliMessages().menu;
-    const all = (Object.keys(modes) as LessonMode[]).map((mode) => ({ value: mode, name: modes[mode] }));
+    const modeChoices = (Object.keys(modes) as LessonMode[]).map((mode) => ({ value: mode, name: modes[mode] }));
     const { answered, questions } = computeScore(this.#progress(), entry.questions);
     const mode = await this.prompter.choose<LessonMode | null>(
       whichMode(this.#titleOf(entry)),
-      [...all, { value: null, name: back }],
+      [...modeChoices, { value: null, name: back }],
       // Default to the quiz while questions remain, because a plain run reveals the answers.
       answered < questions ? 'predict' : 'run',
     );
@@ -243,7 +249,7 @@ class Menu {
   async #spawnCommand(args: readonly string[]): Promise<number> {
     const { course, plain, progress } = this.flags;
     const [command] = args;
-    const all = [
+    const allArgs = [
       ...args,
       ...(course === undefined ? [] : ['--course', course]),
       '--lang',
@@ -252,13 +258,13 @@ class Menu {
       ...(plain && command === 'explore' ? ['--no-pager'] : []),
       ...(!progress && command === 'run' ? ['--no-progress'] : []),
     ];
-    process.stdout.write(`\n$ ${launcher()} ${all.map(quoteArgument).join(' ')}\n\n`);
+    process.stdout.write(`\n$ ${launcher()} ${allArgs.map(quoteArgument).join(' ')}\n\n`);
     // Leave the input to the child process.
     process.stdin.pause();
     const code = await ignoreCtrlCDuring(
       () =>
         new Promise<number>((resolve, reject) => {
-          const child = spawn(process.execPath, [process.argv[1] ?? '', ...all], {
+          const child = spawn(process.execPath, [process.argv[1] ?? '', ...allArgs], {
             stdio: 'inherit',
             env: { ...process.env, INBOX_SIM_MENU: '1' },
           });

@@ -31,17 +31,22 @@ export async function validate(paths: readonly string[], flags: ValidateFlags): 
       : withLauncher(renderValidation(files, lang, detectDiagnosticLayout(process.stdout, process.env))),
   );
   await output.finish();
-  const passes = files.every(isValid) && !(flags.strict && warningCount(files) > 0);
-  return passes ? exitCodes.success : exitCodes.usage;
+  const hasPassed = files.every(isValid) && !(flags.strict && warningCount(files) > 0);
+  return hasPassed ? exitCodes.success : exitCodes.usage;
 }
 
 /** Validating a course also validates its custom lessons. */
 function validateAll(targets: readonly string[]): ValidatedFile[] {
-  const named = new Set(targets.map((path) => resolve(path)));
+  const seenPaths = new Set(targets.map((path) => resolve(path)));
   return targets.flatMap((target) => {
     const lessons: string[] = [];
     const file = validateFile(target, readTarget, (path) => lessons.push(path));
-    const others = lessons.filter((path) => !named.has(resolve(path)) && named.add(resolve(path)));
-    return [file, ...others.map((path) => validateFile(path, readTarget))];
+    const newLessons: string[] = [];
+    for (const path of lessons) {
+      if (seenPaths.has(resolve(path))) continue;
+      seenPaths.add(resolve(path));
+      newLessons.push(path);
+    }
+    return [file, ...newLessons.map((path) => validateFile(path, readTarget))];
   });
 }

@@ -56,7 +56,7 @@ class RunningChild implements RunningProgram {
   #hasStarted = false;
   #waitedMilliseconds = 0;
   #lastTick = 0;
-  #errors = 0;
+  #errorCount = 0;
   /** A `rejected: TEXT` line, which counts as the answer unless another answer follows immediately. */
   #rejection: { readonly line: string; readonly timer: NodeJS.Timeout } | null = null;
   /** The output line to show as the likely cause if the current record gets no answer. */
@@ -81,7 +81,7 @@ class RunningChild implements RunningProgram {
     if (this.#failure) return this.#failure;
     this.#suspectLine = null;
     this.#waitedMilliseconds = 0;
-    this.#errors = 0;
+    this.#errorCount = 0;
     this.#lastTick = performance.now();
     const status = new StatusLine();
     const timer = setInterval(() => this.#tick(status), tickMilliseconds);
@@ -132,9 +132,9 @@ class RunningChild implements RunningProgram {
     );
     this.#group = group;
     group.child.on('error', ({ message }) => this.#logs.stderr.push(message));
-    const clean = (line: string) => maskConnection(line, connection);
+    const mask = (line: string) => maskConnection(line, connection);
     for (const name of streamNames)
-      this.#readers[name] = new LineReader(group.child[name], clean, (line) => this.#onLine(name, line));
+      this.#readers[name] = new LineReader(group.child[name], mask, (line) => this.#onLine(name, line));
     void group.ended.then((exit) => this.#fail({ kind: 'exited', ...exit }));
   }
 
@@ -155,18 +155,25 @@ class RunningChild implements RunningProgram {
       else this.#fail({ kind: 'garbage', line });
     };
     // `setImmediate` lets the event loop read the pipe first, in case the simulator was too busy to read it in time.
-    const replyUnlessAnswered = () => setImmediate(() => this.#rejection?.line === line && reply());
+    const replyUnlessAnswered = () =>
+      setImmediate(() => {
+        if (this.#rejection?.line === line) reply();
+      });
     if (answer.outcome !== 'rejected') reply();
     else this.#rejection = { line, timer: setTimeout(replyUnlessAnswered, rejectionMilliseconds) };
   }
 
   #addToLog(stream: StreamName, line: string): void {
-    if (line !== '' && this.#logs[stream].push(line) > logLines[stream]) this.#logs[stream].shift();
+    if (line === '') return;
+    const log = this.#logs[stream];
+    log.push(line);
+    if (log.length > logLines[stream]) log.shift();
   }
 
   /** A handler may back off before retrying, so its first few errors reset the timeout. */
   #allowRetry(): void {
-    if (this.#errors++ < pausesAfterErrors) this.#waitedMilliseconds = 0;
+    this.#errorCount++;
+    if (this.#errorCount <= pausesAfterErrors) this.#waitedMilliseconds = 0;
   }
 
   /** A line on either stream that resembles an answer is a better clue than the first log line. */

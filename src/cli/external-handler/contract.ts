@@ -10,6 +10,7 @@ export interface Connection {
 }
 
 const loopback = '127.0.0.1';
+const reservedVariablePattern = /^(PG[A-Z]|(DATABASE_URL|DEAD_LETTER_TOPIC)$)/i;
 
 /**
  * Builds the handler's environment. Inherited `PG*` variables are dropped, because PGHOSTADDR or PGSERVICE could point
@@ -23,9 +24,7 @@ export function programEnvironment(
   const { port, user, password, database } = connection;
   const credentials = `${encodeURIComponent(user)}:${encodeURIComponent(password)}`;
   return {
-    ...Object.fromEntries(
-      Object.entries(inherited).filter(([name]) => !/^(PG[A-Z]|(DATABASE_URL|DEAD_LETTER_TOPIC)$)/i.test(name)),
-    ),
+    ...Object.fromEntries(Object.entries(inherited).filter(([name]) => !reservedVariablePattern.test(name))),
     DATABASE_URL: `postgresql://${credentials}@${loopback}:${port}/${encodeURIComponent(database)}?sslmode=disable`,
     PGHOST: loopback,
     PGPORT: String(port),
@@ -54,12 +53,10 @@ export function maskConnection(text: string, { port, password }: Connection): st
  * Serializes a record as one line of ASCII JSON, so that it is locale-independent and no reader splits it at U+2028.
  */
 export function serializeRecord({ topic, partition, offset, key, value, headers }: DeliveredRecord): string {
-  const head = JSON.stringify({ topic, partition, offset, key, headers: headers && Object.fromEntries(headers) }).slice(
-    0,
-    -1,
-  );
-  const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return `${head},"value":${valueJson(value)}}\n`.replace(/[\u007f-\uffff]/g, escaped);
+  const metadata = JSON.stringify({ topic, partition, offset, key, headers: headers && Object.fromEntries(headers) });
+  const withoutClosingBrace = metadata.slice(0, -1);
+  const toUnicodeEscape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${withoutClosingBrace},"value":${valueJson(value)}}\n`.replace(/[\u007f-\uffff]/g, toUnicodeEscape);
 }
 
 /** Keeps the text of a JSON value, because parsing would round big numbers. */
@@ -77,6 +74,12 @@ function valueJson(value: string | null): string {
 /** Parses a handler's answer. Returns null if the line is log output. */
 export function parseAnswer(line: string, mayReject = false): ProgramAnswer | null {
   if (line === 'applied' || line === 'already-applied') return { kind: 'answer', outcome: line, reason: null };
-  const outcome = line.startsWith('unknown:') ? 'unknown' : mayReject && line.startsWith('rejected:') && 'rejected';
-  return outcome ? { kind: 'answer', outcome, reason: line.slice(outcome.length + 1).trim() } : null;
+  const answerWithReason = (outcome: 'unknown' | 'rejected'): ProgramAnswer => ({
+    kind: 'answer',
+    outcome,
+    reason: line.slice(`${outcome}:`.length).trim(),
+  });
+  if (line.startsWith('unknown:')) return answerWithReason('unknown');
+  if (mayReject && line.startsWith('rejected:')) return answerWithReason('rejected');
+  return null;
 }

@@ -2,7 +2,8 @@ import type { Readable } from 'node:stream';
 import { limits } from '../../common/base/limits.js';
 
 const { lineChars } = limits.externalHandler;
-const floodChars = 4096;
+const maxBufferedChars = 4 * lineChars;
+const largeChunkChars = 4096;
 
 /** Splits a program's output into lines of bounded length, without a BOM or trailing white space. */
 export class LineReader {
@@ -10,30 +11,30 @@ export class LineReader {
 
   constructor(
     stream: Readable,
-    private readonly clean: (line: string) => string,
+    private readonly mask: (line: string) => string,
     onLine: (line: string) => void,
   ) {
     stream.setEncoding('utf8').on('data', (chunk: string) => {
       // Continuous output would otherwise starve timers and Ctrl-C handling.
-      if (chunk.length > floodChars) {
+      if (chunk.length > largeChunkChars) {
         stream.pause();
         setImmediate(() => stream.resume());
       }
       for (const [index, piece] of chunk.split('\n').entries()) {
-        if (index > 0) onLine(this.take());
-        // Keep more than is shown, so that `clean` sees a password whole before the line is cut.
-        this.#buffer += piece.slice(0, 4 * lineChars - this.#buffer.length);
+        if (index > 0) onLine(this.takeLine());
+        // Keep more than is shown, so that `mask` sees a password whole before the line is cut.
+        this.#buffer += piece.slice(0, maxBufferedChars - this.#buffer.length);
       }
     });
   }
 
   /** The text after the last line break. */
   get partialLine(): string {
-    const line = this.clean(this.#buffer.replace(/^\ufeff/, '')).trimEnd();
+    const line = this.mask(this.#buffer.replace(/^\ufeff/, '')).trimEnd();
     return line.length > lineChars ? `${line.slice(0, lineChars - 1)}…` : line;
   }
 
-  private take(): string {
+  private takeLine(): string {
     const line = this.partialLine;
     this.#buffer = '';
     return line;

@@ -17,6 +17,7 @@ const isWindows = process.platform === 'win32';
  * group.
  */
 const startGateScript = 'read -r line <&3 || exit; exec /bin/sh -c "$1" sh 3<&-';
+const startGateDescriptor = 3;
 
 /** How long to wait for the pipes to close. A daemon that has left the group may hold them forever. */
 const closeMilliseconds = 500;
@@ -53,7 +54,8 @@ export class ProcessGroup {
     for (const stream of child.stdio ?? []) stream?.on('error', () => {});
     if (child.pid !== undefined) {
       this.#tree = new ProcessTree(identifyGroup(child.pid, this.#reaper.newMark()));
-      this.#reaper.register(this.#tree, () => (child.stdio[3] as Writable | undefined)?.end('\n'), this.#buildFolder);
+      const openStartGate = () => (child.stdio[startGateDescriptor] as Writable | undefined)?.end('\n');
+      this.#reaper.register(this.#tree, openStartGate, this.#buildFolder);
     }
     this.ended = new Promise((resolve) => {
       let timer: NodeJS.Timeout | undefined;

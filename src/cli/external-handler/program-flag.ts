@@ -37,17 +37,21 @@ export function programReplacer(
   const processes = scenarios.flatMap((scenario) => scenario.processes);
   const consumers = processes.filter(isConsumer);
   if (consumers.length === 0) throw new UsageError(texts.noConsumer);
-  const byProcess = new Map<string | null, ExternalHandler>();
+  // The key is null for a value that names no process.
+  const handlerByProcess = new Map<string | null, ExternalHandler>();
   for (const text of flags.program ?? []) {
     const { name, command } = splitValue(text, processes);
-    if (byProcess.has(name)) throw new UsageError(adaptExample(texts.twice(name)));
-    byProcess.set(name, childProgram(command, flags));
+    if (handlerByProcess.has(name)) throw new UsageError(adaptExample(texts.twice(name)));
+    handlerByProcess.set(name, childProgram(command, flags));
   }
-  const replaced = byProcess.has(null) ? defaultProgram(consumers.filter(({ name }) => !byProcess.has(name))) : null;
+  const defaultReplacedProgram = handlerByProcess.has(null)
+    ? defaultProgram(consumers.filter(({ name }) => !handlerByProcess.has(name)))
+    : null;
   return (scenario) => {
     const programs = scenario.processes.filter(isConsumer).flatMap(({ name, program }) => {
-      const own = byProcess.get(name) ?? (program === replaced ? byProcess.get(null) : undefined);
-      return own ? [[name, own] as const] : [];
+      const handler =
+        handlerByProcess.get(name) ?? (program === defaultReplacedProgram ? handlerByProcess.get(null) : undefined);
+      return handler ? [[name, handler] as const] : [];
     });
     return programs.length === 0 ? null : withExternalHandlers(scenario, new Map(programs));
   };
@@ -59,12 +63,14 @@ export function programReplacer(
  */
 function splitValue(text: string, processes: readonly ProcessSpec[]): { name: string | null; command: string } {
   const [, name, command = ''] = /^([\p{L}\d_.-]+)=(.*)$/su.exec(text) ?? [];
-  const named = processes.filter((process) => process.name === name);
-  if (name === undefined || (named.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name)))
-    return { name: null, command: text };
-  if (named.some(isConsumer)) return { name, command };
+  const matchingProcesses = processes.filter((process) => process.name === name);
+  if (name === undefined) return { name: null, command: text };
+  const isEnvironmentVariable = matchingProcesses.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name);
+  if (isEnvironmentVariable) return { name: null, command: text };
+  if (matchingProcesses.some(isConsumer)) return { name, command };
   const { noProcess, notConsumer } = cliMessages().programFlag;
-  throw new UsageError((named.length === 0 ? noProcess : notConsumer)(name, namesOf(processes.filter(isConsumer))));
+  const describeProblem = matchingProcesses.length === 0 ? noProcess : notConsumer;
+  throw new UsageError(describeProblem(name, namesOf(processes.filter(isConsumer))));
 }
 
 /**

@@ -28,7 +28,8 @@ export function programTimeoutOption(): Option {
 }
 
 function collectCommand(text: string, previous: readonly string[] = []): readonly string[] {
-  if (/^([\w.-]+=)?\s*$|^-/.test(text))
+  const isEmpty = /^([\w.-]+=)?\s*$/.test(text);
+  if (isEmpty || text.startsWith('-'))
     throw new InvalidArgumentError(adaptExample(cliMessages().programFlag.noCommand));
   return [...previous, text];
 }

@@ -4,7 +4,7 @@ import type { HostSession, SqlHost } from '../../common/model/external-handler.j
 export class WatchedHost implements SqlHost {
   readonly database: string;
   /** The sessions with a pending call. */
-  readonly #waiting = new Set<HostSession>();
+  readonly #busySessions = new Set<HostSession>();
   #isCutOff = false;
 
   constructor(
@@ -15,7 +15,7 @@ export class WatchedHost implements SqlHost {
   }
 
   get isBusy(): boolean {
-    return this.#waiting.size > 0;
+    return this.#busySessions.size > 0;
   }
 
   cutOff(): void {
@@ -25,31 +25,31 @@ export class WatchedHost implements SqlHost {
   connect(): HostSession {
     this.watcher.onConnect();
     const opened = this.#isCutOff ? null : this.host.connect();
-    const session = () => (this.#isCutOff ? null : opened);
+    const liveSession = () => (this.#isCutOff ? null : opened);
     const lost = { kind: 'lost' } as const;
-    const call = async <T>(send: (to: HostSession) => Promise<T>, ifCutOff: T): Promise<T> => {
-      const to = session();
-      if (!to) return ifCutOff;
-      this.#waiting.add(to);
-      return send(to).finally(() => this.#waiting.delete(to));
+    const call = async <T>(send: (target: HostSession) => Promise<T>, ifCutOff: T): Promise<T> => {
+      const target = liveSession();
+      if (!target) return ifCutOff;
+      this.#busySessions.add(target);
+      return send(target).finally(() => this.#busySessions.delete(target));
     };
     return {
       get transaction() {
-        return session()?.transaction ?? 'none';
+        return liveSession()?.transaction ?? 'none';
       },
-      describe: (...args) => call((to) => to.describe(...args), lost),
+      describe: (...args) => call((target) => target.describe(...args), lost),
       execute: async (...args) => {
-        const reply = await call((to) => to.execute(...args), lost);
+        const reply = await call((target) => target.execute(...args), lost);
         if (reply.kind !== 'done') this.watcher.onError();
         return reply;
       },
-      toText: (...args) => call((to) => to.toText(...args), lost),
-      toBinary: (...args) => call((to) => to.toBinary(...args), lost),
-      abort: () => call((to) => to.abort(), undefined),
-      cancel: () => session()?.cancel(),
+      toText: (...args) => call((target) => target.toText(...args), lost),
+      toBinary: (...args) => call((target) => target.toBinary(...args), lost),
+      abort: () => call((target) => target.abort(), undefined),
+      cancel: () => liveSession()?.cancel(),
       close: () => {
-        if (opened) this.#waiting.delete(opened);
-        session()?.close();
+        if (opened) this.#busySessions.delete(opened);
+        liveSession()?.close();
       },
     };
   }

@@ -29,8 +29,8 @@ export function openNamedOutput(
   const name = escapeControlChars(path);
   withWriteError(path, () => {
     const stats = statSync(path, { throwIfNoEntry: false, bigint: true });
-    if (stats?.isDirectory() || /(?:^|[/\\])$/.test(path))
-      throw new UsageError(cliMessages().outIsFolder(name || '.', flag));
+    const looksLikeFolder = path === '' || /[/\\]$/.test(path);
+    if (stats?.isDirectory() || looksLikeFolder) throw new UsageError(cliMessages().outIsFolder(name || '.', flag));
     const { names, file } = resolveDestination(path);
     if (file === null) return;
     if (stats && inputs.some((input) => isSameFile(input, stats))) throw new UsageError(cliMessages().outIsInput(name));

@@ -58,7 +58,8 @@ export function isReadOnly(file: string): boolean {
   if (!stats) return false;
   try {
     accessSync(file, constants.W_OK);
-    return (stats.mode & 0o222) === 0;
+    const writeBits = 0o222;
+    return (stats.mode & writeBits) === 0;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === (process.platform === 'win32' ? 'EPERM' : 'EACCES');
   }
@@ -77,16 +78,15 @@ function readFileStart(file: string, size: number): string {
   } catch {
     return '';
   }
-  return normalizeSource(bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8'));
+  const hasUtf16Bom = bytes[0] === 0xff && bytes[1] === 0xfe;
+  return normalizeSource(bytes.toString(hasUtf16Bom ? 'utf16le' : 'utf8'));
 }
 
 /** Recognizes a snapshot by content, in any folder. A `run` report starts the same way but ends differently. */
 function isSnapshot(name: string, text: string): boolean {
-  return (
-    name.endsWith('.txt') &&
-    text.split(/\s/, 1)[0] === name.split('.')[0] &&
-    text.endsWith(`\n${storedWords.run['as-announced']}\n`)
-  );
+  const [firstWord] = text.split(/\s/, 1);
+  const [id] = name.split('.');
+  return name.endsWith('.txt') && firstWord === id && text.endsWith(`\n${storedWords.run['as-announced']}\n`);
 }
 
 /** Recognizes a scenario by content, because it may have any file name. */

@@ -3,8 +3,8 @@ import { childOf, textOf } from '../../simulator/scenario/expand/nodes.js';
 
 /** Extracts the `id` from normalized YAML, even if the scenario is invalid. */
 export function scenarioIdIn(text: string): string | null {
-  const [, plain] = /^id: +["']?([a-z0-9-]+)["']?(?: +#.*| *)$/m.exec(text) ?? [];
-  if (plain !== undefined) return plain;
+  const [, idOnOneLine] = /^id: +["']?([a-z0-9-]+)["']?(?: +#.*| *)$/m.exec(text) ?? [];
+  if (idOnOneLine !== undefined) return idOnOneLine;
   const root = parseYaml(text).document?.contents;
   return (root && textOf(childOf(root, 'id'))) || null;
 }

@@ -11,12 +11,16 @@ import { courseLimits } from '../../simulator/course/limits.js';
  * @throws UsageError
  */
 export function listSubmittedFiles(paths: readonly string[]): string[] {
-  const found = new Map<string, string>();
-  let seen = 0;
+  const pathsByRealPath = new Map<string, string>();
+  let visitedCount = 0;
   const add = (path: string, isFolder: boolean, realPath: string) => {
-    if (++seen > courseLimits.resultsFiles)
+    visitedCount++;
+    if (visitedCount > courseLimits.resultsFiles)
       throw new UsageError(courseMessages().results.tooManyFiles(courseLimits.resultsFiles));
-    if (!isFolder) return void found.set(realPath, found.get(realPath) ?? path);
+    if (!isFolder) {
+      if (!pathsByRealPath.has(realPath)) pathsByRealPath.set(realPath, path);
+      return;
+    }
     const entries = readdirSync(path, { withFileTypes: true }).sort((one, other) => (one.name < other.name ? -1 : 1));
     for (const entry of entries)
       if (!entry.name.startsWith('.') && entry.name !== 'node_modules')
@@ -27,9 +31,9 @@ export function listSubmittedFiles(paths: readonly string[]): string[] {
       add(path, statSync(path).isDirectory(), realpathSync(path));
     } catch (error) {
       if (error instanceof UsageError) throw error;
-      const failed = (error as NodeJS.ErrnoException).path ?? path;
-      throw new UsageError(cliMessages().cannotRead(escapeControlChars(failed), fileErrorText(error)));
+      const failedPath = (error as NodeJS.ErrnoException).path ?? path;
+      throw new UsageError(cliMessages().cannotRead(escapeControlChars(failedPath), fileErrorText(error)));
     }
   }
-  return [...found.values()];
+  return [...pathsByRealPath.values()];
 }

@@ -21,14 +21,15 @@ const formatExtensions =
  * The format of a class table: `--format`, or else the extension of `--out`.
  * @throws UsageError if the extension or `--separator` contradicts it.
  */
-export function resolveTableFormat({ format: given, separator, out = '' }: TableFlags): TableFormat {
+export function resolveTableFormat({ format: givenFormat, separator, out = '' }: TableFlags): TableFormat {
   const texts = courseMessages().results;
-  const ending = extname(out).slice(1).toLowerCase();
-  const implied = ending === 'csv' || ending === 'json' ? ending : null;
-  const format = given ?? implied ?? 'text';
-  if (implied && implied !== format) throw new UsageError(texts.otherFormat(escapeControlChars(out), format));
-  if (!implied && formatExtensions.test(ending))
-    throw new UsageError(texts.noSuchFormat(ending, quoteArgument(`${out.slice(0, -ending.length)}csv`)));
+  const extension = extname(out).slice(1).toLowerCase();
+  const impliedFormat = extension === 'csv' || extension === 'json' ? extension : null;
+  const format = givenFormat ?? impliedFormat ?? 'text';
+  if (impliedFormat && impliedFormat !== format)
+    throw new UsageError(texts.otherFormat(escapeControlChars(out), format));
+  if (!impliedFormat && formatExtensions.test(extension))
+    throw new UsageError(texts.noSuchFormat(extension, quoteArgument(`${out.slice(0, -extension.length)}csv`)));
   if (separator && format !== 'csv') throw new UsageError(texts.separatorNeedsCsv);
   return format;
 }

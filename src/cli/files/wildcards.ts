@@ -12,12 +12,12 @@ export function expandWildcards(path: string): string[] {
   if (existsSync(path)) return [path];
   const parts = path.split(/[/\\]/);
   // An existing folder is taken literally, even if it looks like a pattern, as "Program Files (x86)" does.
-  const first = parts.findIndex(
+  const firstPatternIndex = parts.findIndex(
     (part, at) => part !== '' && isDynamicPattern(part) && !existsSync(parts.slice(0, at + 1).join('/')),
   );
-  if (first < 0) return [path];
-  const cwd = first === 0 ? '.' : `${parts.slice(0, first).join('/')}/`;
-  const found = globSync(parts.slice(first).join('/'), {
+  if (firstPatternIndex < 0) return [path];
+  const cwd = firstPatternIndex === 0 ? '.' : `${parts.slice(0, firstPatternIndex).join('/')}/`;
+  const found = globSync(parts.slice(firstPatternIndex).join('/'), {
     cwd,
     ignore: ['**/node_modules/**', '**/__snapshots__/**'],
     expandDirectories: false,

@@ -17,17 +17,17 @@ export function whileInForeground(attach: () => () => void): TerminalJob {
     detach?.();
     detach = null;
   };
-  const check = () => {
+  const attachIfInForeground = () => {
     if (!detach && isInForeground()) detach = attach();
   };
   const onContinue = () => {
     if (!isInForeground()) release();
-    check();
+    attachIfInForeground();
   };
   // A shell sends no signal when `fg` brings a running job forward.
-  const timer = setInterval(check, 1000).unref();
+  const timer = setInterval(attachIfInForeground, 1000).unref();
   process.on('SIGCONT', onContinue).on('exit', release);
-  check();
+  attachIfInForeground();
   return {
     suspend() {
       if (process.platform === 'win32') return;
@@ -47,7 +47,7 @@ export function whileInForeground(attach: () => () => void): TerminalJob {
 function isInForeground(): boolean {
   if (process.platform === 'win32' || process.stdin.fd === undefined) return true;
   try {
-    const [own, foreground = 0] = processGroups().map(Number);
+    const { own, foreground } = readProcessGroups();
     return foreground <= 0 || own === foreground;
   } catch {
     return true;
@@ -55,13 +55,14 @@ function isInForeground(): boolean {
 }
 
 /** The group of this process, and the foreground group of its terminal. */
-function processGroups(): (string | undefined)[] {
+function readProcessGroups(): { own: number; foreground: number } {
   if (process.platform !== 'linux') {
     const args = ['-o', 'pgid=', '-o', 'tpgid=', '-p', String(process.pid)];
-    return execFileSync('ps', args, { encoding: 'utf8', timeout: 1000 }).trim().split(/\s+/);
+    const [pgid, tpgid = '0'] = execFileSync('ps', args, { encoding: 'utf8', timeout: 1000 }).trim().split(/\s+/);
+    return { own: Number(pgid), foreground: Number(tpgid) };
   }
-  // The fields after the command's name, as proc(5) lists them: state, ppid, pgrp, session, tty_nr, tpgid.
+  // The fields after the command's name, as proc(5) lists them.
   const stat = readFileSync('/proc/self/stat', 'utf8');
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return [fields[2], fields[5]];
+  const [_state, _ppid, pgrp, _session, _tty, tpgid] = stat.slice(stat.lastIndexOf(')') + ') '.length).split(' ');
+  return { own: Number(pgrp), foreground: Number(tpgid) };
 }

@@ -32,7 +32,8 @@ interface PagerFlags {
 export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Language): string | null {
   const { stdin, stdout, env } = process;
   if (!pager || plain || format !== 'text' || out !== undefined) return null;
-  if (!(stdin.isTTY && stdout.isTTY && stdout.rows > 0) || isInCi(env) || env.TERM === 'dumb') return null;
+  const isTerminal = stdin.isTTY && stdout.isTTY && stdout.rows > 0;
+  if (!isTerminal || isInCi(env) || env.TERM === 'dumb') return null;
   const { color, columns } = detectDisplay(stdout, env, false);
   // A prompt that wraps could not be erased.
   return createPalette(color).prompt(wordings[lang].runReport.pager.keys.slice(0, columns - 1));
@@ -41,7 +42,8 @@ export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Lan
 /** Pages through a complete text, paragraph by paragraph. @throws PromptCancelled on Ctrl-C. */
 export async function page(text: string, output: Output, prompt: string | null): Promise<void> {
   const pager = new Pager(output.write, prompt);
-  for (const block of text.split(/(?<=\n)(?=\n)/)) pager.add(block);
+  const paragraphs = text.split(/(?<=\n)(?=\n)/);
+  for (const paragraph of paragraphs) pager.add(paragraph);
   await pager.finish();
 }
 
@@ -50,7 +52,7 @@ export class Pager {
   readonly #lines: string[] = [];
   /** The exclusive end index of each block in `#lines`. */
   readonly #blockEnds: number[] = [];
-  #shown = 0;
+  #shownLineCount = 0;
   #waitsForKey = false;
 
   constructor(
@@ -77,7 +79,7 @@ export class Pager {
   /** Pages through the rest. Returns whether the user reached the end. @throws PromptCancelled on Ctrl-C. */
   async finish(): Promise<boolean> {
     if (this.#isAtEnd) return true;
-    if (this.#shown === 0) this.#move('next');
+    if (this.#shownLineCount === 0) this.#move('next');
     const { stdin } = process;
     emitKeypressEvents(stdin);
     stdin.setRawMode(true);
@@ -88,11 +90,11 @@ export class Pager {
         resolve(this.#isAtEnd);
       };
       const onKeypress = (text: string | undefined, key: Key) => {
-        const move = actionForKey(text, key);
+        const action = actionForKey(text, key);
         this.write(clearLine);
         if (key.ctrl && key.name === 'c') reject(new PromptCancelled(exitCodes.interrupted));
-        if (move) this.#move(move);
-        if (move === 'quit' || this.#isAtEnd) stop();
+        if (action) this.#move(action);
+        if (action === 'quit' || this.#isAtEnd) stop();
         else this.write(this.prompt ?? '');
       };
       stdin.on('keypress', onKeypress).on('end', stop).resume();
@@ -104,29 +106,35 @@ export class Pager {
   }
 
   get #isAtEnd(): boolean {
-    return this.#shown === this.#lines.length;
+    return this.#shownLineCount === this.#lines.length;
   }
 
   /** A block that is taller than the screen takes several moves. */
-  #move(move: PagerAction): void {
-    const shown = this.#shown;
+  #move(action: PagerAction): void {
+    const shownLineCount = this.#shownLineCount;
     const height = this.#height;
-    if (move === 'all') this.#showUpTo(this.#lines.length);
-    if (move === 'next') this.#showUpTo(Math.min(this.#blockEnds.find((end) => end > shown) ?? shown, shown + height));
-    if (move !== 'back' || shown <= height) return;
-    const end = Math.max(this.#blockEnds.findLast((candidate) => candidate < shown) ?? 0, shown - height);
+    if (action === 'all') this.#showUpTo(this.#lines.length);
+    if (action === 'next') {
+      const nextBlockEnd = this.#blockEnds.find((end) => end > shownLineCount) ?? shownLineCount;
+      this.#showUpTo(Math.min(nextBlockEnd, shownLineCount + height));
+    }
+    if (action !== 'back' || shownLineCount <= height) return;
+    const previousBlockEnd = this.#blockEnds.findLast((candidate) => candidate < shownLineCount) ?? 0;
+    const end = Math.max(previousBlockEnd, shownLineCount - height);
     this.write(clearScreen);
-    this.#shown = Math.max(0, end - height);
+    this.#shownLineCount = Math.max(0, end - height);
     this.#showUpTo(end);
   }
 
   #showUpTo(end: number): void {
-    this.write(`${this.#lines.slice(this.#shown, end).join('\n')}\n`);
-    this.#shown = end;
+    this.write(`${this.#lines.slice(this.#shownLineCount, end).join('\n')}\n`);
+    this.#shownLineCount = end;
   }
 }
 
 function actionForKey(text: string | undefined, { name, ctrl }: Key): PagerAction | undefined {
   if (ctrl) return name === 'c' || name === 'd' ? 'quit' : undefined;
-  return (Object.keys(keys) as PagerAction[]).find((move) => keys[move].includes(name ?? text?.toLowerCase() ?? ''));
+  return (Object.keys(keys) as PagerAction[]).find((action) =>
+    keys[action].includes(name ?? text?.toLowerCase() ?? ''),
+  );
 }

@@ -76,8 +76,8 @@ const menuPrompter: TextPrompter = {
     };
     return runPrompt((context) => select<T>(config, context), isQuitInput);
   },
-  input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, false),
-  edit: (message, text) => readText(message, text, undefined, true),
+  input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, { isEdited: false }),
+  edit: (message, text) => readText(message, text, undefined, { isEdited: true }),
 };
 
 function promptColumns(): number {
@@ -103,7 +103,7 @@ async function readText(
   message: string,
   defaultText: string | undefined,
   findProblem: ((text: string) => string | null) | undefined,
-  isEdited: boolean,
+  { isEdited }: { readonly isEdited: boolean },
 ): Promise<string> {
   const validate = (text: string) => isQuitInput(text) || (findProblem?.(text) ?? true);
   const { heading, quiet } = createPalette(detectDisplay(process.stdout, process.env, false).color);
@@ -163,19 +163,19 @@ class LinePrompter implements TextPrompter {
 
   async choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null): Promise<T> {
     const enabled = choices.filter(({ disabled }) => !disabled);
-    const listed = enabled.map(
+    const choiceLines = enabled.map(
       ({ name, description }, index) => `${index + 1} ${name}${description ? `\n   ${description}` : ''}`,
     );
-    const isNumber = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabled.length;
+    const isChoiceNumber = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabled.length;
     const { number, leaveMenu, unavailable } = cliMessages().prompts;
     const defaultIndex = Math.max(
       0,
       enabled.findIndex(({ value }) => value === defaultValue),
     );
     const answer = await this.#read(
-      [message, ...listed, `q ${leaveMenu}`, number(enabled.length)].join('\n'),
+      [message, ...choiceLines, `q ${leaveMenu}`, number(enabled.length)].join('\n'),
       String(defaultIndex + 1),
-      (text) => (isNumber(text) ? null : unavailable),
+      (text) => (isChoiceNumber(text) ? null : unavailable),
     );
     const chosen = enabled[Number(answer) - 1];
     if (!chosen) throw new PromptCancelled(exitCodes.success);

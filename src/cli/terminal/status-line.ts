@@ -25,7 +25,7 @@ type StatusText = () => string | null;
 
 /** The progress of every command: one line on stderr, which is redrawn and finally erased. */
 export class StatusLine {
-  readonly #silence: number;
+  readonly #silenceMilliseconds: number;
   readonly #logInterval: number;
   #nextDrawAt: number;
   #nextLogAt: number;
@@ -33,7 +33,7 @@ export class StatusLine {
   #timer: NodeJS.Timeout | undefined;
 
   constructor({ silenceMilliseconds = 2000, logMilliseconds = Number.POSITIVE_INFINITY }: StatusOptions = {}) {
-    this.#silence = silenceMilliseconds;
+    this.#silenceMilliseconds = silenceMilliseconds;
     this.#logInterval = logMilliseconds;
     this.#nextDrawAt = performance.now() + silenceMilliseconds;
     this.#nextLogAt = performance.now() + logMilliseconds;
@@ -69,8 +69,8 @@ export class StatusLine {
   clear(): void {
     if (this.#isShown) process.stderr.write(clearLine);
     this.#isShown = false;
-    this.#nextDrawAt = performance.now() + this.#silence;
-    if (this.#silence > 0) this.#nextLogAt = performance.now() + this.#logInterval;
+    this.#nextDrawAt = performance.now() + this.#silenceMilliseconds;
+    if (this.#silenceMilliseconds > 0) this.#nextLogAt = performance.now() + this.#logInterval;
   }
 
   end(): void {

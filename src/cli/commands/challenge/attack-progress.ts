@@ -8,9 +8,9 @@ export async function attackWithProgress(
   texts: PartTexts,
   { loaded, screen, server }: GameContext,
 ): Promise<AttackResult> {
+  const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
   // A screen reader would announce every redraw.
-  if (screen.isPlain && process.stdin.isTTY && process.stdout.isTTY && hasStatusLine())
-    return attack(loaded, texts, await server());
+  if (screen.isPlain && isTerminal && hasStatusLine()) return attack(loaded, texts, await server());
   const { begun, progress } = screen.texts.attack;
   let text = begun;
   const status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 2000 }).autoRefresh(() => text);

@@ -16,7 +16,7 @@ export function blamedLines(loss: Loss | null, partId: string): number[] {
 }
 
 export async function showAttack(
-  end: AttackResult,
+  result: AttackResult,
   challenge: FixChallenge,
   draft: Draft,
   context: GameContext,
@@ -25,50 +25,52 @@ export async function showAttack(
   const { format } = screen;
   const { paint, language } = format;
   const texts = screen.texts.attack;
-  if (end.kind === 'lost') await showLoss(end, challenge, draft, context);
-  else if (end.kind === 'undecided') screen.say(`○ ${texts.undecided} ${end.why[language]}`, paint.warning);
-  else if (end.kind === 'won')
+  if (result.kind === 'lost') await showLoss(result, challenge, draft, context);
+  else if (result.kind === 'undecided') screen.say(`○ ${texts.undecided} ${result.why[language]}`, paint.warning);
+  else if (result.kind === 'won')
     screen.show([
       ...format.item(`✓ ${texts.won}`, 0).map(paint.good),
-      ...format.prose(end.tried[language], 2),
-      ...(end.remark ? format.item(`! ${end.remark[language]}`, 0).map(paint.warning) : []),
+      ...format.prose(result.tried[language], 2),
+      ...(result.remark ? format.item(`! ${result.remark[language]}`, 0).map(paint.warning) : []),
     ]);
   else {
-    const part = challenge.parts.find(({ id }) => id === end.part);
+    const part = challenge.parts.find(({ id }) => id === result.part);
     if (part)
-      screen.show(partLines(part, draft.textOf(part), loaded.scenario, format, end.line === null ? [] : [end.line]));
-    const place = end.line === null ? '' : `${screen.texts.editor.line(end.line)}: `;
+      screen.show(
+        partLines(part, draft.textOf(part), loaded.scenario, format, result.line === null ? [] : [result.line]),
+      );
+    const place = result.line === null ? '' : `${screen.texts.editor.line(result.line)}: `;
     screen.show([
       ...format.item(`✗ ${texts.mistake}`, 0).map(paint.bad),
-      ...format.prose(place + end.why[language], 2),
+      ...format.prose(place + result.why[language], 2),
     ]);
   }
 }
 
 async function showLoss(
-  end: Loss,
+  loss: Loss,
   { parts }: FixChallenge,
   draft: Draft,
   { screen, loaded, server }: GameContext,
 ): Promise<void> {
   const { format } = screen;
   const { lost, otherInput } = screen.texts.attack;
-  const { scenario } = loadFile({ ...loaded.file, text: end.source }, loaded.lang);
-  const branch = present(scenario.branches.find(({ name }) => name === end.branch) ?? scenario.branches[0], 'branch');
+  const { scenario } = loadFile({ ...loaded.file, text: loss.source }, loaded.lang);
+  const branch = present(scenario.branches.find(({ name }) => name === loss.branch) ?? scenario.branches[0], 'branch');
   // `violates` describes the starter code, so it does not apply here.
-  const executed = { ...branch, end: { ...branch.end, violates: null } };
-  const run = await runBranch(scenario, executed, await server(), { withPicture: true });
-  screen.show([format.paint.heading(lost(end.faults)), ...shortTimelineLines(scenario, run, 'start', format)]);
+  const branchToRun = { ...branch, end: { ...branch.end, violates: null } };
+  const run = await runBranch(scenario, branchToRun, await server(), { withPicture: true });
+  screen.show([format.paint.heading(lost(loss.faults)), ...shortTimelineLines(scenario, run, 'start', format)]);
   screen.show(finalTableLines(run, format));
   const excerpt = parts.flatMap((part) => {
-    const marked = blamedLines(end, part.id);
-    return numberedLines(draft.textOf(part), marked, format).filter((_, at) => marked.includes(at + 1));
+    const markedLines = blamedLines(loss, part.id);
+    return numberedLines(draft.textOf(part), markedLines, format).filter((_, at) => markedLines.includes(at + 1));
   });
   screen.show([
-    ...format.item(`✗ ${end.what[format.language]}`, 0).map(format.paint.bad),
-    ...format.prose(end.why[format.language], 2),
+    ...format.item(`✗ ${loss.what[format.language]}`, 0).map(format.paint.bad),
+    ...format.prose(loss.why[format.language], 2),
     ...excerpt.flat(),
-    ...(end.isOtherInput ? format.prose(otherInput, 2).map(format.paint.quiet) : []),
+    ...(loss.isOtherInput ? format.prose(otherInput, 2).map(format.paint.quiet) : []),
   ]);
 }
 

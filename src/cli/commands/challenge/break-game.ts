@@ -22,9 +22,9 @@ import type { Action } from './screen.js';
 export class BreakGame implements Game {
   isWon = false;
   readonly #hints: Hints;
-  #start: EditedRun | null = null;
+  #baseline: EditedRun | null = null;
   /** The run after each move. */
-  #moves: EditedRun[] = [];
+  #runsAfterMoves: EditedRun[] = [];
 
   constructor(
     private readonly context: GameContext,
@@ -48,34 +48,33 @@ export class BreakGame implements Game {
   async chooseAction(): Promise<Action> {
     const { screen } = this.context;
     const { menu, moves } = screen.texts;
-    const current = this.#moves.at(-1) ?? (await this.#faultFreeRun());
-    const operations = findMoveTargets(current, this.challenge).map(
-      (target, at, all): Choice<Action> => ({
+    const current = this.#runsAfterMoves.at(-1) ?? (await this.#faultFreeRun());
+    const operations = findMoveTargets(current, this.challenge).map((target, index, targets): Choice<Action> => {
+      const indent = isSameUnit(targets[index - 1]?.operation, target.operation) ? '  ' : '';
+      return {
         value: () => this.#move(current, target),
-        name:
-          (isSameUnit(all[at - 1]?.operation, target.operation) ? '  ' : '') +
-          operationLabel(target.operation, screen.format),
+        name: indent + operationLabel(target.operation, screen.format),
         short: this.#label(target.operation, current),
-      }),
-    );
-    const last = [
+      };
+    });
+    const closingChoices = [
       { value: () => this.showStart(), name: menu.overview },
       { value: () => true, name: menu.quit },
     ];
-    const { length } = this.#moves;
-    if (length === 0) return screen.choose(moves.where, [...operations, this.#hints.choice(), ...last]);
+    const moveCount = this.#runsAfterMoves.length;
+    if (moveCount === 0) return screen.choose(moves.where, [...operations, this.#hints.choice(), ...closingChoices]);
     return screen.choose(moves.further, [
-      { value: () => this.#keepMoves(length - 1), name: moves.undo },
-      ...(length > 1 ? [{ value: () => this.#keepMoves(0), name: menu.restart }] : []),
+      { value: () => this.#keepMoves(moveCount - 1), name: moves.undo },
+      ...(moveCount > 1 ? [{ value: () => this.#keepMoves(0), name: menu.restart }] : []),
       this.#hints.choice(),
       ...operations,
-      ...last,
+      ...closingChoices,
     ]);
   }
 
   async #faultFreeRun(): Promise<EditedRun> {
-    this.#start ??= await runWithoutMoves(this.context.loaded, await this.context.server());
-    return this.#start;
+    this.#baseline ??= await runWithoutMoves(this.context.loaded, await this.context.server());
+    return this.#baseline;
   }
 
   #label(operation: OperationDone, { run }: EditedRun): string {
@@ -84,7 +83,7 @@ export class BreakGame implements Game {
 
   #keepMoves(count: number): undefined {
     const { screen } = this.context;
-    this.#moves = this.#moves.slice(0, count);
+    this.#runsAfterMoves = this.#runsAfterMoves.slice(0, count);
     screen.say(screen.texts.moves.undone(count));
   }
 
@@ -98,17 +97,16 @@ export class BreakGame implements Game {
     if (fault === null) return;
     const next = await withEdit(current, { kind: 'fault', at, fault }, await server());
     if (next.edits.at(-1)?.leftOut) return void screen.say(texts.moves.impossible, format.paint.warning);
-    this.#moves.push(next);
+    this.#runsAfterMoves.push(next);
     const { isWon, moves } = scoreMoves(next, this.challenge);
     this.isWon = isWon;
     screen.show(shortTimelineLines(next.scenario, next.run, 'fault', format));
     screen.show(finalTableLines(next.run, format));
     if (isWon) screen.say(`✓ ${texts.moves.won(moves, this.challenge.solution.length)}`, format.paint.good);
-    else
-      screen.say(
-        `○ ${texts.moves.missed(describeMissedGoal(next.run, (await this.#faultFreeRun()).run, format))}`,
-        format.paint.warning,
-      );
+    else {
+      const baseline = await this.#faultFreeRun();
+      screen.say(`○ ${texts.moves.missed(describeMissedGoal(next.run, baseline.run, format))}`, format.paint.warning);
+    }
   }
 
   async #solutionLines(): Promise<string[]> {

@@ -30,28 +30,28 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
   const { flags, lang } = command;
   const { stdin, stdout, env } = process;
   return withReportOutput(command, [], async (output) => {
-    const piped = stdin.isTTY ? null : new LineInput(stdin);
-    const isTerminal = !piped && stdout.isTTY === true && !isInCi(env);
+    const pipedInput = stdin.isTTY ? null : new LineInput(stdin);
+    const isTerminal = !pipedInput && stdout.isTTY === true && !isInCi(env);
     const isPlain = !isTerminal || flags.plain === true || env.TERM === 'dumb';
     const format = new Formatter(lang, { ...detectDisplay(stdout, env, false), tables: 'changed' });
-    const prompter = piped ? pipedPrompter(piped) : createPrompter(isPlain);
+    const prompter = pipedInput ? pipedPrompter(pipedInput) : createPrompter(isPlain);
     const screen = new Screen(format, output, prompter, isPlain, pagerPrompt(flags, lang));
     const server = async () => (await command.engine).server;
     const game = newGame({ loaded, screen, server }, isTerminal && flags.progress !== false);
     try {
       game.showStart();
       if (!isTerminal) await screen.flush();
-      const hasRun = isTerminal || (await piped?.hasLine());
-      if (hasRun && piped) output.write('\n');
-      if (hasRun) await runToEnd(game).catch(rethrowUnlessQuit);
-      if (!hasRun) showHowToPlay(command, screen);
+      const hasInput = isTerminal || (await pipedInput?.hasLine());
+      if (hasInput && pipedInput) output.write('\n');
+      if (hasInput) await runToEnd(game).catch(rethrowUnlessQuit);
+      if (!hasInput) showHowToPlay(command, screen);
       else if (game.isWon) finishWin(command, loaded, game.isOwnWork, screen);
       else game.showFarewell?.();
       await screen.flush().catch(rethrowUnlessQuit);
       await output.finish();
-      return hasRun && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
+      return hasInput && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
     } finally {
-      piped?.close();
+      pipedInput?.close();
     }
   });
 }
@@ -95,9 +95,9 @@ export function finishWin(
   if (isOwnWork) recordWin(file.target, flags);
   if (scenario.teaches) screen.show(format.prose(scenario.teaches[lang], 0));
   if (!isOwnWork) screen.say(texts.solution.notStored, format.paint.warning);
-  const next = nextOnPath(currentCourse(), file.target, lang).flatMap(({ command, why }) => [
+  const nextLessonLines = nextOnPath(currentCourse(), file.target, lang).flatMap(({ command, why }) => [
     commandLine(command, flags, format),
     ...format.prose(why, 5).map(format.paint.quiet),
   ]);
-  if (next.length > 0) screen.show([format.paint.heading(format.words.tryNext), ...next]);
+  if (nextLessonLines.length > 0) screen.show([format.paint.heading(format.words.tryNext), ...nextLessonLines]);
 }

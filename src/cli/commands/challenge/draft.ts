@@ -12,11 +12,9 @@ import { statePath, writeState } from '../../files/state-folder.js';
  */
 export function draftPath(id: string, parts: readonly ChallengePart[]): string | null {
   const hash = createHash('sha256').update(JSON.stringify([id, parts.map(({ id, start }) => [id, start])]));
-  return statePath(
-    process.env,
-    'challenges',
-    `${id.replace(/[^\w-]/g, '_').slice(0, 60)}-${hash.digest('hex').slice(0, 8)}.json`,
-  );
+  const safeId = id.replace(/[^\w-]/g, '_').slice(0, 60);
+  const shortHash = hash.digest('hex').slice(0, 8);
+  return statePath(process.env, 'challenges', `${safeId}-${shortHash}.json`);
 }
 
 /**

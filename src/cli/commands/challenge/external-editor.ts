@@ -14,7 +14,8 @@ const partHeading = (id: string) => `-- == ${id} ==`;
 
 export function configuredEditor(): string | undefined {
   const { env, stdin } = process;
-  return (stdin.isTTY && (env.VISUAL || env.EDITOR)) || undefined;
+  if (!stdin.isTTY) return undefined;
+  return env.VISUAL || env.EDITOR || undefined;
 }
 
 /**
@@ -41,14 +42,16 @@ export function editInFile(editor: string, notes: readonly string[], texts: Part
 
 /** Lines before the first heading belong to the first part, so deleting a heading loses nothing. */
 function splitIntoParts(file: string, ids: readonly string[]): PartTexts {
-  const found = new Map<string, string[]>();
-  let [current = ''] = ids;
+  const linesByPart = new Map<string, string[]>();
+  let [currentId = ''] = ids;
   for (const line of normalizeTypography(file).split('\n')) {
     const heading = ids.find((id) => line.trim() === partHeading(id));
-    current = heading ?? current;
-    const lines = found.get(current) ?? [];
-    if (!heading && !line.startsWith(noteMark) && (lines.length > 0 || line.trim() !== '')) lines.push(line);
-    if (heading || lines.length > 0) found.set(current, lines);
+    currentId = heading ?? currentId;
+    const lines = linesByPart.get(currentId) ?? [];
+    const isCode = !heading && !line.startsWith(noteMark);
+    const isLeadingBlank = lines.length === 0 && line.trim() === '';
+    if (isCode && !isLeadingBlank) lines.push(line);
+    if (heading || lines.length > 0) linesByPart.set(currentId, lines);
   }
-  return Object.fromEntries([...found].map(([id, lines]) => [id, lines.join('\n').trimEnd()]));
+  return Object.fromEntries([...linesByPart].map(([id, lines]) => [id, lines.join('\n').trimEnd()]));
 }

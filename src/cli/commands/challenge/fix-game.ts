@@ -30,13 +30,14 @@ export class FixGame implements Game {
     private readonly challenge: FixChallenge,
     draftPath: string | null,
   ) {
-    const open = challenge.parts.filter(({ solution }) => solution !== null);
-    this.#editableParts = open.toSorted(
-      (one, other) => Number(one.kind === 'schema') - Number(other.kind === 'schema'),
-    );
+    const partsWithSolution = challenge.parts.filter(({ solution }) => solution !== null);
+    const sortRank = ({ kind }: ChallengePart) => (kind === 'schema' ? 1 : 0);
+    this.#editableParts = partsWithSolution.toSorted((one, other) => sortRank(one) - sortRank(other));
     this.#draft = new Draft(this.#editableParts, draftPath);
     this.#hints = new Hints(challenge, context.screen, () =>
-      open.flatMap((part) => (part.solution === part.start ? [] : this.#renderPart(part, part.solution ?? '', []))),
+      partsWithSolution.flatMap((part) =>
+        part.solution === part.start ? [] : this.#renderPart(part, part.solution ?? '', []),
+      ),
     );
   }
 
@@ -47,9 +48,11 @@ export class FixGame implements Game {
   /** Shows only the editable parts and the tables that they use, so that everything fits on the first screen. */
   showStart(): void {
     const { screen, loaded } = this.context;
-    const isOpen = (process: string) => this.#editableParts.some(({ kind, of }) => kind === 'code' && of === process);
+    const hasEditableCode = (process: string) =>
+      this.#editableParts.some(({ kind, of }) => kind === 'code' && of === process);
     const isUsed = ({ kind, of }: ChallengePart) =>
-      kind === 'schema' && loaded.scenario.processes.some(({ name, database }) => database === of && isOpen(name));
+      kind === 'schema' &&
+      loaded.scenario.processes.some(({ name, database }) => database === of && hasEditableCode(name));
     screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
     screen.show(
       this.challenge.parts.flatMap((part) => (part.solution !== null || isUsed(part) ? this.#renderPart(part) : [])),
@@ -65,7 +68,7 @@ export class FixGame implements Game {
   chooseAction(): Promise<Action> {
     const { screen } = this.context;
     const { menu, editor, attack } = screen.texts;
-    const own = configuredEditor();
+    const externalEditor = configuredEditor();
     const loss = this.#loss;
     const choices: (Choice<Action> | false)[] = [
       { value: () => this.#attack(), name: attack.start },
@@ -73,7 +76,10 @@ export class FixGame implements Game {
         value: () => this.#edit(part),
         name: editor.change[part.kind](part.of),
       })),
-      own !== undefined && { value: () => this.#editInFile(own), name: editor.outside(own) },
+      externalEditor !== undefined && {
+        value: () => this.#editInFile(externalEditor),
+        name: editor.outside(externalEditor),
+      },
       this.#hints.choice(),
       this.#hints.hasShownSolution && {
         value: () => this.#replace(solutionTexts(this.challenge)),
@@ -86,15 +92,17 @@ export class FixGame implements Game {
       { value: () => true, name: menu.quit },
     ];
     const offered = choices.filter((choice) => choice !== false);
-    return screen.choose(menu.question, offered, offered[this.#isAttacked ? 1 : 0]?.value);
+    const [attackChoice, firstEditChoice] = offered;
+    const preselected = this.#isAttacked ? firstEditChoice : attackChoice;
+    return screen.choose(menu.question, offered, preselected?.value);
   }
 
   #renderPart(
     part: ChallengePart,
     text = this.#draft.textOf(part),
-    marked = blamedLines(this.#loss, part.id),
+    markedLines = blamedLines(this.#loss, part.id),
   ): string[] {
-    return partLines(part, text, this.context.loaded.scenario, this.context.screen.format, marked);
+    return partLines(part, text, this.context.loaded.scenario, this.context.screen.format, markedLines);
   }
 
   #showAll(): undefined {
@@ -108,11 +116,11 @@ export class FixGame implements Game {
     const { screen } = this.context;
     if (screen.isPlain) screen.say(screen.texts.attack.begun);
     await screen.flush();
-    const end = await attackWithProgress(this.#draft.texts, this.context);
+    const result = await attackWithProgress(this.#draft.texts, this.context);
     this.#isAttacked = true;
-    this.#loss = end.kind === 'lost' ? end : null;
-    this.isWon = end.kind === 'won';
-    await showAttack(end, this.challenge, this.#draft, this.context);
+    this.#loss = result.kind === 'lost' ? result : null;
+    this.isWon = result.kind === 'won';
+    await showAttack(result, this.challenge, this.#draft, this.context);
   }
 
   #save(texts: PartTexts): void {
@@ -135,8 +143,8 @@ export class FixGame implements Game {
 
   async #edit(part: ChallengePart): Promise<undefined> {
     const save = (text: string) => this.#save({ [part.id]: text });
-    const marked = blamedLines(this.#loss, part.id);
-    await new LineEditor(this.context, part, this.#draft.textOf(part), marked, this.#hints.lines(1), save).run();
+    const markedLines = blamedLines(this.#loss, part.id);
+    await new LineEditor(this.context, part, this.#draft.textOf(part), markedLines, this.#hints.lines(1), save).run();
     this.#showChanged([part]);
   }
 
@@ -144,14 +152,14 @@ export class FixGame implements Game {
     const { screen, loaded } = this.context;
     const { format, texts } = screen;
     const { scenario } = loaded;
-    const words = this.#editableParts.flatMap((part) =>
+    const vocabularyLines = this.#editableParts.flatMap((part) =>
       part.kind === 'code' ? meaningLines(describeVocabulary(part.of, scenario), format) : [],
     );
     const notes = [this.challenge.goal[format.language], texts.editor.fileNote].flatMap((text) =>
       format.prose(text, 0),
     );
     const before = Object.fromEntries(this.#editableParts.map((part) => [part.id, this.#draft.textOf(part)]));
-    const after = editInFile(editor, [...notes, ...new Set(words)], before);
+    const after = editInFile(editor, [...notes, ...new Set(vocabularyLines)], before);
     if (after) this.#replace(after);
     else screen.say(texts.editor.failed(editor), format.paint.warning);
   }

@@ -30,6 +30,7 @@ export async function runToEnd(game: Game): Promise<void> {
   while (!game.isWon) {
     const action = await game.chooseAction();
     // Esc or `q` in a submenu leads back here.
-    if (await unlessDismissed(Promise.resolve(action()))) return;
+    const hasQuit = await unlessDismissed(Promise.resolve(action()));
+    if (hasQuit) return;
   }
 }

@@ -19,7 +19,7 @@ export class LineEditor {
     private readonly part: ChallengePart,
     text: string,
     /** The 1-based lines that caused the last loss. The first change clears them. */
-    private marked: readonly number[],
+    private markedLines: readonly number[],
     /** Shown while the student types. */
     private readonly hint: readonly string[],
     private readonly onChange: (text: string) => void,
@@ -30,10 +30,10 @@ export class LineEditor {
   /** @throws PromptCancelled */
   async run(): Promise<void> {
     for (;;) {
-      const pick = await unlessDismissed(this.#chooseLine());
-      if (pick === null || pick === 'done') return;
-      if (pick === 'explain') this.context.screen.show(this.#helpLines(meaningLines));
-      else await unlessDismissed(pick === 'append' ? this.#insert(this.#lines.length) : this.#showLineMenu(pick));
+      const choice = await unlessDismissed(this.#chooseLine());
+      if (choice === null || choice === 'done') return;
+      if (choice === 'explain') this.context.screen.show(this.#helpLines(meaningLines));
+      else await unlessDismissed(choice === 'append' ? this.#insert(this.#lines.length) : this.#showLineMenu(choice));
     }
   }
 
@@ -42,7 +42,7 @@ export class LineEditor {
     const { whichLine, append, done, explain } = screen.texts.editor;
     // A plain menu numbers its entries itself.
     const nameOf = (line: string, at: number) => {
-      const isMarked = this.marked.includes(at + 1);
+      const isMarked = this.markedLines.includes(at + 1);
       const plainMargin = isMarked ? '▶ ' : '';
       const margin = screen.isPlain ? plainMargin : lineMargin(at + 1, isMarked);
       return margin + line;
@@ -98,8 +98,11 @@ export class LineEditor {
     const { screen } = this.context;
     const { whereTo, above, toEnd } = screen.texts.editor;
     const others = this.#lines.toSpliced(from, 1);
-    const places = [...others.map((line) => above(line.trim() || '—')), toEnd].map((name, value) => ({ name, value }));
-    const to = await screen.choose(whereTo, places, from);
+    const destinations = [...others.map((line) => above(line.trim() || '—')), toEnd].map((name, value) => ({
+      name,
+      value,
+    }));
+    const to = await screen.choose(whereTo, destinations, from);
     this.#setLines(others.toSpliced(to, 0, this.#lines[from] ?? ''), to);
   }
 
@@ -113,16 +116,16 @@ export class LineEditor {
     ]);
   }
 
-  #helpLines(write: typeof reminderLines): string[] {
+  #helpLines(formatLines: typeof reminderLines): string[] {
     const { part, context } = this;
     const { scenario } = context.loaded;
-    return part.kind === 'code' ? write(describeVocabulary(part.of, scenario), context.screen.format) : [];
+    return part.kind === 'code' ? formatLines(describeVocabulary(part.of, scenario), context.screen.format) : [];
   }
 
   #setLines(lines: readonly string[], cursor: number): void {
     this.#lines = this.part.kind === 'code' ? reindent(lines) : lines;
     this.#cursor = cursor;
-    this.marked = [];
+    this.markedLines = [];
     this.onChange(this.#lines.join('\n'));
   }
 }

@@ -51,8 +51,8 @@ export class Screen {
     const height = blocks.join('').split('\n').length - 1;
     const { rows } = process.stdout;
     // The first line is empty, and may scroll away.
-    const fits = height === 0 || height - 1 + freeRows <= rows;
-    const pager = new Pager(this.output.write, fits ? null : this.pagerPrompt, Math.max(1, rows - height));
+    const fitsOnScreen = height === 0 || height - 1 + freeRows <= rows;
+    const pager = new Pager(this.output.write, fitsOnScreen ? null : this.pagerPrompt, Math.max(1, rows - height));
     for (const text of blocks) pager.add(text);
     if (height > 0 && freeRows > 1) pager.add('\n');
     if (!(await pager.finish())) throw new PromptDismissed();

@@ -40,7 +40,7 @@ interface CheckRequest {
   readonly command: string;
   readonly lessons: readonly string[];
   /** False if the user selected specific lessons. */
-  readonly isWhole: boolean;
+  readonly isWholeCourse: boolean;
   readonly flags: CheckFlags;
   readonly lang: Language;
 }
@@ -66,21 +66,22 @@ export async function checkLessons(
   const status = new StatusLine();
   const results: LessonResult[] = [];
   const setupError = () => findSetupError(results[0]);
-  const ended = new AbortController();
+  const reportEnded = new AbortController();
   try {
-    const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
-    const isShared = flags.postgres !== undefined && started.length > 1;
-    const needsAll = ({ scenario }: LoadedScenario) => isShared && usesServerWideState({ scenario, variant: null });
+    const startedEngines = (await unlessAborted(Promise.all(engines), signal)) ?? [];
+    const isServerShared = flags.postgres !== undefined && startedEngines.length > 1;
+    const needsExclusiveServer = ({ scenario }: LoadedScenario) =>
+      isServerShared && usesServerWideState({ scenario, variant: null });
     outputs.begin(files.length);
     await runInOrder(
       loaded,
-      started,
+      startedEngines,
       async (lesson, { server }) => {
-        if (needsAll(lesson)) await endAllSessions(started.map((engine) => engine.server));
+        if (needsExclusiveServer(lesson)) await endAllSessions(startedEngines.map((engine) => engine.server));
         const start = performance.now();
         const result = await checkLesson(request, lesson, server, (executed, planned) => {
           // Once the report has ended, a lesson in progress must start no further process.
-          ended.signal.throwIfAborted();
+          reportEnded.signal.throwIfAborted();
           status.update(() => cliMessages().grade.playing(lesson.scenario.id, executed + 1, planned));
         });
         return { ...result, durationMs: Math.round(performance.now() - start) };
@@ -89,13 +90,13 @@ export async function checkLessons(
         status.clear();
         results.push(result);
         outputs.caseEnded(result);
-        if (setupError() || (flags.bail && result.status !== 'passed')) ended.abort();
-        return !ended.signal.aborted;
+        if (setupError() || (flags.bail && result.status !== 'passed')) reportEnded.abort();
+        return !reportEnded.signal.aborted;
       },
       signal,
-      needsAll,
+      needsExclusiveServer,
     );
-    ended.abort();
+    reportEnded.abort();
     status.clear();
     const notRun = loaded.slice(results.length).map(({ scenario, file }) => ({ name: scenario.id, file: file.name }));
     const cause = setupError() ?? 'bail';
@@ -103,7 +104,7 @@ export async function checkLessons(
     const endedBy = signal.aborted ? 'interrupted' : earlyEnd;
     outputs.end({ results, notRun, endedBy, obsolete: [], pruned: false });
     await outputs.finish();
-    if (request.isWhole && endedBy === null) recordCheck(results, flags);
+    if (request.isWholeCourse && endedBy === null) recordCheck(results, flags);
     return signal.aborted ? (signal.reason as number) : exitCodeByStatus[worstStatus(results)];
   } finally {
     outputs.abandon();
@@ -169,12 +170,12 @@ function commandToShow(
     schedule: variationToSchedule(branch, variation),
     violated: variation.withDrain ? ['drained'] : [],
   };
-  const which = isAsWritten(variation)
+  const selectionFlags = isAsWritten(variation)
     ? { branch: branch.name ?? undefined }
     : { replay: encodeReplayToken(base, changed) };
   // `--program` would read `debug=1 ./history` as the command of a process named debug.
   const program = /^[a-z]\w*=/.test(command) ? `env ${command}` : command;
-  return suggestCommand(['run', pathArgument(file.target), ...flagArguments(which)].join(' '), {
+  return suggestCommand(['run', pathArgument(file.target), ...flagArguments(selectionFlags)].join(' '), {
     ...flags,
     program: [program],
   });

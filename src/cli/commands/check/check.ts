@@ -17,24 +17,31 @@ import type { CheckFlags } from './check-flags.js';
 const bundledIds = [...gradedLessons, ...trials];
 
 /** Grades the program that `command` starts. Returns the exit code. */
-export async function check(command: string, named: readonly string[], flags: CheckFlags): Promise<number> {
+export async function check(command: string, lessonArguments: readonly string[], flags: CheckFlags): Promise<number> {
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
-  if (command.trim() === '' || isLesson(command) || (isYaml(command) && !/\s/.test(command)))
-    throw new UsageError(adaptExample(cliMessages().grade.noCommand));
-  const targets = named.flatMap(expandWindowsWildcards).flatMap((word) => resolveTargets(word, command, named, flags));
-  const lessons = named.length > 0 ? [...new Set(targets)] : await defaultLessons();
+  if (isCommandMissing(command)) throw new UsageError(adaptExample(cliMessages().grade.noCommand));
+  const targets = lessonArguments
+    .flatMap(expandWindowsWildcards)
+    .flatMap((word) => resolveTargets(word, command, lessonArguments, flags));
+  const lessons = lessonArguments.length > 0 ? [...new Set(targets)] : await defaultLessons();
   const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
   try {
     const { checkLessons } = await import('./check-lessons.js');
-    return await checkLessons({ command, lessons, isWhole: named.length === 0, flags, lang }, engines);
+    return await checkLessons({ command, lessons, isWholeCourse: lessonArguments.length === 0, flags, lang }, engines);
   } finally {
     await Promise.allSettled(engines.map(async (engine) => (await engine).close()));
   }
 }
 
+/** Whether the first argument is empty, or names a lesson or a scenario file instead of a command. */
+function isCommandMissing(command: string): boolean {
+  if (command.trim() === '' || isLesson(command)) return true;
+  return isYaml(command) && !/\s/.test(command);
+}
+
 async function defaultLessons(): Promise<readonly string[]> {
-  const own = customCourse();
-  return own ? (await import('./course-lessons.js')).lessonsToCheck(own) : bundledIds;
+  const ownCourse = customCourse();
+  return ownCourse ? (await import('./course-lessons.js')).lessonsToCheck(ownCourse) : bundledIds;
 }
 
 function isLesson(word: string): boolean {
@@ -42,7 +49,12 @@ function isLesson(word: string): boolean {
 }
 
 /** @throws UsageError unless the word names a graded lesson, a trial, scenario files or a folder of them. */
-function resolveTargets(word: string, command: string, named: readonly string[], flags: CheckFlags): string[] {
+function resolveTargets(
+  word: string,
+  command: string,
+  lessonArguments: readonly string[],
+  flags: CheckFlags,
+): string[] {
   if (resolveLesson(word) !== word) return [resolveLesson(word)];
   if (bundledIds.includes(word)) return [word];
   if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
@@ -50,12 +62,15 @@ function resolveTargets(word: string, command: string, named: readonly string[],
   if (isLesson(word)) throw new UsageError([notGraded(word), ...bundledIds].join('\n  '));
   // A word from an unquoted command, such as `run`, could match part of a trial name, so suggest trials only for
   // hyphenated words.
-  const near = findSimilarNames(word, word.includes('-') ? bundledIds : gradedLessons);
-  if (near.length > 0) throw new UsageError(misspelt(escapeControlChars(word), near.join(', ')));
-  const whole = quoteHandlerCommand(
-    [command, ...named.filter((target) => !isLesson(target)).map(quoteArgument)].join(' '),
+  const similarNames = findSimilarNames(word, word.includes('-') ? bundledIds : gradedLessons);
+  if (similarNames.length > 0) throw new UsageError(misspelt(escapeControlChars(word), similarNames.join(', ')));
+  const quotedCommand = quoteHandlerCommand(
+    [command, ...lessonArguments.filter((target) => !isLesson(target)).map(quoteArgument)].join(' '),
   );
   throw new UsageError(
-    unquoted(escapeControlChars(word), suggestCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags)),
+    unquoted(
+      escapeControlChars(word),
+      suggestCommand(['check', quotedCommand, ...lessonArguments.filter(isLesson)].join(' '), flags),
+    ),
   );
 }

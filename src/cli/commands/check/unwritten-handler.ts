@@ -14,17 +14,17 @@ export const notWrittenPrefix = 'not written yet in ';
  * Replaces a lesson's findings if the handler is still the template stub, whose violations would not help the student.
  */
 export function detectStubHandler({ failure }: LessonGrade): { readonly findings: Finding[] } | null {
-  const [first] = eventsOf(failure?.run.trace ?? [], 'concluded').filter(({ reason }) =>
+  const [stubOutcome] = eventsOf(failure?.run.trace ?? [], 'concluded').filter(({ reason }) =>
     reason?.startsWith(notWrittenPrefix),
   );
-  if (!first?.reason) return null;
+  if (!stubOutcome?.reason) return null;
   const { advice, symptom } = cliMessages().examples.unwritten;
-  const file = escapeControlChars(first.reason.slice(notWrittenPrefix.length));
-  const place = { line: null, frame: [] };
+  const file = escapeControlChars(stubOutcome.reason.slice(notWrittenPrefix.length));
+  const noLocation = { line: null, frame: [] };
   return {
     findings: [
-      { ...place, code: 'program', text: symptom, causeKey: notWrittenPrefix },
-      { ...place, code: 'mistake', text: advice(file) },
+      { ...noLocation, code: 'program', text: symptom, causeKey: notWrittenPrefix },
+      { ...noLocation, code: 'mistake', text: advice(file) },
     ],
   };
 }

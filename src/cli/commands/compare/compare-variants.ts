@@ -42,8 +42,8 @@ function resolveSides(
   }
   const commands = flags.program?.join('; ') ?? '';
   const info = { name: externalHandlerVariantName, correct: true, summary: { en: commands, ru: commands } };
-  const own = { info, loaded: applyProgramFlags(loaded, flags) };
-  return [sideOf(findScenarioVariant(loaded.scenario, name)), own];
+  const externalHandlerSide = { info, loaded: applyProgramFlags(loaded, flags) };
+  return [sideOf(findScenarioVariant(loaded.scenario, name)), externalHandlerSide];
 }
 
 /** Runs both sides and writes the comparison. Returns 0 even if they violate invariants. */
@@ -57,12 +57,14 @@ export async function compareVariants(
   return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
     const runSide = (side: Side) => runSupportedBranches(side.loaded, engine.server, { variant: side.variant });
-    const one = await runSide(left);
-    const other = await runSide(right);
-    const runs = { left: one.runs, right: other.runs };
-    const refusal = one.refusal ?? other.refusal;
-    const hasPair = one.runs.some((run) => other.runs.some(({ branch }) => branch.name === run.branch.name));
-    if (refusal && !hasPair) throw refusal;
+    const leftResults = await runSide(left);
+    const rightResults = await runSide(right);
+    const runs = { left: leftResults.runs, right: rightResults.runs };
+    const refusal = leftResults.refusal ?? rightResults.refusal;
+    const hasCommonBranch = leftResults.runs.some((run) =>
+      rightResults.runs.some(({ branch }) => branch.name === run.branch.name),
+    );
+    if (refusal && !hasCommonBranch) throw refusal;
     await engine.close();
     const text = await withoutSignalHandlers(() => {
       const comparison = compare(loaded.scenario, { left: left.info, right: right.info }, runs, lang, engine.about);

@@ -6,8 +6,10 @@ import { isInCi } from '../../terminal/terminal.js';
 export function rememberLanguage(flags: { readonly lang?: string | undefined; readonly progress?: boolean }): void {
   const lang = LANGUAGES.find((language) => language === flags.lang);
   const { env, stdout } = process;
+  const isInteractive = stdout.isTTY && !isInCi(env);
+  if (!lang || flags.progress === false || !isInteractive) return;
   // The menu passes --lang to every command, even if the language only came from the locale.
-  if (!lang || flags.progress === false || !stdout.isTTY || isInCi(env) || env.INBOX_SIM_MENU) return;
+  if (env.INBOX_SIM_MENU) return;
   const store = openProgressFile(env);
   const progress = store.read();
   if (progress.lang !== lang) store.write({ ...progress, lang });

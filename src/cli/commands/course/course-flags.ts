@@ -61,13 +61,13 @@ async function warnAboutUnusedCourse(command: Command): Promise<void> {
 /** Defines the `list` command. The caller attaches its action. */
 export function defineList(program: Command): Command {
   const { help } = cliMessages();
-  const own = courseMessages().help;
+  const courseHelp = courseMessages().help;
   return program
     .command('list')
     .description(help.list.about)
-    .argument('[chapter]', own.chapter)
-    .option('--all', own.all)
-    .option('--long', own.long)
+    .argument('[chapter]', courseHelp.chapter)
+    .option('--all', courseHelp.all)
+    .option('--long', courseHelp.long)
     .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
     .addOption(languageOption());
 }

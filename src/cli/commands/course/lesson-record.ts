@@ -19,16 +19,16 @@ export interface LessonProgress {
  */
 export function openLessonProgress(target: string, flags: RunFlags): LessonProgress | null {
   const isChanged = flags.variant !== undefined || flags.program !== undefined || flags.replay !== undefined;
-  const isRead = flags.predict || (process.stdout.isTTY && flags.format === 'text' && flags.out === undefined);
-  if (flags.progress === false || isChanged || !isRead || isInCi(process.env)) return null;
+  const hasReader = flags.predict || (process.stdout.isTTY && flags.format === 'text' && flags.out === undefined);
+  if (flags.progress === false || isChanged || !hasReader || isInCi(process.env)) return null;
   const course = currentCourse();
   const lesson = courseLessons(course).find(({ id }) => id === target);
   if (!lesson) return null;
   const store = openProgressFile(process.env);
   return {
     markRead: () => changeProgress(store, course.id, (progress) => withDone(progress, lesson.id)),
-    addAnswer: (written, given) => {
-      const signature = questionSignature(written);
+    addAnswer: (authored, given) => {
+      const signature = questionSignature(authored);
       const question = lesson.questions.find((candidate) => candidate.signature === signature);
       if (question) changeProgress(store, course.id, (progress) => withAnswer(progress, question.key, given));
     },
@@ -38,7 +38,7 @@ export function openLessonProgress(target: string, flags: RunFlags): LessonProgr
 /** Saves a win if the target is a challenge in the current course. */
 export function recordWin(target: string, flags: Pick<RunFlags, 'progress'>): void {
   const course = currentCourse();
-  if (flags.progress === false || isInCi(process.env) || !courseChallenges(course).some(({ id }) => id === target))
-    return;
+  if (flags.progress === false || isInCi(process.env)) return;
+  if (!courseChallenges(course).some(({ id }) => id === target)) return;
   changeProgress(openProgressFile(process.env), course.id, (progress) => withWin(progress, target));
 }

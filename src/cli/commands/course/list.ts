@@ -23,6 +23,7 @@ import { openProgressFile, progressIn } from '../../progress.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import type { CourseFlags, ListFlags } from './course-flags.js';
 
+/** `path` is the learning path, and `deeper` is the further reading: the chapters that follow it. */
 type CourseSection = Chapter | 'path' | 'recap' | 'deeper' | 'homework';
 
 /**
@@ -31,17 +32,17 @@ type CourseSection = Chapter | 'path' | 'recap' | 'deeper' | 'homework';
  */
 export async function list(name: string | undefined, flags: ListFlags): Promise<number> {
   const course = currentCourse();
-  const part = name === undefined ? null : findSection(course, name);
+  const section = name === undefined ? null : findSection(course, name);
   const output = standardOutput(process.stdout);
-  const chapters = selectChapters(course, part);
+  const chapters = selectChapters(course, section);
   output.write(
-    flags.format === 'json' ? renderCatalogJson(chapters, currentLanguage()) : formatList(course, part, flags),
+    flags.format === 'json' ? renderCatalogJson(chapters, currentLanguage()) : formatList(course, section, flags),
   );
   await output.finish();
   return exitCodes.success;
 }
 
-function formatList(course: Course, part: CourseSection | null, flags: ListFlags): string {
+function formatList(course: Course, section: CourseSection | null, flags: ListFlags): string {
   const { isTTY, rows } = process.stdout;
   // Piped output must not depend on the user's progress.
   const { done, wins }: CourseProgress = isTTY
@@ -50,11 +51,11 @@ function formatList(course: Course, part: CourseSection | null, flags: ListFlags
   const options = { ...listOptions(flags), done, wins, isLong: flags.long };
   // The shell's prompt takes the last row.
   const freeRows = (rows || 24) - 1;
-  if (part === 'recap') return renderRecap(course, options, freeRows);
-  if (part === 'homework') return renderHomework(course, options);
-  if (part === 'path') return renderPath(course, options);
-  if (part === 'deeper') return renderFurtherReading(course, options);
-  if (part !== null) return renderChapter(course, part, options);
+  if (section === 'recap') return renderRecap(course, options, freeRows);
+  if (section === 'homework') return renderHomework(course, options);
+  if (section === 'path') return renderPath(course, options);
+  if (section === 'deeper') return renderFurtherReading(course, options);
+  if (section !== null) return renderChapter(course, section, options);
   return isTTY && !flags.all && !flags.long
     ? renderOverview(course, options, freeRows)
     : renderCatalog(course, options);
@@ -71,26 +72,27 @@ export function listOptions({ course, lang }: CourseFlags): ListOptions {
 }
 
 function findSection({ path, recap, chapters, homework }: Course, name: string): CourseSection {
-  const parts = [
+  const keywords = [
     ...(path ? ['path' as const] : []),
     ...(recap ? ['recap' as const] : []),
     ...(path && chapters.length > 0 ? ['deeper' as const] : []),
     ...(homework.length > 0 ? ['homework' as const] : []),
   ];
-  const part =
-    parts.find((candidate) => candidate === name) ??
-    chapters.find((_, index) => String(index + 1) === name) ??
-    chapters.find(({ id }) => id === name);
-  if (part) return part;
-  throw new UsageError(courseMessages().list.noChapter(escapeControlChars(name), chapters.length, parts));
+  const keyword = keywords.find((candidate) => candidate === name);
+  if (keyword) return keyword;
+  const chapter = chapters.find((_, index) => String(index + 1) === name) ?? chapters.find(({ id }) => id === name);
+  if (chapter) return chapter;
+  throw new UsageError(courseMessages().list.noChapter(escapeControlChars(name), chapters.length, keywords));
 }
 
 /** In JSON, the learning path is listed as a chapter, without its challenges. */
 function selectChapters(
   { path = [], chapters }: Course,
-  part: CourseSection | null,
+  section: CourseSection | null,
 ): readonly Pick<Chapter, 'id' | 'lessons'>[] {
   const pathChapter = { id: 'path', lessons: path.map(({ lesson }) => lesson) };
-  if (part === null) return [pathChapter, ...chapters];
-  return typeof part === 'string' ? { path: [pathChapter], recap: [], deeper: chapters, homework: [] }[part] : [part];
+  if (section === null) return [pathChapter, ...chapters];
+  if (typeof section !== 'string') return [section];
+  if (section === 'path') return [pathChapter];
+  return section === 'deeper' ? chapters : [];
 }

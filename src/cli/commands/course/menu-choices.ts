@@ -13,17 +13,20 @@ export function localizedLine(text: LocalText, lang: Language): string {
 
 /** Builds a lesson's menu entry. It shows a number instead of the id, because some ids reveal the answer. */
 export function lessonChoice(
-  { path = [], chapters }: Course,
+  course: Course,
   entry: CatalogEntry,
   { done }: CourseProgress,
   lang: Language,
 ): Choice<CatalogEntry> {
-  const at = chapters.findIndex(({ lessons }) => lessons.includes(entry));
-  const number =
-    at < 0
-      ? `${path.findIndex(({ lesson }) => lesson === entry) + 1}.`
-      : `${at + 1}.${(chapters[at]?.lessons.indexOf(entry) ?? 0) + 1}`;
+  const number = lessonNumber(course, entry);
   return { value: entry, name: `${done.includes(entry.id) ? '✓' : ' '} ${number} ${localizedLine(entry.title, lang)}` };
+}
+
+/** `2.3` for the third lesson of the second chapter, and `3.` for the third lesson of the learning path. */
+function lessonNumber({ path = [], chapters }: Course, entry: CatalogEntry): string {
+  const chapter = chapters.find(({ lessons }) => lessons.includes(entry));
+  if (!chapter) return `${path.findIndex(({ lesson }) => lesson === entry) + 1}.`;
+  return `${chapters.indexOf(chapter) + 1}.${chapter.lessons.indexOf(entry) + 1}`;
 }
 
 export function pathChoices(
@@ -58,8 +61,8 @@ export function pathChoices(
 export function chapterChoices({ chapters }: Course, { done }: CourseProgress, lang: Language): Choice<Chapter>[] {
   return chapters.map((chapter, index) => {
     const { title, audience, lessons } = chapter;
-    const read = lessons.filter(({ id }) => done.includes(id)).length;
-    const name = `${index + 1}. ${localizedLine(title, lang)} · ${read}/${lessons.length}`;
+    const doneCount = lessons.filter(({ id }) => done.includes(id)).length;
+    const name = `${index + 1}. ${localizedLine(title, lang)} · ${doneCount}/${lessons.length}`;
     return { value: chapter, name, ...(audience && { description: localizedLine(audience, lang) }) };
   });
 }

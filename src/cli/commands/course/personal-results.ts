@@ -26,23 +26,26 @@ import { readResults } from './results-folder.js';
  */
 export async function personalResults(flags: ResultsFlags): Promise<number> {
   const texts = courseMessages().results;
-  const forClass = (['out', 'format', 'separator'] as const).find((flag) => flags[flag] !== undefined);
-  if (forClass) throw new UsageError(texts.needsFolder(`--${forClass}`));
+  const classOnlyFlag = (['out', 'format', 'separator'] as const).find((flag) => flags[flag] !== undefined);
+  if (classOnlyFlag) throw new UsageError(texts.needsFolder(`--${classOnlyFlag}`));
   const course = currentCourse();
   const progress = progressToSubmit(course);
-  const own = scoreCourse(
+  const score = scoreCourse(
     course,
     progress,
     courseChallenges(course).map(({ id }) => id),
   );
-  let text = renderOwnResults(course, own, currentLanguage(), detectDisplay(process.stdout, process.env, false));
+  let text = renderOwnResults(course, score, currentLanguage(), detectDisplay(process.stdout, process.env, false));
   if (flags.save !== undefined) {
-    if (isEmpty(own)) throw new UsageError(texts.nothingYet);
+    if (isEmpty(score)) throw new UsageError(texts.nothingYet);
     const name = await resolveStudentName(flags);
     if (name === null) return exitCodes.interrupted;
     const results = { ...progress, course: course.id, name };
-    const earlier = readResults(flags.save);
-    const replaces = earlier && typeof earlier !== 'string' && supersedes(results, earlier) ? 'results' : undefined;
+    const existingResults = readResults(flags.save);
+    const replaces =
+      existingResults && typeof existingResults !== 'string' && supersedes(results, existingResults)
+        ? 'results'
+        : undefined;
     const file = openNamedOutput('--save', flags.save, { ...flags, inputs: courseInputPaths(), replaces });
     try {
       file.write(renderResultsFile(results));
@@ -51,7 +54,7 @@ export async function personalResults(flags: ResultsFlags): Promise<number> {
       file.abandon();
     }
     text += `${texts.saved(escapeControlChars(flags.save))}\n`;
-  } else if (!isEmpty(own)) {
+  } else if (!isEmpty(score)) {
     // If every student saved results.json, the files would overwrite each other in the teacher's folder.
     const args = `results --save ${texts.yourName.replaceAll(' ', '-')}.json --name "${texts.yourName}"`;
     text += `${texts.howToSave}\n  ${suggestCommand(args, flags)}\n`;
@@ -67,8 +70,9 @@ export async function personalResults(flags: ResultsFlags): Promise<number> {
  * So include that result too.
  */
 function progressToSubmit({ id, homework }: Course): CourseProgress {
-  const all = openProgressFile(process.env).read();
-  return { ...(homework.length > 0 && all.check && { check: all.check }), ...progressIn(all, id) };
+  const allProgress = openProgressFile(process.env).read();
+  const courseProgress = progressIn(allProgress, id);
+  return homework.length > 0 && allProgress.check ? { check: allProgress.check, ...courseProgress } : courseProgress;
 }
 
 export function askName(prompter: Prompter): Promise<string> {

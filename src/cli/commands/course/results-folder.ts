@@ -10,7 +10,7 @@ import { listSubmittedFiles } from '../../files/submitted-files.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
 
 export interface ResultsFolder {
-  readonly handedIn: readonly Submission[];
+  readonly submissions: readonly Submission[];
   /** All results files, including those for other courses. */
   readonly inputs: readonly string[];
   /** One formatted warning per skipped file. */
@@ -20,21 +20,22 @@ export interface ResultsFolder {
 /** Reads the results for `course`. An invalid file is skipped, so that the teacher still gets the table. */
 export function readResultsFolder(paths: readonly string[], course: string): ResultsFolder {
   const texts = courseMessages().results;
-  const handedIn: Submission[] = [];
+  const submissions: Submission[] = [];
   const inputs: string[] = [];
   const warnings: string[] = [];
   for (const file of listSubmittedFiles(paths.flatMap(expandWindowsWildcards))) {
     const results = readResults(file);
     if (results === null) continue;
-    if (typeof results !== 'string') inputs.push(file);
-    if (typeof results === 'string') warnings.push(texts.skipped(escapeControlChars(file), results));
-    else if (results.course === course) handedIn.push({ file, results });
-    else
-      warnings.push(
-        texts.skipped(escapeControlChars(file), texts.otherCourse(escapeControlChars(results.course), course)),
-      );
+    const skip = (reason: string) => warnings.push(texts.skipped(escapeControlChars(file), reason));
+    if (typeof results === 'string') {
+      skip(results);
+      continue;
+    }
+    inputs.push(file);
+    if (results.course === course) submissions.push({ file, results });
+    else skip(texts.otherCourse(escapeControlChars(results.course), course));
   }
-  return { handedIn, inputs, warnings };
+  return { submissions, inputs, warnings };
 }
 
 /**
@@ -50,8 +51,10 @@ export function readResults(file: string): Results | string | null {
     const parsed = parseResultsFile(text);
     if (typeof parsed !== 'string') return parsed;
     // Email and chat apps rename files, so detect results by content. The name only decides whether to warn.
-    const looksLikeResults = /\.json\b/i.test(file.replace(/^.*[/\\]/, '')) || text.includes('"inbox-sim/results"');
-    if (parsed === 'not-results' && (!looksLikeResults || text.includes('"format": "inbox-sim/class"'))) return null;
+    const fileName = file.replace(/^.*[/\\]/, '');
+    const looksLikeResults = /\.json\b/i.test(fileName) || text.includes('"inbox-sim/results"');
+    const isClassTable = text.includes('"format": "inbox-sim/class"');
+    if (parsed === 'not-results' && (!looksLikeResults || isClassTable)) return null;
     return problems[parsed];
   } catch (error) {
     return fileErrorText(error);

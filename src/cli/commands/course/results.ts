@@ -39,17 +39,17 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   const format = resolveTableFormat(flags);
   const course = currentCourse();
   const lang = currentLanguage();
-  const { handedIn, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
+  const { submissions, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
   const students = scoreClass(
     course,
-    handedIn,
+    submissions,
     courseChallenges(course).map(({ id }) => id),
   );
-  const changed = outdatedLessons(course, handedIn);
-  for (const line of [...warnings, ...collectWarnings(students, changed)]) writeStderr(`${line}\n`);
+  const changedLessons = outdatedLessons(course, submissions);
+  for (const line of [...warnings, ...collectWarnings(students, changedLessons)]) writeStderr(`${line}\n`);
   if (students.length === 0) throw new UsageError(texts.noFiles(escapeControlChars(paths.join(', '))));
   const wrongAnswers = () =>
-    commonWrongAnswers(course, handedIn, (id) =>
+    commonWrongAnswers(course, submissions, (id) =>
       collectAuthoredQuestions(loadFile(readScenario(id), lang).scenario.branches),
     );
   const separator = flags.separator ?? defaultSeparators[lang];
@@ -79,15 +79,17 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   return exitCodes.success;
 }
 
-function collectWarnings(students: readonly StudentResult[], changed: readonly string[]): string[] {
+function collectWarnings(students: readonly StudentResult[], changedLessons: readonly string[]): string[] {
   const texts = courseMessages().results;
-  const behind = students.filter(({ outdated }) => outdated > 0);
-  const outdated = behind.reduce((sum, student) => sum + student.outdated, 0);
+  const studentsWithOutdatedAnswers = students.filter(({ outdated }) => outdated > 0);
+  const outdated = studentsWithOutdatedAnswers.reduce((sum, student) => sum + student.outdated, 0);
   return [
     ...students.flatMap(({ name, conflicts, files }) =>
       conflicts > 0 ? texts.conflicts(escapeControlChars(name), conflicts, escapeControlChars(files.join(', '))) : [],
     ),
     ...findReorderedNames(students).map((names) => texts.reordered(names.map(escapeControlChars))),
-    ...(outdated > 0 ? [texts.outdated(outdated, behind.length, escapeControlChars(changed.join(', ')))] : []),
+    ...(outdated > 0
+      ? [texts.outdated(outdated, studentsWithOutdatedAnswers.length, escapeControlChars(changedLessons.join(', ')))]
+      : []),
   ];
 }

@@ -71,22 +71,22 @@ async function exploreAndReport(
     const variant = flags.against;
     const second =
       variant === undefined ? null : await exploreVariant(command, { ...base, variant }, new Map(), server);
-    const all = [first, ...(second ? [second] : [])];
+    const results = second ? [first, second] : [first];
     const display = detectDisplay(process.stdout, process.env, flags.out !== undefined);
     if (flags.format === 'json') output.write(renderExplorationJson(second ? [first, second] : [first]));
-    else if (flags.format === 'markdown') output.write(renderExplorationMarkdown(all, lang));
+    else if (flags.format === 'markdown') output.write(renderExplorationMarkdown(results, lang));
     else
       await page(
-        renderExploration(all, { ...display, lang }),
+        renderExploration(results, { ...display, lang }),
         output,
         signal.aborted || saveOutput ? null : pagerPrompt(flags, lang),
       );
     await output.finish();
-    const failing = all.find(({ exploration }) => exploration.counterexample) ?? first;
+    const failing = results.find(({ exploration }) => exploration.counterexample) ?? first;
     if (saveOutput) await saveCounterexample(failing.exploration, saveOutput, command);
     return signal.aborted
       ? (signal.reason as number)
-      : exitCodeFor(all.map(({ exploration }) => evaluateExploration(exploration)));
+      : exitCodeFor(results.map(({ exploration }) => evaluateExploration(exploration)));
   } finally {
     saveOutput?.abandon();
   }
@@ -110,20 +110,21 @@ async function exploreVariant(
   }).finally(() => status.end());
   const { counterexample } = result.exploration;
   const replay =
-    counterexample && runCommand(`${quoteArgument(file.target)} --replay ${result.token}`, counterexample, flags);
+    counterexample &&
+    suggestRunCommand(`${quoteArgument(file.target)} --replay ${result.token}`, counterexample, flags);
   return { ...result, replay };
 }
 
 /** Rebuilds the `--program` flags, because a counterexample may have more or fewer processes than the user named. */
-function runCommand(args: string, { scenario }: Counterexample, flags: ExploreFlags): string {
+function suggestRunCommand(args: string, { scenario }: Counterexample, flags: ExploreFlags): string {
   const { program = [] } = flags;
   // `explore` replaces the scenario timeout with its budget.
-  const repeated = { ...flags, scenarioTimeout: undefined };
+  const repeatedFlags = { ...flags, scenarioTimeout: undefined };
   const programs = [...listExternalHandlers(scenario)];
-  if (programs.length === 0) return suggestCommand(`run ${args}`, { ...repeated, program: [] });
+  if (programs.length === 0) return suggestCommand(`run ${args}`, { ...repeatedFlags, program: [] });
   const isUnnamed = program.length === 1 && programs.every(([, { command }]) => command === program[0]);
-  const named = programs.map(([name, { command }]) => `${name}=${command}`);
-  return suggestCommand(`run ${args}`, { ...repeated, program: isUnnamed ? program : named });
+  const namedCommands = programs.map(([name, { command }]) => `${name}=${command}`);
+  return suggestCommand(`run ${args}`, { ...repeatedFlags, program: isUnnamed ? program : namedCommands });
 }
 
 async function saveCounterexample(
@@ -141,7 +142,7 @@ async function saveCounterexample(
   const name = flags.save ?? '';
   const text =
     listExternalHandlers(counterexample.scenario).size > 0
-      ? stateless.saved(escapeControlChars(name), runCommand(pathArgument(name), counterexample, flags))
+      ? stateless.saved(escapeControlChars(name), suggestRunCommand(pathArgument(name), counterexample, flags))
       : saved(escapeControlChars(name));
   writeStderr(`${text}\n`);
 }

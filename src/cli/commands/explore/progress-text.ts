@@ -10,12 +10,8 @@ export function progressText(progress: Progress, milliseconds: number, budget: B
   const format = (count: number) => formatCount(Math.round(count), lang);
   const executed = format(progress.played) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');
   if (queued === undefined) {
-    return texts.progress(
-      executed,
-      format(states),
-      format((states / Math.max(1, milliseconds)) * 1000),
-      foundViolation,
-    );
+    const statesPerSecond = (states / Math.max(1, milliseconds)) * 1000;
+    return texts.progress(executed, format(states), format(statesPerSecond), foundViolation);
   }
   const text = texts.stateless.progress(executed, queued === null ? null : format(queued), foundViolation);
   if ('schedules' in budget) return text;

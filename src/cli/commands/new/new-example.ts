@@ -27,8 +27,9 @@ export function newExample(template: ExampleName | HomeworkName, id: string, fla
   const moduleCopies = moduleFiles.map((file) => ({ file, path: join(flags.dir, file) }));
   const copies = [...moduleCopies, ...examples[name].files.map((file) => ({ file, path: join(folder, file) }))];
   if (pathExists(folder)) throw new UsageError(cliMessages().fileExists(escapeControlChars(folder)));
-  const taken = moduleCopies.find(({ path }) => pathExists(path));
-  if (taken) throw new UsageError(cliMessages().examples.moduleFileExists(escapeControlChars(taken.path)));
+  const existingCopy = moduleCopies.find(({ path }) => pathExists(path));
+  if (existingCopy)
+    throw new UsageError(cliMessages().examples.moduleFileExists(escapeControlChars(existingCopy.path)));
   const contentOf = (file: string) => {
     const content = readFileSync(join(examplesFolder, name, file));
     return template === name ? content : homeworkFile(name, file, String(content), currentLanguage());
@@ -53,11 +54,12 @@ function nextSteps(
   const { setup, start } = commands({ id, folder, isInGoModule });
   const check = suggestCommand(`check ${quoteHandlerCommand(start)}`, { lang }, env);
   const texts = cliMessages().examples;
+  const describeHandler = template === name ? texts.handler : texts.task;
   return [
     texts.next,
     ...[...setup, check].map((command) => `  ${command}`),
     '',
-    (template === name ? texts.handler : texts.task)(escapeControlChars(join(folder, handler))),
+    describeHandler(escapeControlChars(join(folder, handler))),
     needsRebuild ? texts.buildAgain : texts.checkAgain,
   ];
 }

@@ -56,11 +56,11 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
   rejectExisting(path);
   const { reference, copyTo } = locateSchema(flags.dir);
   const text = templates[choice.template](choice.id, lang);
-  const remove = createFiles([{ path, content: `# yaml-language-server: $schema=${reference}\n${text}` }]);
+  const removeCreatedFiles = createFiles([{ path, content: `# yaml-language-server: $schema=${reference}\n${text}` }]);
   try {
     if (copyTo !== null && !isReadOnly(copyTo)) await write(copyTo, readFileSync(schemaFile, 'utf8'));
   } catch (error) {
-    remove();
+    removeCreatedFiles();
     throw error;
   }
   return print(escapeControlChars(path));

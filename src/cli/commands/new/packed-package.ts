@@ -11,6 +11,22 @@ import { withoutTestSolutions } from '../../../app/challenge/public-source.js';
 
 const tarBlockBytes = 512;
 
+/** The fields of a ustar header that we write. */
+const tarFields = {
+  name: { offset: 0, length: 100 },
+  mode: { offset: 100, length: 8 },
+  uid: { offset: 108, length: 8 },
+  gid: { offset: 116, length: 8 },
+  size: { offset: 124, length: 12 },
+  mtime: { offset: 136, length: 12 },
+  checksum: { offset: 148, length: 8 },
+  type: { offset: 156, length: 1 },
+  magicAndVersion: { offset: 257, length: 8 },
+  prefix: { offset: 345, length: 155 },
+};
+type TarField = keyof typeof tarFields;
+const regularFileType = '0';
+
 interface Manifest {
   readonly files: readonly string[];
 }
@@ -22,9 +38,11 @@ export function buildTarball(): Promise<Uint8Array> {
   const paths = globSync(['package.json', 'README.md', 'LICENSE', ...manifest.files], { cwd: root }).sort();
   const entries = paths.flatMap((path) => {
     const content = readPublicFile(join(root, path));
-    return [tarHeader(path, content.length), content, Buffer.alloc(-content.length & (tarBlockBytes - 1))];
+    const paddedLength = Math.ceil(content.length / tarBlockBytes) * tarBlockBytes;
+    return [tarHeader(path, content.length), content, Buffer.alloc(paddedLength - content.length)];
   });
-  return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * tarBlockBytes)]));
+  const endOfArchive = Buffer.alloc(2 * tarBlockBytes);
+  return promisify(gzip)(Buffer.concat([...entries, endOfArchive]));
 }
 
 /** A site offers the tarball for download. */
@@ -35,19 +53,23 @@ function readPublicFile(path: string): Buffer {
 /** Builds a POSIX ustar header without an owner or a timestamp. */
 function tarHeader(path: string, size: number): Buffer {
   const header = Buffer.alloc(tarBlockBytes);
-  const writeOctal = (value: number, at: number, length: number) =>
-    header.write(value.toString(8).padStart(length - 1, '0'), at);
+  const writeText = (field: TarField, text: string) =>
+    header.write(text, tarFields[field].offset, tarFields[field].length);
+  const writeOctal = (field: TarField, value: number) =>
+    writeText(field, value.toString(8).padStart(tarFields[field].length - 1, '0'));
   const { dir, base } = posix.parse(`package/${path}`);
-  header.write(base, 0, 100);
-  writeOctal(path.startsWith('bin/') ? 0o755 : 0o644, 100, 8);
-  writeOctal(0, 108, 8);
-  writeOctal(0, 116, 8);
-  writeOctal(size, 124, 12);
-  writeOctal(0, 136, 12);
-  header.write('        0', 148);
-  header.write('ustar\u000000', 257);
-  header.write(dir, 345, 155);
+  writeText('name', base);
+  writeOctal('mode', path.startsWith('bin/') ? 0o755 : 0o644);
+  writeOctal('uid', 0);
+  writeOctal('gid', 0);
+  writeOctal('size', size);
+  writeOctal('mtime', 0);
+  // The checksum is computed with spaces in its own field.
+  writeText('checksum', ' '.repeat(tarFields.checksum.length));
+  writeText('type', regularFileType);
+  writeText('magicAndVersion', 'ustar\u000000');
+  writeText('prefix', dir);
   const checksum = header.reduce((sum, byte) => sum + byte, 0);
-  header.write(`${checksum.toString(8).padStart(6, '0')}\0`, 148);
+  writeText('checksum', `${checksum.toString(8).padStart(6, '0')}\0`);
   return header;
 }

@@ -8,21 +8,27 @@ export function openBrowser(address: string, onFailure: () => void): void {
   // Detached, so that Ctrl-C stops only the server.
   spawn(command, args, { stdio: 'ignore', detached: true })
     .on('error', onFailure)
-    .on('exit', (code) => code && onFailure())
+    .on('exit', (code) => {
+      if (code) onFailure();
+    })
     .unref();
 }
 
 /** BROWSER is a path, or a command in which `%s` stands for the URL. For `none`, returns an empty command. */
 export function browserCommand(address: string, environment: NodeJS.ProcessEnv, system: NodeJS.Platform): string[] {
-  const chosen = environment.BROWSER?.trim();
-  if (chosen === 'none') return [];
-  if (chosen) {
-    const parts = existsSync(chosen)
-      ? [chosen]
-      : [...chosen.matchAll(/(["'])(.+?)\1|\S+/g)].map(([word, , quoted]) => quoted ?? word);
-    return chosen.includes('%s') ? parts.map((part) => part.replaceAll('%s', address)) : [...parts, address];
+  const browser = environment.BROWSER?.trim();
+  if (browser === 'none') return [];
+  if (browser) {
+    const parts = existsSync(browser) ? [browser] : splitWords(browser);
+    return browser.includes('%s') ? parts.map((part) => part.replaceAll('%s', address)) : [...parts, address];
   }
   if (system === 'win32' || environment.WSL_DISTRO_NAME)
     return ['rundll32.exe', 'url.dll,FileProtocolHandler', address];
   return [system === 'darwin' ? 'open' : 'xdg-open', address];
+}
+
+/** Splits at whitespace, except inside quotes, which it removes. */
+function splitWords(command: string): string[] {
+  const matches = command.matchAll(/(?<quote>["'])(?<quoted>.+?)\k<quote>|\S+/g);
+  return [...matches].map((match) => match.groups?.quoted ?? match[0]);
 }

@@ -25,10 +25,10 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
   const isTrace = target !== undefined && /\.json$/i.test(target);
   if (flags.variant && (isTrace || target === undefined))
     throw new UsageError(cliMessages().pages.variantNeedsScenario);
-  if (target === undefined) return openCourse('', flags);
-  if (isTrace) return serve(playerSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), '', flags);
+  if (target === undefined) return openCourse(flags);
+  if (isTrace) return serve(playerSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), flags);
   const isInCourse = courseEntries(currentCourse()).some(({ id }) => id === target);
-  if (isInCourse && !flags.variant) return openCourse(lessonUrl(target), flags);
+  if (isInCourse && !flags.variant) return openCourse(flags, lessonUrl(target));
   return withCommand(target, flags, async ({ file, lang, engine }) => {
     const loaded = await loadAndWarn(file, lang);
     for (const variant of flags.variant ?? []) checkVariant(loaded.scenario, variant);
@@ -36,11 +36,11 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
     for (const { runs, refusal } of reports)
       writeStderr(renderNotes(loaded, runs) + (refusal ? `${refusal.message}\n` : ''));
     const scenario = toPlaygroundScenario(loaded, reports, !flags.variant);
-    return serve(scenarioSite(scenario, lang, playgroundAssets()), '', flags);
+    return serve(scenarioSite(scenario, lang, playgroundAssets()), flags);
   });
 }
 
-async function openCourse(page: string, flags: OpenFlags): Promise<number> {
+async function openCourse(flags: OpenFlags, page = ''): Promise<number> {
   const engine = startEngine(flags);
   // An invalid --postgres must fail immediately, but PGlite can start in parallel with the browser.
   const connected = flags.postgres === undefined ? null : await engine;
@@ -49,13 +49,13 @@ async function openCourse(page: string, flags: OpenFlags): Promise<number> {
     // English is only the default, whereas another language comes from the reader's own locale or menu choice.
     const detectsLanguage = lang === 'en' && !hasExplicitLanguage(flags);
     const options = { lang, detectsLanguage, assets: playgroundAssets(), storesAllLessons: false };
-    return await serve(currentCourseSite(engine, options, writeStderr), page, flags);
+    return await serve(currentCourseSite(engine, options, writeStderr), flags, page);
   } finally {
     await connected?.close();
   }
 }
 
-async function serve(site: Site, page: string, flags: OpenFlags): Promise<number> {
+async function serve(site: Site, flags: OpenFlags, page = ''): Promise<number> {
   const texts = cliMessages().pages;
   const { server, address } = await serveSite(site, flags.port);
   process.stdout.write(`${address}${page}\n`);

@@ -29,22 +29,22 @@ export async function writeSite(
 ): Promise<void> {
   if (folder === '') throw new UsageError(cliMessages().pages.noFolder);
   const paths = [...site.keys()];
-  const earlier = readList(folder);
+  const earlierPaths = readList(folder);
   for (const path of force ? [] : [...paths, listPath]) {
     const file = join(folder, path);
-    if (detectOwner(folder, path, earlier) === 'user')
+    if (detectOwner(folder, path, earlierPaths) === 'user')
       throw new UsageError(cliMessages().pages.foreignFile(escapeControlChars(file)));
     if (isReadOnly(file))
       throw new UsageError(cliMessages().needsForce(escapeControlChars(file), cliMessages().protections['read-only']));
   }
-  const outdated = earlier.filter((path) => !site.has(path));
+  const outdated = earlierPaths.filter((path) => !site.has(path));
   // Write the list first, so that the next run can recover from an interruption.
   await write(folder, listPath, `${[...paths, ...outdated].join('\n')}\n`);
   for (const [path, makeContent] of site) {
     await write(folder, path, await makeContent());
     onWritten(path);
   }
-  for (const path of outdated) if (detectOwner(folder, path, earlier) === 'site') remove(folder, path);
+  for (const path of outdated) if (detectOwner(folder, path, earlierPaths) === 'site') remove(folder, path);
   await write(folder, listPath, `${paths.join('\n')}\n`);
 }
 
@@ -52,19 +52,20 @@ export async function writeSite(
 function readList(folder: string): string[] {
   if (detectOwner(folder, listPath, []) !== 'site') return [];
   const lines = readFileSync(join(folder, listPath), 'utf8').split(/\r?\n/);
-  return lines.filter((line) => /^(?:[\w-]+\/)*\w[\w.-]*$/.test(line));
+  const plainRelativePath = /^(?:[\w-]+\/)*\w[\w.-]*$/;
+  return lines.filter((line) => plainRelativePath.test(line));
 }
 
 /**
  * Returns who wrote the file, or null if it is missing. The list is trusted only for playground and package files,
  * because a user may have replaced a page.
  */
-function detectOwner(folder: string, path: string, listed: readonly string[]): 'site' | 'user' | null {
+function detectOwner(folder: string, path: string, listedPaths: readonly string[]): 'site' | 'user' | null {
   const file = join(folder, path);
   return withWriteError(file, () => {
     const stats = lstatSync(file, { throwIfNoEntry: false });
     if (stats === undefined) return null;
-    const isListed = (path.startsWith('assets/lab-') || path === packageAddress) && listed.includes(path);
+    const isListed = (path.startsWith('assets/lab-') || path === packageAddress) && listedPaths.includes(path);
     return stats.isFile() && (isListed || readFileSync(file).includes(signature)) ? 'site' : 'user';
   });
 }

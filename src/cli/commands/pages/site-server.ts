@@ -54,11 +54,11 @@ export async function serveSite(site: Site, port?: number): Promise<{ server: Se
   return { server, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` };
 }
 
-async function listen(server: Server, [port = 0, ...others]: readonly number[]): Promise<void> {
+async function listen(server: Server, [port = 0, ...fallbackPorts]: readonly number[]): Promise<void> {
   try {
     await once(server.listen(port, '127.0.0.1'), 'listening');
   } catch (error) {
-    if (others.length > 0) return listen(server, others);
+    if (fallbackPorts.length > 0) return listen(server, fallbackPorts);
     const { cannotListen, portInUse } = cliMessages().pages;
     const isInUse = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
     throw new UsageError(cannotListen(port, isInUse ? portInUse : fileErrorText(error)));
@@ -80,7 +80,8 @@ async function replyTo(
   const texts = cliMessages().pages;
   if (!loopbackHost.test(headers.host ?? '')) return { status: 403, body: texts.wrongHost };
   if (method !== 'GET' && method !== 'HEAD') return { status: 405, body: '' };
-  const path = url.replace(/^\/|\?.*/g, '') || indexAddress;
+  const leadingSlashOrQuery = /^\/|\?.*/g;
+  const path = url.replace(leadingSlashOrQuery, '') || indexAddress;
   const makeContent = site.get(path);
   if (!makeContent) return { status: 404, body: texts.noPage };
   try {

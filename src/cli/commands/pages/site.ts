@@ -27,8 +27,8 @@ export async function site(folder: string, flags: ForceFlag & { readonly lang?: 
   const files = currentCourseSite(startEngine({}), options, writeStderr);
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
   await writeSite(files, folder, flags, (path) => {
-    const count = pages.indexOf(path) + 1;
-    if (count > 0) writeStderr(`${String(count).padStart(3)}/${pages.length} ${path}\n`);
+    const pageNumber = pages.indexOf(path) + 1;
+    if (pageNumber > 0) writeStderr(`${String(pageNumber).padStart(3)}/${pages.length} ${path}\n`);
   });
   const output = standardOutput(process.stdout);
   output.write(

@@ -2,16 +2,16 @@ import { buildLookahead, type Lookahead } from '../../../output/report/narration
 import type { Run } from '../../../simulator/engine/run.js';
 import type { LocatedViolation } from '../../../simulator/invariants/violations/locate-violations.js';
 
-/** Returns the violations first revealed by step `number`. `before` is the run without that step. */
-export function newViolations(run: Run, before: Run | undefined, number: number): Lookahead {
+/** Returns the violations first revealed by step `stepNumber`. `before` is the run without that step. */
+export function newViolations(run: Run, before: Run | undefined, stepNumber: number): Lookahead {
   // The later steps of `before` belong to its drain phase, which the user has not seen.
   const reported = new Set(
-    (before ? buildLookahead(before).breaches : []).filter(({ step }) => step < number).map(violationKey),
+    (before ? buildLookahead(before).breaches : []).filter(({ step }) => step < stepNumber).map(violationKey),
   );
   return {
     breaches: buildLookahead(run).breaches.filter((violation) => !reported.has(violationKey(violation))),
     questions: [],
-    from: number,
+    from: stepNumber,
   };
 }
 

@@ -8,8 +8,8 @@ import { WorldState } from '../../../simulator/trace/world-state.js';
  * Suggests how to redeliver a record whose outcome was `unknown` in the given step. The consumer has read past it,
  * so the next poll would not return it.
  */
-export function redeliveryHints(trace: readonly TraceEvent[], number: number): string[] {
-  const events = groupBySteps(trace).find(({ began }) => began.step === number)?.events ?? [];
+export function redeliveryHints(trace: readonly TraceEvent[], stepNumber: number): string[] {
+  const events = groupBySteps(trace).find(({ began }) => began.step === stepNumber)?.events ?? [];
   const concluded = eventsOf(events, 'concluded').findLast(({ outcome }) => outcome === 'unknown');
   if (!concluded) return [];
   const world = new WorldState();
@@ -22,15 +22,13 @@ export function redeliveryHints(trace: readonly TraceEvent[], number: number): s
   const group = world.groupOf(process);
   if (!group || !world.holds(record)) return [];
   const { again } = cliMessages().sandbox;
-  const read = unit === 0 ? `${process}: fetch` : `run ${process}`;
-  if ((world.position(process, topic, partition) ?? Number.POSITIVE_INFINITY) <= offset) return [again.next(read)];
-  const restart = restartPosition(world, group, partition, topic);
-  return restart !== null && restart <= offset
-    ? [again.afterRestart(process, `restart ${process}`, read)]
-    : [
-        again.never(
-          process,
-          `${process}: seek ${offset} partition ${partition}${group.topics ? ` topic ${topic}` : ''}`,
-        ),
-      ];
+  const isScriptedConsumer = unit === 0;
+  const readCommand = isScriptedConsumer ? `${process}: fetch` : `run ${process}`;
+  const position = world.position(process, topic, partition) ?? Number.POSITIVE_INFINITY;
+  if (position <= offset) return [again.next(readCommand)];
+  const restartOffset = restartPosition(world, group, partition, topic);
+  if (restartOffset !== null && restartOffset <= offset)
+    return [again.afterRestart(process, `restart ${process}`, readCommand)];
+  const topicSuffix = group.topics ? ` topic ${topic}` : '';
+  return [again.never(process, `${process}: seek ${offset} partition ${partition}${topicSuffix}`)];
 }

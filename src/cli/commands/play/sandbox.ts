@@ -21,6 +21,7 @@ import { redeliveryHints } from './redelivery.js';
 import { buildExamples, explainRejectedLine } from './typed-hints.js';
 import { readStep } from './typed-step.js';
 
+/** The keys are the commands that the user types. `judge` checks the invariants. */
 const commandSynonyms = new Map(
   Object.entries({
     help: ['?', 'h', '\\?', 'помощь', 'справка'],
@@ -89,54 +90,59 @@ export class Sandbox {
     const { commands, steps, guest, availableNames } = cliMessages().sandbox;
     const { processes, actors, events, databases } = this.base.scenario;
     const examples = buildExamples(this.base.scenario);
-    const typical = ['produce', 'run', 'fault', 'until', 'crash', 'restart', 'commit-offset', 'advance'] as const;
-    const transactional = ['init-transactions', 'begin-transaction', 'send-offsets', 'commit-transaction'] as const;
-    const replicated = this.base.scenario.topics.some(({ replicas }) => replicas);
-    const names = (kind: 'processes' | 'actors' | 'events' | 'databases', all: readonly { readonly name: string }[]) =>
-      all.length === 0 ? [] : [availableNames(kind, all.map(({ name }) => name).join(', '))];
+    const typicalSteps = ['produce', 'run', 'fault', 'until', 'crash', 'restart', 'commit-offset', 'advance'] as const;
+    const transactionSteps = ['init-transactions', 'begin-transaction', 'send-offsets', 'commit-transaction'] as const;
+    const brokerSteps = this.base.scenario.topics.some(({ replicas }) => replicas) ? (['broker'] as const) : [];
+    const listNames = (
+      kind: 'processes' | 'actors' | 'events' | 'databases',
+      all: readonly { readonly name: string }[],
+    ) => (all.length === 0 ? [] : [availableNames(kind, all.map(({ name }) => name).join(', '))]);
     this.#print([
       ...Object.entries(commands).map(([word, meaning]) => `${word.padEnd(7)}${meaning}`),
       '',
       steps,
-      ...[...typical, ...transactional, ...(replicated ? (['broker'] as const) : [])].flatMap((key) =>
+      ...[...typicalSteps, ...transactionSteps, ...brokerSteps].flatMap((key) =>
         examples[key] ? `  ${examples[key]}` : [],
       ),
       ...this.#wrap(
         [guest(this.base.guest, this.base.guestGroup), availableNames('faults', FAULT_KINDS.join(', '))],
         0,
       ),
-      ...names('processes', processes),
-      ...names('actors', actors),
-      ...names('events', events),
-      ...names('databases', databases),
+      ...listNames('processes', processes),
+      ...listNames('actors', actors),
+      ...listNames('events', events),
+      ...listNames('databases', databases),
     ]);
   }
 
   async #addStep(line: string): Promise<void> {
     // An offset without a partition needs the current state.
-    const before = /offset|seek/i.test(line) || this.#yamlSteps.length > 0 ? await this.#currentRun() : null;
+    const needsCurrentRun = /offset|seek/i.test(line) || this.#yamlSteps.length > 0;
+    const before = needsCurrentRun ? await this.#currentRun() : null;
     const { yaml, verb } = readStep(line, this.base.scenario, (consumer) => this.#defaultPartition(consumer));
     const { diagnostics } = parseStep(yaml);
-    const executed =
+    const outcome =
       diagnostics.length > 0 ? { problems: diagnostics, refused: null } : await this.#run([...this.#yamlSteps, yaml]);
-    const isStopped = 'run' in executed && executed.run.trace.some(({ kind }) => kind === 'run-stopped');
-    if ('problems' in executed) {
-      this.#print(this.#wrap(explainRejectedLine(line, verb, executed, this.base.scenario, this.lang), 0));
+    const isStopped = 'run' in outcome && outcome.run.trace.some(({ kind }) => kind === 'run-stopped');
+    if ('problems' in outcome) {
+      this.#print(this.#wrap(explainRejectedLine(line, verb, outcome, this.base.scenario, this.lang), 0));
       return;
     }
-    const number = this.#yamlSteps.length + 1;
-    const foresight = newViolations(executed.run, before?.run, number);
+    const stepNumber = this.#yamlSteps.length + 1;
+    const lookahead = newViolations(outcome.run, before?.run, stepNumber);
     // Do not keep a step that stopped the run: no later step could follow it.
     if (!isStopped) {
       this.#yamlSteps.push(yaml);
       this.#typedLines.push(line);
-      this.#lastRun = executed;
+      this.#lastRun = outcome;
     }
-    const { scenario, run } = executed;
+    const { scenario, run } = outcome;
     this.output.write(
-      renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number, foresight),
+      renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, stepNumber, lookahead),
     );
-    this.#print(this.#wrap([...stepNotes(executed, number, this.lang), ...redeliveryHints(run.trace, number)], 3));
+    this.#print(
+      this.#wrap([...stepNotes(outcome, stepNumber, this.lang), ...redeliveryHints(run.trace, stepNumber)], 3),
+    );
   }
 
   /** The consumer's only partition with records or a committed offset. */
@@ -158,10 +164,10 @@ export class Sandbox {
    */
   #baseFor(lines: readonly string[]): BaseScenario {
     const guestLines = lines.filter((line) => line.includes(guestName));
-    const consumes = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek|pause|resume)\b/.test(line));
+    const isConsumer = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek|pause|resume)\b/.test(line));
     const { guest, guestGroup, ...base } = this.base;
     if (guestLines.length === 0) return base;
-    return { ...base, guest, guestGroup: consumes ? guestGroup : undefined };
+    return { ...base, guest, guestGroup: isConsumer ? guestGroup : undefined };
   }
 
   #run(lines: readonly string[]) {
@@ -178,27 +184,30 @@ export class Sandbox {
 
   async #currentRun(): Promise<ManualRun | null> {
     if (this.#lastRun) return this.#lastRun;
-    const executed = await this.#run(this.#yamlSteps);
-    this.#lastRun = 'run' in executed ? executed : null;
+    const outcome = await this.#run(this.#yamlSteps);
+    this.#lastRun = 'run' in outcome ? outcome : null;
     return this.#lastRun;
   }
 
   async #showState(): Promise<void> {
-    const executed = await this.#currentRun();
-    if (!executed) return;
+    const outcome = await this.#currentRun();
+    if (!outcome) return;
     // The end of a run delivers the requests in flight, so cut the trace after the last step.
-    const { trace } = executed.run;
-    const last = trace.findIndex((event) => event.kind === 'step-ended' && event.step === this.#yamlSteps.length);
-    const past = trace.slice(0, this.#yamlSteps.length === 0 ? 1 : last + 1);
-    this.output.write(renderStores(past, this.lang, this.textOptions));
+    const { trace } = outcome.run;
+    const lastStepEnd = trace.findIndex(
+      (event) => event.kind === 'step-ended' && event.step === this.#yamlSteps.length,
+    );
+    const lastShownIndex = this.#yamlSteps.length === 0 ? 0 : lastStepEnd;
+    const shownEvents = trace.slice(0, lastShownIndex + 1);
+    this.output.write(renderStores(shownEvents, this.lang, this.textOptions));
   }
 
   async #checkInvariants(): Promise<void> {
-    const executed = await this.#currentRun();
-    if (!executed) return;
-    const text = new RunReport(executed.scenario, this.options, this.textOptions).verdicts(executed.run);
+    const outcome = await this.#currentRun();
+    if (!outcome) return;
+    const text = new RunReport(outcome.scenario, this.options, this.textOptions).verdicts(outcome.run);
     this.output.write(text || `${cliMessages().sandbox.noInvariants}\n`);
-    this.#print(this.#wrap(unfiredFaults(executed.run.trace), 3));
+    this.#print(this.#wrap(unfiredFaults(outcome.run.trace), 3));
   }
 
   async #save(name: string): Promise<void> {

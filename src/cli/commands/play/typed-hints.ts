@@ -16,23 +16,25 @@ export function buildExamples(scenario: Scenario, line = ''): Examples {
   const { processes, actors, events, topics, branches, databases } = scenario;
   const producer = transactionalActors(scenario)[0]?.name;
   const consumer = [...processes, ...actors].find((actor) => actor.consumer)?.name;
+  const firstGroup = branches[0]?.groups[0];
   // A group with several topics needs the topic too.
-  const place = `partition 0${branches[0]?.groups[0]?.topics ? ` topic ${branches[0].groups[0].topic}` : ''}`;
-  const running = processes.find(({ name }) => line.split(/[\s,:]/).includes(name)) ?? processes[0];
-  const name = (running ?? actors[0])?.name;
+  const partitionClause = firstGroup?.topics ? `partition 0 topic ${firstGroup.topic}` : 'partition 0';
+  const exampleProcess = processes.find(({ name }) => line.split(/[\s,:]/).includes(name)) ?? processes[0];
+  const name = (exampleProcess ?? actors[0])?.name;
   const event = events[0]?.name;
   const topic = topics[0]?.name;
-  const group = branches[0]?.groups[0]?.name;
+  const group = firstGroup?.name;
   const operation =
-    running && (['produce', 'commit', 'fetch'] as const).find((operation) => maxSendsInUnit(running, operation) !== 0);
+    exampleProcess &&
+    (['produce', 'commit', 'fetch'] as const).find((operation) => maxSendsInUnit(exampleProcess, operation) !== 0);
   const replica = databases.find((database) => database.replica !== null)?.name;
   return {
     ...Object.fromEntries(processVerbs.map((verb) => [verb, name && `${verb} ${name}`])),
     ...Object.fromEntries(transactionVerbs.map((verb) => [verb, producer && `${producer}: ${verb}`])),
-    'send-offsets': producer && `${producer}: send-offsets 1 ${place}`,
-    pause: consumer && `${consumer}: pause ${place}`,
-    resume: consumer && `${consumer}: resume ${place}`,
-    run: running && `run ${name}`,
+    'send-offsets': producer && `${producer}: send-offsets 1 ${partitionClause}`,
+    pause: consumer && `${consumer}: pause ${partitionClause}`,
+    resume: consumer && `${consumer}: resume ${partitionClause}`,
+    run: exampleProcess && `run ${name}`,
     until: operation && `run ${name} until ${operation}`,
     fault: operation ? `run ${name}, fault: ${operation} lost-reply` : event && `produce ${event}, fault: lost-reply`,
     produce: event && `produce ${event}`,
@@ -40,8 +42,8 @@ export function buildExamples(scenario: Scenario, line = ''): Examples {
     ack: 'ack queued',
     nack: 'nack queued',
     fetch: group && 'fetch',
-    'commit-offset': group && `commit offset 1 ${place}`,
-    seek: group && `seek 0 ${place}`,
+    'commit-offset': group && `commit offset 1 ${partitionClause}`,
+    seek: group && `seek 0 ${partitionClause}`,
     rebalance: group && `rebalance ${group}`,
     replay: replica && `replay ${replica}`,
     'add-partitions': topic && `add-partitions topic: ${topic}, partitions: ${(topics[0]?.partitions ?? 0) + 1}`,
@@ -61,7 +63,8 @@ export function explainRejectedLine(
   lang: Language,
 ): string[] {
   const { notUnderstood, didYouMean, forExample, seeHelp } = cliMessages().sandbox;
-  const isUnknown = verb === null && (/^fault\b/.test(line) || !/^(?:- )?(?:\{|[\w.-]+:)/.test(line));
+  const looksLikeYamlStep = /^(?:- )?(?:\{|[\w.-]+:)/.test(line) && !/^fault\b/.test(line);
+  const isUnknown = verb === null && !looksLikeYamlStep;
   const reasons = isUnknown ? [notUnderstood(line)] : explainStepFailure(failure, lang).split('\n');
   const mentionsFault = /\b(?:fault|lost-|crash-|late-)/.test(line);
   const corrected = isUnknown ? correctVerb(line, scenario) : correctName(line, failure.problems);
@@ -69,15 +72,17 @@ export function explainRejectedLine(
   // These messages already say what to do instead.
   if (failure.refused || failure.problems.some(({ code }) => code === 'refused-statement')) return reasons;
   const examples = buildExamples(scenario, line);
-  const kind = new RegExp(`\\b(?:${FAULT_KINDS.filter(takesValue).join('|')})\\b`).exec(line)?.[0];
+  const faultWithValue = new RegExp(`\\b(?:${FAULT_KINDS.filter(takesValue).join('|')})\\b`).exec(line)?.[0];
   const code = examples.fault?.includes('commit lost') ? '40001' : 'TOPIC_AUTHORIZATION_FAILED';
-  if (kind) examples.fault = examples.fault?.replace('lost-reply', `${kind} ${kind === 'error' ? code : '5s'}`);
-  let topic: keyof typeof examples;
-  if (mentionsFault) topic = 'fault';
-  else if (/\buntil\b/.test(line)) topic = 'until';
-  else topic = verb ?? 'run';
-  const example = examples[topic];
-  return [...reasons, ...(example ? [forExample(example)] : []), ...(example && !isUnknown ? [] : [seeHelp])];
+  const faultValue = faultWithValue === 'error' ? code : '5s';
+  if (faultWithValue) examples.fault = examples.fault?.replace('lost-reply', `${faultWithValue} ${faultValue}`);
+  let exampleKey: keyof typeof examples;
+  if (mentionsFault) exampleKey = 'fault';
+  else if (/\buntil\b/.test(line)) exampleKey = 'until';
+  else exampleKey = verb ?? 'run';
+  const example = examples[exampleKey];
+  if (!example) return [...reasons, seeHelp];
+  return isUnknown ? [...reasons, forExample(example), seeHelp] : [...reasons, forExample(example)];
 }
 
 function correctVerb(line: string, { processes, events }: Scenario): string | null {
@@ -95,8 +100,8 @@ function correctVerb(line: string, { processes, events }: Scenario): string | nu
 
 function correctName(line: string, [problem]: readonly Diagnostic[]): string | null {
   if (problem?.code !== 'unknown-name' && problem?.code !== 'unknown-key') return null;
-  const wrong = problem.code === 'unknown-name' ? problem.args.name : problem.args.key;
+  const unknownName = problem.code === 'unknown-name' ? problem.args.name : problem.args.key;
   const [suggestion] = problem.args.nearest;
-  const corrected = line.replaceAll(/[\w.-]+/g, (word) => (word === wrong ? (suggestion ?? word) : word));
+  const corrected = line.replaceAll(/[\w.-]+/g, (word) => (word === unknownName ? (suggestion ?? word) : word));
   return corrected === line ? null : corrected;
 }

@@ -4,6 +4,7 @@ import { allOperations } from '../../../simulator/programs/operations.js';
 
 const modifierKey = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
 const faultKind = FAULT_KINDS.map((kind) => kind.replace('-', '[- ]')).join('|');
+/** The comma or the spaces in front of a modifier. */
 const modifierStart = new RegExp(`(?:,\\s*|\\s+)(?=${modifierKey}|(?:fault|with|as|label)\\s)`, 'g');
 /** Stricter than `modifierStart`: in SQL, a bare `fault`, `label`, `with` or `as` may belong to the statement. */
 const modifierStartInSql = new RegExp(
@@ -11,25 +12,31 @@ const modifierStartInSql = new RegExp(
   'g',
 );
 
+const sqlStringOrComment = /'[^']*'|"[^"]*"|(\$\w*\$).*?\1|--.*/g;
+const yamlStringOrComment = /(?<!\w)'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/g;
+
 /** Splits `run history, fault: {...}` into its action and one line of YAML for each modifier. */
 export function splitModifiers(line: string, isSql: boolean): [action: string, ...modifiers: string[]] {
   const parts: string[] = [];
-  let from = 0;
-  for (const { index, 0: gap } of maskNested(line, isSql).matchAll(isSql ? modifierStartInSql : modifierStart)) {
-    const part = line.slice(from, index);
+  let partStart = 0;
+  const separators = maskNested(line, isSql).matchAll(isSql ? modifierStartInSql : modifierStart);
+  for (const match of separators) {
+    const { index } = match;
+    const [separator] = match;
+    const part = line.slice(partStart, index);
     // `say` and `ask` take free text, and "with fault" is one modifier.
     const isInText = /^(?:say|ask)\b/.test(part) && !/^,\s*[a-z-]+:/.test(line.slice(index));
     if (isInText || part === 'with') continue;
     parts.push(part);
-    from = index + gap.length;
+    partStart = index + separator.length;
   }
-  const [action = '', ...modifiers] = [...parts, line.slice(from)];
+  const [action = '', ...modifiers] = [...parts, line.slice(partStart)];
   return [action, ...modifiers.map(modifierYaml)];
 }
 
 /** The line with everything in quotes and brackets replaced by `_`. */
 function maskNested(line: string, isSql: boolean): string {
-  const quoted = isSql ? /'[^']*'|"[^"]*"|(\$\w*\$).*?\1|--.*/g : /(?<!\w)'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/g;
+  const quoted = isSql ? sqlStringOrComment : yamlStringOrComment;
   let depth = 0;
   return line
     .replaceAll(quoted, (text) => '_'.repeat(text.length))
@@ -56,10 +63,10 @@ function faultYaml(text: string): string {
     .replace(new RegExp(`${faultKind}|commit offset`, 'gi'), (name) => name.toLowerCase().replace(' ', '-'))
     .split(/[\s:=]+/)
     .filter((word) => !['on', 'at', 'in', ''].includes(word));
-  const at = words.findIndex((word) => (FAULT_KINDS as readonly string[]).includes(word));
-  if (at < 0) return words.length === 2 ? `{ ${words.join(': ')} }` : JSON.stringify(text);
-  const hasDetail = takesValue(words[at]) && !findOperation(words[at + 1] ?? '');
-  const [kind, detail] = words.splice(at, hasDetail ? 2 : 1);
+  const kindIndex = words.findIndex((word) => (FAULT_KINDS as readonly string[]).includes(word));
+  if (kindIndex < 0) return words.length === 2 ? `{ ${words.join(': ')} }` : JSON.stringify(text);
+  const hasDetail = takesValue(words[kindIndex]) && !findOperation(words[kindIndex + 1] ?? '');
+  const [kind, detail] = words.splice(kindIndex, hasDetail ? 2 : 1);
   const [operation, occurrence, ...rest] = words;
   if (rest.length > 0) return JSON.stringify(text);
   const fields = [

@@ -17,20 +17,20 @@ export interface TypedStep {
 /** The partition to use if the user gives only an offset; null if it is ambiguous. */
 export type DefaultPartition = (consumer: string) => number | null;
 
-const synonyms: readonly (readonly [Verb, ...string[]])[] = [
-  ['run', 'step', 'process', 'handle'],
-  ['crash', 'kill', 'stop'],
-  ['restart', 'start', 'reboot'],
-  ['thaw', 'unfreeze'],
-  ['kill-session', 'disconnect'],
-  ['advance', 'wait', 'sleep'],
-  ['produce', 'send', 'publish'],
-  ['fetch', 'poll', 'consume', 'read'],
-];
+const synonyms = new Map<Verb, readonly string[]>([
+  ['run', ['step', 'process', 'handle']],
+  ['crash', ['kill', 'stop']],
+  ['restart', ['start', 'reboot']],
+  ['thaw', ['unfreeze']],
+  ['kill-session', ['disconnect']],
+  ['advance', ['wait', 'sleep']],
+  ['produce', ['send', 'publish']],
+  ['fetch', ['poll', 'consume', 'read']],
+]);
 
 export const verbs: ReadonlyMap<string, Verb> = new Map([
   ...[...WORLD_STEPS, ...ACTOR_STEPS].map((verb) => [verb, verb] as const),
-  ...synonyms.flatMap(([verb, ...others]) => others.map((word) => [word, verb] as const)),
+  ...[...synonyms].flatMap(([verb, others]) => others.map((word) => [word, verb] as const)),
 ]);
 
 export const sqlKeywords = [
@@ -82,7 +82,26 @@ const consumerVerbs: readonly Verb[] = ACTOR_STEPS.filter((name) => actorStepTra
 export const transactionVerbs: readonly Verb[] = ACTOR_STEPS.filter(
   (name) => actorStepTraits[name].client === 'transactional-producer',
 );
-const nodeChanges = new Map(Object.entries({ crash: 'stop', restart: 'start', freeze: 'stall', thaw: 'catch-up' }));
+const brokerChangeByVerb = new Map(
+  Object.entries({ crash: 'stop', restart: 'start', freeze: 'stall', thaw: 'catch-up' }),
+);
+
+/** SQL's `FETCH ... FROM cursor`, as opposed to the consumer's `fetch`. */
+const cursorFetchPattern = /^fetch\s.*\b(?:from|in)\s+\w+;?$/i;
+/** `history: rest` or `history rest`. */
+const actorPrefixPattern = /^([\w.-]+)(?:(:)\s*|\s+)(.+)$/s;
+const twoWordVerbPattern = /^([a-z]+)[\s_-]+([a-z]+)(?![\w-]):?(.*)$/is;
+const oneWordVerbPattern = /^([a-z]+)(?![\w-]):?(.*)$/is;
+/** `stop 1` or `catch up 2`. */
+const brokerChangePattern = /^([a-z]+(?:[ -][a-z]+)??)\s+([\w.-]+)$/;
+/** `5 seconds` or `2 min`. Captures the number, and the short unit in one of the other groups. */
+const durationPattern = /^(\d+)\s*(?:(ms)|(s)(?:ec(?:ond)?s?)?|(m)(?:in(?:ute)?s?)?|(h)(?:ours?)?|(d)(?:ays?)?)$/;
+/** `history until commit 2`. The process and the occurrence are optional. */
+const untilPattern = /^(?:([\w.-]+),?\s+)?until:?\s+([a-z -]+?)(?:\s+(\d+))?$/i;
+/** `order x3` or `order 3 times`. */
+const repeatedEventPattern = /^(\S+)\s+(?:x\s*)?(\d+)(?: times)?$/;
+/** `5`, `to offset 5`, or nothing. */
+const optionalNumberPattern = /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/;
 
 /**
  * Translates a typed line, `[actor] verb [object][, modifiers]` or SQL, into a step. The scenario grammar validates the
@@ -90,39 +109,42 @@ const nodeChanges = new Map(Object.entries({ crash: 'stop', restart: 'start', fr
  */
 export function readStep(typed: string, scenario: Scenario, partitionOf: DefaultPartition): TypedStep {
   const line = typed.replace(/^-\s+/, '').replace(/^[\w-]+/, (word) => toCurrentName(word, scenario));
-  const [actor, rest] = splitActor(line, scenario);
-  const [written, text] = splitVerb(rest, actor !== null && onlyProduces(actor, scenario));
-  const processVerb = written === 'pause' ? 'freeze' : 'thaw';
-  const verb = targetsProcess(written, actor, text, scenario) ? processVerb : written;
+  const { actor, rest } = splitActor(line, scenario);
+  const hasNoSql = actor !== null && isProducerOnly(actor, scenario);
+  const { verb: typedVerb, rest: text } = splitVerb(rest, hasNoSql);
+  const processVerb = typedVerb === 'pause' ? 'freeze' : 'thaw';
+  const verb = targetsProcess(typedVerb, actor, text, scenario) ? processVerb : typedVerb;
   if (verb === null && actor === null) return { yaml: line, verb };
   if (verb === 'say') return { yaml: splitModifiers(`say: ${text}`, false).join('\n'), verb };
-  const [action, ...modifiers] = splitModifiers(` ${text}`, verb === 'sql' || (verb === null && !text.startsWith('{')));
-  const step = (yaml: string) => ({ yaml: [yaml, ...modifiers].join('\n'), verb });
-  if (verb === null) return step(`${actor}:${action}`);
-  if (verb === 'sql') return step(`${actor ?? guestName}: ${JSON.stringify(action.trim())}`);
+  const mayBeSql = verb === 'sql' || (verb === null && !text.startsWith('{'));
+  const [action, ...modifiers] = splitModifiers(` ${text}`, mayBeSql);
+  const withModifiers = (yaml: string) => ({ yaml: [yaml, ...modifiers].join('\n'), verb });
+  if (verb === null) return withModifiers(`${actor}:${action}`);
+  if (verb === 'sql') return withModifiers(`${actor ?? guestName}: ${JSON.stringify(action.trim())}`);
   // Drop a trailing semicolon, and the `-9` of `kill -9 history`.
-  const object = action
+  const operand = action
     .trim()
     .replace(/;$/, '')
     .replace(/^-9 (?=[a-z][\w.-]*$)/i, '');
   if (WORLD_STEPS.some((stepName) => stepName === verb))
-    return step(worldStepYaml(verb, toCurrentName(`${actor ?? ''} ${object}`.trim(), scenario), scenario));
+    return withModifiers(worldStepYaml(verb, toCurrentName(`${actor ?? ''} ${operand}`.trim(), scenario), scenario));
   const name = actor ?? defaultActor(verb, scenario);
-  if (object === '' && canStandAlone(verb)) return step(`${name}: ${verb}`);
-  return step(`${name}: { ${verb}: ${operandYaml(verb, object, scenario, partitionOf(name))} }`);
+  if (operand === '' && canStandAlone(verb)) return withModifiers(`${name}: ${verb}`);
+  return withModifiers(`${name}: { ${verb}: ${operandYaml(verb, operand, scenario, partitionOf(name))} }`);
 }
 
 /**
  * `pause history` and `history: pause` freeze the process. For an actor or a partition, `pause` is the Kafka consumer
  * operation.
  */
-function targetsProcess(verb: Verb | null, actor: string | null, object: string, { processes }: Scenario): boolean {
+function targetsProcess(verb: Verb | null, actor: string | null, operand: string, { processes }: Scenario): boolean {
   const isActor = actor !== null && !processes.some(({ name }) => name === actor);
-  return (verb === 'pause' || verb === 'resume') && !isActor && !/^(?:\{|partition\b|topic\b)/.test(object);
+  const namesPartition = /^(?:\{|partition\b|topic\b)/.test(operand);
+  return (verb === 'pause' || verb === 'resume') && !isActor && !namesPartition;
 }
 
 /** Whether `commit transaction` can only mean Kafka's transaction. */
-function onlyProduces(name: string, { actors }: Scenario): boolean {
+function isProducerOnly(name: string, { actors }: Scenario): boolean {
   const actor = actors.find((candidate) => candidate.name === name);
   return actor?.producer['transactional.id'] !== undefined && Object.keys(actor.sessions).length === 0;
 }
@@ -133,42 +155,43 @@ export function transactionalActors({ actors }: Scenario): Scenario['actors'] {
 
 function defaultActor(verb: Verb, scenario: Scenario): string {
   if (consumerVerbs.includes(verb)) return guestName;
-  return (transactionVerbs.includes(verb) && transactionalActors(scenario)[0]?.name) || 'publisher';
+  const producer = transactionVerbs.includes(verb) ? transactionalActors(scenario)[0] : undefined;
+  return producer?.name || 'publisher';
 }
 
-function splitActor(line: string, { processes, actors }: Scenario): [actor: string | null, rest: string] {
-  const [, word = '', colon, rest = ''] = /^([\w.-]+)(?:(:)\s*|\s+)(.+)$/s.exec(line) ?? [];
+function splitActor(line: string, { processes, actors }: Scenario): { actor: string | null; rest: string } {
+  const [, word = '', colon, rest = ''] = actorPrefixPattern.exec(line) ?? [];
   const isName = [...processes, ...actors, { name: guestName }, { name: 'publisher' }].some(
     ({ name }) => name === word.split('.')[0],
   );
-  const isVerb = splitVerb(line)[0] !== null;
+  const startsWithVerb = (text: string) => splitVerb(text).verb !== null;
   // A producer needs no definition, so any word may be its name.
-  const isActor = colon ? isName || !isVerb || /^\{\s*produce\b/.test(rest) : isName && splitVerb(rest)[0] !== null;
-  return isActor ? [word, rest] : [null, line];
+  const mayBeProducer = !startsWithVerb(line) || /^\{\s*produce\b/.test(rest);
+  const isActor = colon ? isName || mayBeProducer : isName && startsWithVerb(rest);
+  return isActor ? { actor: word, rest } : { actor: null, rest: line };
 }
 
 /** Tries two-word verbs first, so that `commit offset` and `delete records` are not taken for SQL. */
-function splitVerb(text: string, hasNoSql = false): [verb: Verb | null, rest: string] {
-  const [, first, second, afterTwo = ''] = /^([a-z]+)[\s_-]+([a-z]+)(?![\w-]):?(.*)$/is.exec(text) ?? [];
+function splitVerb(text: string, hasNoSql = false): { verb: Verb | null; rest: string } {
+  const [, first, second, afterTwo = ''] = twoWordVerbPattern.exec(text) ?? [];
   const twoWordVerb = verbs.get(`${first}-${second}`.toLowerCase());
   const isSql = /^(?:begin|commit|abort)\s+transaction\b/i.test(text) && !hasNoSql;
-  if (twoWordVerb && !isSql) return [twoWordVerb, afterTwo.trim()];
-  if (sqlStart.test(text) || /^fetch\s.*\b(?:from|in)\s+\w+;?$/i.test(text)) return ['sql', text];
-  const [, word = '', afterOne = ''] = /^([a-z]+)(?![\w-]):?(.*)$/is.exec(text) ?? [];
+  if (twoWordVerb && !isSql) return { verb: twoWordVerb, rest: afterTwo.trim() };
+  if (sqlStart.test(text) || cursorFetchPattern.test(text)) return { verb: 'sql', rest: text };
+  const [, word = '', afterOne = ''] = oneWordVerbPattern.exec(text) ?? [];
   const verb = verbs.get(word.toLowerCase());
-  return verb ? [verb, afterOne.trim()] : [null, text];
+  return verb ? { verb, rest: afterOne.trim() } : { verb: null, rest: text };
 }
 
-function worldStepYaml(verb: Verb, object: string, { processes, branches }: Scenario): string {
-  if (object === 'broker' && verb === 'crash') return 'broker: down';
-  if (object === 'broker' && verb === 'restart') return 'broker: up';
-  const [, node] = /^broker\s+(\d+)$/.exec(object) ?? [];
-  if (node && nodeChanges.has(verb)) return `broker: { ${nodeChanges.get(verb)}: ${node} }`;
-  const [, change, target] = /^([a-z]+(?:[ -][a-z]+)??)\s+([\w.-]+)$/.exec(object) ?? [];
+function worldStepYaml(verb: Verb, operand: string, { processes, branches }: Scenario): string {
+  if (operand === 'broker' && verb === 'crash') return 'broker: down';
+  if (operand === 'broker' && verb === 'restart') return 'broker: up';
+  const [, node] = /^broker\s+(\d+)$/.exec(operand) ?? [];
+  if (node && brokerChangeByVerb.has(verb)) return `broker: { ${brokerChangeByVerb.get(verb)}: ${node} }`;
+  const [, change, target] = brokerChangePattern.exec(operand) ?? [];
   if (verb === 'broker' && change) return `broker: { ${change.replace(' ', '-')}: ${target} }`;
-  if (verb === 'advance')
-    return `advance: ${object.replace(/^(\d+)\s*(?:(ms)|(s)(?:ec(?:ond)?s?)?|(m)(?:in(?:ute)?s?)?|(h)(?:ours?)?|(d)(?:ays?)?)$/, '$1$2$3$4$5$6')}`;
-  const [, name, until, occurrence] = /^(?:([\w.-]+),?\s+)?until:?\s+([a-z -]+?)(?:\s+(\d+))?$/i.exec(object) ?? [];
+  if (verb === 'advance') return `advance: ${operand.replace(durationPattern, '$1$2$3$4$5$6')}`;
+  const [, name, until, occurrence] = untilPattern.exec(operand) ?? [];
   if (verb === 'run' && until) {
     const operation = findOperation(until) ?? until;
     const untilYaml = occurrence ? `{ operation: ${operation}, occurrence: ${occurrence} }` : operation;
@@ -176,34 +199,36 @@ function worldStepYaml(verb: Verb, object: string, { processes, branches }: Scen
   }
   const groups = verb === 'rebalance' ? (branches[0]?.groups ?? []) : [];
   const candidates = processVerbs.includes(verb) ? processes : groups;
-  return `${verb}: ${withBraces(object) || onlyName(candidates)}`;
+  return `${verb}: ${withBraces(operand) || onlyName(candidates)}`;
 }
 
-function operandYaml(verb: Verb, object: string, { events }: Scenario, defaultPartition: number | null): string {
+function operandYaml(verb: Verb, operand: string, { events }: Scenario, defaultPartition: number | null): string {
   if (verb === 'produce' || verb === 'enqueue') {
-    const [, event, count] = /^(\S+)\s+(?:x\s*)?(\d+)(?: times)?$/.exec(object) ?? [];
-    return count ? `{ event: ${event}, count: ${count} }` : withBraces(object) || onlyName(events);
+    const [, event, count] = repeatedEventPattern.exec(operand) ?? [];
+    return count ? `{ event: ${event}, count: ${count} }` : withBraces(operand) || onlyName(events);
   }
   const partitionPattern = /,?\s*\(?(?:(?:on|in|from|for)\s+)?partition:?\s+(\d+)\)?,?/;
   const topicPattern = /,?\s*(?:(?:on|in|of|from|for)\s+)?topic:?\s+([\w.-]+),?/;
-  const partition = partitionPattern.exec(object)?.[1];
-  const topic = topicPattern.exec(object)?.[1];
-  const [isPlain, number] =
-    /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/.exec(
-      ` ${object.replace(partitionPattern, '').replace(topicPattern, '')}`,
-    ) ?? [];
-  const mapping = (fields: Readonly<Record<string, string | number | null | undefined>>) =>
-    `{ ${Object.entries(fields)
-      .flatMap(([key, value]) => (value == null || value === '' ? [] : `${key}: ${value}`))
-      .join(', ')} }`;
-  const selects = verb === 'fetch' || ((verb === 'pause' || verb === 'resume') && !number);
-  if (selects && isPlain && (partition || topic)) return mapping({ max: number, partition, topic });
-  if (!['commit-offset', 'send-offsets', 'seek'].includes(verb) || !number) return withBraces(object);
-  return mapping({ offset: number, partition: partition ?? defaultPartition, topic });
+  const partition = partitionPattern.exec(operand)?.[1];
+  const topic = topicPattern.exec(operand)?.[1];
+  const remainder = ` ${operand.replace(partitionPattern, '').replace(topicPattern, '')}`;
+  const numberMatch = optionalNumberPattern.exec(remainder);
+  const number = numberMatch?.[1];
+
+  const selectsPartition = verb === 'fetch' || ((verb === 'pause' || verb === 'resume') && !number);
+  if (selectsPartition && numberMatch && (partition || topic)) return flowMapping({ max: number, partition, topic });
+  if (!['commit-offset', 'send-offsets', 'seek'].includes(verb) || !number) return withBraces(operand);
+  return flowMapping({ offset: number, partition: partition ?? defaultPartition, topic });
 }
 
-function withBraces(object: string): string {
-  return /^[\w-]+:\s/.test(object) ? `{ ${object} }` : object;
+/** A YAML mapping on one line, without the empty fields. */
+function flowMapping(fields: Readonly<Record<string, string | number | null | undefined>>): string {
+  const entries = Object.entries(fields).filter(([, value]) => value != null && value !== '');
+  return `{ ${entries.map(([key, value]) => `${key}: ${value}`).join(', ')} }`;
+}
+
+function withBraces(operand: string): string {
+  return /^[\w-]+:\s/.test(operand) ? `{ ${operand} }` : operand;
 }
 
 function onlyName([only, ...others]: readonly { readonly name: string }[]): string {

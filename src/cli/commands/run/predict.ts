@@ -41,7 +41,7 @@ interface PredictOptions {
   readonly output: Output;
   readonly answersFile: Output | null;
   readonly plain: boolean;
-  readonly record: LessonProgress | null;
+  readonly lessonProgress: LessonProgress | null;
   /** The pager's line of key hints; null turns paging off. */
   readonly prompt: string | null;
 }
@@ -58,14 +58,14 @@ export async function predict(
   runs: readonly Run[],
   options: PredictOptions,
 ): Promise<number | null> {
-  const shown = runs.filter(({ branch }) => report.shows(branch));
-  const questions = buildQuiz(report, shown);
+  const shownRuns = runs.filter(({ branch }) => report.shows(branch));
+  const questions = buildQuiz(report, shownRuns);
   const quiz = new QuizSession(report, options);
   try {
-    if (shown[0]) quiz.begin(shown[0].world);
-    for (const [index, run] of shown.entries()) await quiz.showRun(run, questions[index] ?? []);
+    if (shownRuns[0]) quiz.begin(shownRuns[0].world);
+    for (const [index, run] of shownRuns.entries()) await quiz.showRun(run, questions[index] ?? []);
     await quiz.close(runs);
-    options.record?.markRead();
+    options.lessonProgress?.markRead();
     return null;
   } catch (error) {
     if (!(error instanceof PromptCancelled)) throw error;
@@ -75,9 +75,9 @@ export async function predict(
     quiz.answers.close();
     const { answered } = quiz;
     const { score, nothingToAsk } = report.format.wording.prediction;
-    const right = answered.filter((entry) => entry.given === entry.right).length;
+    const rightCount = answered.filter((entry) => entry.given === entry.right).length;
     options.output.write(
-      block(report.format.prose(questions.flat().length === 0 ? nothingToAsk : score(right, answered.length), 0)),
+      block(report.format.prose(questions.flat().length === 0 ? nothingToAsk : score(rightCount, answered.length), 0)),
     );
     const { id, hash } = report.scenario;
     const document: AnswersDocument = {
@@ -85,7 +85,7 @@ export async function predict(
       version: 1,
       scenario: { id, hash },
       variant: report.options.variant,
-      right,
+      right: rightCount,
       answers: answered,
     };
     options.answersFile?.write(`${JSON.stringify(document, null, 2)}\n`);
@@ -116,7 +116,7 @@ class QuizSession {
     const { format } = report;
     const { branches } = report.scenario;
     // An `ask` without answers is printed too.
-    const { questions: askedSteps, ...foresight } = buildLookahead(run);
+    const { questions: askedSteps, ...lookahead } = buildLookahead(run);
     if (report.beginBranch(run.branch) !== '') {
       const heading = format.wording.prediction.branch(
         branches.findIndex(({ name }) => name === run.branch.name) + 1,
@@ -125,7 +125,7 @@ class QuizSession {
       this.#pager.add(block(format.prose(heading, 0).map(format.paint.heading)));
     }
     report.setLookahead({
-      ...foresight,
+      ...lookahead,
       questions: [...askedSteps, ...questions.map(({ step }) => step)],
       isQuiz: true,
     });
@@ -154,13 +154,13 @@ class QuizSession {
     const { format } = this.report;
     const { step, lead, text, options, right } = question;
     const { prediction } = format.wording;
-    const listed = this.answers.needsPrintedOptions
+    const optionLines = this.answers.needsPrintedOptions
       ? options.flatMap(({ code, words }) =>
           format.item(words === code || words.startsWith(`${code}:`) ? words : `${code}: ${words}`, 5),
         )
       : [];
     this.#pager.add(
-      block([...format.prose(format.wording.question(text)).map(format.paint.question), ...lead, ...listed]),
+      block([...format.prose(format.wording.question(text)).map(format.paint.question), ...lead, ...optionLines]),
     );
     if (!(await this.#pager.finish())) throw new PromptCancelled(exitCodes.inconclusive);
     const line = await this.answers.choose(
@@ -171,7 +171,7 @@ class QuizSession {
     const given = line !== null && codes.includes(line) ? line : null;
     if (line !== null && given === null)
       writeStderr(`inbox-sim: ${prediction.invalidAnswer(escapeControlChars(line), codes.join(', '))}\n`);
-    if (given !== null && question.written) this.options.record?.addAnswer(question.written, Number(given));
+    if (given !== null && question.written) this.options.lessonProgress?.addAnswer(question.written, Number(given));
     this.answered.push({
       branch: branch.name,
       step,

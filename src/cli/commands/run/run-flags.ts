@@ -60,12 +60,12 @@ export interface RunFlags extends LimitOptions, ProgramFlags {
 /** Whether the flags request a report, in which case a challenge runs as an ordinary scenario. */
 export function asksForReport(flags: RunFlags): boolean {
   const { format, tables, variant, branch, sql, payloads, out, postgres, replay, predict, step, program } = flags;
-  const others = [variant, branch, sql, payloads, out, postgres, replay, predict, step, program];
-  return format !== 'text' || tables !== 'changed' || others.some((flag) => flag !== undefined);
+  const reportFlags = [variant, branch, sql, payloads, out, postgres, replay, predict, step, program];
+  return format !== 'text' || tables !== 'changed' || reportFlags.some((flag) => flag !== undefined);
 }
 
 /** Returns a given option that only the grading of a class supports, or null. */
-export function classOptionIn({ format, separator, solutionTimeout }: RunFlags): string | null {
+export function findClassOnlyOption({ format, separator, solutionTimeout }: RunFlags): string | null {
   if (format === 'csv') return '--format csv';
   if (separator !== undefined) return '--separator';
   return solutionTimeout === undefined ? null : '--solution-timeout';
@@ -77,7 +77,8 @@ export function classOptionIn({ format, separator, solutionTimeout }: RunFlags):
  */
 export function splitOperands(operands: readonly string[], args: readonly string[]) {
   const [first = '', ...rest] = operands;
-  const isLast = args.findIndex((arg) => /^--solution(?:=|$)/.test(arg)) < args.indexOf(first);
-  if (isLast) return { scenario: operands.at(-1) ?? first, moreSolutions: operands.slice(0, -1) };
+  const solutionIndex = args.findIndex((arg) => /^--solution(?:=|$)/.test(arg));
+  const isScenarioLast = solutionIndex < args.indexOf(first);
+  if (isScenarioLast) return { scenario: operands.at(-1) ?? first, moreSolutions: operands.slice(0, -1) };
   return { scenario: first, moreSolutions: rest };
 }

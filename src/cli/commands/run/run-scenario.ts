@@ -34,7 +34,7 @@ import { openLessonProgress } from '../course/lesson-record.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
-import { asksForReport, classOptionIn, type RunFlags } from './run-flags.js';
+import { asksForReport, findClassOnlyOption, type RunFlags } from './run-flags.js';
 import { showStepProgress } from './run-progress.js';
 import { StepBuffer } from './step-buffer.js';
 import type { Stepper } from './stepper.js';
@@ -53,12 +53,12 @@ interface RunContext {
 export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
   const { file, flags, lang } = command;
   const original = await loadAndWarn(file, lang, flags);
-  if (flags.solution !== undefined || flags.save !== undefined || classOptionIn(flags) !== null)
+  if (flags.solution !== undefined || flags.save !== undefined || findClassOnlyOption(flags) !== null)
     return (await import('./solution/run-solution.js')).runSolution(command, original);
   if (original.scenario.challenge && !asksForReport(flags))
     return (await import('../challenge/challenge.js')).playChallenge(command, original);
-  const written = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
-  const loaded = applyProgramFlags(written, flags);
+  const withReplay = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
+  const loaded = applyProgramFlags(withReplay, flags);
   const { scenario } = loaded;
   const variants = flags.format === 'html' && flags.variants?.length ? flags.variants : [flags.variant ?? null];
   for (const variant of variants.filter((name) => name !== null)) {
@@ -120,10 +120,10 @@ function repeatedFlags(args: string, flags: RunFlags) {
 
 /** Resolves `--branch` to a 1-based number or `all`. @throws UsageError */
 function resolveBranch({ branches }: Scenario, requested: string, lang: Language): number | 'all' {
-  const number =
-    branches.findIndex((_, index) => String(index + 1) === requested) + 1 ||
-    branches.findIndex(({ name }) => name === requested) + 1;
-  if (number > 0) return number;
+  const indexByNumber = branches.findIndex((_, index) => String(index + 1) === requested);
+  if (indexByNumber >= 0) return indexByNumber + 1;
+  const indexByName = branches.findIndex(({ name }) => name === requested);
+  if (indexByName >= 0) return indexByName + 1;
   if (requested === 'all') return requested;
   const known = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
   throw new UsageError(escapeControlChars(wordings[lang].runReport.unknownBranch(requested, known.join(', '))));
@@ -154,8 +154,9 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
   const prompter = createPrompter(flags.plain === true);
   let stepper: Stepper | null = null;
   try {
-    const named = typeof textOptions.branch === 'number' ? scenario.branches[textOptions.branch - 1] : undefined;
-    const branch = named ?? (await chooseBranch(scenario, lang, prompter));
+    const requestedBranch =
+      typeof textOptions.branch === 'number' ? scenario.branches[textOptions.branch - 1] : undefined;
+    const branch = requestedBranch ?? (await chooseBranch(scenario, lang, prompter));
     const base = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
     const runOriginal = () => runBranchWithReference(scenario, branch, server, { variant: flags.variant });
     const screen = new StepScreen(
@@ -171,10 +172,10 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
     openLessonProgress(file.target, flags)?.markRead();
     return stepper.isChanged ? exitCodes.success : exitCodeFor([await runOriginal()]);
   } catch (error) {
+    if (!(error instanceof PromptCancelled)) throw error;
+    if (error.exitCode !== exitCodes.success) return error.exitCode;
     // An unfinished run gives no verdict on the scenario.
-    if (error instanceof PromptCancelled)
-      return error.exitCode || (stepper?.isAtEnd ? exitCodes.success : exitCodes.inconclusive);
-    throw error;
+    return stepper?.isAtEnd ? exitCodes.success : exitCodes.inconclusive;
   }
 }
 
@@ -195,7 +196,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
       output,
       answersFile: file,
       plain,
-      record: openLessonProgress(options.target, flags),
+      lessonProgress: openLessonProgress(options.target, flags),
       prompt: pagerPrompt(flags, lang),
     });
     await output.finish();
@@ -220,23 +221,23 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
     output.write(text);
   };
   const pager = new Pager(write, pagerPrompt(flags, lang));
-  const held = new StepBuffer(report, (text, isQuestion) => pager.add(text, isQuestion));
+  const stepBuffer = new StepBuffer(report, (text, { isQuestion }) => pager.add(text, isQuestion));
   // An interrupted run still prints its completed steps. A file is written completely or not at all.
   onInterrupt(() => {
     progress.end();
-    if (flags.out === undefined) held.release();
+    if (flags.out === undefined) stepBuffer.release();
   });
   let branch: BranchSpec | undefined;
-  const addEnding = (reason: string, othersGoOn: boolean) =>
-    pager.add(
-      (branch && !report.shows(branch) ? report.beginBranch(branch) : '') + report.abortedEnding(reason, othersGoOn),
-    );
-  const reported = new Set<string>();
+  const addEnding = (reason: string, { hasOtherBranches }: { hasOtherBranches: boolean }) => {
+    const heading = branch && !report.shows(branch) ? report.beginBranch(branch) : '';
+    pager.add(heading + report.abortedEnding(reason, hasOtherBranches));
+  };
+  const reportedRefusals = new Set<string>();
   try {
     const { runs, refusal } = await runSupportedBranches(loaded, server, {
       variant: flags.variant,
-      onBranchStart: (next) => {
-        branch = next;
+      onBranchStart: (startedBranch) => {
+        branch = startedBranch;
       },
       onEvent: (event, world) => {
         // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
@@ -245,19 +246,20 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
         progress.update(stepText);
         if (!branch || !report.shows(branch)) return report.skipEvent(event);
         if (event.kind === 'world-began') pager.add(report.beginBranch(branch));
-        held.add(event);
+        stepBuffer.add(event);
       },
       onBranchEnd: (run) => {
-        held.release(run);
+        stepBuffer.release(run);
         if (report.shows(run.branch)) pager.add(report.branchEnd(run));
       },
-      onBranchRefused: (next, refused) => {
-        held.release();
+      onBranchRefused: (refusedBranch, refused) => {
+        stepBuffer.release();
         const reason = refusalSentence(refused, wordings[lang]);
         // Several branches may share the rejected step.
         const key = `${refused.line} ${reason}`;
-        if (report.shows(next) || !reported.has(key)) addEnding(reason, scenario.branches.length > 1);
-        reported.add(key);
+        if (report.shows(refusedBranch) || !reportedRefusals.has(key))
+          addEnding(reason, { hasOtherBranches: scenario.branches.length > 1 });
+        reportedRefusals.add(key);
       },
     });
     progress.end();
@@ -266,10 +268,11 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
     return { runs, refusal, wasReadToEnd: await pager.finish() };
   } catch (error) {
     progress.end();
-    held.release();
+    stepBuffer.release();
     const reason = abortReasonText(error, file.name, lang);
     if (reason === null || !runningWorld) throw error;
-    if (!(error instanceof UsageError && error.cause instanceof BranchesRefused)) addEnding(reason, false);
+    const isAlreadyReported = error instanceof UsageError && error.cause instanceof BranchesRefused;
+    if (!isAlreadyReported) addEnding(reason, { hasOtherBranches: false });
     await pager.finish();
     await output.finish();
     throw error;

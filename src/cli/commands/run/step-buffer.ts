@@ -25,7 +25,7 @@ export class StepBuffer {
 
   constructor(
     readonly report: RunReport,
-    readonly print: (text: string, isQuestion: boolean) => void,
+    readonly print: (text: string, options: { readonly isQuestion: boolean }) => void,
   ) {
     this.#limit =
       needsLookahead(report.scenario) || collapsesRoutines(report.scenario, report.options) ? maxBufferedSteps : 0;
@@ -33,7 +33,10 @@ export class StepBuffer {
 
   add(event: TraceEvent): void {
     this.#steps.at(-1)?.push(event);
-    if (event.kind === 'step-ended' && this.#steps.push([]) > this.#limit + 1) this.#print(this.#steps.shift() ?? []);
+    if (event.kind !== 'step-ended') return;
+    const finishedSteps = this.#steps.length;
+    this.#steps.push([]);
+    if (finishedSteps > this.#limit) this.#print(this.#steps.shift() ?? []);
   }
 
   /** Prints the buffered steps. `run` is absent if the branch stopped without verdicts. */
@@ -49,7 +52,10 @@ export class StepBuffer {
     for (const event of events) {
       if (event.kind === 'world-began') this.#world = new WorldState();
       this.#world.apply(event);
-      for (const [index, part] of this.report.addEvent(event, this.#world).entries()) this.print(part, index === 1);
+      const [sharedSteps, question, text] = this.report.addEvent(event, this.#world);
+      this.print(sharedSteps, { isQuestion: false });
+      this.print(question, { isQuestion: true });
+      this.print(text, { isQuestion: false });
     }
   }
 }

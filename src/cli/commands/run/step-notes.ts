@@ -25,9 +25,9 @@ export function unfiredFaults(events: readonly TraceEvent[]): string[] {
   );
 }
 
-/** PostgreSQL's own error messages and the faults that never fired, to print below step `number`. */
-export function stepNotes({ run, messages }: ManualRun, number: number, lang: Language): string[] {
-  const events = groupBySteps(run.trace).find(({ began }) => began.step === number)?.events ?? [];
+/** PostgreSQL's own error messages and the faults that never fired, to print below step `stepNumber`. */
+export function stepNotes({ run, messages }: ManualRun, stepNumber: number, lang: Language): string[] {
+  const events = groupBySteps(run.trace).find(({ began }) => began.step === stepNumber)?.events ?? [];
   const errors = eventsOf(events, 'operation')
     .filter(({ name, client, fault }) => client === 'error' && fault?.kind !== 'error' && isSqlOperation(name))
     .flatMap(({ id }) => messages.get(id) ?? []);

@@ -63,18 +63,18 @@ export class StepScreen {
   /** Prints a short summary of the stored data, and marks the changes since the previous summary. */
   showSummary(): void {
     const format = this.#format;
-    const now = [...tableCounts(this.#world, this.#uncommitted, format), ...kafkaCounts(this.#world, format)];
-    const unseen = this.#uncommitted.filter(
+    const counts = [...tableCounts(this.#world, this.#uncommitted, format), ...kafkaCounts(this.#world, format)];
+    const unseenTransactions = this.#uncommitted.filter(
       ({ changes }) =>
         format.options.tables !== 'none' && !this.#shownUncommitted.some((shown) => shown.changes === changes),
     );
     this.#print([
-      ...unseen.flatMap((open) => uncommittedLines(open, this.#world, format)),
+      ...unseenTransactions.flatMap((transaction) => uncommittedLines(transaction, this.#world, format)),
       '',
-      ...countLines(withChanges(now, this.#previousCounts, format), format).map(format.paint.quiet),
+      ...countLines(withChanges(counts, this.#previousCounts, format), format).map(format.paint.quiet),
     ]);
     this.#shownUncommitted = this.#uncommitted;
-    this.#previousCounts = now;
+    this.#previousCounts = counts;
   }
 
   showQuestion({ ask }: Step): void {
@@ -144,22 +144,22 @@ export class StepScreen {
   /** Prints the statements that the current step has sent before `stop`. */
   showSql({ run, statements }: ManualRun, stop: Stop | undefined): void {
     const at = stop?.at ?? run.trace.length;
-    const began = run.trace.findLastIndex(({ kind }, index) => index < at && kind === 'step-began');
-    const inStep = statements.filter((statement) => statement.at >= began && statement.at < at);
+    const stepStart = run.trace.findLastIndex(({ kind }, index) => index < at && kind === 'step-began');
+    const stepStatements = statements.filter((statement) => statement.at >= stepStart && statement.at < at);
     this.#print(
-      inStep.length === 0
+      stepStatements.length === 0
         ? [`   ${cliMessages().stepping.noSqlYet}`]
-        : inStep.flatMap(({ session, text, parameters }) =>
+        : stepStatements.flatMap(({ session, text, parameters }) =>
             wrapParagraph(`${session}: ${sqlText({ text, values: parameters })}`, 3, this.columns),
           ),
     );
   }
 
   /** Prints one step of another run, such as the user's query. */
-  showStep(executed: ManualRun, number: number): void {
-    const { scenario, run } = executed;
+  showStep(manualRun: ManualRun, number: number): void {
+    const { scenario, run } = manualRun;
     this.output.write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
-    this.#printNotes(stepNotes(executed, number, this.lang));
+    this.#printNotes(stepNotes(manualRun, number, this.lang));
   }
 
   /** Prints the verdict once per run. The scenario's expectations apply only if the user changed nothing. */

@@ -80,10 +80,10 @@ export class Stepper {
     prompter: Prompter,
   ): Promise<Stepper> {
     const steps = stepsAsWritten(selectedBranch(base));
-    const executed = await runWithSessions(base, steps, server);
-    if ('problems' in executed && executed.refused) throw executed.refused;
-    assert('run' in executed, 'a valid scenario failed to reload');
-    return new Stepper(base, server, screen, prompter, executed, steps);
+    const outcome = await runWithSessions(base, steps, server);
+    if ('problems' in outcome && outcome.refused) throw outcome.refused;
+    assert('run' in outcome, 'a valid scenario failed to reload');
+    return new Stepper(base, server, screen, prompter, outcome, steps);
   }
 
   get isChanged(): boolean {
@@ -127,9 +127,9 @@ export class Stepper {
 
   #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {
     const { choices, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } = cliMessages().stepping;
-    const others = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
+    const otherProcesses = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
     const isUnsplittable = stop && stepsUpTo(this.#steps, selectedBranch(this.base), stop) === null;
-    const splitRestriction = isUnsplittable ? runsUntilIdle : false;
+    const whyUnsplittable = isUnsplittable ? runsUntilIdle : false;
     const forwardChoices: Choice<MenuAction>[] = stop
       ? [
           { value: () => this.#moveTo(this.#stopIndex + 1), name: choices.on },
@@ -139,7 +139,7 @@ export class Stepper {
           {
             value: () => this.#insertStep(stop),
             name: choices.other,
-            disabled: others.length === 0 ? noOtherProcess : splitRestriction,
+            disabled: otherProcesses.length === 0 ? noOtherProcess : whyUnsplittable,
           },
         ]
       : [];
@@ -160,8 +160,8 @@ export class Stepper {
     return process !== stop?.actor || !this.screen.isAlive(process);
   }
 
-  #moveTo(stop: number): undefined {
-    this.#stopIndex = stop;
+  #moveTo(stopIndex: number): undefined {
+    this.#stopIndex = stopIndex;
   }
 
   /** The index of the first stop after the given stop's step. */
@@ -173,8 +173,8 @@ export class Stepper {
   /** Inspecting does not affect later steps: a query runs in a separate replay. */
   async #inspect(stop: Stop | undefined): Promise<undefined> {
     const { lookAt, views, runsUntilIdle } = cliMessages().stepping;
-    const upTo = stepsUpTo(this.#steps, selectedBranch(this.base), stop);
-    const disabled = upTo === null && runsUntilIdle;
+    const stepsSoFar = stepsUpTo(this.#steps, selectedBranch(this.base), stop);
+    const disabled = stepsSoFar === null && runsUntilIdle;
     const view = await this.prompter.choose(lookAt, [
       { value: 'state', name: views.state },
       { value: 'memory', name: views.memory, disabled },
@@ -183,25 +183,25 @@ export class Stepper {
     ] as const);
     if (view === 'state') this.screen.showState(this.manualRun.run.trace);
     else if (view === 'sql') this.screen.showSql(this.manualRun, stop);
-    else if (view === 'memory') await this.#showMemory(upTo ?? []);
-    else await this.#runQuery(upTo ?? []);
+    else if (view === 'memory') await this.#showMemory(stepsSoFar ?? []);
+    else await this.#runQuery(stepsSoFar ?? []);
   }
 
-  async #showMemory(upTo: readonly ScheduledStep[]): Promise<void> {
-    await runManually(this.base, upTo, this.server, ({ processes }) => {
+  async #showMemory(stepsSoFar: readonly ScheduledStep[]): Promise<void> {
+    await runManually(this.base, stepsSoFar, this.server, ({ processes }) => {
       this.screen.showMemory([...processes.values()].map(({ name, volatileState }) => [name, volatileState?.memory]));
     });
   }
 
-  async #runQuery(upTo: readonly ScheduledStep[]): Promise<void> {
+  async #runQuery(stepsSoFar: readonly ScheduledStep[]): Promise<void> {
     const { whichDatabase, query } = cliMessages().stepping;
     const [only, ...others] = this.base.scenario.databases.map(({ name }) => ({ value: name, name }));
     if (!only) return;
     const guest = others.length === 0 ? only.value : await this.prompter.choose(whichDatabase, [only, ...others]);
     const text = await this.prompter.input(query);
-    const result = await runManually({ ...this.base, guest }, [...upTo, guestStep(text)], this.server);
+    const result = await runManually({ ...this.base, guest }, [...stepsSoFar, guestStep(text)], this.server);
     if ('problems' in result) writeStderr(`${explainStepFailure(result, this.screen.lang)}\n`);
-    else this.screen.showStep(result, upTo.length + 1);
+    else this.screen.showStep(result, stepsSoFar.length + 1);
   }
 
   async #injectFault(stop: Stop): Promise<undefined> {
@@ -232,27 +232,27 @@ export class Stepper {
         { value: { restart: name }, name: actions.restart(name) },
       ];
     });
-    const possible = choices.filter(({ disabled }) => !disabled);
-    const others = choices.filter(({ disabled }) => disabled);
-    const other = await this.prompter.choose(whichAction, [...this.#withCancel(possible), ...others]);
-    if (other)
+    const enabledChoices = choices.filter(({ disabled }) => !disabled);
+    const disabledChoices = choices.filter(({ disabled }) => disabled);
+    const newStep = await this.prompter.choose(whichAction, [...this.#withCancel(enabledChoices), ...disabledChoices]);
+    if (newStep)
       await this.#applyChange(
         stop,
-        present(insertBefore(this.#steps, selectedBranch(this.base), stop, other), 'split step'),
+        present(insertBefore(this.#steps, selectedBranch(this.base), stop, newStep), 'split step'),
       );
   }
 
   /** Replays the branch with `steps`. The trace up to `stop` stays the same. */
   async #applyChange(stop: Stop, steps: readonly ScheduledStep[]): Promise<void> {
     const unnarrated = withoutNarration(steps, selectedBranch(this.base), stop.step);
-    const executed = await runWithSessions(this.base, unnarrated, this.server);
-    if ('problems' in executed) {
-      writeStderr(`${cliMessages().stepping.impossible}\n${explainStepFailure(executed, this.screen.lang)}\n`);
+    const outcome = await runWithSessions(this.base, unnarrated, this.server);
+    if ('problems' in outcome) {
+      writeStderr(`${cliMessages().stepping.impossible}\n${explainStepFailure(outcome, this.screen.lang)}\n`);
       return;
     }
     this.#changes.push({ at: stop.at, before: this.#steps });
-    this.#setRun(unnarrated, executed);
-    this.screen.seek(executed.run, stop.at);
+    this.#setRun(unnarrated, outcome);
+    this.screen.seek(outcome.run, stop.at);
     // Splitting a step shifts the stops, so continue at the first stop at or after the change.
     this.#stopIndex = Math.max(
       0,
@@ -260,10 +260,10 @@ export class Stepper {
     );
   }
 
-  #setRun(steps: readonly ScheduledStep[], executed: ManualRun): void {
+  #setRun(steps: readonly ScheduledStep[], outcome: ManualRun): void {
     this.#steps = steps;
-    this.manualRun = executed;
-    this.#stops = findStops(executed.run.trace);
+    this.manualRun = outcome;
+    this.#stops = findStops(outcome.run.trace);
   }
 
   async #goBack(): Promise<undefined> {
@@ -276,12 +276,12 @@ export class Stepper {
     });
     const stop = await this.prompter.choose(backTo, this.#withCancel(earlier.toReversed()));
     if (!stop) return;
-    const undone = this.#changes.find(({ at }) => at >= stop.at);
-    if (undone) {
-      this.#changes = this.#changes.slice(0, this.#changes.indexOf(undone));
-      const executed = await runWithSessions(this.base, undone.before, this.server);
-      assert('run' in executed, 'previously executed steps failed to replay');
-      this.#setRun(undone.before, executed);
+    const firstUndoneChange = this.#changes.find(({ at }) => at >= stop.at);
+    if (firstUndoneChange) {
+      this.#changes = this.#changes.slice(0, this.#changes.indexOf(firstUndoneChange));
+      const outcome = await runWithSessions(this.base, firstUndoneChange.before, this.server);
+      assert('run' in outcome, 'previously executed steps failed to replay');
+      this.#setRun(firstUndoneChange.before, outcome);
     }
     this.#stopIndex = this.#stops.findIndex(({ at }) => at === stop.at);
     this.screen.goBack(this.manualRun.run, stop.at);

@@ -34,18 +34,19 @@ export async function openConsole(
   const isJson = format === 'json';
   const screen = stdout.isTTY && !isJson ? new (await import('./screen.js')).Screen(stdout, paint) : null;
   const sink = screen ?? (isJson ? jsonSink(stdout) : pipeSink(stdout, paint));
-  const readLines = (controls: Controls, stop: (exitCode: number) => void) =>
+  const createLineInput = (controls: Controls, stop: (exitCode: number) => void) =>
     lineInput(controls, () => {
       if (stopOnEof) stop(exitCodes.success);
     });
-  if (!stdin.isTTY) return { sink, hint: words.hints.stop, listen: (controls, stop) => readLines(controls, stop)() };
+  if (!stdin.isTTY)
+    return { sink, hint: words.hints.stop, listen: (controls, stop) => createLineInput(controls, stop).start() };
   // The terminal belongs to the program that reads the output, such as a test or a pager.
   if (!stdout.isTTY) return { sink, hint: words.hints.stop, listen: () => () => {} };
   if (!screen || plain || env.TERM === 'dumb' || isInCi(env))
     return {
       sink,
       hint: words.hints.lines,
-      listen: (controls, stop) => whileInForeground(readLines(controls, stop)).end,
+      listen: (controls, stop) => whileInForeground(createLineInput(controls, stop).start).end,
     };
   const { Keyboard } = await import('./keyboard.js');
   const { Legend } = await import('./legend.js');
@@ -67,13 +68,13 @@ export async function openConsole(
 }
 
 /**
- * Returns a function that starts reading commands, which in turn returns a function that pauses. `onEnd` is called
- * when the input ends or fails.
+ * `start` starts or resumes reading commands, and returns a function that pauses. `onEnd` is called when the
+ * input ends or fails.
  */
-function lineInput(controls: Controls, onEnd: () => void): () => () => void {
+function lineInput(controls: Controls, onEnd: () => void): { readonly start: () => () => void } {
   const { stdin } = process;
   let reader: LineReader | null = null;
-  return () => {
+  const start = () => {
     if (!reader) {
       reader = new LineReader(
         stdin,
@@ -86,4 +87,5 @@ function lineInput(controls: Controls, onEnd: () => void): () => () => void {
     stdin.resume();
     return () => void stdin.pause();
   };
+  return { start };
 }

@@ -11,7 +11,7 @@ import type { LineFeed } from './line-feed.js';
 /** Limits the number of rules, because every request is checked against all of them. */
 const maxArmedRules = 1000;
 
-const nodeStates = new Map<string, { readonly to: NodeState; readonly from: readonly NodeState[] }>([
+const nodeTransitions = new Map<string, { readonly to: NodeState; readonly from: readonly NodeState[] }>([
   ['stall', { to: 'stalled', from: ['running'] }],
   ['catch-up', { to: 'running', from: ['stalled'] }],
   ['stop', { to: 'stopped', from: ['running', 'stalled'] }],
@@ -27,7 +27,7 @@ export class Controls {
   /** `faults.armed()` returns the same object until a rule fires for the first time. */
   readonly #unfiredRules = new WeakSet<ServeRule>();
   /** The stdin command that is running and has no confirmation yet. In JSON, each gets exactly one. */
-  #unconfirmed: string | null = null;
+  #unconfirmedCommand: string | null = null;
 
   constructor(
     readonly faults: PortFaults,
@@ -39,17 +39,18 @@ export class Controls {
   /** Executes one command line from stdin. */
   execute(line: string): void {
     const { words } = this.narrator;
-    const [first, ...rest] = tokenize(line);
+    const [command, ...rest] = tokenize(line);
     const [name] = rest;
-    if (first === undefined || first.startsWith('#')) return;
-    this.#unconfirmed = line.trim();
+    const hasOneArgument = name !== undefined && rest.length === 1;
+    if (command === undefined || command.startsWith('#')) return;
+    this.#unconfirmedCommand = line.trim();
     try {
-      if (first === 'release' && name === undefined) this.release();
-      else if (first === 'disarm' && name === undefined) this.disarm();
-      else if (first === 'expire' && name !== undefined && rest.length === 1) this.#expireByName(unquote(name));
-      else if (first === 'time-out' && name !== undefined && rest.length === 1) this.#timeOut(unquote(name));
-      else if (nodeStates.has(first) && name !== undefined && rest.length === 1) this.#setNode(first, name);
-      else if (OPERATIONS.some((operation) => operation === first)) this.arm(parseRule(line, words.wrongRule));
+      if (command === 'release' && name === undefined) this.release();
+      else if (command === 'disarm' && name === undefined) this.disarm();
+      else if (command === 'expire' && hasOneArgument) this.#expireByName(unquote(name));
+      else if (command === 'time-out' && hasOneArgument) this.#timeOut(unquote(name));
+      else if (nodeTransitions.has(command) && hasOneArgument) this.#setNode(command, name);
+      else if (OPERATIONS.some((operation) => operation === command)) this.arm(parseRule(line, words.wrongRule));
       else throw new UsageError(words.unknownCommand);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -95,11 +96,11 @@ export class Controls {
   /** Expires the members. Prints a notice if there are none, or if they have already left. */
   expire(members: readonly NamedMember[]): void {
     const { words } = this.narrator;
-    const live = this.members().filter(({ group, memberId }) =>
+    const liveMembers = this.members().filter(({ group, memberId }) =>
       members.some((member) => member.group === group && member.memberId === memberId),
     );
-    if (live.length === 0) this.#print(words.nothingToExpire, 'bad');
-    for (const { name, ...member } of live) {
+    if (liveMembers.length === 0) this.#print(words.nothingToExpire, 'bad');
+    for (const { name, ...member } of liveMembers) {
       this.#print(words.expiring(name, member.group));
       this.cluster.expire(member).catch((error: Error) => this.#print(words.notExpired(name, error.message), 'bad'));
     }
@@ -129,20 +130,20 @@ export class Controls {
   #setNode(command: string, name: string): void {
     const { replicas: words } = this.narrator.words;
     const { nodes } = this.cluster;
-    const change = nodeStates.get(command);
+    const transition = nodeTransitions.get(command);
     const node = /^\d{1,3}$/.test(name) ? Number(name) : 0;
-    if (!nodes || !change) throw new UsageError(words.realCluster);
+    if (!nodes || !transition) throw new UsageError(words.realCluster);
     if (nodes.count() === 1) throw new UsageError(words.none);
     if (node < 1 || node > nodes.count()) throw new UsageError(words.noSuchNode(nodes.count()));
-    if (!change.from.includes(nodes.state(node))) throw new UsageError(words.wrongState[nodes.state(node)](node));
-    this.#print(words.node[change.to](node));
-    nodes.set(node, change.to);
+    if (!transition.from.includes(nodes.state(node))) throw new UsageError(words.wrongState[nodes.state(node)](node));
+    this.#print(words.node[transition.to](node));
+    nodes.set(node, transition.to);
   }
 
   #print(text: string, tone: Tone = 'code', details: { readonly rule?: string } = {}): void {
-    const command = this.#unconfirmed;
+    const command = this.#unconfirmedCommand;
     const ok = tone !== 'bad';
-    this.#unconfirmed = null;
+    this.#unconfirmedCommand = null;
     const lineType = ok ? 'log' : 'warning';
     const head = command === null ? { type: lineType } : { type: 'confirmation', command, ok, ...details };
     this.feed.add(() => [

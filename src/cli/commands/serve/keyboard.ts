@@ -4,6 +4,7 @@ import type { Controls, NamedMember } from './controls.js';
 import { actionKeys, type Legend, membersPerPage, ruleForKey } from './legend.js';
 import type { Screen } from './screen.js';
 
+/** The same physical keys in both layouts, so that the shortcuts work in either. */
 const russianKeys = 'фывапячсмиукгй';
 const latinKeys = 'asdfgzxcvberuq';
 
@@ -68,7 +69,8 @@ export class Keyboard {
   /** Any key that is not offered cancels the choice. */
   #choose(choices: readonly NamedMember[], key: string): void {
     const member = /^[1-9]$/.test(key) ? choices[Number(key) - 1] : undefined;
-    this.#choices = key === '0' && choices.length > membersPerPage ? choices.slice(membersPerPage) : null;
+    const isNextPage = key === '0' && choices.length > membersPerPage;
+    this.#choices = isNextPage ? choices.slice(membersPerPage) : null;
     if (member) this.controls.expire([member]);
   }
 }

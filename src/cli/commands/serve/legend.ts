@@ -23,6 +23,8 @@ export const actionKeys = { expire: 'e', release: 'r', disarm: 'u', quit: 'q' } 
 
 /** The user picks a member with one digit. */
 export const membersPerPage = 9;
+const maxTitleColumns = 79;
+const maxListedRules = 9;
 
 export function ruleForKey(key: string): ServeRule | null {
   const commitKind = LINK_FAULTS[[...commitRow.keys].indexOf(key)];
@@ -60,16 +62,18 @@ export class Legend {
   rows({ armed, held, members }: LegendState, columns: number, height: number): LegendRow[] {
     const { words, paint } = this;
     const width = columns - 1;
-    const title = `── ${members ? words.whichMember : words.title} `.padEnd(Math.min(width, 79), '─');
-    const keys = (members ? this.#memberItems(members) : this.#keyItems()).flatMap((items) => this.#pack(items, width));
+    const title = `── ${members ? words.whichMember : words.title} `.padEnd(Math.min(width, maxTitleColumns), '─');
+    const keys = (members ? this.#memberItems(members) : this.#keyItems()).flatMap((items) =>
+      this.#packIntoRows(items, width),
+    );
     const status = [
       ...(held > 0 ? [words.held(held)] : []),
-      ...(armed.length > 0 ? [words.armed(armed.length, armed.slice(0, 9).map(ruleText).join('; '))] : []),
+      ...(armed.length > 0 ? [words.armed(armed.length, armed.slice(0, maxListedRules).map(ruleText).join('; '))] : []),
     ].join(' · ');
     const rows = [
-      row(title, width, paint.quiet),
+      createRow(title, width, paint.quiet),
       ...keys,
-      status === '' ? row(words.idle, width, paint.quiet) : row(status, width, paint.warning),
+      status === '' ? createRow(words.idle, width, paint.quiet) : createRow(status, width, paint.warning),
     ];
     // Rows that have scrolled off the screen could not be erased.
     return rows.slice(-Math.max(1, height - 2));
@@ -89,14 +93,14 @@ export class Legend {
   #memberItems(members: readonly NamedMember[]): LegendItem[][] {
     const { words } = this;
     const page = members.slice(0, membersPerPage);
-    const more: LegendItem[] = members.length > page.length ? [['0', words.moreMembers]] : [];
+    const nextPageItems: LegendItem[] = members.length > page.length ? [['0', words.moreMembers]] : [];
     return [
       page.map(({ name, group }, index) => [String(index + 1), words.member(name, group)]),
-      [...more, ['Esc', words.cancel]],
+      [...nextPageItems, ['Esc', words.cancel]],
     ];
   }
 
-  #pack(items: readonly LegendItem[], width: number): LegendRow[] {
+  #packIntoRows(items: readonly LegendItem[], width: number): LegendRow[] {
     const rows: LegendRow[] = [];
     for (const [key, label] of items) {
       const prefix = key && `${key} `;
@@ -111,8 +115,8 @@ export class Legend {
   }
 }
 
-function row(whole: string, width: number, color: (text: string) => string): LegendRow {
-  const text = truncateTo(whole, width);
+function createRow(fullText: string, width: number, color: (text: string) => string): LegendRow {
+  const text = truncateTo(fullText, width);
   return { text, painted: color(text) };
 }
 

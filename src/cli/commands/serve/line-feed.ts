@@ -40,25 +40,25 @@ export const backlogBytes = 1024 * 1024;
  */
 export class LineFeed {
   readonly #timer = setInterval(() => this.#nextSecond(), 1000).unref();
-  #used = { flood: 0, other: 0 };
+  #linesThisSecond = { flood: 0, other: 0 };
   #dropped = { records: 0, commits: 0, transactions: 0, other: 0 };
   #queue: ServeLine[] = [];
   #isStarted = false;
 
   constructor(
     private readonly sink: LineSink,
-    private readonly leftOutLine: (leftOut: OmittedCounts) => ServeLine,
+    private readonly describeOmitted: (counts: OmittedCounts) => ServeLine,
   ) {}
 
   /** Queues lines for output. `lines` is not called if they would be dropped. */
   add(lines: () => readonly ServeLine[], { kind, count }: LineCategory = otherCategory): void {
-    const allowance = kind === 'other' ? 'other' : 'flood';
-    if (this.#used[allowance] >= this.sink.linesPerSecond || this.#isBlocked(allowance)) {
+    const quota = kind === 'other' ? 'other' : 'flood';
+    if (this.#linesThisSecond[quota] >= this.sink.linesPerSecond || this.#isBlocked(quota)) {
       this.#dropped[kind] += count;
       return;
     }
     const shown = lines();
-    this.#used[allowance] += shown.length;
+    this.#linesThisSecond[quota] += shown.length;
     this.#enqueue(shown);
   }
 
@@ -77,9 +77,9 @@ export class LineFeed {
     this.#flush();
   }
 
-  #isBlocked(allowance: 'flood' | 'other'): boolean {
+  #isBlocked(quota: 'flood' | 'other'): boolean {
     const { backlog, maxBacklog = { flood: backlogBytes, other: 2 * backlogBytes } } = this.sink;
-    return backlog >= maxBacklog[allowance];
+    return backlog >= maxBacklog[quota];
   }
 
   /** Batches output into one write per event loop iteration, after the replies to clients. */
@@ -94,12 +94,12 @@ export class LineFeed {
 
   #nextSecond(): void {
     if (!this.#isStarted) return;
-    this.#used = { flood: 0, other: 0 };
+    this.#linesThisSecond = { flood: 0, other: 0 };
     if (!this.#isBlocked('flood')) this.#reportDropped();
   }
 
   #reportDropped(): void {
-    if (Object.values(this.#dropped).some((count) => count > 0)) this.#enqueue([this.leftOutLine(this.#dropped)]);
+    if (Object.values(this.#dropped).some((count) => count > 0)) this.#enqueue([this.describeOmitted(this.#dropped)]);
     this.#dropped = { records: 0, commits: 0, transactions: 0, other: 0 };
   }
 }

@@ -85,8 +85,8 @@ async function buildSetupFiles(scenario: Scenario): Promise<SqlFile[]> {
   const { buildDefinitions } = await import('../../../simulator/engine/world/databases.js');
   const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };
   return (buildDefinitions(primaries, undefined) ?? []).map(([name, sql], index) => {
-    const own = `CREATE SCHEMA ${identifier(name)}; SET search_path = ${identifier(name)}, public; `;
-    return { path: name, text: index === 0 ? sql : own + sql };
+    const schemaSetup = `CREATE SCHEMA ${identifier(name)}; SET search_path = ${identifier(name)}, public; `;
+    return { path: name, text: index === 0 ? sql : schemaSetup + sql };
   });
 }
 
@@ -101,7 +101,7 @@ function reportEvent(event: ProxyEvent, { narrator, feed, reportBug }: PortOptio
   } else if (event.kind === 'slot' && event.what === 'confirmed') {
     feed.add(() => toLines(describeConfirm(event.slot, words)));
   } else if (event.kind === 'refused') {
-    const reported = narrator.warn(words.postgres.refused(proxyRefusalText(event.refusal, words)));
-    if (reported) feed.add(() => toLines(reported()));
+    const describeWarning = narrator.warn(words.postgres.refused(proxyRefusalText(event.refusal, words)));
+    if (describeWarning) feed.add(() => toLines(describeWarning()));
   } else if (event.kind === 'bug') reportBug(event.error);
 }

@@ -33,6 +33,9 @@ export interface ServeFlags {
   readonly lang?: string;
 }
 
+/** `name` or `name:partitions`. Kafka allows 249 characters in a name, and forbids the names `.` and `..`. */
+const topicFlagPattern = /^(?!\.{1,2}(?::|$))([\w.-]{1,249})(?::(\d{1,9}))?$/;
+
 const exampleRules = [
   'commit-offset past 1: lost-reply',
   'produce to orders: error NOT_ENOUGH_REPLICAS',
@@ -72,7 +75,7 @@ export function defineServe(program: Command): Command {
 
 function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[] {
   const { usage } = cliMessages();
-  const [, name, count = '1'] = /^(?!\.{1,2}(?::|$))([\w.-]{1,249})(?::(\d{1,9}))?$/.exec(text) ?? [];
+  const [, name, count = '1'] = topicFlagPattern.exec(text) ?? [];
   const partitions = Number(count);
   if (name === undefined || partitions < 1 || partitions > limits.partitions)
     throw new InvalidArgumentError(usage.topic(limits.partitions));

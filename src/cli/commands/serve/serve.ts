@@ -34,9 +34,9 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   const { scenario, contents, sentences } = await readContents(target, flags, words);
   const { sink, hint, listen } = await openConsole(flags, words);
   const feed = new LineFeed(sink, (counts) => describeOmitted(counts, narrator));
-  let hasMetBug = false;
+  let hasInternalError = false;
   const report = (event: PortEvent) => {
-    hasMetBug ||= event.kind === 'bug';
+    hasInternalError ||= event.kind === 'bug';
     const lines = narrator.describe(event);
     if (lines) feed.add(() => withJson(lines(), (text) => kafkaEventToJson(event, text)), categorizeEvent(event));
   };
@@ -48,7 +48,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
     { port: flags.kafkaPort ?? 0, portOption: '--kafka-port', words },
     report,
   );
-  const ending = { port, backend, feed, words, signal };
+  const shutdownContext = { port, backend, feed, words, signal };
   let postgres: PostgresPort | null = null;
   try {
     if (flags.kafka) await fillWithStatus(backend, port.address, contents, words);
@@ -66,7 +66,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
       });
     }
   } catch (error) {
-    await closePort(ending);
+    await closePort(shutdownContext);
     if (signal.aborted) return signal.reason as number;
     throw error;
   }
@@ -81,17 +81,18 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
     return listen(controls, stop);
   });
   feed.finish(controls.unfiredLines());
-  const isClean = !(await Promise.all([closePort(ending), postgres?.close()])).includes(false);
+  const cleanupResults = await Promise.all([closePort(shutdownContext), postgres?.close()]);
+  const isClean = !cleanupResults.includes(false);
   const codeWithoutBug = isClean ? code : exitCodes.unexpected;
-  const result = hasMetBug ? exitCodes.bug : codeWithoutBug;
+  const result = hasInternalError ? exitCodes.bug : codeWithoutBug;
   exitIfOutputUnread(result);
   return result;
 }
 
 function checkPostgresFlags(flags: ServeFlags, rules: readonly ServeRule[], words: ServeWording): void {
   const { postgres, postgresPort, postgresVersion, postgresLocale, postgresMapNames } = flags;
-  if (postgres === undefined && (postgresPort !== undefined || rules.some(({ operation }) => operation === 'commit')))
-    throw new UsageError(words.postgres.needed);
+  const needsPostgres = postgresPort !== undefined || rules.some(({ operation }) => operation === 'commit');
+  if (postgres === undefined && needsPostgres) throw new UsageError(words.postgres.needed);
   if (postgres === localServer) return;
   if (postgresVersion !== undefined) throw new UsageError(words.postgres.needsLocal('--postgres-version'));
   if (postgresLocale !== undefined) throw new UsageError(words.postgres.needsLocal('--postgres-locale'));
@@ -115,8 +116,8 @@ async function readContents(target: string | undefined, { topic = [], branch }: 
     target === undefined
       ? { scenario: null, contents: empty, sentences: [] }
       : await (await import('./scenario-contents.js')).scenarioContents(target, branch, words);
-  const repeated = topic.find(({ name }) => contents.topics.some((existing) => existing.name === name));
-  if (repeated) throw new UsageError(words.topicOfScenario(repeated.name));
+  const duplicateTopic = topic.find(({ name }) => contents.topics.some((existing) => existing.name === name));
+  if (duplicateTopic) throw new UsageError(words.topicOfScenario(duplicateTopic.name));
   const topics = [...contents.topics, ...topic.map((newTopic) => ({ ...newTopic, config: {} }))];
   return { scenario, contents: { ...contents, topics }, sentences };
 }
@@ -170,9 +171,9 @@ async function untilStopped(signal: AbortSignal, begin: (stop: (code: number) =>
     stop(isClosed ? exitCodes.success : exitCodes.usage);
   };
   stdout.once('error', onError);
-  const end = begin(stop);
+  const cleanUp = begin(stop);
   const code = await unlessAborted(stopped, signal);
-  end();
+  cleanUp();
   stdout.off('error', onError);
   return code ?? (signal.reason as number);
 }

@@ -16,7 +16,7 @@ interface ShutdownContext {
   readonly signal: AbortSignal;
 }
 
-const unreadMilliseconds = 300;
+const unreadOutputMilliseconds = 300;
 
 /** Closes the port and cleans up a real cluster. Returns false if the cleanup may be incomplete. */
 export async function closePort({ port, backend, feed, words, signal }: ShutdownContext): Promise<boolean> {
@@ -26,27 +26,30 @@ export async function closePort({ port, backend, feed, words, signal }: Shutdown
       ...(groups.length > 0 ? [words.groups(groups.join(', '), groups.length)] : []),
     ].join('; ');
   const warn = (text: string) => writeStderr(`inbox-sim: ${escapeControlChars(text)}\n`);
-  const created = namesOf(backend.created() ?? { topics: [], groups: [] });
-  let isDone = created === '';
-  const cutShort = () => {
-    if (!isDone) warn(words.cutShort(created));
+  const createdNames = namesOf(backend.created() ?? { topics: [], groups: [] });
+  let isDone = createdNames === '';
+  const warnIfUnfinished = () => {
+    if (!isDone) warn(words.cutShort(createdNames));
   };
-  feed.finish(created === '' ? [] : [{ text: words.cleaningUp, tone: 'quiet' }]);
+  feed.finish(createdNames === '' ? [] : [{ text: words.cleaningUp, tone: 'quiet' }]);
   // A second signal ends the process. After `q`, the first one only aborts `signal`.
-  onInterrupt(cutShort);
+  onInterrupt(warnIfUnfinished);
   const closing = port.close().then((cleanup) => ({ cleanup }));
   const closed = await (signal.aborted ? closing : unlessAborted(closing, signal));
-  if (!closed) cutShort();
+  if (!closed) warnIfUnfinished();
   isDone = true;
-  if (!closed?.cleanup) return closed !== null || created === '';
-  const removed = namesOf(closed.cleanup.removed);
-  const left = namesOf(closed.cleanup.left);
-  feed.finish(removed !== '' || left === '' ? [{ text: words.removed(removed), tone: 'plain' }] : []);
-  if (left !== '') warn(words.left(left));
-  return left === '';
+  if (closed === null) return createdNames === '';
+  if (!closed.cleanup) return true;
+  const removedNames = namesOf(closed.cleanup.removed);
+  const leftoverNames = namesOf(closed.cleanup.left);
+  feed.finish(
+    removedNames !== '' || leftoverNames === '' ? [{ text: words.removed(removedNames), tone: 'plain' }] : [],
+  );
+  if (leftoverNames !== '') warn(words.left(leftoverNames));
+  return leftoverNames === '';
 }
 
 /** Forces an exit shortly if output is still unread. Otherwise a stalled reader would keep the process alive. */
 export function exitIfOutputUnread(exitCode: number): void {
-  if (process.stdout.writableLength > 0) setTimeout(() => process.exit(exitCode), unreadMilliseconds).unref();
+  if (process.stdout.writableLength > 0) setTimeout(() => process.exit(exitCode), unreadOutputMilliseconds).unref();
 }

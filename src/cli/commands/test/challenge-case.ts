@@ -14,7 +14,7 @@ export async function withChallengeProblems(
   const file = { target: source.target, path: source.path, name: source.file, text: source.lineIndex.text };
   const flaws = await validateChallenge({ scenario: suiteCase.scenario, file, lang, warnings: '' }, server);
   if (flaws.length === 0) return result;
-  const findings = flaws.map(({ [lang]: text }) => ({ code: 'challenge', line: null, text, frame: [] }) as const);
+  const findings = flaws.map((flaw) => ({ code: 'challenge', line: null, text: flaw[lang], frame: [] }) as const);
   return {
     ...result,
     status: result.status === 'invalid' ? 'invalid' : 'failed',

@@ -23,14 +23,14 @@ export class ScenarioIds {
   /** Finds another file with this id, in the suite or among the unselected files next to `path`. */
   findDuplicate(id: string, path: string): string | undefined {
     const folder = dirname(path);
-    const beside = this.#byFolder.get(folder) ?? idsIn(folder);
-    this.#byFolder.set(folder, beside);
-    const all = [...(this.#inSuite.get(id) ?? []), ...(beside.get(id) ?? [])];
-    return all.find((other) => realPathOf(other) !== realPathOf(path));
+    const idsInFolder = this.#byFolder.get(folder) ?? readScenarioIds(folder);
+    this.#byFolder.set(folder, idsInFolder);
+    const pathsWithId = [...(this.#inSuite.get(id) ?? []), ...(idsInFolder.get(id) ?? [])];
+    return pathsWithId.find((other) => realPathOf(other) !== realPathOf(path));
   }
 }
 
-function idsIn(folder: string): Map<string, string[]> {
+function readScenarioIds(folder: string): Map<string, string[]> {
   const ids = new Map<string, string[]>();
   // Like a suite, this skips hidden files, such as an editor's backups.
   const names = tryOrNull(() => readdirSync(folder))?.filter((name) => isYaml(name) && !name.startsWith('.')) ?? [];

@@ -15,6 +15,8 @@ import { isYaml } from '../../scenario-paths.js';
 import type { SuiteFile } from './suite-files.js';
 
 const extension = '.txt';
+/** `id.txt` or `id.variant.txt` at the end of a path. Captures the id. */
+const snapshotNamePattern = /([^/\\.]+)(?:\.[^/\\.]+)?\.txt$/;
 
 /** The snapshot of the case `name`, in `__snapshots__` next to its scenario. */
 export function openSnapshotFile(
@@ -109,7 +111,7 @@ function listFolder(folder: string): string[] {
 }
 
 function isSnapshot(path: string): boolean {
-  const [, id] = /([^/\\.]+)(?:\.[^/\\.]+)?\.txt$/.exec(path) ?? [];
+  const [, id] = snapshotNamePattern.exec(path) ?? [];
   try {
     return id !== undefined && statSync(path).isFile() && readFileSync(path, 'utf8').startsWith(`${id} · `);
   } catch {
@@ -129,7 +131,7 @@ function possibleSnapshotNames(path: string): string[] {
       (suffix) => scenario.id + suffix + extension,
     );
   }
-  const folder = listFolder(join(dirname(path), snapshotFolder));
+  const allSnapshots = listFolder(join(dirname(path), snapshotFolder));
   const [, id] = /^id:[ "']*([a-z0-9-]+)/m.exec(text) ?? [];
-  return id === undefined ? folder : folder.filter((name) => name.startsWith(`${id}.`));
+  return id === undefined ? allSnapshots : allSnapshots.filter((name) => name.startsWith(`${id}.`));
 }

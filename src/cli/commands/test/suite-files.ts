@@ -69,17 +69,17 @@ export function loadSuite(targets: readonly string[], selection: CaseSelection, 
 
 /** Returns one case for each scenario in which `--program` replaces a process. Invalid files are kept. */
 function externalHandlerEntries(all: readonly SuiteEntry[], flags: ProgramFlags): readonly SuiteEntry[] {
-  const perFile = all.filter(({ file }, index) => file !== all[index - 1]?.file);
-  const scenarios = perFile.flatMap((entry) => (entry.kind === 'case' ? [entry.suiteCase.scenario] : []));
+  const firstEntryPerFile = all.filter(({ file }, index) => file !== all[index - 1]?.file);
+  const scenarios = firstEntryPerFile.flatMap((entry) => (entry.kind === 'case' ? [entry.suiteCase.scenario] : []));
   if (scenarios.length === 0) return all;
   const replace = programReplacer(scenarios, flags);
-  const entries = perFile.flatMap((entry): SuiteEntry[] => {
+  const entries = firstEntryPerFile.flatMap((entry): SuiteEntry[] => {
     if (entry.kind === 'invalid') return [entry];
     const scenario = replace(entry.suiteCase.scenario);
     return scenario ? [{ ...entry, name: scenario.id, suiteCase: createCase(scenario, null) }] : [];
   });
-  if (entries.length < perFile.length)
-    writeStderr(`${cliMessages().programFlag.leftOut(perFile.length - entries.length)}\n`);
+  if (entries.length < firstEntryPerFile.length)
+    writeStderr(`${cliMessages().programFlag.leftOut(firstEntryPerFile.length - entries.length)}\n`);
   return entries;
 }
 
@@ -99,8 +99,8 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
   const { path, name, text } = scenarioFile;
   const lineIndex = new LineIndex(normalizeSource(text));
   const file = path === target ? toDisplayPath(path) : name;
-  const named = new Set<string>();
-  const loaded = parseFile({ path, text }, (path) => named.add(path));
+  const referencedPaths = new Set<string>();
+  const loaded = parseFile({ path, text }, (path) => referencedPaths.add(path));
   if (loaded.kind === 'diagnostics') {
     const findings = loaded.diagnostics
       .filter(({ code }) => !isWarning(code))
@@ -112,14 +112,15 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
           frame: spanFrame(lineIndex, diagnostic.span, limits.frameColumns),
         }),
       );
-    const inputs = [path, ...named];
+    const inputs = [path, ...referencedPaths];
     return { inputs, entries: invalidFile(file, path, ...findings).entries.map((entry) => ({ ...entry, inputs })) };
   }
   const { scenario } = loaded;
-  const other = ids.add(scenario.id, path);
-  if (other !== undefined) {
-    const line = lineIndex.text.split('\n').findIndex((line) => /^["']?id\b/.test(line)) + 1 || 1;
-    const text = wordings[lang].suite.sameId(scenario.id, toDisplayPath(other));
+  const pathWithSameId = ids.add(scenario.id, path);
+  if (pathWithSameId !== undefined) {
+    const idLineIndex = lineIndex.text.split('\n').findIndex((line) => /^["']?id\b/.test(line));
+    const line = idLineIndex < 0 ? 1 : idLineIndex + 1;
+    const text = wordings[lang].suite.sameId(scenario.id, toDisplayPath(pathWithSameId));
     return invalidFile(file, path, { code: 'same-id', line, text, frame: singleLineFrame(lineIndex, line) });
   }
   const variantCase = variant === undefined ? null : findVariantCase(scenario, variant);
@@ -130,7 +131,7 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
     return duplicate === undefined ? null : toDisplayPath(duplicate);
   };
   const source = { file, path, target, lineIndex, findDuplicate };
-  const inputs = [...new Set([...scenarioInputPaths({ file: scenarioFile, scenario }), ...named])];
+  const inputs = [...new Set([...scenarioInputPaths({ file: scenarioFile, scenario }), ...referencedPaths])];
   return {
     inputs,
     entries: cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, inputs, source, suiteCase })),

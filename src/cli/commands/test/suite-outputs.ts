@@ -28,16 +28,16 @@ export function openSuiteOutputs(
   createDefault = defaultReporter,
 ): SuiteOutputs {
   // CI commands are escaped per reporter instead, in `withEscapedCommands`.
-  const standard = standardOutput(process.stdout, (text) => text);
-  const opened: Output[] = [standard];
-  const pairs = targets.map((target): [SuiteReporter, Output] => {
-    const output = target.file === null ? standard : openNamedOutput('--reporter', target.file, rules);
+  const stdoutOutput = standardOutput(process.stdout, (text) => text);
+  const opened: Output[] = [stdoutOutput];
+  const destinations = targets.map((target): { reporter: SuiteReporter; output: Output } => {
+    const output = target.file === null ? stdoutOutput : openNamedOutput('--reporter', target.file, rules);
     opened.push(output);
     const reporter = createReporter(target, lang, createDefault);
-    return [target.reporter === 'github' ? reporter : withEscapedCommands(reporter), output];
+    return { reporter: target.reporter === 'github' ? reporter : withEscapedCommands(reporter), output };
   });
   const broadcast = (render: (reporter: SuiteReporter) => string) => {
-    for (const [reporter, output] of pairs) {
+    for (const { reporter, output } of destinations) {
       const text = render(reporter);
       if (text !== '') output.write(text);
     }

@@ -48,9 +48,9 @@ export function parseReporter(text: string, previous: readonly ReporterTarget[] 
   const targets = [...previous, { reporter, file }];
   const onStdout = targets.filter((target) => target.file === null).map((target) => target.reporter);
   // `default` and `github` print independent lines and can share stdout. Each of the others prints one document.
-  const document = onStdout.find((reporter) => reporter !== 'default' && reporter !== 'github');
-  if (document && onStdout.length > 1) {
-    throw new InvalidArgumentError(cliMessages().usage.reportersShareStdout(onStdout, document));
+  const documentReporter = onStdout.find((reporter) => reporter !== 'default' && reporter !== 'github');
+  if (documentReporter && onStdout.length > 1) {
+    throw new InvalidArgumentError(cliMessages().usage.reportersShareStdout(onStdout, documentReporter));
   }
   if (file !== null && previous.some((target) => target.file !== null && resolve(target.file) === resolve(file))) {
     throw new InvalidArgumentError(cliMessages().usage.reportersShareFile);

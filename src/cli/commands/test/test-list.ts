@@ -12,12 +12,8 @@ export async function listCases(targets: readonly string[], flags: TestFlags, la
   const { entries } = await withoutSignalHandlers(() => loadSuite(targets, flags, lang));
   const output = standardOutput(process.stdout);
   if (flags.reporter?.some(({ reporter }) => reporter === 'json')) {
-    output.write(
-      `${toEscapedJson(
-        entries.map(({ name, file }) => ({ name, file })),
-        2,
-      )}\n`,
-    );
+    const cases = entries.map(({ name, file }) => ({ name, file }));
+    output.write(`${toEscapedJson(cases, 2)}\n`);
   } else {
     const width = Math.max(...entries.map(({ name }) => widthOf(name)));
     output.write(entries.map(({ name, file }) => `${padEnd(name, width)}  ${file}\n`).join(''));

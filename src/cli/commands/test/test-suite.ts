@@ -38,8 +38,8 @@ export async function runSuite(
   const outputs = openOutputs(inputs, flags, lang);
   const signal = interruptSignal();
   try {
-    const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
-    const servers = started.map(({ server }) => server);
+    const startedEngines = (await unlessAborted(Promise.all(engines), signal)) ?? [];
+    const servers = startedEngines.map(({ server }) => server);
     const summary = await runEntries(entries, flags, lang, servers, outputs, signal);
     await outputs.finish();
     return signal.aborted ? (signal.reason as number) : exitCodeByStatus[worstStatus(summary.results)];
@@ -63,14 +63,15 @@ export async function runEntries(
   signal: AbortSignal,
 ): Promise<SuiteSummary> {
   const results: CaseResult[] = [];
-  const isShared = flags.postgres !== undefined && servers.length > 1;
-  const needsAll = (entry: SuiteEntry) => isShared && entry.kind === 'case' && usesServerWideState(entry.suiteCase);
+  const isServerShared = flags.postgres !== undefined && servers.length > 1;
+  const needsExclusiveServer = (entry: SuiteEntry) =>
+    isServerShared && entry.kind === 'case' && usesServerWideState(entry.suiteCase);
   outputs.begin(entries.length);
   await runInOrder(
     entries,
     servers,
     async (entry, server) => {
-      if (needsAll(entry)) await endAllSessions(servers);
+      if (needsExclusiveServer(entry)) await endAllSessions(servers);
       const start = performance.now();
       const result = await runEntry(entry, flags, lang, server);
       return { ...result, durationMs: Math.round(performance.now() - start) };
@@ -81,7 +82,7 @@ export async function runEntries(
       return !(flags.bail && result.status !== 'passed');
     },
     signal,
-    needsAll,
+    needsExclusiveServer,
   );
   const notRun = entries.slice(results.length);
   const earlyEnd = notRun.length > 0 ? 'bail' : null;
@@ -108,11 +109,11 @@ async function runEntry(
   const frame = (line: number) => singleLineFrame(source.lineIndex, line);
   const options = { render: renderSnapshotAsync, snapshotFile, policy: toSnapshotPolicy(flags), repeat: flags.repeat };
   try {
-    const executed = await executeCase(suiteCase, server, options);
+    const execution = await executeCase(suiteCase, server, options);
     const updateCommand = commandWith('-u', flags);
     const result = toCaseResult(
       { suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame, fullDiff: flags.fullDiff },
-      executed,
+      execution,
       wordings[lang],
     );
     if (suiteCase.scenario.challenge && !flags.program) return await withChallengeProblems(result, entry, lang, server);
@@ -162,8 +163,8 @@ export function classifyError(
 /** The command that runs the same cases again, with one more flag. */
 function commandWith(flag: string, flags: TestFlags): string {
   const { paths = [], filter, variant, repeat } = flags;
-  const given = flagArguments({ filter: filter?.source, variant, repeat: repeat > 1 ? repeat : undefined });
-  return suggestCommand(['test', ...paths.map(pathArgument), flag, ...given].join(' '), flags);
+  const selectionFlags = flagArguments({ filter: filter?.source, variant, repeat: repeat > 1 ? repeat : undefined });
+  return suggestCommand(['test', ...paths.map(pathArgument), flag, ...selectionFlags].join(' '), flags);
 }
 
 function toSnapshotPolicy({ update, snapshots }: TestFlags): SnapshotPolicy {

@@ -85,10 +85,9 @@ async function selectEntries(
     const suite = await withoutSignalHandlers(() => loadSuite(expandTargets(paths), flags, lang));
     const entries = suite.entries.filter(({ name, inputs }) => {
       if (trigger === 'not-passed') return notPassed.has(name);
-      return (
-        typeof trigger === 'string' ||
-        inputs.some((path) => [...trigger.changed].some((changed) => isWatchedIn(resolve(path), changed)))
-      );
+      if (typeof trigger === 'string') return true;
+      const changedPaths = [...trigger.changed];
+      return inputs.some((path) => changedPaths.some((changed) => isWatchedIn(resolve(path), changed)));
     });
     return { ...suite, entries };
   } catch (error) {
@@ -148,10 +147,10 @@ class TriggerQueue {
 
   /** Also watches the files and folders that scenarios name elsewhere in the project. */
   watchInputs(inputs: readonly string[]): void {
-    const known = this.folders.length;
+    const knownCount = this.folders.length;
     for (const path of inputs.map((input) => resolve(input)).sort())
       if (!this.folders.some((folder) => isWatchedIn(folder, path))) this.folders.push(path);
-    const added = this.folders.slice(known);
+    const added = this.folders.slice(knownCount);
     // Watching the parent also catches a file that is created later, or deleted and written again.
     if (added.length > 0) this.#watch(added, [...new Set(added.map((path) => dirname(path)))]);
   }

@@ -6,9 +6,9 @@ import { resolveLanguage } from '../../terminal/terminal.js';
 import type { TestFlags } from './test-flags.js';
 
 /** Runs scenarios as a test suite; by default, all lessons. Returns the exit code. */
-export async function test(given: TestFlags): Promise<number> {
+export async function test(givenFlags: TestFlags): Promise<number> {
   // Snapshots describe the built-in programs.
-  const flags = given.program ? { ...given, snapshots: false } : given;
+  const flags = givenFlags.program ? { ...givenFlags, snapshots: false } : givenFlags;
   const { paths = [] } = flags;
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {

@@ -54,30 +54,31 @@ export class LastFailures {
   shouldRun(schedule: Schedule): boolean {
     const { failed, others } = this.#stored;
     const key = scheduleKey(schedule);
-    return (
-      failed.includes(key) ||
-      (!others.includes(key) && failed.some((failure) => failure.startsWith(`${schedule.kind} `)))
-    );
+    if (failed.includes(key)) return true;
+    const isNew = !others.includes(key);
+    return isNew && failed.some((failure) => failure.startsWith(`${schedule.kind} `));
   }
 
   /** Saves the failures. Schedules that did not run this time keep their previous status. */
   remember({ baselineSummary, schedules, results }: ReportedVerification, plan: readonly Schedule[]): void {
     if (!baselineSummary || this.#path === null) return;
     const bugs = groupIntoBugs(results, baselineSummary, this.subject);
-    const ended = results.filter((result) => outcomeName(result) !== 'out-of-time');
-    const failing = ['failed', 'inconclusive', ...(this.subject.isStrict ? ['warning'] : [])];
+    const finishedResults = results.filter((result) => outcomeName(result) !== 'out-of-time');
+    const failingSeverities = ['failed', 'inconclusive', ...(this.subject.isStrict ? ['warning'] : [])];
     // Include the parent, because a recovery schedule is discovered only by running its parent.
-    const ids = ended.flatMap((result) =>
-      failing.includes(effectiveSeverity(bugs, result))
+    const failedIds = finishedResults.flatMap((result) =>
+      failingSeverities.includes(effectiveSeverity(bugs, result))
         ? [result.schedule.id, parentScheduleId(result.schedule.id)]
         : [],
     );
-    const hasFailed = (candidate: Schedule) =>
-      ids.includes(candidate.id) ||
-      (this.shouldRun(candidate) && !ended.some(({ schedule }) => schedule.id === candidate.id));
-    const all = [...new Set([...plan, ...schedules])];
-    const failed = all.filter((schedule) => hasFailed(schedule)).map(scheduleKey);
-    const others = all.filter((schedule) => !hasFailed(schedule)).map(scheduleKey);
+    const hasFailed = (candidate: Schedule) => {
+      if (failedIds.includes(candidate.id)) return true;
+      const hasRun = finishedResults.some(({ schedule }) => schedule.id === candidate.id);
+      return !hasRun && this.shouldRun(candidate);
+    };
+    const allSchedules = [...new Set([...plan, ...schedules])];
+    const failed = allSchedules.filter((schedule) => hasFailed(schedule)).map(scheduleKey);
+    const others = allSchedules.filter((schedule) => !hasFailed(schedule)).map(scheduleKey);
     try {
       writeState(this.#path, { version: 1, failed, others });
     } catch {

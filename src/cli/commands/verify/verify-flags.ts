@@ -84,7 +84,9 @@ function parseIds(text: string, earlier: readonly string[] = []): string[] {
 }
 
 function parseShard(text: string): NonNullable<VerifyFlags['shard']> {
-  const [index = 0, count = 0] = /^(\d{1,9})\/(\d{1,9})$/.exec(text)?.slice(1).map(Number) ?? [];
+  const [, indexText = '0', countText = '0'] = /^(\d{1,9})\/(\d{1,9})$/.exec(text) ?? [];
+  const index = Number(indexText);
+  const count = Number(countText);
   if (index >= 1 && index <= count && count <= verifyLimits.shards) return { index, count };
   throw new InvalidArgumentError(cliMessages().usage.shard(verifyLimits.shards));
 }

@@ -32,8 +32,8 @@ function checkDestinations({ format, out, reporter: targets }: VerifyFlags): voi
   const { usage } = cliMessages();
   if (out === undefined) {
     // The default reporter moves to stderr.
-    const other = targets.find(({ reporter, file }) => file === null && reporter !== 'default')?.reporter;
-    if (format === 'html' && other) throw new UsageError(usage.pageSharesStdout(other));
+    const stdoutReporter = targets.find(({ reporter, file }) => file === null && reporter !== 'default')?.reporter;
+    if (format === 'html' && stdoutReporter) throw new UsageError(usage.pageSharesStdout(stdoutReporter));
     return;
   }
   if (format !== 'html') throw new UsageError(usage.outWithReporter);
@@ -54,7 +54,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
   const isPage = flags.format === 'html';
   const targets = flags.reporter ?? [{ reporter: 'default', file: isPage ? null : (flags.out ?? null) }];
   const stream = isPage && flags.out === undefined ? process.stderr : process.stdout;
-  const texts = targets
+  const textReports = targets
     .filter(({ reporter }) => reporter === 'default')
     .map(({ file }) => ({
       report: withSecretsMasked(
@@ -66,7 +66,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
           ? standardOutput(stream)
           : openNamedOutput(flags.reporter ? '--reporter' : '--out', file, overwritePolicy),
     }));
-  const suite = openSuiteOutputs(
+  const suiteOutputs = openSuiteOutputs(
     targets.filter(({ reporter }) => reporter !== 'default'),
     overwritePolicy,
     lang,
@@ -83,24 +83,28 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
     if (out !== undefined) print(({ view }) => `\n${view.prose(view.words.pageWritten(out), 0).join('\n')}\n`);
   };
   const print: VerifyOutputs['print'] = (renderSection) => {
-    for (const { report, output } of texts) output.write(escapeCiCommands(renderSection(report)));
+    for (const { report, output } of textReports) output.write(escapeCiCommands(renderSection(report)));
   };
   return {
     print,
     async finish(unmasked) {
-      if (!unmasked) return void (await Promise.all(texts.map(({ output }) => output.finish())));
+      if (!unmasked) {
+        await Promise.all(textReports.map(({ output }) => output.finish()));
+        return;
+      }
       print((report) => report.end(unmasked));
       const verification = mask(unmasked);
       await finishPage(verification);
-      for (const { output } of texts) await output.finish();
+      for (const { output } of textReports) await output.finish();
       const summary = toSuiteSummary(verification, new ReportView(subject, lang));
-      suite.begin(summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0));
-      for (const result of summary.results) suite.caseEnded(result);
-      suite.end(summary);
-      await suite.finish();
+      suiteOutputs.begin(summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0));
+      for (const result of summary.results) suiteOutputs.caseEnded(result);
+      suiteOutputs.end(summary);
+      await suiteOutputs.finish();
     },
     abandon() {
-      for (const output of [...texts.map((formatted) => formatted.output), suite, page]) output?.abandon();
+      for (const output of [...textReports.map((textReport) => textReport.output), suiteOutputs, page])
+        output?.abandon();
     },
   };
 }

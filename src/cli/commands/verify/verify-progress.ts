@@ -9,7 +9,9 @@ const longWaitMilliseconds = 15_000;
 /** The recovery timeout that the explanation suggests. */
 const suggestedTimeout = 10_000;
 /** The last schedules are named once only this many are left. */
-const namedSchedules = 2;
+const maxNamedSchedules = 2;
+/** The remaining time is rounded up to a multiple of this. */
+const estimateStepSeconds = 5;
 
 /** Shows the progress of a verification in the status line. */
 export class VerifyProgress {
@@ -61,8 +63,9 @@ function progressText(progress: Progress, view: ReportView): string {
     return progress.input < progress.inputs ? words.baseline(progress.input + 1, progress.inputs) : words.tail;
   if (progress.phase !== 'schedules') return words[progress.phase];
   const { done, total, differing, waiting, left, unfinished } = progress;
-  const summary = [words.schedules(done, total), words.left(Math.max(5, 5 * Math.ceil(left / 5000)))];
-  if (unfinished.length > 0 && unfinished.length <= namedSchedules) {
+  const stepsLeft = Math.max(1, Math.ceil(left / (estimateStepSeconds * 1000)));
+  const summary = [words.schedules(done, total), words.left(stepsLeft * estimateStepSeconds)];
+  if (unfinished.length > 0 && unfinished.length <= maxNamedSchedules) {
     const ids = unfinished.join(', ');
     return [...summary, waiting > 0 ? words.recovering(ids) : words.running(ids)].join('; ');
   }

@@ -28,13 +28,15 @@ const isScheduleId = (word: string) =>
   new RegExp(`^(?:\\d+[a-d]|(?:${scheduleKinds.join('|')})(?:-\\w+)?)(?:\\+\\d+[a-z])?,?$`).test(word);
 
 /**
- * Runs `verify` and returns the exit code. `all` has the positional arguments: the service file or command, additional
+ * Runs `verify` and returns the exit code. `operands` has the service file or command, additional
  * `--replay` ids, and possibly the words of a command that the user forgot to quote.
  */
-export async function verify(all: readonly string[], typed: VerifyFlags): Promise<number> {
-  const ids = typed.replay && !all.every(isScheduleId) ? all.filter(isScheduleId) : [];
-  const args = all.filter((id) => !ids.includes(id));
-  const flags = typed.replay ? { ...typed, replay: [...typed.replay, ...ids.map((id) => id.replace(',', ''))] } : typed;
+export async function verify(operands: readonly string[], givenFlags: VerifyFlags): Promise<number> {
+  const extraReplayIds = givenFlags.replay && !operands.every(isScheduleId) ? operands.filter(isScheduleId) : [];
+  const args = operands.filter((operand) => !extraReplayIds.includes(operand));
+  const flags = givenFlags.replay
+    ? { ...givenFlags, replay: [...givenFlags.replay, ...extraReplayIds.map((id) => id.replace(',', ''))] }
+    : givenFlags;
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   const words = verifyWordings[lang];
   if (process.platform === 'win32') throw new UsageError(words.needsUnix);
@@ -60,8 +62,10 @@ export async function verify(all: readonly string[], typed: VerifyFlags): Promis
     if (flags.failed && lastFailures.isEmpty) writeStderr(`${stderrView.prose(words.noFailures, 0).join('\n')}\n`);
     outputs.print((report) => report.begin());
     const { ending, plan, failure } = await runAndPrint(flags, budget, lastFailures, outputs, stderrView);
-    if (flags.list && ending.baselineSummary && !failure)
-      return await outputs.finish(null).then(() => exitCodeByStatus.passed);
+    if (flags.list && ending.baselineSummary && !failure) {
+      await outputs.finish(null);
+      return exitCodeByStatus.passed;
+    }
     lastFailures.remember(ending, plan);
     if (!failure || ending.baselineSummary) await outputs.finish(ending);
     if (failure) throw failure;

@@ -54,13 +54,19 @@ export function homeworkFile(name: ExampleName, file: string, source: string, la
  */
 export function splitAtHandler(name: ExampleName, source: string) {
   const lines = source.split('\n');
-  const at = lines.findIndex((line) => line.includes(handlerStubs[name].signature));
-  const signature = lines[at];
+  const signatureIndex = lines.findIndex((line) => line.includes(handlerStubs[name].signature));
+  const signature = lines[signatureIndex];
   if (signature === undefined) throw new Bug(`the example ${name} has no handler`);
-  const next = lines.findIndex(
-    (line, index) => index > at && line !== '' && line.search(/\S/) <= signature.search(/\S/),
+  const indentOf = (line: string) => line.search(/\S/);
+  const dedentIndex = lines.findIndex(
+    (line, index) => index > signatureIndex && line !== '' && indentOf(line) <= indentOf(signature),
   );
-  const end = lines.findLastIndex((line, index) => index < next && line !== '') + 1;
-  const before = lines.slice(0, lines.lastIndexOf('', at) + 1);
-  return { before, signature, body: lines.slice(at + 1, end), after: lines.slice(end) };
+  const bodyEnd = lines.findLastIndex((line, index) => index < dedentIndex && line !== '') + 1;
+  const commentStart = lines.lastIndexOf('', signatureIndex) + 1;
+  return {
+    before: lines.slice(0, commentStart),
+    signature,
+    body: lines.slice(signatureIndex + 1, bodyEnd),
+    after: lines.slice(bodyEnd),
+  };
 }

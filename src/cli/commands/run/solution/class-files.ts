@@ -16,7 +16,7 @@ export interface ClassFiles {
 }
 
 /** Whether the `--solution` value is a folder or a pattern. An existing file is never a pattern. */
-export function namesClass(path: string): boolean {
+export function isFolderOrPattern(path: string): boolean {
   if (existsSync(path)) return isFolder(path);
   return hasWildcard(path) || expandWildcards(path)[0] !== path;
 }
@@ -27,15 +27,15 @@ export function namesClass(path: string): boolean {
  * @throws UsageError if a pattern has no matches, or if there is nothing to grade.
  */
 export function findClassFiles(paths: readonly string[], excluded: readonly string[], lang: Language): ClassFiles {
-  const seen = new Set(excluded.map(identify));
+  const seen = new Set(excluded.map(canonicalPath));
   const solutions: string[] = [];
   const skipped: string[] = [];
   for (const path of paths.flatMap(expandPattern)) {
-    const isListed = isFolder(path);
-    for (const file of isListed ? listSubmittedFiles([path]) : [path]) {
-      if (seen.has(identify(file))) continue;
-      seen.add(identify(file));
-      if (isListed && !isYaml(file)) skipped.push(file);
+    const isFolderPath = isFolder(path);
+    for (const file of isFolderPath ? listSubmittedFiles([path]) : [path]) {
+      if (seen.has(canonicalPath(file))) continue;
+      seen.add(canonicalPath(file));
+      if (isFolderPath && !isYaml(file)) skipped.push(file);
       else solutions.push(file);
     }
   }
@@ -60,7 +60,7 @@ function isFolder(path: string): boolean {
 }
 
 /** Resolves links in the folders only: a student whose file links to another one still gets a result. */
-function identify(path: string): string {
+function canonicalPath(path: string): string {
   const folder = dirname(path);
   return existsSync(folder) ? join(realpathSync(folder), basename(path)) : path;
 }

@@ -22,20 +22,22 @@ const minMessageColumns = 10;
 interface LineLayout {
   readonly format: Formatter;
   /** Whether to cut the message at the width of the terminal. A path is never cut. */
-  readonly truncates: boolean;
+  readonly isTruncated: boolean;
 }
 
-export function renderGradeLine(record: GradeRecord, { format, truncates }: LineLayout): string {
+export function renderGradeLine(record: GradeRecord, { format, isTruncated }: LineLayout): string {
   const { language, paint, columns } = format;
   const names = solutionMessages.results[language];
   const { sign, color } = marks[record.result];
-  const label = `${sign} ${padEnd(names[record.result], Math.max(...Object.values(names).map(widthOf)))}`;
+  const nameWidth = Math.max(...Object.values(names).map(widthOf));
+  const label = `${sign} ${padEnd(names[record.result], nameWidth)}`;
   const path = escapeControlChars(record.solution);
   const text = record.result === 'won' ? (record.warning ?? '') : summarize(record, language);
   const message = ` · ${escapeControlChars(format.truncate(toOneLine(text)))}`;
-  const free = truncates ? columns - widthOf(`${label}  ${path}`) : Infinity;
-  const shown = text === '' || free < minMessageColumns ? '' : paint.quiet(truncateToWidth(message, free));
-  return `${paint[color](label)}  ${path}${shown}\n`;
+  const freeColumns = isTruncated ? columns - widthOf(`${label}  ${path}`) : Infinity;
+  const shownMessage =
+    text === '' || freeColumns < minMessageColumns ? '' : paint.quiet(truncateToWidth(message, freeColumns));
+  return `${paint[color](label)}  ${path}${shownMessage}\n`;
 }
 
 /** `reportCommand` prints the full report of one file. */

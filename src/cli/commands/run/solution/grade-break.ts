@@ -15,26 +15,26 @@ export async function gradeBreakSolution(
   const { loaded, screen } = context;
   const { format, texts } = screen;
   const server = await context.server();
-  const start = await runWithoutMoves(loaded, server);
-  const end = await gradeMoves(start, file.moves, challenge, server);
-  if (end.kind === 'mistake')
+  const baseline = await runWithoutMoves(loaded, server);
+  const result = await gradeMoves(baseline, file.moves, challenge, server);
+  if (result.kind === 'mistake')
     return {
       source: file.source,
-      errors: [{ line: file.moveLines[end.index] ?? null, message: end.why[loaded.lang] }],
+      errors: [{ line: file.moveLines[result.index] ?? null, message: result.why[loaded.lang] }],
     };
-  const { scenario, run, base, steps } = end.edited;
-  const isWon = end.kind === 'won';
+  const { scenario, run, base, steps } = result.edited;
+  const isWon = result.kind === 'won';
   const fewestMoves = challenge.solution.length;
   const message = isWon
-    ? texts.moves.won(end.moves, fewestMoves)
-    : texts.moves.missed(describeMissedGoal(run, start.run, format));
+    ? texts.moves.won(result.moves, fewestMoves)
+    : texts.moves.missed(describeMissedGoal(run, baseline.run, format));
   const toScenario = async () => {
     const saved = await scenarioToSave({ ...base, asWritten: true }, steps, server);
     return saved && { text: saved.text, branch: null };
   };
   return {
-    result: end.kind,
-    details: { message, moves: end.moves, fewestMoves },
+    result: result.kind,
+    details: { message, moves: result.moves, fewestMoves },
     show: () => {
       screen.show(shortTimelineLines(scenario, run, 'fault', format));
       screen.show(finalTableLines(run, format));

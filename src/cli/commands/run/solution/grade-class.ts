@@ -36,12 +36,12 @@ export async function gradeClass(
   command: ScenarioCommand<RunFlags>,
   loaded: LoadedScenario,
   paths: readonly string[],
-  requested: TableFormat,
+  requestedFormat: TableFormat,
 ): Promise<number> {
   const { flags, lang } = command;
   const { out } = flags;
   if (flags.save !== undefined) throw new UsageError(solutionMessages.saveNeedsOneFile[lang]);
-  const format = resolveTableFormat({ ...flags, format: requested === 'text' ? undefined : requested });
+  const format = resolveTableFormat({ ...flags, format: requestedFormat === 'text' ? undefined : requestedFormat });
   const inputs = scenarioInputPaths(loaded);
   const { solutions, skipped } = await withoutSignalHandlers(() => findClassFiles(paths, inputs, lang));
   return withReportOutput(command, [...inputs, ...solutions], async (output) => {
@@ -49,7 +49,7 @@ export async function gradeClass(
     for (const path of skipped)
       writeStderr(`${texts.skipped(escapeControlChars(path), solutionMessages.notYaml[lang])}\n`);
     const context = createGradingContext(command, loaded, output);
-    const layout = { format: context.screen.format, truncates: process.stdout.isTTY && out === undefined };
+    const layout = { format: context.screen.format, isTruncated: process.stdout.isTTY && out === undefined };
     const records = await gradeInOrder(solutions, context, flags, (record) => {
       if (format === 'text') output.write(renderGradeLine(record, layout));
     });
@@ -83,7 +83,7 @@ async function gradeInOrder(
     // If PostgreSQL cannot start, that is no student's result.
     await context.server();
     for (const path of paths) {
-      const record = await gradeAlone(path, context, flags.solutionTimeout ?? limits.solutionMilliseconds);
+      const record = await gradeWithoutThrowing(path, context, flags.solutionTimeout ?? limits.solutionMilliseconds);
       status.clear();
       records.push(record);
       onGraded(record);
@@ -95,7 +95,7 @@ async function gradeInOrder(
 }
 
 /** Turns any failure into this file's result. The next solution resets PostgreSQL, which replaces a broken one. */
-async function gradeAlone(path: string, context: GameContext, milliseconds: number): Promise<GradeRecord> {
+async function gradeWithoutThrowing(path: string, context: GameContext, milliseconds: number): Promise<GradeRecord> {
   const { file, lang } = context.loaded;
   try {
     const grade = await gradeFile(path, context, (texts) => attackWithin(milliseconds, texts, context));
@@ -119,8 +119,8 @@ async function attackWithin(milliseconds: number, texts: PartTexts, context: Gam
   };
   let timer = setTimeout(stop, milliseconds);
   try {
-    const end = await attack(context.loaded, texts, server, { signal: deadline.signal });
-    if (!deadline.signal.aborted) return end;
+    const result = await attack(context.loaded, texts, server, { signal: deadline.signal });
+    if (!deadline.signal.aborted) return result;
     return { kind: 'undecided', why: solutionMessages.timedOut(formatDuration(milliseconds)) };
   } finally {
     clearTimeout(timer);

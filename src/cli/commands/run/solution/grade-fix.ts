@@ -18,28 +18,28 @@ export async function gradeFixSolution(
   runAttack: AttackRunner,
 ): Promise<GradeOrErrors> {
   const { loaded } = context;
-  const end = await runAttack(file.texts);
-  if (end.kind === 'mistake') return { source: file.source, errors: locateCodeError(end, file, loaded.lang) };
+  const result = await runAttack(file.texts);
+  if (result.kind === 'mistake') return { source: file.source, errors: locateCodeError(result, file, loaded.lang) };
   const draft = new Draft(challenge.parts, null);
   draft.change(file.texts, false);
   return {
-    result: end.kind,
-    details: describeResult(end, file, loaded.lang),
-    show: () => showAttack(end, challenge, draft, context),
-    ...(end.kind === 'lost' && { toScenario: async () => ({ text: end.source, branch: end.branch }) }),
+    result: result.kind,
+    details: describeResult(result, file, loaded.lang),
+    show: () => showAttack(result, challenge, draft, context),
+    ...(result.kind === 'lost' && { toScenario: async () => ({ text: result.source, branch: result.branch }) }),
   };
 }
 
-function describeResult(end: AttackResult, { locations }: SolutionFile, lang: Language): Grade['details'] {
-  if (end.kind === 'won') return { message: end.tried[lang], warning: end.remark?.[lang] ?? null };
-  if (end.kind !== 'lost') return { message: end.why[lang] };
-  const lines = end.lines.flatMap(({ part, line }) => (locations.get(part)?.lines === 'same' ? line : []));
+function describeResult(result: AttackResult, { locations }: SolutionFile, lang: Language): Grade['details'] {
+  if (result.kind === 'won') return { message: result.tried[lang], warning: result.remark?.[lang] ?? null };
+  if (result.kind !== 'lost') return { message: result.why[lang] };
+  const lines = result.lines.flatMap(({ part, line }) => (locations.get(part)?.lines === 'same' ? line : []));
   return {
-    message: end.what[lang],
-    reason: end.why[lang],
+    message: result.what[lang],
+    reason: result.why[lang],
     lines: [...new Set(lines)].sort((one, other) => one - other),
-    faults: end.faults,
-    violations: end.violations.map(({ invariant, details }) => ({
+    faults: result.faults,
+    violations: result.violations.map(({ invariant, details }) => ({
       invariant,
       details: details.map((text) => text[lang]),
     })),

@@ -16,8 +16,8 @@ import { attackWithProgress } from '../../challenge/attack-progress.js';
 import { finishWin } from '../../challenge/challenge.js';
 import { withReportOutput } from '../../report-output.js';
 import type { ScenarioCommand } from '../../scenario-command.js';
-import { classOptionIn, type RunFlags } from '../run-flags.js';
-import { namesClass } from './class-files.js';
+import { findClassOnlyOption, type RunFlags } from '../run-flags.js';
+import { isFolderOrPattern } from './class-files.js';
 import type { Grade } from './grade.js';
 import { gradeClass } from './grade-class.js';
 import { createGradingContext, gradeFile } from './grade-file.js';
@@ -32,12 +32,12 @@ export function runSolution(command: Command, loaded: LoadedScenario): Promise<n
   const { flags, lang } = command;
   const { solution: path, moreSolutions = [], format, save, out } = flags;
   if (path === undefined && save !== undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
-  if (path === undefined) throw new UsageError(solutionMessages.needsClass(classOptionIn(flags) ?? '')[lang]);
+  if (path === undefined) throw new UsageError(solutionMessages.needsClass(findClassOnlyOption(flags) ?? '')[lang]);
   if (!loaded.scenario.challenge)
     throw new UsageError(solutionMessages.notChallenge(escapeControlChars(loaded.file.target))[lang]);
   if (format !== 'text' && format !== 'json' && format !== 'csv')
     throw new UsageError(solutionMessages.wrongFormat(format)[lang]);
-  if (moreSolutions.length > 0 || namesClass(path) || classOptionIn(flags) !== null)
+  if (moreSolutions.length > 0 || isFolderOrPattern(path) || findClassOnlyOption(flags) !== null)
     return gradeClass(command, loaded, [path, ...moreSolutions], format);
   if (save !== undefined && out !== undefined && resolve(save) === resolve(out))
     throw new UsageError(cliMessages().sameFile('--out', '--save'));
@@ -77,6 +77,6 @@ async function saveFailingRun(
   if (!scenario) return writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
   output.write(withSavedMark(formatSavedRun(scenario.text, scenario.branch, loaded)));
   await output.finish();
-  const watch = suggestCommand(`run ${pathArgument(flags.save ?? '')}`, { lang: flags.lang });
-  writeStderr(`${solutionMessages.saved[lang]}\n   ${escapeControlChars(watch)}\n`);
+  const watchCommand = suggestCommand(`run ${pathArgument(flags.save ?? '')}`, { lang: flags.lang });
+  writeStderr(`${solutionMessages.saved[lang]}\n   ${escapeControlChars(watchCommand)}\n`);
 }
