@@ -10,7 +10,7 @@ export abstract class BaseSession {
   constructor(
     readonly name: string,
     /** Whether the session's database is a replica. */
-    readonly standby: boolean,
+    readonly isStandby: boolean,
     /** Null unless this is a driver session. */
     readonly driver: DriverSql | null,
   ) {}
@@ -29,7 +29,7 @@ export abstract class BaseSession {
     binaryColumns: readonly boolean[] = [],
   ): Promise<SessionResult> {
     const send = () => this.#send({ kind: 'execute', text, parameters, types, binaryColumns });
-    if (!this.standby) return send();
+    if (!this.isStandby) return send();
     return executeOnStandby(text, send, (code, message) =>
       this.call({ kind: 'raise', text: code, parameters: [message] }),
     );

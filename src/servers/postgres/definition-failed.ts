@@ -46,18 +46,24 @@ export function checkDefinition(database: string, definition: string): Definitio
   return new DefinitionFailed(database, { kind: 'refused', refusal }, statementAt(definition, refusal.start));
 }
 
-/** The error for a definition that has run; null if it succeeded. `done` counts the completed statements. */
+interface DefinitionOutcome {
+  readonly completedStatements: number;
+  readonly failure: SqlFailure | null;
+  readonly isTransactionOpen: boolean;
+}
+
+/** The error for a definition that has run; null if it succeeded. */
 export function toDefinitionError(
   database: string,
   definition: string,
-  { done, failure, open }: { readonly done: number; readonly failure: SqlFailure | null; readonly open: boolean },
+  { completedStatements, failure, isTransactionOpen }: DefinitionOutcome,
 ): DefinitionFailed | null {
-  if (!failure) return open ? new DefinitionFailed(database, { kind: 'transaction-left-open' }, null) : null;
+  if (!failure)
+    return isTransactionOpen ? new DefinitionFailed(database, { kind: 'transaction-left-open' }, null) : null;
   // Prefer the error's position to the count: after a syntax error anywhere in the text, no statement runs at all.
-  const failing = splitStatements(definition)[done];
+  const failingStatement = splitStatements(definition)[completedStatements];
+  const failingSpan = failingStatement ? { start: failingStatement.start, end: failingStatement.end } : null;
   const statement =
-    failure.position === null
-      ? failing && { start: failing.start, end: failing.end }
-      : statementAt(definition, textOffset(definition, failure.position));
-  return new DefinitionFailed(database, { kind: 'error', failure }, statement ?? null);
+    failure.position === null ? failingSpan : statementAt(definition, textOffset(definition, failure.position));
+  return new DefinitionFailed(database, { kind: 'error', failure }, statement);
 }

@@ -3,6 +3,7 @@
 
 /** The size of the type byte and the length field. */
 export const headerBytes = 5;
+const lengthFieldBytes = 4;
 
 const utf8 = new TextEncoder();
 
@@ -14,12 +15,13 @@ export function messageType(message: Uint8Array): string {
 export function sizeAt(bytes: Uint8Array, at: number): number {
   const high = ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
   const low = ((bytes[at + 3] ?? 0) << 8) | (bytes[at + 4] ?? 0);
+  // The length field counts itself, but not the type byte.
   return 1 + high * 0x10000 + low;
 }
 
 /** Puts the header before the fields of a message. The startup message has the type ''. */
 export function withHeader(type: string, fields: readonly Uint8Array[]): Uint8Array[] {
-  const length = int32(fields.reduce((sum, field) => sum + field.length, 4));
+  const length = int32(fields.reduce((sum, field) => sum + field.length, lengthFieldBytes));
   return type ? [Uint8Array.of(type.charCodeAt(0)), length, ...fields] : [length, ...fields];
 }
 

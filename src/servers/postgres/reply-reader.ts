@@ -15,8 +15,8 @@ const dataRow = 'D'.charCodeAt(0);
 export class ReplyReader {
   overflow: keyof ReplyLimits | null = null;
   #limits: ReplyLimits | null;
-  #rows = 0;
-  #bytes = 0;
+  #rowCount = 0;
+  #rowBytes = 0;
   /** The chunks of an incomplete message, their total size, and the size needed to continue. */
   #partial: Uint8Array[] = [];
   #partialBytes = 0;
@@ -36,8 +36,8 @@ export class ReplyReader {
   beginReply(limits: ReplyLimits | null): void {
     this.#limits = limits;
     this.overflow = null;
-    this.#rows = 0;
-    this.#bytes = 0;
+    this.#rowCount = 0;
+    this.#rowBytes = 0;
   }
 
   /** The caller may overwrite `chunk` afterwards. */
@@ -73,7 +73,7 @@ export class ReplyReader {
       }
       this.#neededBytes = length;
       if (at + length > bytes.length) break;
-      if (isRow) this.#count(length);
+      if (isRow) this.#countRow(length);
       at += length;
       this.#neededBytes = headerBytes;
     }
@@ -83,14 +83,14 @@ export class ReplyReader {
 
   #exceedsLimit(length: number): boolean {
     if (this.overflow || !this.#limits) return this.overflow !== null;
-    if (this.#rows >= this.#limits.rowsPerAnswer) this.overflow = 'rowsPerAnswer';
-    else if (this.#bytes + length > this.#limits.answerBytes) this.overflow = 'answerBytes';
+    if (this.#rowCount >= this.#limits.rowsPerAnswer) this.overflow = 'rowsPerAnswer';
+    else if (this.#rowBytes + length > this.#limits.answerBytes) this.overflow = 'answerBytes';
     return this.overflow !== null;
   }
 
-  #count(length: number): void {
-    this.#rows++;
-    this.#bytes += length;
+  #countRow(length: number): void {
+    this.#rowCount++;
+    this.#rowBytes += length;
   }
 
   #flush(messages: Uint8Array): void {

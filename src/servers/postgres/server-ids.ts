@@ -25,14 +25,14 @@ export interface TypedResult extends SqlResult {
 export class ServerIds {
   readonly #numbers = { transaction: new Map<string, string>(), object: new Map<string, string>() };
   /** The scenario's transaction ids: `first` inclusive, `next()` exclusive. */
-  #idRange: readonly [first: number, next: () => number] = [0, () => Number.POSITIVE_INFINITY];
+  #idRange = { first: 0, next: () => Number.POSITIVE_INFINITY };
 
   /** The numbers that occur in SQL which uses transaction ids. */
   readonly #literals = new Set<string>();
 
   /** Starts a scenario. `next` must return the server's next transaction id whenever it is called. */
   begin(next: () => number): void {
-    this.#idRange = [next(), next];
+    this.#idRange = { first: next(), next };
   }
 
   /** Records the numeric literals in SQL that uses transaction ids, to distinguish them from server-assigned ids. */
@@ -80,21 +80,25 @@ export class ServerIds {
     const [bounds = ''] = arrayBounds.exec(text) ?? [];
     const renumbered = text.slice(bounds.length).replaceAll(/\d+/g, (id) => {
       if (id === '0') return id;
-      const known = numbers.get(id) ?? (kind === 'object' ? String(numbers.size + 1) : this.#assignNumber(Number(id)));
-      numbers.set(id, known);
-      return known;
+      const stableNumber =
+        numbers.get(id) ?? (kind === 'object' ? String(numbers.size + 1) : this.#assignNumber(Number(id)));
+      numbers.set(id, stableNumber);
+      return stableNumber;
     });
     return bounds + renumbered;
   }
 
   #assignNumber(id: number): string {
-    const [first, next] = this.#idRange;
+    const { first, next } = this.#idRange;
     // `next()` itself counts as a server id, because a snapshot contains it.
-    if ((id < first || id > next()) && this.#literals.has(String(id))) return String(id);
+    const isOutsideScenario = id < first || id > next();
+    if (isOutsideScenario && this.#literals.has(String(id))) return String(id);
     const assigned = this.#numbers.transaction;
-    const below = [...assigned].flatMap(([other, number]) => (Number(other) < id ? [Number(number)] : []));
+    const numbersOfSmallerIds = [...assigned].flatMap(([other, number]) =>
+      Number(other) < id ? [Number(number)] : [],
+    );
     const taken = new Set(assigned.values());
-    let number = below.reduce((max, value) => Math.max(max, value), 0) + 1;
+    let number = numbersOfSmallerIds.reduce((max, value) => Math.max(max, value), 0) + 1;
     while (taken.has(String(number))) number++;
     return String(number);
   }

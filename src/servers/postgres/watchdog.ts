@@ -14,7 +14,7 @@ const pollMilliseconds = 25;
 const freeMilliseconds = 5;
 
 /** A statement that uses no CPU is stopped too, but only when its wall-clock time exceeds limit * this factor. */
-const waitingFactor = 10;
+const wallClockFactor = 10;
 
 /** Wall-clock time and the CPU time of the process, in milliseconds. */
 interface TimeSample {
@@ -34,10 +34,10 @@ export class Watchdog {
   /** The time counted for the scenario's earlier statements. */
   #busyBefore = noTime;
   #statementSince = noTime;
-  #statement = 0;
+  #statementNumber = 0;
   /** The statement that was over its limit at the last poll. */
   #overdueStatement: number | null = null;
-  #polling = false;
+  #isPolling = false;
 
   constructor(
     readonly host: Host,
@@ -58,9 +58,9 @@ export class Watchdog {
   beginStatement(): void {
     if (this.#busySince !== null) this.pause();
     this.#statementSince = this.#now();
-    this.#statement++;
+    this.#statementNumber++;
     this.#busySince = this.#statementSince;
-    if (!this.#polling) this.#schedulePoll();
+    if (!this.#isPolling) this.#schedulePoll();
   }
 
   /** Stops counting time until the next statement. */
@@ -70,9 +70,9 @@ export class Watchdog {
   }
 
   #schedulePoll(): void {
-    this.#polling = true;
+    this.#isPolling = true;
     this.host.setTimer(pollMilliseconds, () => {
-      this.#polling = false;
+      this.#isPolling = false;
       this.#poll();
       if (this.#busySince !== null) this.#schedulePoll();
     });
@@ -87,11 +87,11 @@ export class Watchdog {
       this.onExceeded(new LimitExceeded('scenario-time', scenarioMilliseconds, 'ms'));
     } else if (!exceeds(difference(this.#now(), this.#statementSince), statementMilliseconds)) {
       this.#overdueStatement = null;
-    } else if (this.#overdueStatement === this.#statement) {
+    } else if (this.#overdueStatement === this.#statementNumber) {
       this.onExceeded(new LimitExceeded('statement-time', statementMilliseconds, 'ms'));
     } else {
       // If the main thread was busy, the reply may already be queued. Wait for the next poll.
-      this.#overdueStatement = this.#statement;
+      this.#overdueStatement = this.#statementNumber;
     }
   }
 
@@ -119,5 +119,5 @@ function difference(later: TimeSample, earlier: TimeSample): TimeSample {
  * other threads.
  */
 function exceeds({ wall, cpu }: TimeSample, limit: number): boolean {
-  return wall > limit && (cpu > limit || wall > waitingFactor * limit);
+  return wall > limit && (cpu > limit || wall > wallClockFactor * limit);
 }

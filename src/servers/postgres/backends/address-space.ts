@@ -13,6 +13,8 @@ const chunk = { sizeOffset: 4, flags: 7, inUse: 2, freeHeaderBytes: 32 };
 
 /** A smaller free chunk is copied, because that is faster than skipping it. */
 const skippedChunkBytes = 16 * 1024;
+/** The share of extra room in an image, so that a growing heap does not need a new buffer each time. */
+const imageSlack = 0.25;
 
 /** The private memory of a backend. */
 export class PrivateImage extends Image {
@@ -40,15 +42,16 @@ export class AddressSpace {
     this.#globals = [pgliteBuild.globalsStart, this.#stackTop - pgliteBuild.stackBytes];
     this.#librariesEnd = this.#stackTop;
     const sharedStart = this.#stackTop + libraryBytes;
-    this.shared = [sharedStart, sharedStart + sharedBytes];
-    memory.write(memory.call('emscripten_get_sbrk_ptr'), this.shared[1]);
+    const heapStart = sharedStart + sharedBytes;
+    this.shared = [sharedStart, heapStart];
+    memory.write(memory.call('emscripten_get_sbrk_ptr'), heapStart);
   }
 
   save(image: PrivateImage): void {
     image.stackPointer = this.memory.stackPointer;
     image.librariesEnd = this.#librariesEnd;
     const stackAndLibraries: Range = [image.stackPointer, this.#librariesEnd];
-    image.save(this.memory, [this.#globals, stackAndLibraries, ...this.#usedHeap()], 0.25);
+    image.save(this.memory, [this.#globals, stackAndLibraries, ...this.#usedHeap()], imageSlack);
   }
 
   load(image: PrivateImage): void {
@@ -62,7 +65,8 @@ export class AddressSpace {
   /** Reserves room for the C globals of a library. It is loaded once, so they need the same address in all backends. */
   allocateLibraryData(size: number): number {
     const start = this.#librariesEnd;
-    assume(start + size <= this.shared[0], `the data of all libraries fits into ${libraryBytes} bytes`);
+    const [sharedStart] = this.shared;
+    assume(start + size <= sharedStart, `the data of all libraries fits into ${libraryBytes} bytes`);
     this.#librariesEnd += size;
     return start;
   }
@@ -81,19 +85,20 @@ export class AddressSpace {
     const { view } = this.memory;
     const heapEnd = this.memory.read(this.memory.call('emscripten_get_sbrk_ptr'));
     const ranges: Range[] = [];
-    let start = this.shared[1];
-    let at = start;
-    while (at < heapEnd) {
-      const head = view.getUint32(at + chunk.sizeOffset, true);
-      const size = head & ~chunk.flags;
+    const [, heapStart] = this.shared;
+    let start = heapStart;
+    let chunkStart = start;
+    while (chunkStart < heapEnd) {
+      const sizeAndFlags = view.getUint32(chunkStart + chunk.sizeOffset, true);
+      const size = sizeAndFlags & ~chunk.flags;
       assume(size > 0, 'the heap is one sequence of dlmalloc chunks');
-      if ((head & chunk.inUse) === 0 && size >= skippedChunkBytes) {
-        ranges.push([start, at + chunk.freeHeaderBytes]);
-        start = at + size;
+      if ((sizeAndFlags & chunk.inUse) === 0 && size >= skippedChunkBytes) {
+        ranges.push([start, chunkStart + chunk.freeHeaderBytes]);
+        start = chunkStart + size;
       }
-      at += size;
+      chunkStart += size;
     }
-    assume(at === heapEnd, 'the last dlmalloc chunk ends with the heap');
+    assume(chunkStart === heapEnd, 'the last dlmalloc chunk ends with the heap');
     return [...ranges, [start, heapEnd]];
   }
 }

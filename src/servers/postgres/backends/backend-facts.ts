@@ -28,8 +28,8 @@ export const idleFacts: BackendFacts = {
 export function readFacts(memory: Memory): BackendFacts {
   const isInTransaction = memory.call('IsTransactionBlock') !== 0;
   const isAborted = memory.call('IsAbortedTransactionBlockState') !== 0;
-  const canGoOn = isInTransaction && (!isAborted || memory.call('GetCurrentTransactionNestLevel') > 1);
-  const level = canGoOn ? memory.get('XactIsoLevel') : 0;
+  const isUsable = isInTransaction && (!isAborted || memory.call('GetCurrentTransactionNestLevel') > 1);
+  const level = isUsable ? memory.get('XactIsoLevel') : 0;
   return {
     isInTransaction,
     ownsLockTableEntries: ownsLockTableEntries(memory),

@@ -25,16 +25,16 @@ export class Backend {
   readonly #kernel: Kernel;
   readonly #process: Process;
   /** The address of its row of `pg_stat_activity`. */
-  readonly #activity: number;
-  readonly #initialSettings: number;
+  readonly #activityRow: number;
+  readonly #initialSettingCount: number;
   #facts: BackendFacts = idleFacts;
 
   /** `process` must be current. Use `Cluster.fork()` to create a backend. */
   constructor(kernel: Kernel, process: Process) {
     this.#kernel = kernel;
     this.#process = process;
-    this.#activity = kernel.memory.get('MyBEEntry');
-    this.#initialSettings = readFacts(kernel.memory).settingCount;
+    this.#activityRow = kernel.memory.get('MyBEEntry');
+    this.#initialSettingCount = readFacts(kernel.memory).settingCount;
   }
 
   get pid(): number {
@@ -56,8 +56,9 @@ export class Backend {
 
   /** Whether it waits, and another backend has set its latch or sent it a signal. */
   get canResume(): boolean {
-    const { request, signals: pending } = this.#process;
-    return request?.wait ? pending.length > 0 || this.#kernel.memory.read(request.wait.latch) !== 0 : false;
+    const { request, signals: pendingSignals } = this.#process;
+    if (!request?.wait) return false;
+    return pendingSignals.length > 0 || this.#kernel.memory.read(request.wait.latch) !== 0;
   }
 
   /** Whether another backend might have to wait for this one. */
@@ -72,7 +73,7 @@ export class Backend {
 
   /** Whether a SET or a library has defined a custom setting. Nothing removes one from a backend. */
   get hasCustomSettings(): boolean {
-    return this.#facts.settingCount > this.#initialSettings;
+    return this.#facts.settingCount > this.#initialSettingCount;
   }
 
   /** The size of its private memory when that was last saved. */
@@ -87,20 +88,22 @@ export class Backend {
 
   /** Hides it from `pg_stat_activity`, or shows it again. */
   setVisible(isVisible: boolean): void {
-    this.#kernel.memory.write(this.#activity + offsets.PgBackendStatus.st_procpid, isVisible ? this.pid : 0);
+    this.#kernel.memory.write(this.#activityRow + offsets.PgBackendStatus.st_procpid, isVisible ? this.pid : 0);
   }
 
   /** Reads a setting without a query. Null if it is undefined. */
   readSetting(name: string): string | null {
-    return this.#inspect(({ memory }) => {
-      const value = memory.call('GetConfigOption', name, 1, 0);
+    return this.#runWhileIdle(({ memory }) => {
+      const missingOk = 1;
+      const restrictPrivileged = 0;
+      const value = memory.call('GetConfigOption', name, missingOk, restrictPrivileged);
       return value === 0 ? null : memory.readString(value);
     });
   }
 
   /** Commits an empty transaction that has an id. The backend must not be in a transaction. */
   useTransactionId(): void {
-    this.#inspect(({ memory }) => {
+    this.#runWhileIdle(({ memory }) => {
       this.#process.isDirty = true;
       memory.call('StartTransactionCommand');
       memory.call('GetTopFullTransactionId');
@@ -114,12 +117,12 @@ export class Backend {
    */
   send(messages: Uint8Array, client: BackendClient, mayWait: boolean): void {
     const kernel = this.#kernel;
-    this.#inspect(() => {
+    this.#runWhileIdle(() => {
       if (mayWait) kernel.saveCurrent();
-      const pending = this.#process.signals.splice(0);
+      const pendingSignals = this.#process.signals.splice(0);
       this.#process.request = {
         input: platform.concatBytes([messages, flushMessage]),
-        signals: pending,
+        signals: pendingSignals,
         client,
         recording: mayWait ? new Recording(kernel.memory) : null,
         sharedAtStart: mayWait ? kernel.saveShared() : null,
@@ -136,8 +139,8 @@ export class Backend {
     const kernel = this.#kernel;
     const request = present(this.#process.request, 'waiting request');
     kernel.guard(() => {
-      const pending = this.#process.signals.splice(0);
-      request.wakeUps.push({ shared: kernel.saveShared(), isReduced: false, signals: pending, error });
+      const pendingSignals = this.#process.signals.splice(0);
+      request.wakeUps.push({ shared: kernel.saveShared(), isReduced: false, signals: pendingSignals, error });
       request.wakeUpsPassed = 0;
       request.wait = null;
       request.recording?.rewind();
@@ -160,11 +163,11 @@ export class Backend {
     assert(this.hasExited, `backend ${this.pid} did not exit`);
   }
 
-  #inspect<Result>(read: (kernel: Kernel) => Result): Result {
+  #runWhileIdle<Result>(work: (kernel: Kernel) => Result): Result {
     assert(!this.isWaiting && !this.hasExited, `backend ${this.pid} is not idle`);
     return this.#kernel.guard(() => {
       this.#kernel.switchTo(this.#process);
-      return read(this.#kernel);
+      return work(this.#kernel);
     });
   }
 

@@ -23,38 +23,38 @@ const functionKind = 0;
 const preambleBytes = 8;
 
 class Reader {
-  at = preambleBytes;
+  position = preambleBytes;
   readonly #decoder = new TextDecoder();
 
   constructor(readonly bytes: Uint8Array) {}
 
   /** Reads an unsigned LEB128 number. */
-  number(): number {
+  readNumber(): number {
     let value = 0;
     for (let scale = 1; ; scale *= 0x80) {
-      const byte = this.bytes[this.at++] ?? 0;
+      const byte = this.bytes[this.position++] ?? 0;
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) return value;
     }
   }
 
   /** Reads bytes that are preceded by their length. */
-  block(): Uint8Array {
-    const length = this.number();
-    this.at += length;
-    return this.bytes.subarray(this.at - length, this.at);
+  readBlock(): Uint8Array {
+    const length = this.readNumber();
+    this.position += length;
+    return this.bytes.subarray(this.position - length, this.position);
   }
 
-  name(): string {
-    return this.#decoder.decode(this.block());
+  readName(): string {
+    return this.#decoder.decode(this.readBlock());
   }
 
   /** Skips to the section `id`, and returns the number of its entries. */
   enterSection(id: number): number {
-    this.at = preambleBytes;
-    while (this.at < this.bytes.length && this.number() !== id) this.block();
-    this.number();
-    return this.number();
+    this.position = preambleBytes;
+    while (this.position < this.bytes.length && this.readNumber() !== id) this.readBlock();
+    this.readNumber();
+    return this.readNumber();
   }
 }
 
@@ -69,34 +69,34 @@ export function redirectHooks(wasm: Uint8Array): void {
   const remaining = new Map(hooks.map((hook) => [indexes.get(hook), hook]));
   const end = imported.length + reader.enterSection(sections.code);
   for (let index = imported.length; index < end; index++) {
-    const length = reader.number();
+    const length = reader.readNumber();
     const hook = remaining.get(index);
-    if (hook) writeCall(wasm.subarray(reader.at, reader.at + length), hook, target);
+    if (hook) writeCall(wasm.subarray(reader.position, reader.position + length), hook, target);
     remaining.delete(index);
-    reader.at += length;
+    reader.position += length;
   }
   assume(remaining.size === 0, `it exports ${[...remaining.values()].join(', ')}`);
 }
 
 function readImportedFunctions(reader: Reader): string[] {
   const names: string[] = [];
-  for (let left = reader.enterSection(sections.imports); left > 0; left--) {
-    reader.block();
-    const name = reader.name();
-    const isFunction = reader.number() === functionKind;
+  for (let remainingEntries = reader.enterSection(sections.imports); remainingEntries > 0; remainingEntries--) {
+    reader.readBlock();
+    const name = reader.readName();
+    const isFunction = reader.readNumber() === functionKind;
     if (isFunction) names.push(name);
     // A function has a type. The only other import is the memory, with flags, a minimum and a maximum.
-    for (let fields = isFunction ? 1 : 3; fields > 0; fields--) reader.number();
+    for (let fields = isFunction ? 1 : 3; fields > 0; fields--) reader.readNumber();
   }
   return names;
 }
 
 function readExportedFunctions(reader: Reader): Map<string, number> {
   const indexes = new Map<string, number>();
-  for (let left = reader.enterSection(sections.exports); left > 0; left--) {
-    const name = reader.name();
-    const kind = reader.number();
-    const index = reader.number();
+  for (let remainingEntries = reader.enterSection(sections.exports); remainingEntries > 0; remainingEntries--) {
+    const name = reader.readName();
+    const kind = reader.readNumber();
+    const index = reader.readNumber();
     if (kind === functionKind) indexes.set(name, index);
   }
   return indexes;
@@ -108,7 +108,8 @@ function writeCall(body: Uint8Array, hook: Hook, target: number): void {
   for (let parameter = 0; parameter < hookImportParameters - 1; parameter++) {
     code.push(...(parameter < parameterCounts[hook] ? [opcodes.localGet, parameter] : [opcodes.i32Const, 0]));
   }
-  code.push(opcodes.call, (target & 0x7f) | 0x80, target >> 7);
+  const targetAsLeb128 = [(target & 0x7f) | 0x80, target >> 7];
+  code.push(opcodes.call, ...targetAsLeb128);
   assume(code.length < body.length, `the body of ${hook} has room for a call`);
   body.fill(opcodes.nop).set(code);
   body[body.length - 1] = opcodes.end;

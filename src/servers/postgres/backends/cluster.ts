@@ -49,7 +49,7 @@ export class Cluster {
   #inheritedFiles: readonly unknown[] = [];
   /** The shared memory of the running backends, while a new one replays the startup. */
   #liveShared: Image | null = null;
-  readonly #transactionCallbacks: readonly [transaction: number, subtransaction: number];
+  readonly #transactionCallbacks: { readonly transaction: number; readonly subtransaction: number };
 
   static async start({ module, dataFiles, settings, maxBackends }: ClusterOptions): Promise<Cluster> {
     let kernel: Kernel | null = null;
@@ -58,8 +58,12 @@ export class Cluster {
       wrapImports(imports, () => kernel);
     });
     kernel = new Kernel(runtime, space, lastLogLine);
-    const required = [`max_connections=${maxBackends}`, 'shared_memory_type=sysv', 'dynamic_shared_memory_type=sysv'];
-    const configuration = new TextEncoder().encode([...settings, ...required].join('\n'));
+    const requiredSettings = [
+      `max_connections=${maxBackends}`,
+      'shared_memory_type=sysv',
+      'dynamic_shared_memory_type=sysv',
+    ];
+    const configuration = new TextEncoder().encode([...settings, ...requiredSettings].join('\n'));
     writeFiles(kernel, dataDirectory, new Map([...dataFiles, ['postgresql.conf', configuration]]));
     return new Cluster(kernel, startArguments, maxBackends);
   }
@@ -73,13 +77,13 @@ export class Cluster {
     this.#kernel = kernel;
     this.#arguments = [...startArguments, '-D', dataDirectory, 'postgres'];
     this.#startup = new Recording(memory);
-    this.#transactionCallbacks = [
-      runtime.addFunction((event) => this.#report(transactionEvents[event]), 'vii'),
-      runtime.addFunction((event) => this.#report(subtransactionEvents[event]), 'viiii'),
-    ];
-    const requestRoom = () => memory.call('RequestAddinShmemSpace', spareSharedBytes);
+    this.#transactionCallbacks = {
+      transaction: runtime.addFunction((event) => this.#report(transactionEvents[event]), 'vii'),
+      subtransaction: runtime.addFunction((event) => this.#report(subtransactionEvents[event]), 'viiii'),
+    };
+    const requestSharedMemory = () => memory.call('RequestAddinShmemSpace', spareSharedBytes);
     const joinServer = () => this.#joinServer();
-    memory.set('shmem_request_hook', runtime.addFunction(requestRoom, 'v'));
+    memory.set('shmem_request_hook', runtime.addFunction(requestSharedMemory, 'v'));
     memory.set('shmem_startup_hook', runtime.addFunction(joinServer, 'v'));
     memory.call('pgl_setPGliteActive', 1);
     space.save(this.#beforeMain);
@@ -158,8 +162,8 @@ export class Cluster {
     // From now on, it reports changed settings.
     memory.call('pgl_sendConnData');
     memory.call('pgl_pq_flush');
-    memory.call('RegisterXactCallback', this.#transactionCallbacks[0], 0);
-    memory.call('RegisterSubXactCallback', this.#transactionCallbacks[1], 0);
+    memory.call('RegisterXactCallback', this.#transactionCallbacks.transaction, 0);
+    memory.call('RegisterSubXactCallback', this.#transactionCallbacks.subtransaction, 0);
     memory.write(memory.get('MyBEEntry') + offsets.PgBackendStatus.st_backendType, backendTypes.client);
     process.request = null;
     process.state = 'running';
@@ -189,7 +193,7 @@ export class Cluster {
     this.#liveShared.load(memory);
     kernel.sharedImages.release(this.#liveShared);
     // Under a postmaster, it skips recovery. As a checkpointer, it handles its own sync requests.
-    setProcessType(kernel, true, backendTypes.checkpointer);
+    setProcessType(kernel, backendTypes.checkpointer, { isUnderPostmaster: true });
   }
 
   #report(event: TransactionEvent | undefined): void {
@@ -203,19 +207,20 @@ export class Cluster {
 }
 
 /** `InitPostgres()` opens this file after it has skipped recovery. As a standalone backend, it skips authentication too. */
-function endRecoveryBypass(imports: Imports, kernelOf: () => Kernel | null): void {
+function endRecoveryBypass(imports: Imports, getKernel: () => Kernel | null): void {
   const open = present(imports.__syscall_openat, 'open');
   const wrapper = (...args: number[]) => {
-    const kernel = kernelOf();
-    if (kernel?.current?.state === 'starting' && kernel.memory.readString(args[1] ?? 0).endsWith('pg_filenode.map')) {
-      setProcessType(kernel, false, backendTypes.standalone);
+    const kernel = getKernel();
+    const [, pathAddress = 0] = args;
+    if (kernel?.current?.state === 'starting' && kernel.memory.readString(pathAddress).endsWith('pg_filenode.map')) {
+      setProcessType(kernel, backendTypes.standalone, { isUnderPostmaster: false });
     }
     return open(...args);
   };
   imports.__syscall_openat = Object.assign(wrapper, open);
 }
 
-function setProcessType({ memory }: Kernel, isUnderPostmaster: boolean, type: number): void {
+function setProcessType({ memory }: Kernel, type: number, { isUnderPostmaster }: { isUnderPostmaster: boolean }): void {
   memory.bytes[memory.addressOf('IsUnderPostmaster')] = Number(isUnderPostmaster);
   memory.set('MyBackendType', type);
 }

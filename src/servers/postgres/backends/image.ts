@@ -2,6 +2,7 @@ import type { Memory, Range } from './memory.js';
 
 /** The unit in which {@link Image.findChanges} compares. */
 const blockBytes = 1024;
+const wordBytes = Int32Array.BYTES_PER_ELEMENT;
 
 /** A copy of some ranges of the memory. Its buffer is reused, because allocating takes longer than copying. */
 export class Image {
@@ -16,41 +17,43 @@ export class Image {
   /** `slack` is the share of extra room in a new buffer. */
   save({ bytes }: Memory, ranges: readonly Range[], slack = 0): this {
     const size = ranges.reduce((sum, [start, end]) => sum + end - start, 0);
-    if (size > this.#data.length || 2 * size < this.#data.length) {
+    const isTooSmall = this.#data.length < size;
+    const isTooLarge = this.#data.length > 2 * size;
+    if (isTooSmall || isTooLarge) {
       this.#data = new Uint8Array(Math.ceil(size * (1 + slack)));
     }
-    let at = 0;
+    let offset = 0;
     for (const [start, end] of ranges) {
-      this.#data.set(bytes.subarray(start, end), at);
-      at += end - start;
+      this.#data.set(bytes.subarray(start, end), offset);
+      offset += end - start;
     }
     this.#ranges = ranges;
     return this;
   }
 
   load({ bytes }: Memory): void {
-    let at = 0;
+    let offset = 0;
     for (const [start, end] of this.#ranges) {
-      bytes.set(this.#data.subarray(at, at + end - start), start);
-      at += end - start;
+      bytes.set(this.#data.subarray(offset, offset + end - start), start);
+      offset += end - start;
     }
   }
 
   /** The ranges in which the memory differs from this image. All saved ranges must be aligned to four bytes. */
   findChanges({ bytes }: Memory): Range[] {
     const current = new Int32Array(bytes.buffer);
-    const saved = new Int32Array(this.#data.buffer, 0, this.#data.length >> 2);
+    const saved = new Int32Array(this.#data.buffer, 0, Math.floor(this.#data.length / wordBytes));
     const changes: Range[] = [];
-    let at = 0;
+    let offset = 0;
     for (const [start, end] of this.#ranges) {
-      const shift = (at - start) / 4;
+      const savedWordOffset = (offset - start) / wordBytes;
       for (let block = start; block < end; block += blockBytes) {
         const blockEnd = Math.min(block + blockBytes, end);
-        let word = block / 4;
-        while (word < blockEnd / 4 && current[word] === saved[word + shift]) word++;
-        if (word < blockEnd / 4) changes.push([block, blockEnd]);
+        let word = block / wordBytes;
+        while (word < blockEnd / wordBytes && current[word] === saved[word + savedWordOffset]) word++;
+        if (word < blockEnd / wordBytes) changes.push([block, blockEnd]);
       }
-      at += end - start;
+      offset += end - start;
     }
     return changes;
   }

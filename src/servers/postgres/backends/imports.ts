@@ -17,11 +17,11 @@ export function wrapImports(imports: Imports, kernel: () => Kernel | null): void
   useVirtualClock(imports, kernel);
   for (const [name, run] of Object.entries(imports)) {
     if (typeof run !== 'function' || isRepeatable(name)) continue;
-    const described = describeSystemCall(name, () => (kernel() as Kernel).memory);
-    const call: SystemCall = { name, run, ...described };
+    const description = describeSystemCall(name, () => (kernel() as Kernel).memory);
+    const call: SystemCall = { name, run, ...description };
     const wrapper = (...args: number[]) => {
       const recording = kernel()?.current?.request?.recording;
-      if (!described) recording?.abandon(`it has called ${name}`);
+      if (!description) recording?.abandon(`it has called ${name}`);
       return recording ? recording.call(call, args) : run(...args);
     };
     // Emscripten reads the signature from a property.

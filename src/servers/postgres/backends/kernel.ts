@@ -10,11 +10,15 @@ import type { SystemCall } from './recording.js';
 import { SharedMemory } from './shared-memory.js';
 import { rangeAt } from './system-calls.js';
 
+const maxPooledImages = 8;
+/** The share of extra room in a copy of the shared memory, which grows with the lock tables. */
+const sharedImageSlack = 0.1;
+
 /** The state that all backends share, and the context switch between them. */
 export class Kernel {
   readonly memory: Memory;
   readonly shared: SharedMemory;
-  readonly sharedImages = new ImagePool(8);
+  readonly sharedImages = new ImagePool(maxPooledImages);
   readonly processes = new Map<number, Process>();
   /** The process whose private memory is loaded. */
   current: Process | null = null;
@@ -96,7 +100,7 @@ export class Kernel {
   }
 
   saveShared(): Image {
-    return this.sharedImages.take().save(this.memory, this.shared.ranges, 0.1);
+    return this.sharedImages.take().save(this.memory, this.shared.ranges, sharedImageSlack);
   }
 
   #addSocketFunction(call: SystemCall): number {

@@ -52,7 +52,8 @@ export class Recording {
     if (this.whyNotReplayable !== null) return result;
     const ranges = call.output?.(args, result) ?? [];
     const output = ranges.length > 0 ? new Image().save(this.memory, ranges) : null;
-    this.#position = this.#entries.push({ name: call.name, args, result, output });
+    this.#entries.push({ name: call.name, args, result, output });
+    this.#position = this.#entries.length;
     this.#bytes += entryBytes + (output?.byteLength ?? 0);
     if (this.#bytes > maxBytes) this.abandon(`it has read more than ${maxBytes} bytes`);
     return result;

@@ -30,50 +30,52 @@ interface Transaction {
  */
 export function readSerializableState(memory: Memory): SerializableState {
   const all = readTransactions(memory);
-  const running = all.filter((transaction) => !has(transaction, 'committed'));
-  const viable = running.filter((transaction) => !has(transaction, 'doomed'));
-  const oldestSnapshot = Math.min(...viable.map(({ horizon }) => horizon));
+  const running = all.filter((transaction) => !hasFlag(transaction, 'committed'));
+  const notDoomed = running.filter((transaction) => !hasFlag(transaction, 'doomed'));
+  const oldestSnapshot = Math.min(...notDoomed.map(({ horizon }) => horizon));
   const writers = all
     .filter(
       (transaction) =>
-        has(transaction, 'committed') && !has(transaction, 'readOnly') && transaction.preparedAt > oldestSnapshot,
+        hasFlag(transaction, 'committed') &&
+        !hasFlag(transaction, 'readOnly') &&
+        transaction.preparedAt > oldestSnapshot,
     )
     .sort((one, other) => one.preparedAt - other.preparedAt);
   const countWritersBefore = ({ horizon }: Transaction) =>
     writers.filter((writer) => writer.preparedAt <= horizon).length;
   const readers = all.filter(
     (transaction) =>
-      has(transaction, 'committed') && has(transaction, 'readOnly') && countWritersBefore(transaction) > 0,
+      hasFlag(transaction, 'committed') && hasFlag(transaction, 'readOnly') && countWritersBefore(transaction) > 0,
   );
-  const peers = [...writers, ...readers, ...viable].map(({ address }) => address);
-  const readPeers = (head: number, link: number, peer: number) =>
-    readList(memory, head, link)
-      .map((entry) => peers.indexOf(memory.read(entry + peer)))
+  const peers = [...writers, ...readers, ...notDoomed].map(({ address }) => address);
+  const readPeerIndexes = (head: number, linkOffset: number, peerOffset: number) =>
+    readList(memory, head, linkOffset)
+      .map((entry) => peers.indexOf(memory.read(entry + peerOffset)))
       .filter((index) => index >= 0);
   const describeRunning = (transaction: Transaction) => {
     const { address } = transaction;
-    const outgoing = readPeers(address + xact.outConflicts, conflict.outLink, conflict.sxactIn);
-    const incoming = readPeers(address + xact.inConflicts, conflict.inLink, conflict.sxactOut);
+    const outgoing = readPeerIndexes(address + xact.outConflicts, conflict.outLink, conflict.sxactIn);
+    const incoming = readPeerIndexes(address + xact.inConflicts, conflict.inLink, conflict.sxactOut);
     // A commit dooms its running readers in this order.
     const runningReaders = incoming.filter((index) => index >= writers.length + readers.length);
     return [transaction.flags, countWritersBefore(transaction), outgoing.sort(), incoming.sort(), runningReaders];
   };
   const description = JSON.stringify([
-    writers.map((writer) => (has(writer, 'conflictOut') ? countWritersBefore(writer) : null)),
+    writers.map((writer) => (hasFlag(writer, 'conflictOut') ? countWritersBefore(writer) : null)),
     readers.map(countWritersBefore),
-    running.map((transaction) => (has(transaction, 'doomed') ? null : describeRunning(transaction))),
+    running.map((transaction) => (hasFlag(transaction, 'doomed') ? null : describeRunning(transaction))),
   ]);
   const transactions = [...writers, ...readers, ...running].map((transaction) => {
     const field = (name: keyof typeof xact) => memory.read(transaction.address + xact[name]);
     return {
       id: `${field('procNumber')}/${field('localTransactionId')}/${transaction.address}`,
-      pid: has(transaction, 'committed') ? null : field('pid'),
+      pid: hasFlag(transaction, 'committed') ? null : field('pid'),
     };
   });
   return { transactions, description };
 }
 
-function has({ flags }: Transaction, flag: keyof typeof flagBits): boolean {
+function hasFlag({ flags }: Transaction, flag: keyof typeof flagBits): boolean {
   return (flags & flagBits[flag]) !== 0;
 }
 

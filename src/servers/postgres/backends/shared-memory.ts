@@ -25,14 +25,15 @@ export class SharedMemory {
     readonly memory: Memory,
     readonly region: Range,
   ) {
-    this.#end = alignUp(region[0]);
+    const [regionStart] = region;
+    this.#end = alignUp(regionStart);
   }
 
   /** The ranges in use. The unallocated end of the main segment, into which the lock tables grow, is left out. */
   get ranges(): Range[] {
     return this.#segments.flatMap(({ key, start, size }, index): Range[] => {
-      const used = index === 0 ? this.memory.read(start + offsets.PGShmemHeader.freeoffset) : size;
-      return key === null ? [] : [[start, start + alignUp(used)]];
+      const usedBytes = index === 0 ? this.memory.read(start + offsets.PGShmemHeader.freeoffset) : size;
+      return key === null ? [] : [[start, start + alignUp(usedBytes)]];
     });
   }
 
@@ -48,7 +49,8 @@ export class SharedMemory {
       return removed.start;
     }
     const start = this.#end;
-    if (start + alignUp(size) > this.region[1]) return -errors.ENOMEM;
+    const [, regionEnd] = this.region;
+    if (start + alignUp(size) > regionEnd) return -errors.ENOMEM;
     this.#end += alignUp(size);
     this.#segments.push({ key, start, size });
     return start;

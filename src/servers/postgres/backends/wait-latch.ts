@@ -12,17 +12,24 @@ const notYetChecked = 0;
 const errorLevel = 21;
 
 /** The latest wake-ups that keep all shared memory, because comparing it takes longer than copying it. */
-const wholeWakeUps = 3;
+const maxFullCopyWakeUps = 3;
 
 /** Thrown through PostgreSQL's frames to abandon them. */
 export class Sleep {}
 
 /** Replaces `WaitLatch()`, in which a backend sleeps until another one sets its latch. */
-export function waitLatch(kernel: Kernel, latch: number, wakeEvents: number, _timeout: number, info: number): number {
+export function waitLatch(
+  kernel: Kernel,
+  latch: number,
+  wakeEvents: number,
+  _timeout: number,
+  waitEventInfo: number,
+): number {
   const { memory } = kernel;
   if (memory.read(latch) !== 0) return events.WL_LATCH_SET;
   if (wakeEvents & events.WL_TIMEOUT) return events.WL_TIMEOUT;
-  if (info >>> 24 === lockWaitClass && memory.get('deadlock_state') === notYetChecked) {
+  const waitClass = waitEventInfo >>> 24;
+  if (waitClass === lockWaitClass && memory.get('deadlock_state') === notYetChecked) {
     // This is all that the timer of `deadlock_timeout` does. So the backend that closes a cycle finds it.
     memory.set('got_deadlock_timeout', 1);
     return events.WL_LATCH_SET;
@@ -35,15 +42,16 @@ export function waitLatch(kernel: Kernel, latch: number, wakeEvents: number, _ti
     );
   }
   // A replay must arrive at the same wait, through the same frames.
-  recording.call({ name: 'WaitLatch', run: () => 0 }, [latch, info, memory.stackPointer]);
+  recording.call({ name: 'WaitLatch', run: () => 0 }, [latch, waitEventInfo, memory.stackPointer]);
   const waitEvent = memory.get('my_wait_event_info');
-  memory.write(waitEvent, info);
+  memory.write(waitEvent, waitEventInfo);
   const wakeUp = request.wakeUps[request.wakeUpsPassed++];
   if (!wakeUp) {
     request.wait = { latch, isInSubtransaction: memory.call('GetCurrentTransactionNestLevel') > 1 };
     throw new Sleep();
   }
-  installSharedMemory(kernel, wakeUp, request.wakeUps.length - request.wakeUpsPassed < wholeWakeUps);
+  const isRecent = request.wakeUps.length - request.wakeUpsPassed < maxFullCopyWakeUps;
+  installSharedMemory(kernel, wakeUp, isRecent);
   memory.write(waitEvent, 0);
   for (const signal of wakeUp.signals) deliverSignal(kernel, signal);
   if (wakeUp.error) raiseError(memory, wakeUp.error);
@@ -52,21 +60,29 @@ export function waitLatch(kernel: Kernel, latch: number, wakeEvents: number, _ti
 
 /** A statement may wait many times, so each earlier wake-up is reduced to what other backends changed meanwhile. */
 function installSharedMemory({ memory, sharedImages }: Kernel, wakeUp: WakeUp, isRecent: boolean): void {
-  const whole = wakeUp.shared;
-  const changes = isRecent || wakeUp.isReduced ? null : whole.findChanges(memory);
-  whole.load(memory);
+  const fullCopy = wakeUp.shared;
+  const changes = isRecent || wakeUp.isReduced ? null : fullCopy.findChanges(memory);
+  fullCopy.load(memory);
   if (!changes) return;
   wakeUp.shared = new Image().save(memory, changes);
   wakeUp.isReduced = true;
-  sharedImages.release(whole);
+  sharedImages.release(fullCopy);
 }
 
 /** Does what `ereport(ERROR, ...)` does, and so does not return. */
 function raiseError(memory: Memory, { code, message }: WaitError): void {
   memory.call('errstart', errorLevel, 0);
-  // See MAKE_SQLSTATE.
-  const packed = [...code].reduce((sum, digit, at) => sum + (((digit.charCodeAt(0) - 0x30) & 0x3f) << (6 * at)), 0);
-  memory.call('errcode', packed);
+  memory.call('errcode', packSqlState(code));
   memory.call('errmsg_internal', message.replaceAll('%', '%%'), 0);
   memory.call('errfinish', 0, 0, 0);
+}
+
+/** Packs the characters into six bits each, as `MAKE_SQLSTATE` does. */
+function packSqlState(code: string): number {
+  let packed = 0;
+  for (const [index, character] of [...code].entries()) {
+    const sixBits = (character.charCodeAt(0) - '0'.charCodeAt(0)) & 0x3f;
+    packed += sixBits << (6 * index);
+  }
+  return packed;
 }

@@ -6,7 +6,7 @@ import { EngineBroken } from '../database.js';
 const captureCode = 'IS001';
 
 /** The characters of a session's unreported changes. They are outside PostgreSQL's memory, which has its own limit. */
-const maxSize = 400_000_000;
+const maxHeldSize = 400_000_000;
 
 /** The bytes that a row takes besides its values. */
 export const rowOverhead = 24;
@@ -15,7 +15,7 @@ export const rowOverhead = 24;
  * The body of `write_down()` in PGlite. It sends the change to the client as a notice, at a level that no setting
  * suppresses. No table is written or read, so capturing takes no snapshot and causes no serialization failure.
  */
-export const writeDownAsNotice = `RAISE INFO USING ERRCODE = '${captureCode}', MESSAGE = $3, SCHEMA = $1, TABLE = $2,
+export const captureAsNoticeSql = `RAISE INFO USING ERRCODE = '${captureCode}', MESSAGE = $3, SCHEMA = $1, TABLE = $2,
     DETAIL = coalesce($4, ''), HINT = coalesce($5, '');`;
 
 type Notice = Readonly<Record<'code' | 'message' | 'schema' | 'table' | 'detail' | 'hint', string | undefined>>;
@@ -29,7 +29,7 @@ export class CaptureLog {
   #uncommitted: Row[] = [];
   #committed: Row[] = [];
   /** The number of uncommitted rows at the start of each open subtransaction. */
-  #marks: number[] = [];
+  #subtransactionStarts: number[] = [];
 
   get uncommitted(): readonly Row[] {
     return this.#uncommitted;
@@ -53,25 +53,26 @@ export class CaptureLog {
     const size = rowOverhead + detail.length + hint.length;
     this.#writtenSize += size;
     this.#heldSize += size;
-    if (this.#heldSize > maxSize) throw new EngineBroken(`the changes of a transaction exceed ${maxSize} characters`);
+    if (this.#heldSize > maxHeldSize)
+      throw new EngineBroken(`the changes of a transaction exceed ${maxHeldSize} characters`);
     this.#uncommitted.push([String(++this.#rowCount), schema, table, message, detail || null, hint || null]);
   }
 
   onTransaction(event: TransactionEvent): void {
     switch (event) {
       case 'start-sub':
-        this.#marks.push(this.#uncommitted.length);
+        this.#subtransactionStarts.push(this.#uncommitted.length);
         return;
       case 'commit-sub':
-        this.#marks.pop();
+        this.#subtransactionStarts.pop();
         return;
       case 'abort-sub':
-        this.#uncommitted.length = this.#marks.pop() ?? 0;
+        this.#uncommitted.length = this.#subtransactionStarts.pop() ?? 0;
         return;
       default:
         if (event === 'commit') for (const row of this.#uncommitted) this.#committed.push(row);
         this.#uncommitted = [];
-        this.#marks = [];
+        this.#subtransactionStarts = [];
         if (this.#committed.length === 0) this.#heldSize = 0;
     }
   }

@@ -21,7 +21,7 @@ export function tablesQuery(database: string): string {
 
 /** Whether {@link tablesQuery} found a table that needs `capture_listed`: one with partitions or virtual columns. */
 export function needsColumnLists(tables: readonly Row[]): boolean {
-  return tables.some(([, kind, , virtual]) => kind === 'p' || virtual === 't');
+  return tables.some(([, kind, , hasVirtualColumn]) => kind === 'p' || hasVirtualColumn === 't');
 }
 
 /** Selects the column list to pass to `capture_listed`, for each table that needs it. */
@@ -46,20 +46,20 @@ export function captureStatements(
   columnLists: readonly Row[],
   { database, shared, roles }: { database: string; shared: string; roles: DatabaseRoles },
 ): { tables: Table[]; statements: string[] } {
-  const columns = new Map(columnLists.map(([name, list]) => [name, list]));
+  const columns = new Map(columnLists.map(([name, columnList]) => [name, columnList]));
   const tables: Table[] = [];
   const statements: string[] = [];
   for (const [relation = null, kind, isPartition] of relations) {
     const name = present(relation, 'table name');
     const target = `${identifier(database)}.${identifier(name)}`;
     if (isPartition === 't') {
-      const both = `${identifier(roles.session)}, ${identifier(roles.owner)}`;
-      statements.push(`REVOKE TRUNCATE ON ${target} FROM ${both}`);
+      const bothRoles = `${identifier(roles.session)}, ${identifier(roles.owner)}`;
+      statements.push(`REVOKE TRUNCATE ON ${target} FROM ${bothRoles}`);
       continue;
     }
     tables.push({ name, source: kind === 'p' ? target : `ONLY ${target}` });
-    const list = columns.get(name);
-    const capture = list == null ? 'capture()' : `capture_listed(${literal(name)}, ${literal(list)})`;
+    const columnList = columns.get(name);
+    const capture = columnList == null ? 'capture()' : `capture_listed(${literal(name)}, ${literal(columnList)})`;
     // Triggers fire in name order. The "!" lets these capture a row before a user's trigger writes the next one.
     statements.push(
       `CREATE TRIGGER "!inbox_sim_rows" AFTER INSERT OR UPDATE OR DELETE ON ${target}

@@ -9,15 +9,15 @@ const fixedFormats = `SET search_path = pg_catalog, pg_temp SET timezone = 'UTC'
  * - `capture()` records OLD and NEW as text.
  * - `capture_listed(table, columns)` is for tables whose OLD and NEW differ from `SELECT *`: a partition may order its
  *   columns differently, and virtual generated columns are null in a trigger.
- * - `write_down(schema, table, kind, before, after)` runs the engine's `writeDown` for both. PostgreSQL caches a trigger
- *   function's plans per trigger and keeps them after the table is dropped, whereas this ordinary function is planned
- *   only once.
+ * - `write_down(schema, table, kind, before, after)` runs the engine's `recordChangeSql` for both. PostgreSQL
+ *   caches a trigger function's plans per trigger and keeps them after the table is dropped, whereas this ordinary
+ *   function is planned only once.
  */
-export function captureSql(schema: string, writeDown: string): string {
+export function captureSql(schema: string, recordChangeSql: string): string {
   return `
 CREATE FUNCTION ${schema}.write_down(text, text, text, text, text) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
-  ${writeDown}
+  ${recordChangeSql}
   RETURN true;
 END $$;
 

@@ -28,7 +28,7 @@ export class CommitLog {
   add(database: string, captured: readonly Row[], at: Instant): void {
     if (captured.length === 0) return;
     // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
-    const rows = captured.toSorted(([first], [second]) => Number(first) - Number(second));
+    const rows = captured.toSorted(([firstSeq], [secondSeq]) => Number(firstSeq) - Number(secondSeq));
     this.#commits.get(database)?.push({ at, rows });
   }
 
@@ -39,7 +39,8 @@ export class CommitLog {
 
   /** The `count` commits that follow `position`. */
   after(database: string, position: number, count: number): readonly Commit[] {
-    return this.#commitsOf(database).slice(position - firstPosition, position - firstPosition + count);
+    const start = position - firstPosition;
+    return this.#commitsOf(database).slice(start, start + count);
   }
 
   reset(): void {

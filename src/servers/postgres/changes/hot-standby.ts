@@ -7,7 +7,7 @@ interface StandbyError {
   readonly code: string;
   readonly message: string;
   /** If false, the statement runs first, because its own errors take precedence. */
-  readonly immediate: boolean;
+  readonly isImmediate: boolean;
 }
 
 /** The lock modes that a standby allows. None of them blocks reads or replay. */
@@ -29,7 +29,7 @@ export async function executeOnStandby(
 ): Promise<SessionResult> {
   const error = findStandbyError(text);
   if (!error) return send();
-  if (error.immediate) return raise(error.code, error.message);
+  if (error.isImmediate) return raise(error.code, error.message);
   const result = await send();
   return result.answer.kind === 'done' ? raise(error.code, error.message) : result;
 }
@@ -40,29 +40,31 @@ function findStandbyError(text: string): StandbyError | null {
   const [first] = tokens;
   if (isWord(first, 'begin', 'start', 'set')) return checkTransactionMode(tokens);
   if (isWord(first, 'lock') && !hasAllowedLockMode(tokens)) {
-    return { code: '25006', message: 'cannot execute LOCK TABLE during recovery', immediate: true };
+    return { code: '25006', message: 'cannot execute LOCK TABLE during recovery', isImmediate: true };
   }
   if (tokens.some((token) => isWord(token, 'pg_current_xact_id'))) {
-    return { code: '25006', message: 'cannot execute pg_current_xact_id() during recovery', immediate: true };
+    return { code: '25006', message: 'cannot execute pg_current_xact_id() during recovery', isImmediate: true };
   }
   return null;
 }
 
 /** A standby rejects READ WRITE and SERIALIZABLE. For SET, the error "must be called before any query" comes first. */
 function checkTransactionMode(tokens: readonly Token[]): StandbyError | null {
-  const immediate = !isWord(tokens[0], 'set');
-  const writes = tokens.some((token, index) => isWord(token, 'read') && isWord(tokens[index + 1], 'write'));
+  const isImmediate = !isWord(tokens[0], 'set');
+  const namesReadWrite = tokens.some((token, index) => isWord(token, 'read') && isWord(tokens[index + 1], 'write'));
   const setsTo = (name: string, value: RegExp) =>
     tokens.slice(1, 3).some((token) => token.value === name) && value.test(tokens.at(-1)?.value ?? '');
-  const switchesOff = setsTo('transaction_read_only', /^(?:off|false|no|0|f)$/i);
+  const disablesReadOnly = setsTo('transaction_read_only', /^(?:off|false|no|0|f)$/i);
   // A standby accepts new defaults for later transactions.
   if (isWord(tokens[1], 'session') && isWord(tokens[2], 'characteristics')) return null;
-  if (writes || switchesOff) {
-    return { code: '0A000', message: 'cannot set transaction read-write mode during recovery', immediate };
+  if (namesReadWrite || disablesReadOnly) {
+    return { code: '0A000', message: 'cannot set transaction read-write mode during recovery', isImmediate };
   }
-  const namesLevel = tokens.some((token, index) => isWord(token, 'level') && isWord(tokens[index + 1], 'serializable'));
-  if (!namesLevel && !setsTo('transaction_isolation', /^serializable$/i)) return null;
-  return { code: '0A000', message: 'cannot use serializable mode in a hot standby', immediate };
+  const namesSerializable = tokens.some(
+    (token, index) => isWord(token, 'level') && isWord(tokens[index + 1], 'serializable'),
+  );
+  if (!namesSerializable && !setsTo('transaction_isolation', /^serializable$/i)) return null;
+  return { code: '0A000', message: 'cannot use serializable mode in a hot standby', isImmediate };
 }
 
 function hasAllowedLockMode(tokens: readonly Token[]): boolean {

@@ -38,9 +38,10 @@ export class PgliteReplicas {
       this.#log.track(primary);
     }
     // Restore the UUID sequence afterwards, so that adding a replica does not change the scenario's UUIDs.
-    const [[lastValue, called] = []] = admin.runInternal('SELECT last_value, is_called FROM inbox_sim.uuid').rows;
+    const [uuidState = []] = admin.runInternal('SELECT last_value, is_called FROM inbox_sim.uuid').rows;
+    const [lastValue, isCalled] = uuidState;
     define();
-    admin.runInternal(`SELECT pg_catalog.setval('inbox_sim.uuid', ${lastValue}, '${called}')`);
+    admin.runInternal(`SELECT pg_catalog.setval('inbox_sim.uuid', ${lastValue}, '${isCalled}')`);
     admin.runInternalBatch([...makePassiveSql(name, roles.session), ...standbySql(name, primary)]);
     const tables = parseReplicaTables(name, admin.runInternal(replicaTablesQuery(name)).rows);
     for (const table of tables.keys()) {
@@ -63,7 +64,8 @@ export class PgliteReplicas {
     const { primary, tables } = replica;
     const commits = this.#log.after(primary, replica.position, count).map(({ at, rows }) => {
       this.admin.runInternal(replaySql(rows, tables));
-      this.admin.runInternal(setPositionSql(name, ++replica.position, at));
+      replica.position++;
+      this.admin.runInternal(setPositionSql(name, replica.position, at));
       return rows;
     });
     return { primary, commits };

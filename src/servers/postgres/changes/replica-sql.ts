@@ -15,7 +15,7 @@ interface ReplicaTable {
   /** The column names in `SELECT *` order. */
   readonly columns: readonly string[];
   /** The columns that are not generated. */
-  readonly stored: readonly string[];
+  readonly storedColumns: readonly string[];
   /**
    * The primary key columns. Empty if there is no key, or if comparing it needs an extension's `=` operator, which is
    * not visible during replay.
@@ -32,24 +32,32 @@ const replayedAtSequence = '!inbox_sim_replayed_at';
 
 /** Selects the rows that {@link parseReplicaTables} expects. */
 export function replicaTablesQuery(schema: string): string {
-  const names = (where: string) => `(SELECT pg_catalog.string_agg(a.attname, pg_catalog.chr(1) ORDER BY a.attnum)
+  const columnNamesSql = (
+    where: string,
+  ) => `(SELECT pg_catalog.string_agg(a.attname, pg_catalog.chr(1) ORDER BY a.attnum)
     FROM pg_catalog.pg_attribute a WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped AND ${where})`;
-  return `SELECT c.relname, c.relkind, ${names('true')}, ${names("a.attgenerated = ''")}, ${names(`a.attnum = ANY (
+  const allColumns = columnNamesSql('true');
+  const storedColumns = columnNamesSql("a.attgenerated = ''");
+  const keyColumns = columnNamesSql(`a.attnum = ANY (
       (SELECT i.indkey::int2[] FROM pg_catalog.pg_index i WHERE i.indrelid = c.oid AND i.indisprimary
         AND NOT EXISTS (SELECT FROM pg_catalog.pg_opclass o
-          WHERE o.oid = ANY (i.indclass) AND o.opcnamespace <> 'pg_catalog'::regnamespace))::int2[])`)}
-    FROM pg_catalog.pg_class c WHERE c.relnamespace = ${namespace(schema)} AND c.relkind IN ('r', 'p')
+          WHERE o.oid = ANY (i.indclass) AND o.opcnamespace <> 'pg_catalog'::regnamespace))::int2[])`);
+  return `SELECT c.relname, c.relkind, ${allColumns}, ${storedColumns}, ${keyColumns}
+    FROM pg_catalog.pg_class c WHERE c.relnamespace = ${schemaOidSql(schema)} AND c.relkind IN ('r', 'p')
       AND NOT c.relispartition ORDER BY c.oid`;
 }
 
 export function parseReplicaTables(schema: string, rows: readonly Row[]): ReplicaTables {
-  const list = (names: SqlValue | undefined) => (names == null ? [] : names.split('\u0001'));
+  const splitNames = (names: SqlValue | undefined) => (names == null ? [] : names.split('\u0001'));
   return new Map(
-    rows.map(([found, kind, columns, stored, key]) => {
-      const name = present(found, 'table');
+    rows.map(([relation, kind, columns, stored, key]) => {
+      const name = present(relation, 'table');
       const target = `${identifier(schema)}.${identifier(name)}`;
       const source = kind === 'p' ? target : `ONLY ${target}`;
-      return [name, { target, source, columns: list(columns), stored: list(stored), key: list(key) }];
+      return [
+        name,
+        { target, source, columns: splitNames(columns), storedColumns: splitNames(stored), key: splitNames(key) },
+      ];
     }),
   );
 }
@@ -64,13 +72,13 @@ export function makePassiveSql(schema: string, sessionRole: string | null): stri
     `DO $inbox_sim$ DECLARE statement text; BEGIN
       FOR statement IN
         SELECT pg_catalog.format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
-        FROM pg_catalog.pg_constraint WHERE connamespace = ${namespace(schema)} AND conrelid <> 0 AND conparentid = 0
+        FROM pg_catalog.pg_constraint WHERE connamespace = ${schemaOidSql(schema)} AND conrelid <> 0 AND conparentid = 0
           AND (contype = 'f' OR contype = 'c' AND coninhcount = 0)
         UNION ALL SELECT pg_catalog.format('ALTER TABLE %s DISABLE TRIGGER USER', c.oid::regclass)
-        FROM pg_catalog.pg_class c WHERE c.relnamespace = ${namespace(schema)} AND c.relkind IN ('r', 'p')
+        FROM pg_catalog.pg_class c WHERE c.relnamespace = ${schemaOidSql(schema)} AND c.relkind IN ('r', 'p')
         UNION ALL SELECT pg_catalog.format('ALTER TABLE %s DISABLE RULE %I', c.oid::regclass, r.rulename)
         FROM pg_catalog.pg_class c JOIN pg_catalog.pg_rewrite r ON r.ev_class = c.oid
-        WHERE c.relnamespace = ${namespace(schema)} AND c.relkind IN ('r', 'p')
+        WHERE c.relnamespace = ${schemaOidSql(schema)} AND c.relkind IN ('r', 'p')
       LOOP EXECUTE statement; END LOOP;
     END $inbox_sim$`,
     `REVOKE SELECT ON ALL SEQUENCES IN SCHEMA ${identifier(schema)} FROM ${sessionRole === null ? 'CURRENT_USER' : identifier(sessionRole)}`,
@@ -91,7 +99,7 @@ export function replaceRowsSql(table: string, rows: readonly Row[], tables: Repl
 
 /** Builds the transaction that replays one commit. */
 export function replaySql(captured: readonly Row[], tables: ReplicaTables): string {
-  const statements = captured.flatMap(([, , relation, kind, before, after]) => {
+  const statements = captured.flatMap(([_seq, _database, relation, kind, before, after]) => {
     const table = present(tables.get(relation ?? ''), `table ${relation}`);
     if (kind === 'TRUNCATE') return [`DELETE FROM ${table.source}`];
     return [
@@ -112,17 +120,19 @@ function parseValues(table: ReplicaTable, text: string): Row {
 }
 
 function insertSql(table: ReplicaTable, row: Row): string {
-  if (table.stored.length === 0) return `INSERT INTO ${table.target} DEFAULT VALUES`;
-  const values = table.stored.map((column) => toSqlLiteral(valueIn(table, row, column)));
-  return `INSERT INTO ${table.target} (${table.stored.map(identifier).join(', ')}) OVERRIDING SYSTEM VALUE
+  if (table.storedColumns.length === 0) return `INSERT INTO ${table.target} DEFAULT VALUES`;
+  const values = table.storedColumns.map((column) => toSqlLiteral(valueIn(table, row, column)));
+  return `INSERT INTO ${table.target} (${table.storedColumns.map(identifier).join(', ')}) OVERRIDING SYSTEM VALUE
     VALUES (${values.join(', ')})`;
 }
 
 /** A WHERE condition for the row that prints as `text`. Without a primary key, it picks one of the identical rows. */
 function rowCondition(table: ReplicaTable, text: string): string {
   const row = parseValues(table, text);
-  const byKey = table.key.map((column) => `"!".${identifier(column)} = ${toSqlLiteral(valueIn(table, row, column))}`);
-  if (byKey.length > 0) return byKey.join(' AND ');
+  const keyConditions = table.key.map(
+    (column) => `"!".${identifier(column)} = ${toSqlLiteral(valueIn(table, row, column))}`,
+  );
+  if (keyConditions.length > 0) return keyConditions.join(' AND ');
   return `("!".tableoid, "!".ctid) = (SELECT "?".tableoid, "?".ctid FROM ${table.source} "?"
     WHERE ${rowTextSql('"?"')} = ${literal(text)} LIMIT 1)`;
 }
@@ -178,12 +188,12 @@ function positionFunction(schema: string, name: string, source: string): string 
 
 /** `replayedAt` is the time of the last replayed commit, in epoch milliseconds. */
 export function setPositionSql(schema: string, position: number, replayedAt?: number): string {
-  const set = (name: string, value: number) =>
+  const setvalSql = (name: string, value: number) =>
     `pg_catalog.setval(${literal(`${identifier(schema)}.${identifier(name)}`)}, ${value})`;
-  const at = replayedAt === undefined ? [] : [set(replayedAtSequence, replayedAt)];
-  return `SELECT ${[set(positionSequence, position), ...at].join(', ')}`;
+  const replayTimeCalls = replayedAt === undefined ? [] : [setvalSql(replayedAtSequence, replayedAt)];
+  return `SELECT ${[setvalSql(positionSequence, position), ...replayTimeCalls].join(', ')}`;
 }
 
-function namespace(schema: string): string {
+function schemaOidSql(schema: string): string {
   return `pg_catalog.to_regnamespace(${literal(identifier(schema))})`;
 }

@@ -19,8 +19,8 @@ export function toRowChanges(
   };
   // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
   return captured
-    .toSorted(([first], [second]) => Number(first) - Number(second))
-    .map(([, schema, relation, kind, before, after]) => {
+    .toSorted(([firstSeq], [secondSeq]) => Number(firstSeq) - Number(secondSeq))
+    .map(([_seq, schema, relation, kind, before, after]) => {
       assert(schema === database, `a session of ${database} wrote to ${schema}`);
       const table = present(relation, 'relation');
       return {

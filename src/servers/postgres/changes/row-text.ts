@@ -11,31 +11,31 @@ export function rowTextSql(alias: string): string {
  * (PostgreSQL documentation, "Composite Type Input and Output Syntax").
  */
 export function parseRowText(text: string): SqlValue[] {
-  const refuse = () => {
+  const throwMalformed = () => {
     throw new Bug(`not a row: ${text}`);
   };
-  if (!text.startsWith('(') || !text.endsWith(')')) refuse();
+  if (!text.startsWith('(') || !text.endsWith(')')) throwMalformed();
   const values: SqlValue[] = [];
   let at = 1;
   while (at < text.length) {
     let value = '';
-    let quoted = false;
+    let wasQuoted = false;
     let inQuotes = false;
     for (; ; at++) {
       const character = text.charAt(at);
-      if (character === '') refuse();
+      if (character === '') throwMalformed();
       if (inQuotes) {
         if (character === '"' && text.charAt(at + 1) !== '"') inQuotes = false;
         else if (character === '"' || character === '\\') value += text.charAt(++at);
         else value += character;
       } else if (character === '"') {
         inQuotes = true;
-        quoted = true;
+        wasQuoted = true;
       } else if (character === ',' || character === ')') break;
       else value += character;
     }
-    values.push(value === '' && !quoted ? null : value);
-    if (text.charAt(at) === ')' && at < text.length - 1) refuse();
+    values.push(value === '' && !wasQuoted ? null : value);
+    if (text.charAt(at) === ')' && at < text.length - 1) throwMalformed();
     at++;
   }
   return values;

@@ -3,10 +3,12 @@
 
 import { platform } from '#platform';
 import type { BoundValue } from '../backend-reply.js';
-import { int16, sizeAt, valueFields, withHeader } from '../framing.js';
+import { headerBytes, int16, sizeAt, valueFields, withHeader } from '../framing.js';
 import { encodeHex } from './binary-format.js';
 
 const dataRow = 'D'.charCodeAt(0);
+const columnCountBytes = 2;
+const valueLengthBytes = 4;
 
 /** A Bind message for the unnamed portal and statement. */
 export function bindMessage(values: readonly BoundValue[], binaryColumns: readonly boolean[]): Uint8Array {
@@ -33,12 +35,12 @@ export function withHexColumns(messages: Uint8Array, binaryColumns: readonly boo
       rewritten.push(messages.subarray(start, end));
       continue;
     }
-    // The type, the length and the column count.
-    let at = start + 7;
+    let at = start + headerBytes + columnCountBytes;
     const fields = binaryColumns.flatMap((isBinary) => {
       const length = view.getInt32(at);
-      const value = length < 0 ? null : messages.subarray(at + 4, at + 4 + length);
-      at += 4 + (value?.length ?? 0);
+      const valueStart = at + valueLengthBytes;
+      const value = length < 0 ? null : messages.subarray(valueStart, valueStart + length);
+      at = valueStart + (value?.length ?? 0);
       return valueFields(value && isBinary ? encodeHex(value) : value);
     });
     rewritten.push(message('D', [int16(binaryColumns.length), ...fields]));

@@ -58,12 +58,12 @@ export function decodeHex(hex: string): Uint8Array {
 
 /** Converts a result's binary columns to text in `rows`, for the trace. The hex values are kept in `rawRows`. */
 export async function withTextRows(
-  sent: SessionResult,
+  sessionResult: SessionResult,
   binaryColumns: readonly boolean[],
   convert: Convert,
 ): Promise<SessionResult> {
-  if (sent.answer.kind !== 'done' || !binaryColumns.includes(true)) return sent;
-  const { result } = sent.answer;
+  if (sessionResult.answer.kind !== 'done' || !binaryColumns.includes(true)) return sessionResult;
+  const { result } = sessionResult.answer;
   const rows = result.rows.map((row) => [...row]);
   for (const row of rows) {
     for (const [index, { type }] of (result.typedColumns ?? []).entries()) {
@@ -72,7 +72,7 @@ export async function withTextRows(
       if (text?.kind === 'done') row[index] = text.value;
     }
   }
-  return { ...sent, answer: { kind: 'done', result: { ...result, rows, rawRows: result.rows } } };
+  return { ...sessionResult, answer: { kind: 'done', result: { ...result, rows, rawRows: result.rows } } };
 }
 
 export function toConversionResult({ failure, results }: BackendReply): ConversionResult<string> {

@@ -5,11 +5,11 @@ import type { ConversionResult } from '../database.js';
 
 type ToText = (type: number, value: Uint8Array) => Promise<ConversionResult<string>>;
 
-const record = 2249;
-const recordArray = 2287;
+const recordOid = 2249;
+const recordArrayOid = 2287;
 
 export function holdsAnonymousRecords(type: number): boolean {
-  return type === record || type === recordArray;
+  return type === recordOid || type === recordArrayOid;
 }
 
 /** Converts binary anonymous records to text. Returns null if the bytes are malformed. */
@@ -37,35 +37,37 @@ interface Items {
 function readItems(type: number, bytes: Uint8Array): Items | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;
-  const int = () => {
+  const readInt32 = () => {
     at += 4;
     return view.getInt32(at - 4);
   };
-  const value = () => {
-    const length = int();
+  const readValue = () => {
+    const length = readInt32();
     at += Math.max(0, length);
     return length < 0 ? null : bytes.subarray(at - length, at);
   };
-  const list = <Item>(count: number, read: () => Item) => {
+  const readList = <Item>(count: number, read: () => Item) => {
     const items: Item[] = [];
     while (items.length < count) items.push(read());
     return items;
   };
+  const readOid = () => readInt32() >>> 0;
+  const readRecord = (): Items => {
+    const fieldCount = readInt32();
+    return { items: readList(fieldCount, () => ({ type: readOid(), value: readValue() })), join: recordText };
+  };
   const readArray = (): Items => {
-    const depth = int();
-    int(); // Skips the flag that says whether the array has nulls.
-    const itemType = int();
-    const dimensions = list(depth, () => ({ size: int(), lower: int() }));
+    const depth = readInt32();
+    readInt32(); // Skips the flag that says whether the array has nulls.
+    const itemType = readOid();
+    const dimensions = readList(depth, () => ({ size: readInt32(), lower: readInt32() }));
     const count = depth === 0 ? 0 : dimensions.reduce((product, { size }) => product * size, 1);
-    const items = list(count, () => ({ type: itemType >>> 0, value: value() }));
+    const items = readList(count, () => ({ type: itemType, value: readValue() }));
     return { items, join: (texts) => arrayText(texts, dimensions) };
   };
   try {
-    const read =
-      type === record
-        ? { items: list(int(), () => ({ type: int() >>> 0, value: value() })), join: recordText }
-        : readArray();
-    return at === bytes.length ? read : null;
+    const parsed = type === recordOid ? readRecord() : readArray();
+    return at === bytes.length ? parsed : null;
   } catch (error) {
     if (error instanceof RangeError) return null;
     throw error;
@@ -73,21 +75,29 @@ function readItems(type: number, bytes: Uint8Array): Items | null {
 }
 
 function recordText(fields: readonly (string | null)[]): string {
-  const quoted = fields.map((text) =>
-    text !== null && /^$|["\\(), \t-\r]/.test(text) ? `"${text.replace(/["\\]/g, '$&$&')}"` : text,
-  );
+  const quoted = fields.map((text) => {
+    if (text === null) return '';
+    const needsQuotes = text === '' || /["\\(), \t-\r]/.test(text);
+    return needsQuotes ? `"${text.replace(/["\\]/g, '$&$&')}"` : text;
+  });
   return `(${quoted.join(',')})`;
 }
 
 function arrayText(items: readonly (string | null)[], dimensions: readonly { size: number; lower: number }[]): string {
-  let parts = items.map((text) =>
-    text !== null && /["\\{}, \t-\r]/.test(text) ? `"${text.replace(/["\\]/g, '\\$&')}"` : (text ?? 'NULL'),
-  );
+  let parts = items.map((text) => {
+    if (text === null) return 'NULL';
+    const needsQuotes = /["\\{}, \t-\r]/.test(text);
+    return needsQuotes ? `"${text.replace(/["\\]/g, '\\$&')}"` : text;
+  });
   if (parts.length === 0) return '{}';
   for (const { size } of dimensions.toReversed()) {
     const inner = parts;
-    parts = Array.from({ length: inner.length / size }, (_, at) => `{${inner.slice(at * size, (at + 1) * size)}}`);
+    parts = Array.from({ length: inner.length / size }, (_, index) => {
+      const elements = inner.slice(index * size, (index + 1) * size);
+      return `{${elements.join(',')}}`;
+    });
   }
   const bounds = dimensions.map(({ size, lower }) => `[${lower}:${lower + size - 1}]`).join('');
-  return `${dimensions.some(({ lower }) => lower !== 1) ? `${bounds}=` : ''}${parts[0]}`;
+  const boundsPrefix = dimensions.some(({ lower }) => lower !== 1) ? `${bounds}=` : '';
+  return `${boundsPrefix}${parts[0]}`;
 }

@@ -25,8 +25,8 @@ type DriverRefusal = Pick<Refusal, 'code' | 'words'>;
  */
 export function checkDriverSql(text: string, parameters: readonly SqlValue[]): DriverRefusal | null {
   for (const statement of splitStatements(text)) {
-    const command = findRefusal(statement, 'step');
-    if (command && !allowedCodes.includes(command.code)) return command;
+    const commandRefusal = findRefusal(statement, 'step');
+    if (commandRefusal && !allowedCodes.includes(commandRefusal.code)) return commandRefusal;
     const tokens = [...statement.tokens, ...blockTokens(statement)];
     const assignments = [parseSet(statement.tokens) ?? [], setConfigCalls(tokens, parameters)].flat();
     const refusal = refusedCallIn(tokens, allowedCodes) ?? assignments.map(checkAssignment).find(Boolean);

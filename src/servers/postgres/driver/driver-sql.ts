@@ -36,13 +36,13 @@ export class DriverSql {
     const text = withoutSkippedSetConfig(withoutPublic(call.text), call.parameters);
     const tag = findSkippedTag(text, this.tables);
     if (tag !== null) {
-      const sent = await send({ ...call, text: harmlessSql });
-      return mapResult(sent, (result) => ({ ...result, tag, columns: [], rows: [], typedColumns: null }));
+      const sessionResult = await send({ ...call, text: harmlessSql });
+      return mapResult(sessionResult, (result) => ({ ...result, tag, columns: [], rows: [], typedColumns: null }));
     }
     const refusal = checkDriverSql(text, call.parameters);
     if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
-    const sent = await send(this.#withRealSchema({ ...call, text }));
-    return mapResult(sent, (result) => this.#withPublicSchema(result, text));
+    const sessionResult = await send(this.#withRealSchema({ ...call, text }));
+    return mapResult(sessionResult, (result) => this.#withPublicSchema(result, text));
   }
 
   /** Lets a catalog query for the schema `public` find the database's tables. */
@@ -59,11 +59,11 @@ export class DriverSql {
   }
 
   #withOwnTablesOnly(text: string): string {
-    const starts = new Set(tokenize(text).map(({ start }) => start));
-    const visible = `SELECT c.oid FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
+    const tokenStarts = new Set(tokenize(text).map(({ start }) => start));
+    const visibleOidsSql = `SELECT c.oid FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
       WHERE n.nspname IN (${literal(this.schema)}, 'pg_catalog')`;
     return text.replace(visibilityCall, (found, oid: string, at: number) =>
-      starts.has(at) ? `(${found} AND ${oid} IN (${visible}))` : found,
+      tokenStarts.has(at) ? `(${found} AND ${oid} IN (${visibleOidsSql}))` : found,
     );
   }
 
@@ -71,10 +71,10 @@ export class DriverSql {
     const { tag, columns, rows } = result;
     if (tag === 'SHOW' && columns[0] === 'search_path') return { ...result, rows: [['"$user", public']] };
     if (!readsSchemaNames(text)) return result;
-    const isSchema = columns.map((name) => /schem|nspname/i.test(name));
+    const isSchemaColumn = columns.map((name) => /schem|nspname/i.test(name));
     return {
       ...result,
-      rows: rows.map((row) => row.map((value, at) => (isSchema[at] && value === this.schema ? 'public' : value))),
+      rows: rows.map((row) => row.map((value, at) => (isSchemaColumn[at] && value === this.schema ? 'public' : value))),
     };
   }
 }
@@ -83,6 +83,8 @@ function readsSchemaNames(text: string): boolean {
   return schemaColumn.test(text) && /\b(?:pg_|information_schema|current_schema)/i.test(text);
 }
 
-function mapResult(sent: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {
-  return sent.answer.kind === 'done' ? { ...sent, answer: { kind: 'done', result: map(sent.answer.result) } } : sent;
+function mapResult(sessionResult: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {
+  return sessionResult.answer.kind === 'done'
+    ? { ...sessionResult, answer: { kind: 'done', result: map(sessionResult.answer.result) } }
+    : sessionResult;
 }

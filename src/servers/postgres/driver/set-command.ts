@@ -27,12 +27,13 @@ export function parseSet(tokens: readonly Token[]): SettingAssignment | null {
 
 export function setConfigCalls(tokens: readonly Token[], parameters: readonly SqlValue[]): SettingAssignment[] {
   // A statement that is only described has no values yet.
-  const resolveArgument = (token: Token | undefined) =>
-    (token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value)?.toLowerCase() ??
-    'default';
-  return tokens.flatMap((token, at) =>
-    token.value === 'set_config' && isOperator(tokens[at + 1], '(')
-      ? [{ name: resolveArgument(tokens[at + 2]), value: resolveArgument(tokens[at + 4]) }]
-      : [],
-  );
+  const resolveArgument = (token: Token | undefined) => {
+    const value = token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value;
+    return value?.toLowerCase() ?? 'default';
+  };
+  return tokens.flatMap((token, at) => {
+    if (token.value !== 'set_config') return [];
+    const [opening, name, _comma, value] = tokens.slice(at + 1, at + 5);
+    return isOperator(opening, '(') ? [{ name: resolveArgument(name), value: resolveArgument(value) }] : [];
+  });
 }

@@ -4,6 +4,13 @@ import type { Token } from '../sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
 
+/** Token indexes in `CREATE object IF NOT EXISTS name [ON table]`. */
+const nameIndex = 5;
+const indexedTableIndex = 7;
+/** The number of tokens in `set_config(name, value, is_local)`. */
+const setConfigTokenCount = 8;
+const listWithPublic = /(?:^|,)\s*("?)public\1\s*(?:,|$)/;
+
 /**
  * Returns the command tag to fake for a statement that is not allowed here but would be a no-op on the handler's own
  * server. Connection pools and startup code send such statements. Returns null for any other statement.
@@ -17,10 +24,10 @@ export function findSkippedTag(text: string, tables: readonly TableRows[]): stri
   if (isWord(tokens[0], 'unlisten')) return 'UNLISTEN';
   const isTableAt = (at: number) =>
     tables.some(({ table }) => table === tokens[at]?.value) && !isOperator(tokens[at + 1], '.');
-  if (createsIfMissing(tokens, 'table') && isTableAt(5)) return 'CREATE TABLE';
+  if (createsIfMissing(tokens, 'table') && isTableAt(nameIndex)) return 'CREATE TABLE';
   // An index that is not unique affects only speed.
-  if (createsIfMissing(tokens, 'index') && isTableAt(7)) return 'CREATE INDEX';
-  return createsIfMissing(tokens, 'schema') && tokens[5]?.value === 'public' ? 'CREATE SCHEMA' : null;
+  if (createsIfMissing(tokens, 'index') && isTableAt(indexedTableIndex)) return 'CREATE INDEX';
+  return createsIfMissing(tokens, 'schema') && tokens[nameIndex]?.value === 'public' ? 'CREATE SCHEMA' : null;
 }
 
 /** Rewrites a standalone `SELECT set_config(...)` to just return its value, if the equivalent SET would be skipped. */
@@ -29,10 +36,11 @@ export function withoutSkippedSetConfig(text: string, parameters: readonly SqlVa
   if (!statement || second) return text;
   const { tokens } = statement;
   const [assignment] = setConfigCalls(tokens, parameters);
-  const [call, , name, , value, , isLocal] = tokens.slice(-8);
-  const before = tokens.slice(0, -8).map((token) => token.value);
-  const isLone = call?.value === 'set_config' && ['select', 'select pg_catalog .'].includes(before.join(' '));
-  if (!isLone || !assignment || !changesNothing(assignment)) return text;
+  const [call, _opening, name, _firstComma, value, _secondComma, isLocal] = tokens.slice(-setConfigTokenCount);
+  const leadingWords = tokens.slice(0, -setConfigTokenCount).map((token) => token.value);
+  const isStandalone =
+    call?.value === 'set_config' && ['select', 'select pg_catalog .'].includes(leadingWords.join(' '));
+  if (!isStandalone || !assignment || !changesNothing(assignment)) return text;
   // Every argument stays in the text, because it may be a parameter.
   return `SELECT (ARRAY[${name?.text}, ${value?.text}, ${isLocal?.text}::bool::text])[2] AS set_config`;
 }
@@ -43,7 +51,7 @@ function createsIfMissing(tokens: readonly Token[], object: string): boolean {
 
 function changesNothing({ name, value }: SettingAssignment): boolean {
   // The handler has no other schemas, and PostgreSQL ignores nonexistent ones.
-  if (name === 'search_path') return value === 'default' || /(?:^|,)\s*("?)public\1\s*(?:,|$)/.test(value);
+  if (name === 'search_path') return value === 'default' || listWithPublic.test(value);
   if (name === 'role' || name === 'session_authorization') return value === 'default' || value === 'none';
   // Notices are never forwarded to the handler, and on a real server the engine needs them to detect lock waits.
   return name === 'client_min_messages';

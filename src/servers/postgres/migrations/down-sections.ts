@@ -28,11 +28,11 @@ const tools: readonly SectionMarkers[] = [
 /** Blanks out a migration's down sections, preserving line numbers. */
 export function withoutDownSections(sql: string): string {
   const comments = tokenize(sql).filter(({ kind }) => kind === 'comment');
-  const used = tools.filter(({ up, down, needsUp }) =>
+  const matchingTools = tools.filter(({ up, down, needsUp }) =>
     comments.some(({ text }) => up?.test(text) || (!needsUp && down.test(text))),
   );
   // A file is written for one tool, so other tools' markers are treated as ordinary comments.
-  const [tool] = used;
+  const [tool] = matchingTools;
   if (!tool) return sql;
   const markers = comments.filter(({ text }) => tool.down.test(text) || tool.up?.test(text));
   const sections = markers.flatMap(({ text, start }, index): Span[] =>

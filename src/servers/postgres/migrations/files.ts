@@ -20,9 +20,10 @@ export function filesAt(path: string, readFile: ReadFile): MigrationPlan | { fil
     if (folder && 'problem' in folder) return { file: entry, problem: folder.problem };
     if (folder) {
       const { realPath = entry } = folder;
-      const [start = ''] = visited;
+      const [realRoot = ''] = visited;
       // Skip a symlink to a folder that was already read, or to one that contains the migrations folder.
-      if (visited.has(realPath) || ['/', '\\'].some((separator) => start.startsWith(realPath + separator))) continue;
+      const containsRoot = ['/', '\\'].some((separator) => realRoot.startsWith(realPath + separator));
+      if (visited.has(realPath) || containsRoot) continue;
       visited.add(realPath);
     }
     if (!folder) found.push(entry.slice(root.length + 1));

@@ -16,24 +16,29 @@ export interface MigrationPlan {
  */
 export function planMigrations(paths: readonly string[], readText: (path: string) => string): MigrationPlan {
   const sorted = sortBy(paths.toSorted(), padNumbers);
-  const sql = sorted.filter((path) => /\.sql$/i.test(path));
-  const { applied, skipped } = planFlyway(sql) ?? planByName(sql, readText);
+  const sqlPaths = sorted.filter((path) => /\.sql$/i.test(path));
+  const { applied, skipped } = planFlyway(sqlPaths) ?? planByName(sqlPaths, readText);
   // Some tools keep a script next to the SQL of the same migration.
-  const versions = new Set(sql.map(parseVersion));
-  const code = sorted.filter((path) => codePattern.test(path) && !versions.has(parseVersion(path)));
-  return { applied, skipped: [...skipped, ...code.map((file) => ({ file, why: 'not-sql' as const }))] };
+  const versions = new Set(sqlPaths.map(parseVersion));
+  const scriptPaths = sorted.filter((path) => codePattern.test(path) && !versions.has(parseVersion(path)));
+  return { applied, skipped: [...skipped, ...scriptPaths.map((file) => ({ file, why: 'not-sql' as const }))] };
 }
 
+/** A numbered migration that is not a plain `.sql` file. */
 const codePattern = /(?:^|\/)V?\d[^/]*\.(?:[cm]?[jt]s|go|java|kt|py|rb|php|cs|exs|sh|xml|pg?sql|sql\.gz)$/i;
 
 function parseVersion(path: string): string | undefined {
   return /(?:^|\/)(V?\d+)[^/]*$/.exec(path)?.[1];
 }
 
+/** Captures the kind (Versioned, Baseline or Repeatable), the version and the description. */
+const flywayName = /(?:^|\/)([VBR])(\d[\d._]*?)?__([^/]*)\.sql$/;
+const flywayUndoName = /(?:^|\/)U\d[\d._]*__/;
+
 /** Orders the migrations as Flyway does. Returns null if no file follows Flyway's naming convention. */
 function planFlyway(paths: readonly string[]): MigrationPlan | null {
   const flyway = paths.flatMap((path) => {
-    const [, kind, version = '', description = ''] = /(?:^|\/)([VBR])(\d[\d._]*?)?__([^/]*)\.sql$/.exec(path) ?? [];
+    const [, kind, version = '', description = ''] = flywayName.exec(path) ?? [];
     return kind ? [{ path, kind, version: padNumbers(version.replaceAll('_', '.')), description }] : [];
   });
   if (flyway.length === 0) return null;
@@ -46,8 +51,12 @@ function planFlyway(paths: readonly string[]): MigrationPlan | null {
     ...byVersion.filter(({ kind, version }) => kind === 'V' && version > (baseline?.version ?? '')),
     ...sortBy(repeatable, ({ description }) => description.replaceAll('_', ' ')),
   ].map(({ path }) => path);
-  const known = new Set(flyway.flatMap(({ path, kind, version }) => (kind === 'V' && version === '' ? [] : path)));
-  const others = paths.filter((path) => !known.has(path) && !/(?:^|\/)U\d[\d._]*__/.test(path) && !downName.test(path));
+  const recognizedPaths = new Set(
+    flyway.flatMap(({ path, kind, version }) => (kind === 'V' && version === '' ? [] : path)),
+  );
+  const others = paths.filter(
+    (path) => !recognizedPaths.has(path) && !flywayUndoName.test(path) && !downName.test(path),
+  );
   const isCallback = (path: string) => /(?:^|\/)(?:before|after)[A-Z][^/]*$/.test(path);
   return { applied, skipped: others.map((file) => ({ file, why: isCallback(file) ? 'callback' : 'not-flyway' })) };
 }
@@ -62,28 +71,35 @@ const downWords = ['down', 'undo', 'rollback', 'revert'];
  * another file has the same name without it. Otherwise the file is classified by its statements.
  */
 function planByName(paths: readonly string[], readText: (path: string) => string): MigrationPlan {
-  const named = paths.map((path) => {
+  const parsedNames = paths.map((path) => {
     const words = path.toLowerCase().split(/[\s._/-]+/);
     const stem = words.filter((word) => !upWords.includes(word) && !downWords.includes(word)).join(' ');
-    const saysUp = /[\s._/-]up\.sql$/i.test(path);
-    return { path, stem, saysDown: !saysUp && words.some((word) => downWords.includes(word)) };
+    const hasUpSuffix = /[\s._/-]up\.sql$/i.test(path);
+    return { path, stem, hasDownWord: !hasUpSuffix && words.some((word) => downWords.includes(word)) };
   });
-  const upStems = new Set(named.flatMap(({ path, stem, saysDown }) => (saysDown || downName.test(path) ? [] : stem)));
-  const left = named.filter(({ path, stem, saysDown }) => !downName.test(path) && !(saysDown && upStems.has(stem)));
+  const upStems = new Set(
+    parsedNames.flatMap(({ path, stem, hasDownWord }) => (hasDownWord || downName.test(path) ? [] : stem)),
+  );
+  const candidates = parsedNames.filter(
+    ({ path, stem, hasDownWord }) => !downName.test(path) && !(hasDownWord && upStems.has(stem)),
+  );
   const endsWithDown = /(?:^|[\s._/-])(?:down|rollback)\.sql$|(?:^|\/)(?:down|rollback)\//i;
-  const all = left.map(({ path }) => path);
-  const doubtful = new Set(all.filter((path) => endsWithDown.test(path) && removesSomething(readText(path))));
+  const candidatePaths = candidates.map(({ path }) => path);
+  const likelyDownPaths = new Set(
+    candidatePaths.filter((path) => endsWithDown.test(path) && removesSomething(readText(path))),
+  );
   return {
-    applied: all.filter((path) => !doubtful.has(path)),
-    skipped: [...doubtful].map((file) => ({ file, why: 'looks-down' })),
+    applied: candidatePaths.filter((path) => !likelyDownPaths.has(path)),
+    skipped: [...likelyDownPaths].map((file) => ({ file, why: 'looks-down' })),
   };
 }
 
 /** Whether the statements drop or delete something, and create nothing. */
 function removesSomething(sql: string): boolean {
   const statements = splitStatements(sql);
-  const has = (...words: string[]) => statements.some(({ tokens }) => tokens.some((token) => isWord(token, ...words)));
-  return has('drop', 'delete', 'truncate') && !has('create', 'add', 'insert');
+  const hasAnyWord = (...words: string[]) =>
+    statements.some(({ tokens }) => tokens.some((token) => isWord(token, ...words)));
+  return hasAnyWord('drop', 'delete', 'truncate') && !hasAnyWord('create', 'add', 'insert');
 }
 
 /** Makes 2 sort before 10. */

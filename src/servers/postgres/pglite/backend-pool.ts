@@ -2,7 +2,7 @@ import type { Cluster } from '../backends/cluster.js';
 import { Connection } from './connection.js';
 
 /** The idle backends that outlive a scenario. Each takes about 3 MB. */
-const keptBackends = 8;
+const maxIdleBackends = 8;
 
 /** A backend with a larger private memory is not reused, because every switch to it would be slow. */
 const maxImageBytes = 8 * 1024 * 1024;
@@ -19,7 +19,7 @@ export class BackendPool {
   /** Ordered by pid. */
   #idle: Connection[] = [];
   /** The idle backends that the current scenario has used. */
-  readonly #used = new Set<Connection>();
+  readonly #usedInScenario = new Set<Connection>();
 
   constructor(readonly cluster: Cluster) {}
 
@@ -39,7 +39,7 @@ export class BackendPool {
   /** Releases everything that another session could notice, as a disconnect does. */
   release(connection: Connection): void {
     const { backend } = connection;
-    this.#used.delete(connection);
+    this.#usedInScenario.delete(connection);
     // An EXCEPTION clause could catch a cancellation, and go on to commit.
     if (backend.waitsInSubtransaction) {
       backend.terminate();
@@ -57,14 +57,15 @@ export class BackendPool {
       return;
     }
     backend.setVisible(false);
-    this.#used.add(connection);
+    this.#usedInScenario.add(connection);
     this.#idle = [...this.#idle, connection].sort((one, other) => one.backend.pid - other.backend.pid);
   }
 
   /** Call this when all sessions of a scenario have been released. */
   endScenario(): void {
-    for (const { backend } of this.#idle.splice(keptBackends)) backend.terminate();
-    for (const connection of this.#idle) if (this.#used.has(connection)) connection.runInternal(endScenarioSql);
-    this.#used.clear();
+    for (const { backend } of this.#idle.splice(maxIdleBackends)) backend.terminate();
+    for (const connection of this.#idle)
+      if (this.#usedInScenario.has(connection)) connection.runInternal(endScenarioSql);
+    this.#usedInScenario.clear();
   }
 }

@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import { captureSql } from '../changes/capture.js';
-import { writeDownAsNotice } from '../changes/capture-log.js';
+import { captureAsNoticeSql } from '../changes/capture-log.js';
 import { type DatabaseRoles, roleSql, uuidSql } from '../setup-sql.js';
 
 /** One pair of roles for each possible database. They are created up front, because CREATE ROLE is slow. */
@@ -29,7 +29,7 @@ CREATE SCHEMA inbox_sim;
 GRANT USAGE ON SCHEMA inbox_sim TO PUBLIC;
 
 ${uuidSql('inbox_sim')}
-${captureSql('inbox_sim', writeDownAsNotice)}
+${captureSql('inbox_sim', captureAsNoticeSql)}
 CREATE FUNCTION inbox_sim.refuse_schema_change() RETURNS event_trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF pg_catalog.starts_with(session_user, 'inbox_sim_session_') THEN

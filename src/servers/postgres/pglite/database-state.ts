@@ -55,12 +55,13 @@ export function searchPathOf({ name, hasExtensions }: DatabaseState): string {
  */
 export function readTables(admin: Connection, tables: readonly Table[]): TypedTable[] {
   if (tables.length === 0) return [];
-  const all = tables.map(({ source }) => `SELECT * FROM ${source} t`);
-  const { results, failure } = admin.script(all.map((query) => `${query} ORDER BY t`).join('; '));
+  const selects = tables.map(({ source }) => `SELECT * FROM ${source} t`);
+  const { results, failure } = admin.script(selects.map((query) => `${query} ORDER BY t`).join('; '));
   return tables.map(({ name: table }, index) => {
-    const query = present(all[index], 'query');
-    const ordered = failure ? admin.script(`${query} ORDER BY t`).results : results.slice(index);
-    return { table, result: ordered[0] ?? admin.runInternal(`${query} ORDER BY t::text COLLATE "C"`) };
+    const query = present(selects[index], 'query');
+    // After a failure, each table is read on its own, to find those that cannot be sorted by value.
+    const sortedByValue = failure ? admin.script(`${query} ORDER BY t`).results[0] : results[index];
+    return { table, result: sortedByValue ?? admin.runInternal(`${query} ORDER BY t::text COLLATE "C"`) };
   });
 }
 

@@ -42,8 +42,12 @@ export class Definer {
     if (status !== 'I') admin.runInternal('ROLLBACK');
     admin.runInternal('SET SESSION AUTHORIZATION postgres');
     admin.runInternal('DISCARD ALL');
-    const failed = toDefinitionError(name, sql, { done: results.length, failure, open: status !== 'I' });
-    if (failed) throw failed;
+    const error = toDefinitionError(name, sql, {
+      completedStatements: results.length,
+      failure,
+      isTransactionOpen: status !== 'I',
+    });
+    if (error) throw error;
   }
 
   #installFiles(bundle: string): void {

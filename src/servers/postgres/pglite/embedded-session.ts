@@ -73,7 +73,8 @@ export class EmbeddedSession {
     const { backend } = this.connection;
     if (backend.holdsLocks || backend.hasCustomSettings) return null;
     const [objects, settings] = this.connection.runInternalBatch(sessionStateSql);
-    if (objects?.rows[0]?.[0] === 't') return null;
+    const hasStatementsOrCursors = objects?.rows[0]?.[0] === 't';
+    if (hasStatementsOrCursors) return null;
     const ownSetting = this.database.readOnly ? 'default_transaction_read_only' : null;
     return present(settings, 'settings').rows.filter(([name]) => name !== ownSetting);
   }

@@ -56,7 +56,7 @@ export class Instance {
   readonly #replicas: PgliteReplicas;
   #clock: Instant = scenarioStart;
   /** Whether a reset has anything to remove. */
-  #used = false;
+  #hasBeenUsed = false;
 
   constructor(
     readonly cluster: Cluster,
@@ -87,20 +87,20 @@ export class Instance {
     const roles = this.#nextRoles();
     if (this.#databases.size === 0) this.#ids.begin(() => this.cluster.nextTransactionId);
     if (usesTransactionIds(definition)) this.#ids.recordLiterals(definition);
-    this.#used = true;
+    this.#hasBeenUsed = true;
     this.#savedRows.markChanged(name);
     const reused = this.#reusable.take(name, definition, roles);
     if (reused) {
       this.#databases.set(name, reused);
-      return this.#read(reused);
+      return this.#readTables(reused);
     }
-    const database = this.#register(name, definition, roles, false);
+    const database = this.#register(name, definition, roles, { readOnly: false });
     this.#restartPolicy.recordDefinition(definition);
-    const refused = checkDefinition(name, definition);
-    if (refused) throw refused;
+    const definitionError = checkDefinition(name, definition);
+    if (definitionError) throw definitionError;
     this.#definer.define(database);
     database.tables = installCapture(this.#admin, name, roles);
-    const initial = this.#read(database);
+    const initial = this.#readTables(database);
     database.reusable = createsOnlyTables(definition) && initial.every(({ rows }) => rows.length === 0);
     return initial;
   }
@@ -110,13 +110,13 @@ export class Instance {
     this.#reusable.drop();
     const original = this.#database(primary);
     original.reusable = false;
-    const replica = this.#register(name, original.definition, this.#nextRoles(), true);
+    const replica = this.#register(name, original.definition, this.#nextRoles(), { readOnly: true });
     this.#replicas.create(replica, primary, () => this.#definer.define(replica));
     replica.tables = original.tables.map((table) => ({
       name: table.name,
       source: table.source.replace(`${identifier(primary)}.`, `${identifier(name)}.`),
     }));
-    return this.#read(replica);
+    return this.#readTables(replica);
   }
 
   replay(name: string, count: number): RowChange[][] {
@@ -126,14 +126,18 @@ export class Instance {
   }
 
   openSession(id: number, database: string, name: string, isDriver: boolean, scope?: SessionScope): void {
-    const own = this.#database(database);
-    const state = scope === 'all-databases' ? { ...own, roles: { ...own.roles, session: readerRole } } : own;
+    const databaseState = this.#database(database);
+    const state =
+      scope === 'all-databases'
+        ? { ...databaseState, roles: { ...databaseState.roles, session: readerRole } }
+        : databaseState;
     this.#scheduler.sessions.set(id, new EmbeddedSession(id, name, state, isDriver));
   }
 
   /** Conversions use a separate session per database, outside any transaction. */
   convert(id: number, { text, type, value }: Conversion): ConversionResult<string> {
     const { name } = this.#session(id).database;
+    // The main thread assigns only positive ids.
     const converterId = -1 - [...this.#databases.keys()].indexOf(name);
     if (!this.#scheduler.sessions.has(converterId)) this.openSession(converterId, name, 'conversions', false);
     const connection = this.#scheduler.connect(this.#session(converterId));
@@ -180,7 +184,7 @@ export class Instance {
 
   tables(database: string): TableRows[] {
     this.#checkReadable(database);
-    return this.#read(this.#database(database)).map(({ types, ...table }) => table);
+    return this.#readTables(this.#database(database)).map(({ types, ...table }) => table);
   }
 
   setClock(now: Instant): void {
@@ -214,7 +218,7 @@ export class Instance {
     // A scenario without a database moves the clock too.
     this.setClock(scenarioStart);
     // An unused server has nothing to remove, and the first catalog query is slow.
-    if (!this.#used) return true;
+    if (!this.#hasBeenUsed) return true;
     this.#scheduler.disconnectAll();
     this.#scheduler.sessions.clear();
     this.#pool.endScenario();
@@ -223,7 +227,7 @@ export class Instance {
     this.#replicas.reset();
     this.#ids.reset();
     this.#restartPolicy.recordReset();
-    this.#used = false;
+    this.#hasBeenUsed = false;
     return true;
   }
 
@@ -236,7 +240,8 @@ export class Instance {
     admin.runInternalBatch([...removal, endScenarioSql]);
     const { rows } = admin.runInternal(`SELECT pg_current_wal_insert_lsn() - (pg_control_checkpoint()).redo_lsn,
       pg_stat_reset(), setval('inbox_sim.uuid', 1, false)`);
-    if (Number(rows[0]?.[0]) > maxWalBytes) admin.runInternal('CHECKPOINT');
+    const walBytes = Number(rows[0]?.[0]);
+    if (walBytes > maxWalBytes) admin.runInternal('CHECKPOINT');
   }
 
   #nextRoles(): DatabaseRoles {
@@ -245,7 +250,12 @@ export class Instance {
     return roles;
   }
 
-  #register(name: string, definition: string, roles: DatabaseRoles, readOnly: boolean): DatabaseState {
+  #register(
+    name: string,
+    definition: string,
+    roles: DatabaseRoles,
+    { readOnly }: { readOnly: boolean },
+  ): DatabaseState {
     const database = newDatabaseState(name, definition, roles, readOnly);
     this.#databases.set(name, database);
     this.#restartPolicy.recordDatabase();
@@ -255,11 +265,11 @@ export class Instance {
   /** @throws EngineRefusal if reading the database would have to wait. */
   #checkReadable(database: string): void {
     if (!this.#scheduler.hasLockHolders()) return;
-    const lockers = this.#scheduler.namesOf(this.#admin.runInternal(exclusiveLockersQuery(database)).rows);
-    if (lockers.length > 0) throw new EngineRefusal('locked-table', lockers);
+    const lockHolders = this.#scheduler.namesOf(this.#admin.runInternal(exclusiveLockersQuery(database)).rows);
+    if (lockHolders.length > 0) throw new EngineRefusal('locked-table', lockHolders);
   }
 
-  #read({ tables, columnTypes }: DatabaseState): InitialTable[] {
+  #readTables({ tables, columnTypes }: DatabaseState): InitialTable[] {
     return readTables(this.#admin, tables).map(({ table, result }) => {
       columnTypes.set(table, result.types);
       const { columns, rows } = this.#ids.renumberResult(result);

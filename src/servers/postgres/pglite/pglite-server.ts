@@ -42,6 +42,8 @@ export interface PgliteOptions {
   readonly onFailure?: (error: Error) => void;
 }
 
+const startupReplyId = 0;
+
 /** The WASM module that the last thread compiled, which lets the next one start faster; null at first. */
 let compiledModule: object | null = null;
 
@@ -61,11 +63,11 @@ export class PgliteServer implements DatabaseServer {
   #startOptions: { readonly useArchive: boolean; readonly limits: EngineLimits };
   #worker: Thread;
   #started: Promise<WorkerStarted>;
-  #lastRequest = 0;
-  #lastSession = 0;
+  #lastRequestId = 0;
+  #lastSessionId = 0;
   /** Why the thread ended; null while it runs. */
   #endReason: Error | null = null;
-  #closed = false;
+  #isClosed = false;
   /** Set when the memory limit is lowered: the thread may already exceed it, and frees memory only by ending. */
   #mayBeTooLarge = false;
 
@@ -86,15 +88,18 @@ export class PgliteServer implements DatabaseServer {
   }
 
   async createDatabase(name: string, definition: string): Promise<Database> {
-    return this.#database(name, await this.#request('createDatabase', name, definition), false);
+    return this.#database(name, await this.#request('createDatabase', name, definition), { standby: false });
   }
 
   async createReplica(name: string, primary: string): Promise<Replica> {
     const initial = await this.#request('createReplica', name, primary);
-    return { ...this.#database(name, initial, true), replay: (count) => this.#request('replay', name, count) };
+    return {
+      ...this.#database(name, initial, { standby: true }),
+      replay: (count) => this.#request('replay', name, count),
+    };
   }
 
-  #database(name: string, initial: Database['initial'], standby: boolean): Database {
+  #database(name: string, initial: Database['initial'], { standby }: { standby: boolean }): Database {
     return {
       name,
       initial,
@@ -156,7 +161,7 @@ export class PgliteServer implements DatabaseServer {
   async #restart(): Promise<void> {
     // The old thread's memory must be freed before the watchdog measures again.
     await this.#worker.terminate();
-    if (this.#closed) return;
+    if (this.#isClosed) return;
     this.#endReason = null;
     this.#mayBeTooLarge = false;
     this.#worker = this.#startWorker();
@@ -164,7 +169,7 @@ export class PgliteServer implements DatabaseServer {
   }
 
   async close(): Promise<void> {
-    this.#closed = true;
+    this.#isClosed = true;
     this.#end(new Bug('the database server is closed'));
     await this.#worker.terminate();
   }
@@ -187,7 +192,7 @@ export class PgliteServer implements DatabaseServer {
   }
 
   #waitForStart(): Promise<WorkerStarted> {
-    const started = this.#awaitReply(0) as Promise<WorkerStarted>;
+    const started = this.#awaitReply(startupReplyId) as Promise<WorkerStarted>;
     // Requests report a failed start too, so this promise must not cause an unhandled rejection.
     started.then(
       ({ module }) => {
@@ -206,7 +211,7 @@ export class PgliteServer implements DatabaseServer {
     driver: DriverSql | null,
     scope?: SessionScope,
   ): DriverSession {
-    const id = ++this.#lastSession;
+    const id = ++this.#lastSessionId;
     this.#request('openSession', id, database, name, driver !== null, scope).catch(() => {});
     const session = new PgliteSession(name, id, this.#request, this.#sessionOf, standby, driver);
     this.#sessions.set(id, session);
@@ -216,7 +221,7 @@ export class PgliteServer implements DatabaseServer {
   readonly #sessionOf = (id: number): Session => present(this.#sessions.get(id), 'session');
 
   readonly #request: SendRequest = (method, ...args) => {
-    const id = ++this.#lastRequest;
+    const id = ++this.#lastRequestId;
     const isFirst = this.#pending.size === 0;
     const reply = this.#awaitReply(id);
     if (!this.#endReason) {
@@ -257,7 +262,7 @@ export class PgliteServer implements DatabaseServer {
   }
 
   #end(error: Error): void {
-    if (!this.#endReason && !this.#closed) this.#onFailure?.(error);
+    if (!this.#endReason && !this.#isClosed) this.#onFailure?.(error);
     this.#endReason ??= error;
     for (const { reject } of this.#pending.values()) reject(this.#endReason);
     this.#pending.clear();

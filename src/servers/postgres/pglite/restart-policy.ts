@@ -3,15 +3,15 @@ import { mayChangeServer, maySetCustomSetting } from '../sql/setting-changes.js'
 
 /** Tracks the changes that a reset cannot undo: catalog bloat and settings that persist. */
 export class RestartPolicy {
-  #databases = 0;
-  #resets = 0;
+  #databaseCount = 0;
+  #resetCount = 0;
   #hasPersistentSetting = false;
 
   get needsRestart(): boolean {
     return (
       this.#hasPersistentSetting ||
-      this.#databases >= limits.databasesPerThread ||
-      this.#resets >= limits.resetsPerThread
+      this.#databaseCount >= limits.databasesPerThread ||
+      this.#resetCount >= limits.resetsPerThread
     );
   }
 
@@ -25,10 +25,10 @@ export class RestartPolicy {
   }
 
   recordDatabase(): void {
-    this.#databases++;
+    this.#databaseCount++;
   }
 
   recordReset(): void {
-    this.#resets++;
+    this.#resetCount++;
   }
 }

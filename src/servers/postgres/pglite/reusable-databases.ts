@@ -12,16 +12,16 @@ import type { DatabaseState } from './database-state.js';
  * both. Databases that are not reused are dropped before any session runs a statement.
  */
 export class ReusableDatabases {
-  #databases: (readonly [name: string, database: DatabaseState])[] = [];
+  #databases: DatabaseState[] = [];
 
   constructor(readonly admin: Connection) {}
 
   /** Returns the next kept database if its name, definition and roles match; otherwise drops all kept databases. */
   take(name: string, definition: string, roles: DatabaseState['roles']): DatabaseState | null {
     const [next] = this.#databases;
-    if (next?.[0] === name && next[1].definition === definition && next[1].roles === roles) {
+    if (next?.name === name && next.definition === definition && next.roles === roles) {
       this.#databases.shift();
-      return next[1];
+      return next;
     }
     this.drop();
     return null;
@@ -30,23 +30,23 @@ export class ReusableDatabases {
   /** Drops the kept databases that were not taken. */
   drop(): void {
     if (this.#databases.length === 0) return;
-    this.admin.runInternal(dropSchemasSql(this.#databases.map(([name]) => name)));
+    this.admin.runInternal(dropSchemasSql(this.#databases.map(({ name }) => name)));
     this.#databases = [];
   }
 
   /** Keeps the reusable databases. Returns the SQL that empties them and drops the others. */
   recycle(databases: ReadonlyMap<string, DatabaseState>): string[] {
-    const all = [...databases];
+    const all = [...databases.values()];
     // If the scenario ran no statement, the kept databases that it did not take still exist.
-    const dropped = [...this.#databases, ...all.filter(([, { reusable }]) => !reusable)].map(([name]) => name);
-    this.#databases = all.filter(([, { reusable }]) => reusable);
+    const dropped = [...this.#databases, ...all.filter(({ reusable }) => !reusable)].map(({ name }) => name);
+    this.#databases = all.filter(({ reusable }) => reusable);
     return [...this.#truncateSql(), ...(dropped.length === 0 ? [] : [dropSchemasSql(dropped)])];
   }
 
   #truncateSql(): string[] {
-    const tables = this.#databases.flatMap(([, { tables }]) => tables.map(({ source }) => source));
+    const tables = this.#databases.flatMap(({ tables }) => tables.map(({ source }) => source));
     if (tables.length === 0) return [];
-    const schemas = this.#databases.map(([name]) => `${literal(identifier(name))}::regnamespace`);
+    const schemas = this.#databases.map(({ name }) => `${literal(identifier(name))}::regnamespace`);
     return [
       // Disables the capture triggers.
       "SELECT set_config('session_replication_role', 'replica', true)",

@@ -18,9 +18,9 @@ export class SavedRows {
   #lastVersion = 0;
   readonly #columns = new Map<string, readonly string[]>();
   /** Databases whose tables have grown beyond a page. */
-  readonly #large = new Set<string>();
+  readonly #largeDatabases = new Set<string>();
   /** The bytes written to each database since it was truncated. */
-  readonly #written = new Map<string, number>();
+  readonly #writtenBytes = new Map<string, number>();
   #keepsIndexesSmall = false;
 
   constructor(
@@ -34,7 +34,7 @@ export class SavedRows {
   }
 
   recordWrites(database: string, bytes: number): void {
-    this.#written.set(database, (this.#written.get(database) ?? 0) + bytes);
+    this.#writtenBytes.set(database, (this.#writtenBytes.get(database) ?? 0) + bytes);
   }
 
   /**
@@ -47,7 +47,8 @@ export class SavedRows {
 
   reset(): void {
     this.#keepsIndexesSmall = false;
-    for (const known of [this.#versions, this.#columns, this.#large, this.#written]) known.clear();
+    for (const collection of [this.#versions, this.#columns, this.#largeDatabases, this.#writtenBytes])
+      collection.clear();
   }
 
   /** Saves each row as text, and all sequences, including the one that generates UUIDs. */
@@ -55,13 +56,13 @@ export class SavedRows {
     const tables = [...this.databases].flatMap(([database, { tables }]) =>
       tables.map(({ name, source }) => ({ database, table: name, source })),
     );
-    const names = [
+    const sequenceNames = [
       ...[...this.databases.keys()].flatMap((database) => this.#listSequences(database)),
       'inbox_sim.uuid',
     ];
     const results = this.admin.runInternalBatch([
       ...tables.map(({ source }) => `SELECT ${rowTextSql('t')} FROM ${source} t`),
-      ...names.map((name) => `SELECT last_value, is_called FROM ${name}`),
+      ...sequenceNames.map((name) => `SELECT last_value, is_called FROM ${name}`),
     ]);
     for (const database of this.databases.keys()) {
       if (!this.#versions.has(database)) this.#versions.set(database, ++this.#lastVersion);
@@ -72,7 +73,7 @@ export class SavedRows {
         table,
         rows: present(results[index], 'rows').rows.map(([row]) => present(row, 'row')),
       })),
-      sequences: names.map((name, index) => {
+      sequences: sequenceNames.map((name, index) => {
         const [lastValue, called] = present(results[tables.length + index]?.rows[0], 'state');
         return { name, lastValue: present(lastValue, 'last value'), called: called === 't' };
       }),
@@ -84,35 +85,37 @@ export class SavedRows {
   restore({ tables, sequences, versions = {} }: Omit<SavedState, 'numbers'>): void {
     const calls = sequences.map(({ name, lastValue, called }) => `setval(${literal(name)}, ${lastValue}, ${called})`);
     const statements = calls.length > 0 ? [`SELECT ${calls.join(', ')}`] : [];
-    for (const [database, bytes] of this.#written) {
+    for (const [database, bytes] of this.#writtenBytes) {
       if (!this.#keepsIndexesSmall || bytes < pageBytes / 2) continue;
       this.markChanged(database);
-      this.#large.add(database);
+      this.#largeDatabases.add(database);
     }
-    const stale = [...new Set(tables.map(({ database }) => database))].filter(
+    const staleDatabases = [...new Set(tables.map(({ database }) => database))].filter(
       (database) => versions[database] === undefined || versions[database] !== this.#versions.get(database),
     );
-    const rewrite = [
+    const rewriteStatements = [
       'SET LOCAL session_replication_role = replica',
-      ...stale.flatMap((table) => this.#deleteSql(table)),
-      ...tables.flatMap((table) => (stale.includes(table.database) ? this.#insertSql(table) : [])),
+      ...staleDatabases.flatMap((database) => this.#deleteSql(database)),
+      ...tables.flatMap((table) => (staleDatabases.includes(table.database) ? this.#insertSql(table) : [])),
     ];
-    if (stale.length > 0) statements.push('BEGIN', ...rewrite, 'COMMIT');
-    if (statements.length > 0 && this.admin.script(statements.join(';\n')).failure) {
+    if (staleDatabases.length > 0) statements.push('BEGIN', ...rewriteStatements, 'COMMIT');
+    const failure = statements.length > 0 ? this.admin.script(statements.join(';\n')).failure : null;
+    if (failure) {
       // A CHECK that reads the clock may reject a row that it once accepted. PostgreSQL skips a table's checks unless
       // `relchecks` is positive. Toggling it is slow, so this is done only if the first attempt fails.
       const toggleChecks = 'UPDATE pg_catalog.pg_class SET relchecks = -relchecks WHERE relchecks <> 0';
-      this.admin.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...rewrite, toggleChecks, 'COMMIT']);
+      this.admin.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...rewriteStatements, toggleChecks, 'COMMIT']);
     }
-    for (const database of stale) {
+    for (const database of staleDatabases) {
       const version = versions[database];
       if (version === undefined) this.#versions.delete(database);
       else this.#versions.set(database, version);
-      if (this.#large.has(database)) this.#written.delete(database);
-      this.#measure(database);
+      if (this.#largeDatabases.has(database)) this.#writtenBytes.delete(database);
+      this.#updateSizeClass(database);
     }
     for (const { database, rows } of tables) {
-      if (stale.includes(database)) this.recordWrites(database, rows.join().length + rowOverhead * rows.length);
+      if (staleDatabases.includes(database))
+        this.recordWrites(database, rows.join().length + rowOverhead * rows.length);
     }
   }
 
@@ -131,7 +134,7 @@ export class SavedRows {
   #deleteSql(database: string): string[] {
     const sources = present(this.databases.get(database), `database ${database}`).tables.map(({ source }) => source);
     if (sources.length === 0) return [];
-    return this.#large.has(database)
+    return this.#largeDatabases.has(database)
       ? [`TRUNCATE ${sources.join(', ')}`]
       : sources.map((source) => `DELETE FROM ${source}`);
   }
@@ -143,9 +146,9 @@ export class SavedRows {
     // A table with only generated columns has no column list.
     const list = columns.length > 0 ? `(${columns.map(identifier).join(', ')})` : '';
     const values = columns.map((column) => `(r::${target}).${identifier(column)}`).join(', ');
-    const texts = `{${rows.map((row) => `"${row.replaceAll(/["\\]/g, '\\$&')}"`).join(',')}}`;
+    const rowsArrayText = `{${rows.map((row) => `"${row.replaceAll(/["\\]/g, '\\$&')}"`).join(',')}}`;
     return [
-      `INSERT INTO ${target} ${list} OVERRIDING SYSTEM VALUE SELECT ${values} FROM unnest(${literal(texts)}::text[]) r`,
+      `INSERT INTO ${target} ${list} OVERRIDING SYSTEM VALUE SELECT ${values} FROM unnest(${literal(rowsArrayText)}::text[]) r`,
     ];
   }
 
@@ -163,12 +166,13 @@ export class SavedRows {
     return columns;
   }
 
-  #measure(database: string): void {
+  #updateSizeClass(database: string): void {
     const { tables } = present(this.databases.get(database), `database ${database}`);
     if (tables.length === 0) return;
     const sizes = tables.map(({ source }) => `pg_relation_size(${literal(source.replace(/^ONLY /, ''))})`);
-    const [[largest] = []] = this.admin.runInternal(`SELECT greatest(${sizes.join(', ')})`).rows;
-    if (Number(largest) > pageBytes) this.#large.add(database);
-    else this.#large.delete(database);
+    const { rows } = this.admin.runInternal(`SELECT greatest(${sizes.join(', ')})`);
+    const largestBytes = Number(rows[0]?.[0]);
+    if (largestBytes > pageBytes) this.#largeDatabases.add(database);
+    else this.#largeDatabases.delete(database);
   }
 }

@@ -69,9 +69,10 @@ export class Scheduler {
     session.blocked = { call, order: ++this.#lastBlockOrder, hasWaitedAgain: false };
     // The deadlock check may have reordered a lock queue, which can end this wait too.
     const ended = this.#resumeAll();
-    const own = ended.find((result) => result.session === session.id);
-    const resumed = ended.filter((result) => result !== own);
-    if (own) return { answer: own.answer, changes: own.changes, transaction: own.transaction, resumed };
+    const ownResult = ended.find((result) => result.session === session.id);
+    const resumed = ended.filter((result) => result !== ownResult);
+    if (ownResult)
+      return { answer: ownResult.answer, changes: ownResult.changes, transaction: ownResult.transaction, resumed };
     return { answer: { kind: 'blocked', by: this.#findBlockers(connection) }, changes: [], transaction, resumed };
   }
 
@@ -157,12 +158,13 @@ export class Scheduler {
   }
 
   #findBlockers({ backend: { pid } }: Connection): string[] {
-    const select = (pids: string) => this.namesOf(this.context.admin.runInternal(`SELECT unnest(${pids})`).rows);
-    const blockers = select(`pg_blocking_pids(${pid}) || pg_safe_snapshot_blocking_pids(${pid})`);
-    return blockers.length > 0 ? blockers : select(snapshotHoldersSql(String(pid)));
+    const selectSessionNames = (pids: string) =>
+      this.namesOf(this.context.admin.runInternal(`SELECT unnest(${pids})`).rows);
+    const blockers = selectSessionNames(`pg_blocking_pids(${pid}) || pg_safe_snapshot_blocking_pids(${pid})`);
+    return blockers.length > 0 ? blockers : selectSessionNames(snapshotHoldersSql(String(pid)));
   }
 
-  #finish(session: EmbeddedSession, call: SessionCall, withFields: boolean): Omit<ResumedStatement, 'session'> {
+  #finish(session: EmbeddedSession, call: SessionCall, withErrorFields: boolean): Omit<ResumedStatement, 'session'> {
     const { ids, limits, onCommit } = this.context;
     const connection = present(session.connection, 'connection');
     const reply = connection.takeReply();
@@ -172,12 +174,12 @@ export class Scheduler {
     // On a real server, reading the captured rows takes a transaction id, which `pg_current_snapshot()` can show.
     if (captured.length > 0 && status === 'I' && this.hasLockHolders(session)) connection.backend.useTransactionId();
     session.checkSettings(call.text, failure ? '' : (results.at(-1)?.tag ?? ''));
-    if (session.parkedSettings && failure?.code === undefinedCurrval && /currval|lastval/.test(failure.message))
-      throw new EngineRefusal('too-many', [session.name]);
+    const missesSequenceValue = failure?.code === undefinedCurrval && /currval|lastval/.test(failure.message);
+    if (session.parkedSettings && missesSequenceValue) throw new EngineRefusal('too-many', [session.name]);
     return toCallResult(reply, changes, limits, {
       isDriver: session.isDriver,
       result: (result) => ids.renumberResult(result),
-      failure: (raised) => (session.isDriver && withFields ? { ...raised, fields: errorFields } : raised),
+      failure: (raised) => (session.isDriver && withErrorFields ? { ...raised, fields: errorFields } : raised),
     });
   }
 }

@@ -5,7 +5,7 @@ import type { PgliteServer } from './pglite-server.js';
 export class SharedServer {
   readonly #open: (overrides: Partial<EngineLimits>) => PgliteServer;
   #server: PgliteServer | null = null;
-  #last: Promise<unknown> = Promise.resolve();
+  #lastTurn: Promise<unknown> = Promise.resolve();
 
   constructor(open: (overrides: Partial<EngineLimits>) => PgliteServer) {
     this.#open = open;
@@ -20,13 +20,13 @@ export class SharedServer {
     work: (server: PgliteServer) => Promise<T>,
     signal?: AbortSignal,
   ): Promise<T> {
-    const turn = this.#last.then(() => {
+    const turn = this.#lastTurn.then(() => {
       signal?.throwIfAborted();
       this.#server ??= this.#open(overrides);
       this.#server.setLimits(overrides);
       return work(this.#server);
     });
-    this.#last = turn.catch(() => {});
+    this.#lastTurn = turn.catch(() => {});
     return turn;
   }
 

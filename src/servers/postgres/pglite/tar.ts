@@ -1,23 +1,35 @@
 import type { Files } from '../backends/cluster.js';
 
 const blockBytes = 512;
+const headerFields = {
+  path: { offset: 0, length: 100 },
+  octalSize: { offset: 124, length: 12 },
+  type: { offset: 156, length: 1 },
+};
+const entryTypes = { file: '0', folder: '5' };
 
 /** The files and folders of an uncompressed tar. The files are views of `tar`, not copies. */
 export function readTar(tar: Uint8Array): Files {
   const decoder = new TextDecoder();
-  const field = (start: number, length: number) =>
-    decoder.decode(tar.subarray(start, start + length)).split('\0', 1)[0] ?? '';
+  const readField = (headerStart: number, name: keyof typeof headerFields) => {
+    const { offset, length } = headerFields[name];
+    const [text = ''] = decoder
+      .decode(tar.subarray(headerStart + offset, headerStart + offset + length))
+      .split('\0', 1);
+    return text;
+  };
   const files = new Map<string, Uint8Array | null>();
-  // A tar header has the path at offset 0, the octal size at 124, and the type at 156.
-  for (let header = 0; tar[header]; ) {
-    const size = Number.parseInt(field(header + 124, 12), 8);
-    const data = header + blockBytes;
-    const path = field(header, 100).replace(/^\//, '');
-    const type = field(header + 156, 1);
+  let headerStart = 0;
+  // A block of zeros ends the archive.
+  while (tar[headerStart]) {
+    const size = Number.parseInt(readField(headerStart, 'octalSize'), 8);
+    const dataStart = headerStart + blockBytes;
+    const path = readField(headerStart, 'path').replace(/^\//, '');
+    const type = readField(headerStart, 'type');
     // A plain view, because `slice()` of Node's Buffer does not copy.
-    if (type === '0') files.set(path, new Uint8Array(tar.buffer, tar.byteOffset + data, size));
-    if (type === '5') files.set(path, null);
-    header = data + Math.ceil(size / blockBytes) * blockBytes;
+    if (type === entryTypes.file) files.set(path, new Uint8Array(tar.buffer, tar.byteOffset + dataStart, size));
+    if (type === entryTypes.folder) files.set(path, null);
+    headerStart = dataStart + Math.ceil(size / blockBytes) * blockBytes;
   }
   return files;
 }

@@ -82,26 +82,34 @@ export class CallExecutor {
     const { aborter } = this.run;
     const connected = await this.#connect(session);
     const { connection } = connected;
-    const before = connection.status;
-    if (before === 'I') await aborter.guard(refreshSession(session, connection, this.run.names.shared, this.run.now()));
-    if (before === 'T') await aborter.guard(setLocalClock(session, connection, statementClock, this.run.now()));
+    const statusBefore = connection.status;
+    if (statusBefore === 'I')
+      await aborter.guard(refreshSession(session, connection, this.run.names.shared, this.run.now()));
+    if (statusBefore === 'T') await aborter.guard(setLocalClock(session, connection, statementClock, this.run.now()));
     if (!endsTransaction(call)) await this.#waitDetector.awaitDeadlockChecks(connected, this.#connectedSessions());
     const sent = this.#send(session, connection, call);
     await this.#waitDetector.settle(this.#connectedSessions());
     if (sent.ended) {
-      const own = await this.#finish(connected, await this.#takeCaptured(connected));
-      return { ...own, resumed: await this.#collectResumed() };
+      const ownResult = await this.#finish(connected, await this.#takeCaptured(connected));
+      return { ...ownResult, resumed: await this.#collectResumed() };
     }
     sent.blockOrder = ++this.#lastBlockOrder;
-    const by = this.sessions.filter((other) => session.waitsFor.includes(other as ConnectedSession));
-    const names = [...new Set(by.map(({ name }) => name))];
+    const blockers = this.sessions.filter((other) => session.waitsFor.includes(other as ConnectedSession));
+    const names = [...new Set(blockers.map(({ name }) => name))];
     const resumed = await this.#collectResumed();
-    return { answer: { kind: 'blocked', by: names }, changes: [], transaction: transactionStates[before], resumed };
+    return {
+      answer: { kind: 'blocked', by: names },
+      changes: [],
+      transaction: transactionStates[statusBefore],
+      resumed,
+    };
   }
 
   async uncommitted(session: ServerSession): Promise<RowChange[]> {
     assert(session.sent === null, `session ${session.name} is blocked`);
-    return session.connection ? this.#changes(session, await this.#readUncommitted(session as ConnectedSession)) : [];
+    return session.connection
+      ? this.#toRowChanges(session, await this.#readUncommitted(session as ConnectedSession))
+      : [];
   }
 
   /** The captured rows of the session's open transaction. */
@@ -112,11 +120,11 @@ export class CallExecutor {
     const table = captureTable(names.shared, connection.process.pid);
     // Query the session only if its locks show that it has written. Otherwise this could be the transaction's first
     // query, which would take its REPEATABLE READ snapshot too early.
-    const written = await aborter.guard(
+    const writeLocks = await aborter.guard(
       admin.runInternal(`SELECT FROM pg_catalog.pg_locks WHERE pid = ${connection.process.pid} AND mode = 'RowExclusiveLock'
         AND relation = ${literal(table)}::pg_catalog.regclass`),
     );
-    if (written.rows.length === 0) return [];
+    if (writeLocks.rows.length === 0) return [];
     return (await aborter.guard(connection.runInternal(`SELECT ${captureColumns} FROM ${names.shared}.pending()`)))
       .rows;
   }
@@ -128,14 +136,14 @@ export class CallExecutor {
     while (!session.sent.ended) await this.run.pause();
     await this.#waitDetector.settle(this.#connectedSessions());
     const resumed = await this.#collectResumed();
-    const own = present(
+    const ownStatement = present(
       resumed.find((statement) => statement.session === session),
       'cancelled statement',
     );
-    assert(own.answer.kind === 'error', `cancelling ${session.name} raised no error`);
-    const failure = { ...own.answer.failure, code, message };
-    const cancelled: ResumedStatement = { ...own, answer: { kind: 'error', failure } };
-    return [cancelled, ...resumed.filter((statement) => statement !== own)];
+    assert(ownStatement.answer.kind === 'error', `cancelling ${session.name} raised no error`);
+    const failure = { ...ownStatement.answer.failure, code, message };
+    const cancelled: ResumedStatement = { ...ownStatement, answer: { kind: 'error', failure } };
+    return [cancelled, ...resumed.filter((statement) => statement !== ownStatement)];
   }
 
   async close(session: ServerSession): Promise<ResumedStatement[]> {
@@ -197,12 +205,15 @@ export class CallExecutor {
     };
     session.sent = sent;
     session.waitsFor = [];
-    const named = withSchemaNames(call.text, session.database.readable ?? []);
-    const { text, restorePosition } = withVirtualClock(named.text, this.run.names.shared);
+    const withSchemas = withSchemaNames(call.text, session.database.readable ?? []);
+    const { text, restorePosition } = withVirtualClock(withSchemas.text, this.run.names.shared);
     sendCall(connection, { ...call, text }, this.run.limits)
       .then(
         (reply) => {
-          sent.reply = { ...reply, failure: reply.failure && named.restorePosition(restorePosition(reply.failure)) };
+          sent.reply = {
+            ...reply,
+            failure: reply.failure && withSchemas.restorePosition(restorePosition(reply.failure)),
+          };
         },
         (error: Error) => {
           sent.error = error;
@@ -222,7 +233,7 @@ export class CallExecutor {
       const captured = await this.#takeCaptured(session);
       // Uncommitted changes also show which statement finished first.
       const pending = sessions.length > 1 ? await this.#readUncommitted(session) : [];
-      ended.push({ session, captured, written: [...captured, ...pending] });
+      ended.push({ session, captured, writtenRows: [...captured, ...pending] });
     }
     const resumed: ResumedStatement[] = [];
     for (const { session, captured } of sortByEndOrder(ended)) {
@@ -242,7 +253,7 @@ export class CallExecutor {
     const { text } = call;
     if (session.database.usesTransactionIds || usesTransactionIds(text))
       await trackTransactionIds(this.run, text, ...call.parameters);
-    const changes = this.#changes(session, captured);
+    const changes = this.#toRowChanges(session, captured);
     await this.replicas.recordCommit(session.database, captured);
     const tag = failure ? '' : (results.at(-1)?.tag ?? '');
     await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag }));
@@ -257,9 +268,9 @@ export class CallExecutor {
         const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
         const translated = translateSchemaError(text, raised, { own, others });
         if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
-        const extra = session.driver &&
-          hasErrorFields(call) && { fields: copyErrorFields(errorFields, (field) => names.normalize(field)) };
-        return { ...normalizer.failure(translated.failure), ...extra };
+        const normalized = normalizer.failure(translated.failure);
+        if (!session.driver || !hasErrorFields(call)) return normalized;
+        return { ...normalized, fields: copyErrorFields(errorFields, (field) => names.normalize(field)) };
       },
     });
   }
@@ -269,14 +280,15 @@ export class CallExecutor {
    * block may have committed some changes. COMMIT AND CHAIN commits too, although it leaves a transaction open.
    */
   async #takeCaptured({ connection, sent }: ConnectedSession): Promise<readonly Row[]> {
-    const { results, status } = sent?.reply ?? { results: [], status: 'E' };
-    if (status !== 'I' && results.at(-1)?.tag !== 'COMMIT') return [];
+    const reply = sent?.reply;
+    const mayHaveCommitted = reply?.status === 'I' || reply?.results.at(-1)?.tag === 'COMMIT';
+    if (!mayHaveCommitted) return [];
     const { admin, aborter, names } = this.run;
     const table = captureTable(names.shared, connection.process.pid);
     return (await aborter.guard(admin.runInternal(`DELETE FROM ${table} RETURNING ${captureColumns}`))).rows;
   }
 
-  #changes({ database }: ServerSession, captured: readonly Row[]): RowChange[] {
+  #toRowChanges({ database }: ServerSession, captured: readonly Row[]): RowChange[] {
     return toRowChanges(captured, database.schema, database.columnTypes, (row, types) =>
       this.run.normalizer.row(row, types),
     );

@@ -31,25 +31,24 @@ export const chainClock = 'inbox_sim.chain_start';
 export function clockFunctionsSql(schema: string): string {
   const create = (signature: string, type: string, value: string, volatility = 'STABLE') =>
     `CREATE FUNCTION ${schema}.${signature} RETURNS ${type} LANGUAGE sql ${volatility} PARALLEL SAFE RETURN ${value};`;
-  const read = (setting: string) => `nullif(current_setting('${setting}', true), '')::timestamptz`;
+  const readSetting = (setting: string) => `nullif(current_setting('${setting}', true), '')::timestamptz`;
   const now = `${schema}.now()`;
-  const statement = `${schema}.statement_timestamp()`;
-  const withWords = [
-    ['now', now],
-    ['today', `${now}::date`],
-    ['tomorrow', `${now}::date + 1`],
-    ['yesterday', `${now}::date - 1`],
-  ].reduce((text, [word, value]) => `replace(${text}, '${word}', (${value})::text)`, 'lower($1)');
+  const statementStart = `${schema}.statement_timestamp()`;
+  const clockWords = { now, today: `${now}::date`, tomorrow: `${now}::date + 1`, yesterday: `${now}::date - 1` };
+  let replaceClockWords = 'lower($1)';
+  for (const [word, value] of Object.entries(clockWords)) {
+    replaceClockWords = `replace(${replaceClockWords}, '${word}', (${value})::text)`;
+  }
   return [
     create(
       'now()',
       'timestamptz',
-      `coalesce(${read(chainClock)}, ${read('inbox_sim.now')}, '${isoInstant(scenarioStart)}')`,
+      `coalesce(${readSetting(chainClock)}, ${readSetting('inbox_sim.now')}, '${isoInstant(scenarioStart)}')`,
     ),
     create('transaction_timestamp()', 'timestamptz', now),
-    create('statement_timestamp()', 'timestamptz', `coalesce(${read(statementClock)}, ${now})`),
-    create('clock_timestamp()', 'timestamptz', statement, 'VOLATILE'),
-    create('timeofday()', 'text', `to_char(${statement}, 'Dy Mon DD HH24:MI:SS.US YYYY TZ')`, 'VOLATILE'),
+    create('statement_timestamp()', 'timestamptz', `coalesce(${readSetting(statementClock)}, ${now})`),
+    create('clock_timestamp()', 'timestamptz', statementStart, 'VOLATILE'),
+    create('timeofday()', 'text', `to_char(${statementStart}, 'Dy Mon DD HH24:MI:SS.US YYYY TZ')`, 'VOLATILE'),
     ...['timestamptz', 'timestamp'].map((type) =>
       create(`age(${type})`, 'interval', `pg_catalog.age(${now}::date::${type}, $1)`),
     ),
@@ -60,6 +59,6 @@ export function clockFunctionsSql(schema: string): string {
         ? []
         : [create(`"${word}"(int)`, type, `pg_catalog."${type}"(${now}::${type}, least($1, 6))`)]),
     ]),
-    create('with_clock(text)', 'text', withWords),
+    create('with_clock(text)', 'text', replaceClockWords),
   ].join('\n');
 }

@@ -5,7 +5,7 @@ const unknownServerTimeout = 10_000;
 /** A long timeout, because a server that is known to exist is probably just slow, as on an overloaded machine. */
 const knownServerTimeout = 300_000;
 
-const known = new Set<string>();
+const knownServers = new Set<string>();
 
 type ServerLocation = Pick<ServerAddress, 'place'>;
 
@@ -15,9 +15,9 @@ function serverKey({ place }: ServerLocation): string {
 
 /** Call this after starting a server or logging in to it. */
 export function markKnown(address: ServerLocation): void {
-  known.add(serverKey(address));
+  knownServers.add(serverKey(address));
 }
 
 export function connectMilliseconds(address: ServerLocation): number {
-  return known.has(serverKey(address)) ? knownServerTimeout : unknownServerTimeout;
+  return knownServers.has(serverKey(address)) ? knownServerTimeout : unknownServerTimeout;
 }

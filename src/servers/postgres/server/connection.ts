@@ -38,7 +38,7 @@ export class ServerConnection {
   #status: TransactionStatus = 'I';
   #deadlockChecks = 0;
   #isStillWaiting = false;
-  #current: Exchange | null = null;
+  #currentExchange: Exchange | null = null;
   #lostError: ServerUnavailable | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -55,7 +55,7 @@ export class ServerConnection {
     if (address.database !== undefined) connectionParameters.database = address.database;
     let forward: (messages: Uint8Array) => void = () => {};
     this.#reader = new ReplyReader(null, (messages) =>
-      forward(withHexColumns(messages, this.#current?.query.binaryColumns)),
+      forward(withHexColumns(messages, this.#currentExchange?.query.binaryColumns)),
     );
     // `pg` would buffer rows of any size, so route the socket through a reader that drops rows beyond the limits.
     const { connection } = this.#client as unknown as { connection: { attachListeners(stream: ByteStream): void } };
@@ -97,7 +97,8 @@ export class ServerConnection {
       // Faster than the view pg_stat_activity, which joins two catalogs that a new connection would have to load.
       'SELECT pid, backend_start FROM pg_catalog.pg_stat_get_activity(pg_catalog.pg_backend_pid())',
     );
-    connection.#process = { pid: Number(rows[0]?.[0]), started: present(rows[0]?.[1], 'start of the process') };
+    const [pid, started] = rows[0] ?? [];
+    connection.#process = { pid: Number(pid), started: present(started, 'start of the process') };
     return connection;
   }
 
@@ -156,7 +157,9 @@ export class ServerConnection {
     const { results, failure } = values ? await this.statement(text, values) : await this.script(text);
     if (!failure) return results.at(-1) ?? emptyResult;
     const { code, message } = failure;
-    if (code.startsWith('42') && code !== '42501') throw new Bug(`PostgreSQL answered ${code}: ${message}`);
+    // Class 42 means invalid SQL, except for 42501 (insufficient_privilege).
+    const isInvalidSql = code.startsWith('42') && code !== '42501';
+    if (isInvalidSql) throw new Bug(`PostgreSQL answered ${code}: ${message}`);
     throw new ServerUnavailable('other', this.#address.place, withoutSecrets(message, this.#address));
   }
 
@@ -175,17 +178,17 @@ export class ServerConnection {
 
   async #sendNow(query: Query, limits: ReplyLimits | null): Promise<BackendReply> {
     if (this.#lostError) throw this.#lostError;
-    assert(this.#current === null, 'a query is already in flight');
+    assert(this.#currentExchange === null, 'a query is already in flight');
     this.#reader.beginReply(limits);
     const exchange = new Exchange(query);
-    this.#current = exchange;
+    this.#currentExchange = exchange;
     this.#client.query(exchange);
     try {
       const reply = await exchange.complete;
       this.#status = reply.status;
       return { ...reply, overflow: this.#reader.overflow };
     } finally {
-      this.#current = null;
+      this.#currentExchange = null;
     }
   }
 
@@ -196,13 +199,13 @@ export class ServerConnection {
   }
 
   #markLost(error: unknown): void {
-    const message = this.#current?.failure?.message ?? (error as { message?: string }).message ?? null;
+    const message = this.#currentExchange?.failure?.message ?? (error as { message?: string }).message ?? null;
     this.#lostError ??= new ServerUnavailable(
       'gone',
       this.#address.place,
       message === null ? null : withoutSecrets(message, this.#address),
     );
-    this.#current?.fail(this.#lostError);
+    this.#currentExchange?.fail(this.#lostError);
   }
 }
 

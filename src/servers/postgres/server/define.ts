@@ -1,5 +1,5 @@
 import type { SqlFailure } from '../../../common/model/sql.js';
-import { checkDefinition, type DefinitionFailed, toDefinitionError } from '../definition-failed.js';
+import { checkDefinition, toDefinitionError } from '../definition-failed.js';
 import { roleSql } from '../setup-sql.js';
 import { splitExtensions } from '../sql/extensions.js';
 import { identifier } from '../sql/quote.js';
@@ -29,7 +29,8 @@ export async function defineDatabase(
   const refused = checkDefinition(name, definition);
   if (refused) throw refused;
   await runDefinition(run, database, definition);
-  const [[user = ''] = []] = (await aborter.guard(admin.runInternal('SELECT current_user'))).rows as string[][];
+  const { rows } = await aborter.guard(admin.runInternal('SELECT current_user'));
+  const user = rows[0]?.[0] ?? '';
   const owners = roles ?? { owner: user, session: user };
   database.tables = await aborter.guard(captureTables(admin, names.shared, schema, owners));
   return readInitialRows(run, database);
@@ -41,9 +42,9 @@ export async function createSchema({ admin, names, aborter }: RunContext, databa
 
 /** Reads the rows of a new database and records its column types in `database`. */
 export async function readInitialRows({ admin, aborter }: RunContext, database: ServerDatabase): Promise<TypedTable[]> {
-  const read = await aborter.guard(readTables(admin, database.tables));
-  for (const { table, result } of read) database.columnTypes.set(table, result.types);
-  return read;
+  const initialTables = await aborter.guard(readTables(admin, database.tables));
+  for (const { table, result } of initialTables) database.columnTypes.set(table, result.types);
+  return initialTables;
 }
 
 function schemaSql(shared: string, { schema, roles }: ServerDatabase): string {
@@ -66,15 +67,12 @@ export async function runDefinition(run: RunContext, database: ServerDatabase, d
   connection.close();
   await aborter.guard(connection.ended);
   await aborter.guard(waitForExit(admin, [connection.process], pause));
-  const result = {
-    done: results.length,
+  const error = toDefinitionError(database.name, sql, {
+    completedStatements: results.length,
     failure: failure && translateFailure(run, database, sql, rewritten.restorePosition(failure)),
-  };
-  const failed: DefinitionFailed | null = toDefinitionError(database.name, sql, {
-    ...result,
-    open: status !== 'I',
+    isTransactionOpen: status !== 'I',
   });
-  if (failed) throw failed;
+  if (error) throw error;
 }
 
 function translateFailure(

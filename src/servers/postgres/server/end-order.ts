@@ -9,7 +9,7 @@ export interface EndedCall {
   /** The captured rows that it committed. */
   readonly captured: readonly Row[];
   /** `captured`, plus the uncommitted rows of its transaction. */
-  readonly written: readonly Row[];
+  readonly writtenRows: readonly Row[];
 }
 
 /**
@@ -27,32 +27,32 @@ export function sortByEndOrder(ended: readonly EndedCall[]): EndedCall[] {
     const unblocked = candidates.find(
       ({ session }) => !candidates.some((other) => session.waitsFor.includes(other.session as Waiter)),
     );
-    const next = remaining.indexOf(present(unblocked ?? candidates[0], 'first to end'));
-    ordered.push(...remaining.splice(next, 1));
+    const nextIndex = remaining.indexOf(present(unblocked ?? candidates[0], 'first to end'));
+    ordered.push(...remaining.splice(nextIndex, 1));
   }
   return ordered;
 }
 
 function hasWrittenBefore(one: EndedCall, other: EndedCall): boolean {
-  return one !== other && touchSameRow(one.written, other.written) && lastSeqOf(one) < lastSeqOf(other);
+  return one !== other && touchesSameRow(one.writtenRows, other.writtenRows) && lastSeqOf(one) < lastSeqOf(other);
 }
 
 /** Whether one side changed a row version that the other wrote, or truncated a table that the other changed. */
-function touchSameRow(one: readonly Row[], other: readonly Row[]): boolean {
-  return one.some(([, database, relation, kind, before, after]) =>
-    other.some(
-      (row) =>
-        row[1] === database &&
-        row[2] === relation &&
-        (kind === 'TRUNCATE' ||
-          row[3] === 'TRUNCATE' ||
-          (before !== null && before === row[5]) ||
-          (after !== null && after === row[4])),
-    ),
-  );
+function touchesSameRow(one: readonly Row[], other: readonly Row[]): boolean {
+  return one.some((change) => other.some((otherChange) => areRelated(change, otherChange)));
+}
+
+function areRelated(one: Row, other: Row): boolean {
+  const [, database, relation, kind, before, after] = one;
+  const [, otherDatabase, otherRelation, otherKind, otherBefore, otherAfter] = other;
+  if (database !== otherDatabase || relation !== otherRelation) return false;
+  if (kind === 'TRUNCATE' || otherKind === 'TRUNCATE') return true;
+  const continuesOther = before !== null && before === otherAfter;
+  const isContinuedByOther = after !== null && after === otherBefore;
+  return continuesOther || isContinuedByOther;
 }
 
 /** `seq` comes from one sequence for all sessions, so it orders changes across them. */
-function lastSeqOf({ written }: EndedCall): number {
-  return Math.max(...written.map(([number]) => Number(number)));
+function lastSeqOf({ writtenRows }: EndedCall): number {
+  return Math.max(...writtenRows.map(([seq]) => Number(seq)));
 }

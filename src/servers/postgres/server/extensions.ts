@@ -30,8 +30,9 @@ export async function useExtension(run: RunContext, database: ServerDatabase, ex
       );
     }
   }
-  const [[found, hasOtherObjects] = []] = (await query(locationQuery(name))).rows;
-  const schema = present(found, 'schema');
+  const { rows } = await query(locationQuery(name));
+  const [schemaName, hasOtherObjects] = rows[0] ?? [];
+  const schema = present(schemaName, 'schema');
   // With that schema on the search path, a migration's DROP TABLE IF EXISTS would find the user's real table.
   if (hasOtherObjects === 't') {
     throw new DefinitionFailed(database.name, { kind: 'extension-in-use', extension: name, schema }, { start, end });

@@ -92,7 +92,7 @@ export class PostgresServer implements DatabaseServer {
   createDatabase(name: string, definition: string): Promise<Database> {
     return this.#request(async () => {
       const { run } = this.#executor;
-      const database = this.#register(name, definition, false);
+      const database = this.#register(name, definition, { readOnly: false });
       if (!this.#hasObjects) {
         this.#hasObjects = true;
         await this.#aborter.guard(run.admin.runInternal(runSchemaSql(run.names.shared)));
@@ -109,14 +109,14 @@ export class PostgresServer implements DatabaseServer {
     return this.#request(async () => {
       const { replicas } = this.#executor;
       const original = present(this.#databases.get(primary), `database ${primary}`);
-      const database = this.#register(name, original.definition, true);
+      const database = this.#register(name, original.definition, { readOnly: true });
       const initial = await replicas.create(database, original);
       const replay = (count: number) => this.#request(() => replicas.replay(name, count));
       return { ...this.#toDatabase(database, initial), replay };
     });
   }
 
-  #register(name: string, definition: string, readOnly: boolean): ServerDatabase {
+  #register(name: string, definition: string, { readOnly }: { readOnly: boolean }): ServerDatabase {
     assert(!this.#databases.has(name), `database ${name} already exists`);
     assert(this.#databases.size < defaultLimits.databases, `more than ${defaultLimits.databases} databases`);
     const { names, facts } = this.#executor.run;
@@ -187,20 +187,20 @@ export class PostgresServer implements DatabaseServer {
     await this.#opened.admin.ended;
   }
 
-  /** Runs `act` after all earlier requests, even if they failed. */
-  #enqueue<T>(act: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(act);
+  /** Runs `work` after all earlier requests, even if they failed. */
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
     this.#queue = result.catch(() => {});
     return result;
   }
 
   /** Queues a scenario's request under the time limits. It rejects if the run has been aborted. */
-  #request<T>(act: () => Promise<T>): Promise<T> {
+  #request<T>(work: () => Promise<T>): Promise<T> {
     return this.#enqueue(async () => {
       this.#aborter.throwIfAborted();
       this.#watchdog.beginStatement();
       try {
-        return await act();
+        return await work();
       } catch (error) {
         if (error instanceof ServerUnavailable) this.#aborter.abort(error);
         throw this.#aborter.error ?? error;
@@ -243,10 +243,10 @@ export class PostgresServer implements DatabaseServer {
 
   #newSession(name: string, database: ServerDatabase, driver: DriverSql | null): DriverSession {
     const executor = this.#executor;
-    return executor.openSession(name, database, driver, (act) =>
+    return executor.openSession(name, database, driver, (work) =>
       this.#request(() => {
         assert(executor === this.#executor, `session ${name} was used after a reset`);
-        return act();
+        return work();
       }),
     );
   }

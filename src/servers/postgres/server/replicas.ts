@@ -45,10 +45,11 @@ export class ServerReplicas {
     await createSchema(run, replica);
     // Restore the UUID sequence afterwards, so that adding a replica does not change the scenario's UUIDs.
     const uuid = `${run.names.shared}.uuid`;
-    const [[lastValue, called] = []] = (await this.#query(`SELECT last_value, is_called FROM ${uuid}`)).rows;
+    const uuidState = await this.#query(`SELECT last_value, is_called FROM ${uuid}`);
+    const [lastValue, isCalled] = uuidState.rows[0] ?? [];
     await runDefinition(run, replica, primary.definition);
     await this.#queryAll([
-      `SELECT pg_catalog.setval('${uuid}', ${lastValue}, '${called}')`,
+      `SELECT pg_catalog.setval('${uuid}', ${lastValue}, '${isCalled}')`,
       ...makePassiveSql(schema, roles?.session ?? null),
       ...standbySql(schema, primary.schema),
     ]);
@@ -80,13 +81,14 @@ export class ServerReplicas {
     const changes: RowChange[][] = [];
     for (const { at, rows } of this.#log.after(primary.name, replica.position, count)) {
       await this.#query(replaySql(rows, tables));
-      await this.#query(setPositionSql(schema, ++replica.position, at));
-      changes.push(this.#changes(primary, rows));
+      replica.position++;
+      await this.#query(setPositionSql(schema, replica.position, at));
+      changes.push(this.#toRowChanges(primary, rows));
     }
     return changes;
   }
 
-  #changes({ schema, columnTypes }: ServerDatabase, captured: readonly Row[]): RowChange[] {
+  #toRowChanges({ schema, columnTypes }: ServerDatabase, captured: readonly Row[]): RowChange[] {
     return toRowChanges(captured, schema, columnTypes, (row, types) => this.run.normalizer.row(row, types));
   }
 

@@ -25,9 +25,9 @@ export class ReplyNormalizer {
   result(typed: TypedResult): SqlResult {
     const numbered = this.#ids.renumberResult(typed);
     const rows = numbered.rows.map((row) => this.#normalizeNames(row));
-    const differs = numbered.rawRows !== undefined || rows.some((row, index) => row !== numbered.rows[index]);
+    const mayHaveChanged = numbered.rawRows !== undefined || rows.some((row, index) => row !== numbered.rows[index]);
     const { tag, columns } = typed;
-    return differs ? { tag, columns, rows, rawRows: typed.rows } : { tag, columns, rows };
+    return mayHaveChanged ? { tag, columns, rows, rawRows: typed.rows } : { tag, columns, rows };
   }
 
   row(row: Row, types: readonly number[]): Row {

@@ -13,14 +13,19 @@ export interface RewrittenSql {
 
 /** `edits` must be in order, and must not overlap. */
 export function applyEdits(sql: string, edits: readonly Edit[]): RewrittenSql {
-  const text =
-    edits.map((edit, index) => sql.slice(edits[index - 1]?.end ?? 0, edit.start) + edit.text).join('') +
-    sql.slice(edits.at(-1)?.end ?? 0);
+  let text = '';
+  let copiedUpTo = 0;
+  for (const edit of edits) {
+    text += sql.slice(copiedUpTo, edit.start) + edit.text;
+    copiedUpTo = edit.end;
+  }
+  text += sql.slice(copiedUpTo);
   return {
     text,
     restorePosition(failure) {
       if (failure.position === null || edits.length === 0) return failure;
       const offset = originalOffset(edits, textOffset(text, failure.position));
+      // PostgreSQL counts code points, from 1.
       return { ...failure, position: [...sql.slice(0, offset)].length + 1 };
     },
   };

@@ -2,6 +2,8 @@ import type { DatabaseRoles } from '../setup-sql.js';
 
 /** PostgreSQL truncates longer identifiers. */
 const maxNameBytes = 63;
+/** An underscore and up to two digits. */
+const suffixBytes = 3;
 
 /** Marks a run's schema, so that cleanup never drops a user's schema with a similar name. */
 export const schemaComment = 'inbox-sim: a run, dropped when it ends';
@@ -40,7 +42,9 @@ export class RunNames {
     if (known !== undefined) return known;
     const fullName = `${this.shared}_${database}`;
     const schema =
-      fullName.length <= maxNameBytes ? fullName : `${fullName.slice(0, maxNameBytes - 3)}_${this.#schemas.size + 1}`;
+      fullName.length <= maxNameBytes
+        ? fullName
+        : `${fullName.slice(0, maxNameBytes - suffixBytes)}_${this.#schemas.size + 1}`;
     this.#schemas.set(database, schema);
     return schema;
   }

@@ -19,12 +19,12 @@ const refusedFunctions = ['lo_create(oid)', 'lo_creat(integer)', 'lo_from_bytea(
  *   are therefore shadowed here too.
  */
 export function runSchemaSql(schema: string): string {
-  const refuse = refusedFunctions.map(
+  const refusingStubs = refusedFunctions.map(
     (signature) => `
 CREATE FUNCTION ${schema}.${signature} RETURNS oid LANGUAGE plpgsql AS $$
 BEGIN RAISE insufficient_privilege USING MESSAGE = 'permission denied for function ${signature.split('(')[0]}'; END $$;`,
   );
-  const writeDown = `EXECUTE pg_catalog.format('INSERT INTO ${schema}.capture_%s(seq, database, relation, kind, before, after)
+  const recordChangeSql = `EXECUTE pg_catalog.format('INSERT INTO ${schema}.capture_%s(seq, database, relation, kind, before, after)
     VALUES (pg_catalog.pg_current_wal_insert_lsn() - ''0/0'', $1, $2, $3, $4, $5)', pg_catalog.pg_backend_pid())
     USING $1, $2, $3, $4, $5;`;
   return `
@@ -35,13 +35,13 @@ ${uuidSql(schema)}
 CREATE TABLE ${schema}.capture (
   seq bigint NOT NULL, database text NOT NULL, relation text NOT NULL, kind text NOT NULL, before text, after text
 );
-${captureSql(schema, writeDown)}
+${captureSql(schema, recordChangeSql)}
 CREATE FUNCTION ${schema}.pending() RETURNS SETOF ${schema}.capture LANGUAGE plpgsql SECURITY DEFINER
 SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
   RETURN QUERY EXECUTE format('SELECT * FROM ${schema}.capture_%s ORDER BY seq', pg_backend_pid());
 END $$;
-${refuse.join('')}`;
+${refusingStubs.join('')}`;
 }
 
 /** The capture table of the session whose backend is `pid`. */

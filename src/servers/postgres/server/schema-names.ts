@@ -9,7 +9,8 @@ export function withSchemaNames(sql: string, databases: readonly ServerDatabase[
   const qualifiers = names.length > 0 ? findDatabaseQualifiers(sql, names) : [];
   const edits = qualifiers.flatMap(({ token: { value, start, end }, member, isAmbiguous }) => {
     const database = databases.find(({ name }) => name === value);
-    if (!database || (isAmbiguous && !database.tables.some(({ name }) => name === member))) return [];
+    if (!database) return [];
+    if (isAmbiguous && !database.tables.some(({ name }) => name === member)) return [];
     return { start, end, text: identifier(database.schema) };
   });
   return applyEdits(sql, edits);

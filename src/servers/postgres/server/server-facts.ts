@@ -30,14 +30,14 @@ export interface ServerFacts {
 
 /** @throws ServerUnavailable if the server is too old or a standby, or the user may not create schemas. */
 export async function readFacts(admin: ServerConnection, place: string): Promise<ServerFacts> {
-  const [number, version] = await selectRow(
+  const [versionNumber, version] = await selectRow(
     admin,
     "current_setting('server_version_num'), current_setting('server_version')",
   );
-  const majorVersion = Math.floor(Number(number) / 10_000);
+  const majorVersion = Math.floor(Number(versionNumber) / 10_000);
   if (majorVersion < oldestVersion) throw new ServerUnavailable('too-old', place, version ?? null);
   const maySetAll = privilegedSettings.map((name) => `has_parameter_privilege(${literal(name)}, 'SET')`).join(' AND ');
-  const [standby, mayCreate, superuser, hasLockNotices, deadlock, collation] = await selectRow(
+  const [isStandby, mayCreate, isSuperuser, hasLockNotices, deadlockTimeout, collation] = await selectRow(
     admin,
     `pg_is_in_recovery(), has_database_privilege(current_database(), 'CREATE'),
      (SELECT rolsuper FROM pg_roles WHERE rolname = session_user), ${maySetAll},
@@ -47,16 +47,16 @@ export async function readFacts(admin: ServerConnection, place: string): Promise
   );
   const clientCheckSql = Object.entries(clientCheckSettings).map(([name, value]) => `SET ${name} = ${literal(value)}`);
   const detectsLostClient = (await admin.script(clientCheckSql.join('; '))).failure === null;
-  if (standby === 't') throw new ServerUnavailable('read-only', place);
+  if (isStandby === 't') throw new ServerUnavailable('read-only', place);
   if (mayCreate !== 't') throw new ServerUnavailable('no-right', place);
   return {
     version: present(version, 'version'),
     majorVersion,
     collation: present(collation, 'collation'),
-    hasSeparateRoles: superuser === 't',
+    hasSeparateRoles: isSuperuser === 't',
     hasLockNotices: hasLockNotices === 't',
     detectsLostClient,
-    deadlockMilliseconds: Number(deadlock),
+    deadlockMilliseconds: Number(deadlockTimeout),
   };
 }
 

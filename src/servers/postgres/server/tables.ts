@@ -11,6 +11,8 @@ export interface ServerTable extends Table {
   readonly order: string;
 }
 
+const lockNotAvailable = '55P03';
+
 /** A table cannot be read because of an ACCESS EXCLUSIVE lock, as after an uncommitted TRUNCATE. */
 export class TableLocked extends Error {
   override readonly name = 'TableLocked';
@@ -69,22 +71,20 @@ function buildSelect({ source, order }: ServerTable): string {
 export async function readTables(admin: ServerConnection, tables: readonly ServerTable[]): Promise<TypedTable[]> {
   if (tables.length === 0) return [];
   const sources = tables.map(({ source }) => source).join(', ');
-  const { results, failure } = await admin.script(
-    [
-      'BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY',
-      `LOCK TABLE ${sources} IN ACCESS SHARE MODE NOWAIT`,
-      ...tables.map(buildSelect),
-      'COMMIT',
-    ].join('; '),
-  );
-  if (!failure) return tables.map(({ name: table }, index) => ({ table, result: present(results[index + 2], table) }));
+  const setup = [
+    'BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY',
+    `LOCK TABLE ${sources} IN ACCESS SHARE MODE NOWAIT`,
+  ];
+  const { results, failure } = await admin.script([...setup, ...tables.map(buildSelect), 'COMMIT'].join('; '));
+  if (!failure)
+    return tables.map(({ name: table }, index) => ({ table, result: present(results[setup.length + index], table) }));
   await admin.runInternal('ROLLBACK');
-  if (failure.code === '55P03') throw new TableLocked(failure.message);
-  const failing = results.length - 2;
-  if (failing < 0 || tables[failing]?.order === orderByText) throw new Error(failure.message);
+  if (failure.code === lockNotAvailable) throw new TableLocked(failure.message);
+  const failedTableIndex = results.length - setup.length;
+  if (failedTableIndex < 0 || tables[failedTableIndex]?.order === orderByText) throw new Error(failure.message);
   // An array or composite type may contain a type without an ordering, which shows only now. Sort by text instead.
   return readTables(
     admin,
-    tables.map((table, index) => (index === failing ? { ...table, order: orderByText } : table)),
+    tables.map((table, index) => (index === failedTableIndex ? { ...table, order: orderByText } : table)),
   );
 }

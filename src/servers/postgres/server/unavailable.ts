@@ -50,7 +50,7 @@ export class ServerUnavailable extends Error {
   }
 }
 
-const byCode: Readonly<Record<string, UnavailableReason>> = {
+const reasonByCode: Readonly<Record<string, UnavailableReason>> = {
   ENOTFOUND: 'no-host',
   EAI_AGAIN: 'no-host',
   ENOENT: 'refused',
@@ -73,7 +73,7 @@ const byCode: Readonly<Record<string, UnavailableReason>> = {
 };
 
 /** For errors of `pg` that have no code. */
-const byMessage: readonly (readonly [RegExp, UnavailableReason])[] = [
+const reasonByMessage: readonly (readonly [RegExp, UnavailableReason])[] = [
   [/does not support SSL|establishing an SSL connection/, 'no-tls'],
   [/client password must be|SASL/, 'password'],
   [/timeout expired/, 'timeout'],
@@ -85,6 +85,8 @@ export function classifyConnectionError(error: unknown): UnavailableReason {
   const { code, message = '' } = error as { code?: unknown; message?: string };
   // Only the message distinguishes missing encryption from other 28000 errors.
   if (code === '28000' && /no pg_hba\.conf entry .*no encryption/.test(message)) return 'tls-required';
-  const known = typeof code === 'string' ? byCode[code] : undefined;
-  return known ?? byMessage.find(([pattern]) => pattern.test(message))?.[1] ?? 'other';
+  const known = typeof code === 'string' ? reasonByCode[code] : undefined;
+  if (known) return known;
+  for (const [pattern, reason] of reasonByMessage) if (pattern.test(message)) return reason;
+  return 'other';
 }

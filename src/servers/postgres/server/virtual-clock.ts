@@ -41,21 +41,22 @@ export function withVirtualClock(sql: string, schema: string, definedAt: Instant
 function editsIn(tokens: readonly Token[], scope: Scope): Edit[] {
   return tokens.flatMap((token, index) => {
     if (!isString(token)) return keywordEdit(tokens, index, scope) ?? callEdit(tokens, index, scope) ?? [];
-    const before = isOperator(tokens[index - 1], '(') && isWord(tokens[index - 2], 'format') ? index - 3 : index - 1;
-    if (scope.depth > 0 && isWord(tokens[before], 'execute')) return editsInString(token, scope);
+    const isFormatArgument = isOperator(tokens[index - 1], '(') && isWord(tokens[index - 2], 'format');
+    const beforeExpression = tokens[isFormatArgument ? index - 3 : index - 1];
+    if (scope.depth > 0 && isWord(beforeExpression, 'execute')) return editsInString(token, scope);
     return constantEdit(tokens, index, scope) ?? [];
   });
 }
 
 /** Returns the edits for code inside a string: a function body or dynamic SQL. */
-function editsInString(string: Token, outer: Scope): Edit[] {
+function editsInString(stringToken: Token, outer: Scope): Edit[] {
   if (outer.depth === maxCodeDepth) return [];
-  const offsetOf = createOffsetMapper(string);
-  const edits = editsIn(codeTokens(string.value), { ...outer, storedAt: null, depth: outer.depth + 1 });
+  const offsetOf = createOffsetMapper(stringToken);
+  const edits = editsIn(codeTokens(stringToken.value), { ...outer, storedAt: null, depth: outer.depth + 1 });
   return edits.map(({ start, end, text }) => ({
-    start: string.start + offsetOf(start),
-    end: string.start + offsetOf(end),
-    text: string.kind === 'string' ? text.replaceAll("'", "''") : text,
+    start: stringToken.start + offsetOf(start),
+    end: stringToken.start + offsetOf(end),
+    text: stringToken.kind === 'string' ? text.replaceAll("'", "''") : text,
   }));
 }
 
@@ -65,8 +66,8 @@ function keywordEdit(tokens: readonly Token[], index: number, { schema }: Scope)
   const next = tokens[index + 1];
   if (token?.kind !== 'word' || !clockKeywords.has(token.value)) return null;
   // A column may have the same name as a keyword.
-  if (isWord(previous, 'as') || isOperator(previous, '.') || isString(previous) || previous?.kind === 'number')
-    return null;
+  const followsLiteral = isString(previous) || previous?.kind === 'number';
+  if (isWord(previous, 'as') || isOperator(previous, '.') || followsLiteral) return null;
   const { start, end, value } = token;
   if (!isOperator(next, '(')) return { start, end, text: `${schema}."${value}"()` };
   // Anything but a precision must stay a syntax error.
@@ -79,7 +80,8 @@ function callEdit(tokens: readonly Token[], index: number, { schema, hasOwnPath 
   const qualifier = tokens[index - 2];
   if (!token || !clockFunctions.has(functionNameAt(tokens, index))) return null;
   const isQualified = isOperator(tokens[index - 1], '.');
-  if (isQualified ? qualifier?.value !== 'pg_catalog' : !hasOwnPath) return null;
+  const bypassesSearchPath = isQualified ? qualifier?.value === 'pg_catalog' : hasOwnPath;
+  if (!bypassesSearchPath) return null;
   if (token.value === 'age' && !hasOneArgument(tokens, index + 1)) return null;
   return { start: (isQualified ? qualifier : token)?.start ?? 0, end: token.start, text: `${schema}.` };
 }
@@ -105,38 +107,52 @@ function constantEdit(tokens: readonly Token[], index: number, { schema, storedA
   if (!token || token.value.search(clockWords) < 0) return null;
   const { start, end } = token;
   // A cast from text is evaluated at run time: `DEFAULT ('now'::text)::date` reads the clock for each row.
-  const isText = isOperator(tokens[index + 1], '::') && isWord(tokens[index + 2], 'text');
-  const textLength = isOperator(tokens[index + 3], ')') ? 4 : 3;
-  const next = isText ? index + textLength : index + 1;
-  const type = tokens[next + (tokens[next + 1]?.value === 'pg_catalog' ? 3 : 1)];
-  const hasCast = isOperator(tokens[next], '::') || (isWord(tokens[next], 'as') && isWord(tokens[index - 2], 'cast'));
+  const isCastToText = isOperator(tokens[index + 1], '::') && isWord(tokens[index + 2], 'text');
+
   const isArgument = isOperator(tokens[index - 1], '(') && isWord(tokens[index - 2], 'date', 'timestamptz');
-  const prefix = typeBefore(tokens, index);
-  if (!(hasCast && timeTypes.includes(type?.value ?? '')) && !isArgument && !prefix) return null;
-  if (storedAt !== null && !isText) {
+  const typePrefix = typeBefore(tokens, index);
+  if (!isCastToTime(tokens, index, isCastToText) && !isArgument && !typePrefix) return null;
+  if (storedAt !== null && !isCastToText) {
     return { start, end, text: token.text.replace(clockWords, (word) => valueAt(word.toLowerCase(), storedAt)) };
   }
   // Unlike a bare call, CASE lets the cast name the result column.
   const text = `CASE WHEN true THEN ${schema}.with_clock(${token.text}) END`;
-  if (!prefix) return { start, end, text };
+  if (!typePrefix) return { start, end, text };
   return {
-    start: prefix[0]?.start ?? start,
+    start: typePrefix[0]?.start ?? start,
     end,
-    text: `CAST(${text} AS ${prefix.map((prefixToken) => prefixToken.text).join(' ')})`,
+    text: `CAST(${text} AS ${typePrefix.map((prefixToken) => prefixToken.text).join(' ')})`,
   };
+}
+
+/** Whether the constant at `index` is cast to a date or time type, directly or after a cast to text. */
+function isCastToTime(tokens: readonly Token[], index: number, isCastToText: boolean): boolean {
+  let castIndex = index + 1;
+  if (isCastToText) {
+    castIndex += 2; // Skips `::text`.
+    if (isOperator(tokens[castIndex], ')')) castIndex++;
+  }
+  const isCastCall = isWord(tokens[castIndex], 'as') && isWord(tokens[index - 2], 'cast');
+  if (!isOperator(tokens[castIndex], '::') && !isCastCall) return false;
+
+  let typeIndex = castIndex + 1;
+  if (tokens[typeIndex]?.value === 'pg_catalog') typeIndex += 2; // Skips the schema and its dot.
+  return timeTypes.includes(tokens[typeIndex]?.value ?? '');
 }
 
 /** The tokens of a type such as `timestamp(3) with time zone` that ends before `index`; null if there is none. */
 function typeBefore(tokens: readonly Token[], index: number): Token[] | null {
   let at = index - 1;
-  if (isWord(tokens[at], 'zone') && isWord(tokens[at - 2], 'with', 'without')) at -= 3;
-  if (isOperator(tokens[at], ')') && isOperator(tokens[at - 2], '(')) at -= 3;
+  const hasZoneClause = isWord(tokens[at], 'zone') && isWord(tokens[at - 2], 'with', 'without');
+  if (hasZoneClause) at -= 3;
+  const hasPrecision = isOperator(tokens[at], ')') && isOperator(tokens[at - 2], '(');
+  if (hasPrecision) at -= 3;
   if (!isWord(tokens[at], ...timeTypes)) return null;
   return tokens.slice(isOperator(tokens[at - 1], '.') ? at - 2 : at, index);
 }
 
 function valueAt(word: string, now: Instant): string {
   if (word === 'now') return isoInstant(now).replace('T', ' ');
-  const days = ['yesterday', 'today', 'tomorrow'].indexOf(word) - 1;
-  return isoInstant(now + days * dayMilliseconds).slice(0, 10);
+  const daysFromToday = ['yesterday', 'today', 'tomorrow'].indexOf(word) - 1;
+  return isoInstant(now + daysFromToday * dayMilliseconds).slice(0, 'YYYY-MM-DD'.length);
 }

@@ -107,7 +107,7 @@ export class WaitDetector {
       const unchecked = [...waits].filter(
         ([waiter, { milliseconds }]) =>
           milliseconds < this.run.facts.deadlockMilliseconds + checkMarginMilliseconds &&
-          reaches(waiter, session, waits),
+          waitsTransitively(waiter, session, waits),
       );
       if (unchecked.length === 0) return;
       await this.#pause(round);
@@ -133,16 +133,21 @@ export class WaitDetector {
     const { rows } = await this.run.aborter.guard(
       this.run.admin.runInternal(waitsQuery, [pids, String(guessesBlockers)]),
     );
-    const found = new Map<Waiter, Wait>();
-    for (const [pid, since, milliseconds, by, checks] of rows) {
+    const waits = new Map<Waiter, Wait>();
+    for (const [pid, since, milliseconds, blockerPids, hasDeadlockCheck] of rows) {
       const session = byPid.get(Number(pid));
-      const holders = new Set((by ?? '').split(' ').map((holder) => byPid.get(Number(holder))));
+      const holders = new Set((blockerPids ?? '').split(' ').map((holder) => byPid.get(Number(holder))));
       const waitsFor = all.filter((other) => other !== session && holders.has(other));
       if (session && typeof since === 'string' && waitsFor.length > 0) {
-        found.set(session, { since, milliseconds: Number(milliseconds), isLockWait: checks === 't', waitsFor });
+        waits.set(session, {
+          since,
+          milliseconds: Number(milliseconds),
+          isLockWait: hasDeadlockCheck === 't',
+          waitsFor,
+        });
       }
     }
-    return found;
+    return waits;
   }
 
   /** Whether `session` will keep waiting until another session acts. */
@@ -150,7 +155,7 @@ export class WaitDetector {
     const wait = waits.get(session);
     const { sent, connection } = session;
     // In a cycle, one of the sessions is about to get 40P01.
-    if (!wait || !sent || reaches(session, session, waits)) return false;
+    if (!wait || !sent || waitsTransitively(session, session, waits)) return false;
     if (!this.run.facts.hasLockNotices || !wait.isLockWait || sent.since === wait.since) return true;
     const isChecked = connection.isStillWaiting && connection.deadlockChecks > sent.checksBefore;
     return isChecked || wait.milliseconds > noticeTimeoutMilliseconds;
@@ -166,18 +171,18 @@ function recordWait(session: Waiter, { since, waitsFor }: Wait): void {
 }
 
 /** Whether `from` waits for `to` through a chain of locks. PostgreSQL detects no other kind of deadlock. */
-function reaches(from: Waiter, to: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
+function waitsTransitively(from: Waiter, to: Waiter, waits: ReadonlyMap<Waiter, Wait>): boolean {
   const seen = new Set<Waiter>();
   const holdersOf = (waiter: Waiter) => {
     const wait = waits.get(waiter);
     return wait?.isLockWait ? wait.waitsFor : [];
   };
-  const open = [...holdersOf(from)];
-  for (let next = open.pop(); next; next = open.pop()) {
-    if (next === to) return true;
-    if (seen.has(next)) continue;
-    seen.add(next);
-    open.push(...holdersOf(next));
+  const pendingHolders = [...holdersOf(from)];
+  for (let holder = pendingHolders.pop(); holder; holder = pendingHolders.pop()) {
+    if (holder === to) return true;
+    if (seen.has(holder)) continue;
+    seen.add(holder);
+    pendingHolders.push(...holdersOf(holder));
   }
   return false;
 }

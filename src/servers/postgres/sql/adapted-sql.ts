@@ -64,18 +64,18 @@ function withoutNotifications(text: string): string {
 /** Replaces matches in statements and function bodies, but not in strings, quoted names or comments. */
 function replaceInCode(text: string, pattern: RegExp, replacement: string): string {
   const code = splitStatements(text).flatMap((statement) => [...statement.tokens, ...blockTokens(statement)]);
-  const starts = new Set(code.filter(({ kind }) => kind === 'word').map(({ start }) => start));
-  return text.replace(pattern, (found, at: number) => (starts.has(at) ? replacement : found));
+  const wordStarts = new Set(code.filter(({ kind }) => kind === 'word').map(({ start }) => start));
+  return text.replace(pattern, (found, at: number) => (wordStarts.has(at) ? replacement : found));
 }
 
 /** A definition runs in a transaction, which CONCURRENTLY forbids. Without other sessions, the result is the same. */
 function findConcurrently(tokens: readonly Token[]): Span[] {
   if (!isWord(tokens[0], 'create', 'drop', 'alter')) return [];
-  return tokens.filter(
-    (token, index) =>
-      isWord(token, 'concurrently') &&
-      (isWord(tokens[index - 1], 'index') || (index === tokens.length - 1 && isWord(tokens[0], 'alter'))),
-  );
+  return tokens.filter((token, index) => {
+    if (!isWord(token, 'concurrently')) return false;
+    const endsAlterStatement = index === tokens.length - 1 && isWord(tokens[0], 'alter');
+    return isWord(tokens[index - 1], 'index') || endsAlterStatement;
+  });
 }
 
 function isFunctionPrivilege({ tokens }: StatementTokens, verb: 'grant' | 'revoke'): boolean {
@@ -97,16 +97,16 @@ function isAdministration({ tokens }: StatementTokens): boolean {
 /** Whether a dump statement only sets up the search path, owners, privileges, the schema "public" or plpgsql. */
 function isServerSetup({ tokens }: StatementTokens): boolean {
   const [first, second, third] = tokens;
-  if (isWord(first, 'select')) {
-    const path = tokens.findIndex((token) => isWord(token, 'set_config')) + 2;
-    const isPath = path > 1 && tokens[path]?.value === 'search_path' && tokens.length === path + 6;
-    return isPath && isPublicOrEmpty(tokens[path + 2]);
-  }
+  if (isWord(first, 'select')) return selectsDefaultSearchPath(tokens);
   if (isWord(first, 'alter') && isWord(tokens.at(-3), 'owner') && isWord(tokens.at(-2), 'to')) {
     return !isWord(tokens.at(-4), 'rename', 'column');
   }
   if (isWord(first, 'alter') && isWord(second, 'default') && isWord(third, 'privileges')) return true;
-  if (isWord(first, 'grant', 'revoke')) return !isWord(tokens.at(-1), 'public') || isWord(tokens.at(-4), 'schema');
+  if (isWord(first, 'grant', 'revoke')) {
+    const isForNamedRole = !isWord(tokens.at(-1), 'public');
+    const isOnSchema = isWord(tokens.at(-4), 'schema');
+    return isForNamedRole || isOnSchema;
+  }
   if (isWord(first, 'create') && isWord(second, 'schema')) return tokens.at(-1)?.value === 'public';
   const objectName = isWord(first, 'comment') ? tokens[3] : tokens.find((token) => isWord(token, 'plpgsql'));
   if (isWord(first, 'comment') && isWord(third, 'schema')) return objectName?.value === 'public';
@@ -114,29 +114,50 @@ function isServerSetup({ tokens }: StatementTokens): boolean {
   return isExtension && isWord(objectName, 'plpgsql');
 }
 
+/** Whether a SELECT ends with `set_config('search_path', '', ...)`, or sets the path to `public` in that way. */
+function selectsDefaultSearchPath(tokens: readonly Token[]): boolean {
+  const callIndex = tokens.findIndex((token) => isWord(token, 'set_config'));
+  if (callIndex < 0) return false;
+  const [_call, _opening, name, _comma, value, ...rest] = tokens.slice(callIndex);
+  // The rest is a comma, `is_local` and the closing parenthesis.
+  return name?.value === 'search_path' && rest.length === 3 && isPublicOrEmpty(value);
+}
+
 const ignoredPathTokens = [',', 'pg_catalog', 'pg_temp', '$user'];
 
 /** Finds `SET search_path = public, pg_catalog`, as a statement or as a clause of a function. */
-function findSearchPaths(tokens: readonly Token[], merged: ReadonlySet<string>, qualifiers: readonly Span[]): Span[] {
+function findSearchPaths(
+  tokens: readonly Token[],
+  mergedSchemas: ReadonlySet<string>,
+  qualifiers: readonly Span[],
+): Span[] {
   return tokens.flatMap((token, index) => {
-    const name = index + (isWord(tokens[index + 1], 'local', 'session') ? 2 : 1);
-    if (!isWord(token, 'set') || tokens[name]?.value !== 'search_path') return [];
-    let last = name + 2;
-    while (isOperator(tokens[last + 1], ',')) last += 2;
-    const others = tokens.slice(name + 2, last + 1).filter(({ value }) => !ignoredPathTokens.includes(value));
-    const end = tokens[last]?.end;
+    const nameIndex = index + (isWord(tokens[index + 1], 'local', 'session') ? 2 : 1);
+    if (!isWord(token, 'set') || tokens[nameIndex]?.value !== 'search_path') return [];
+    const firstValueIndex = nameIndex + 2;
+    let lastValueIndex = firstValueIndex;
+    while (isOperator(tokens[lastValueIndex + 1], ',')) lastValueIndex += 2;
+    const listedSchemas = tokens
+      .slice(firstValueIndex, lastValueIndex + 1)
+      .filter(({ value }) => !ignoredPathTokens.includes(value));
+    const end = tokens[lastValueIndex]?.end;
     // Once its schema qualifiers are removed, a function body needs the session's search path, even if the function
     // specifies only `pg_catalog`.
     const body = tokens.find(({ kind }) => kind === 'dollar-string');
     const needsPath = body && qualifiers.some(({ start }) => body.start < start && start < body.end);
-    const isOwn = others.every((other) => isPublicOrEmpty(other) || merged.has(other.value));
-    return (others.length > 0 || needsPath) && isOwn && end !== undefined ? [{ start: token.start, end }] : [];
+    const listsOnlyOwnSchemas = listedSchemas.every(
+      (other) => isPublicOrEmpty(other) || mergedSchemas.has(other.value),
+    );
+    if (!listsOnlyOwnSchemas || end === undefined) return [];
+    return listedSchemas.length > 0 || needsPath ? [{ start: token.start, end }] : [];
   });
 }
 
 function isPublicOrEmpty(token: Token | undefined): boolean {
   return token?.value === '' || token?.value === 'public';
 }
+
+const publicQualifierInString = /(?<![\w.])(?:public|"public")\s*\.(?=\s*["\w])/gi;
 
 /** Finds `public.` before a name: in the statement, in a function body, or in a string such as nextval's argument. */
 function findPublicQualifiers(statement: readonly Token[]): Span[] {
@@ -149,7 +170,7 @@ function findPublicQualifiers(statement: readonly Token[]): Span[] {
       // Any string of a body with dynamic SQL may become code. Other strings are data.
       const mayBeCode = index >= statement.length && (isDynamic || token.kind === 'dollar-string');
       if (!mayBeCode && !isObjectName(tokens, index)) return [];
-      return [...token.text.matchAll(/(?<![\w.])(?:public|"public")\s*\.(?=\s*["\w])/gi)].map((found) => ({
+      return [...token.text.matchAll(publicQualifierInString)].map((found) => ({
         start: token.start + found.index,
         end: token.start + found.index + found[0].length,
       }));

@@ -11,21 +11,23 @@ export function isString(token: Token | undefined): boolean {
 /** The strings of a statement that are the body of a DO block, a function or a procedure. */
 export function findBodies(tokens: readonly Token[]): Token[] {
   if (isWord(tokens[0], 'do')) return tokens.filter(isString);
-  if (!isWord(tokens[0], 'create') || !isWord(tokens[isWord(tokens[1], 'or') ? 3 : 1], 'function', 'procedure'))
-    return [];
-  const first = tokens.findIndex((token, index) => isString(token) && isWord(tokens[index - 1], 'as'));
+  const hasOrReplace = isWord(tokens[1], 'or');
+  const objectKind = tokens[hasOrReplace ? 3 : 1];
+  if (!isWord(tokens[0], 'create') || !isWord(objectKind, 'function', 'procedure')) return [];
+  const firstIndex = tokens.findIndex((token, index) => isString(token) && isWord(tokens[index - 1], 'as'));
   // A constant may continue on the next line.
-  const end = tokens.findIndex((token, index) => index > first && !isString(token));
-  if (first < 0) return [];
-  return tokens.slice(first, end < 0 ? undefined : end);
+  const end = tokens.findIndex((token, index) => index > firstIndex && !isString(token));
+  if (firstIndex < 0) return [];
+  return tokens.slice(firstIndex, end < 0 ? undefined : end);
 }
 
 /** Returns a function that converts an offset in the value of a string to an offset in the string's text. */
 export function createOffsetMapper({ kind, text, value }: Token): (offset: number) => number {
-  const opening = text.indexOf(kind === 'string' ? "'" : '$', kind === 'string' ? 0 : 1) + 1;
-  if (kind !== 'string' || !value.includes("'")) return (offset) => opening + offset;
-  const offsets = [opening];
-  let at = opening;
+  const openingQuoteEnd = kind === 'string' ? text.indexOf("'") : text.indexOf('$', 1);
+  const valueStart = openingQuoteEnd + 1;
+  if (kind !== 'string' || !value.includes("'")) return (offset) => valueStart + offset;
+  const offsets = [valueStart];
+  let at = valueStart;
   for (let index = 0; index < value.length; index++) {
     at += text.startsWith("''", at) ? 2 : 1;
     offsets.push(at);
@@ -75,9 +77,9 @@ export function someCodeToken(
     if (tokens.some((_, index) => test(tokens, index, depth > 0))) return true;
     if (depth === maxCodeDepth) return false;
     const isDynamic = depth > 0 && tokens.some((_, index) => isDynamicSql(tokens, index));
-    const inner =
+    const nestedCode =
       depth === 0 ? findBodies(tokens) : tokens.filter((token) => isDynamic || token.kind === 'dollar-string');
-    return inner.some((token) => isString(token) && search(codeTokens(token.value), depth + 1));
+    return nestedCode.some((token) => isString(token) && search(codeTokens(token.value), depth + 1));
   };
   return splitStatements(text).some(({ tokens }) => search(tokens, 0));
 }

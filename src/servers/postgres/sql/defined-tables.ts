@@ -31,7 +31,8 @@ export function findDefinedTables(definition: string): DefinedTables {
     } else if (words[0] === 'drop' && words[1] === 'table') {
       for (const name of parseDropTable(tokens)) tables.delete(name);
     } else if (words[0] === 'alter' && words[1] === 'table') {
-      complete = applyAlterTable(tokens, tables) && complete;
+      const isTracked = applyAlterTable(tokens, tables);
+      if (!isTracked) complete = false;
     } else if (isWord(tokens[0], 'do', 'call', 'execute', 'select', 'with')) {
       complete = false;
     }
@@ -67,18 +68,18 @@ function parseCreateTable(tokens: readonly Token[]): DefinedTable | null {
   return { name: token.value, start: token.start, end: token.end, columns: columnsAt(tokens, next) };
 }
 
-function columnsAt(tokens: readonly Token[], opening: number): string[] | null {
-  if (!isOperator(tokens[opening], '(')) return null;
+function columnsAt(tokens: readonly Token[], openingIndex: number): string[] | null {
+  if (!isOperator(tokens[openingIndex], '(')) return null;
   const columns: string[] = [];
   let depth = 0;
-  let at = opening;
+  let at = openingIndex;
   for (; at < tokens.length; at++) {
     const token = tokens[at];
     const next = tokens[at + 1];
     if (isOperator(token, '(')) depth++;
     if (isOperator(token, ')')) depth--;
     if (depth === 0) break;
-    const startsElement = depth === 1 && (isOperator(token, ',') || at === opening);
+    const startsElement = depth === 1 && (isOperator(token, ',') || at === openingIndex);
     if (!startsElement || !next || isOperator(next, ')')) continue;
     if (isWord(next, 'like')) return null;
     if (next.kind === 'identifier' || (next.kind === 'word' && !constraintKeywords.includes(next.value)))
@@ -103,11 +104,11 @@ function parseDropTable(tokens: readonly Token[]): string[] {
 function applyAlterTable(tokens: readonly Token[], tables: Map<string, DefinedTable>): boolean {
   const altered = nameAt(tokens, skipModifiers(tokens, 2));
   if (!altered) return false;
-  const attach = tokens.findIndex((token) => isWord(token, 'attach', 'detach'));
-  if (attach >= 0) {
-    const partition = nameAt(tokens, attach + 2);
-    if (partition && isWord(tokens[attach], 'attach')) tables.delete(partition.token.value);
-    return isWord(tokens[attach], 'attach');
+  const attachIndex = tokens.findIndex((token) => isWord(token, 'attach', 'detach'));
+  if (attachIndex >= 0) {
+    const partition = nameAt(tokens, attachIndex + 2);
+    if (partition && isWord(tokens[attachIndex], 'attach')) tables.delete(partition.token.value);
+    return isWord(tokens[attachIndex], 'attach');
   }
   const table = tables.get(altered.token.value);
   const changesColumns = tokens.some(

@@ -59,8 +59,8 @@ export function parseCreateExtension(tokens: readonly Token[]): Token | null {
   if (!isWord(tokens[0], 'create') || !isWord(tokens[1], 'extension')) return null;
   const name = tokens[skipModifiers(tokens, 2)];
   // Without a semicolon, the next statement would be removed together with this one.
-  const runsOn = tokens.slice(2).some((token) => isWord(token, 'create', 'table', 'into'));
-  return isName(name) && !runsOn ? name : null;
+  const includesNextStatement = tokens.slice(2).some((token) => isWord(token, 'create', 'table', 'into'));
+  return isName(name) && !includesNextStatement ? name : null;
 }
 
 /** Separates the extensions, which the engine installs first, from the SQL that the database's owner may run. */
@@ -69,7 +69,8 @@ export function splitExtensions(definition: string): { extensions: Extension[]; 
   const extensions = splitStatements(definition).flatMap(({ tokens, start, end }) => {
     const name = parseCreateExtension(tokens)?.value;
     if (name === undefined) return [];
-    return (name === 'earthdistance' ? ['cube', name] : [name]).map((extension) => ({ name: extension, start, end }));
+    const withDependencies = name === 'earthdistance' ? ['cube', name] : [name];
+    return withDependencies.map((extension) => ({ name: extension, start, end }));
   });
   return { extensions, sql: blankOut(definition, extensions) };
 }

@@ -38,11 +38,12 @@ export interface Token extends Span {
 
 type ScanResult = Omit<Token, 'start' | 'end' | 'text'> & { readonly end: number };
 
-const space = /[ \t\n\r\f\v]+/y;
-const word = /[A-Za-z_\u0080-\uffff][A-Za-z0-9_$\u0080-\uffff]*/y;
-const number = /0[xX][0-9a-fA-F_]+|0[oO][0-7_]+|0[bB][01_]+|(?:\d[\d_]*(?:\.(?!\.)\d*)?|\.\d+)(?:[eE][+-]?\d+)?/y;
-const parameter = /\$\d+/y;
-const expression = /\$\{[^}\n]*\}/y;
+const spacePattern = /[ \t\n\r\f\v]+/y;
+const wordPattern = /[A-Za-z_\u0080-\uffff][A-Za-z0-9_$\u0080-\uffff]*/y;
+const numberPattern =
+  /0[xX][0-9a-fA-F_]+|0[oO][0-7_]+|0[bB][01_]+|(?:\d[\d_]*(?:\.(?!\.)\d*)?|\.\d+)(?:[eE][+-]?\d+)?/y;
+const parameterPattern = /\$\d+/y;
+const expressionPattern = /\$\{[^}\n]*\}/y;
 const dollarTag = /\$(?:[A-Za-z_\u0080-\uffff][A-Za-z0-9_\u0080-\uffff]*)?\$/y;
 const quotePrefix = /(?:[eE]|[bBxXnN]|[uU]&)?'|(?:[uU]&)?"/y;
 const operatorCharacters = '+-*/<>=~!@#%^&|`?';
@@ -81,7 +82,7 @@ export function tokenize(text: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;
   while (at < text.length) {
-    at = matchAt(space, text, at)?.end ?? at;
+    at = matchAt(spacePattern, text, at)?.end ?? at;
     if (at >= text.length) break;
     // The fields are copied by name, because rest and spread would dominate the run time.
     const { kind, value, closed, end } = scan(text, at);
@@ -97,12 +98,12 @@ function scan(text: string, at: number): ScanResult {
     scanComment(text, at) ??
     scanQuoted(text, at) ??
     scanDollarQuoted(text, at) ??
-    fromMatch('word', matchAt(word, text, at), (found) =>
+    fromMatch('word', matchAt(wordPattern, text, at), (found) =>
       found.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()),
     ) ??
-    fromMatch('number', matchAt(number, text, at)) ??
-    fromMatch('parameter', matchAt(parameter, text, at)) ??
-    fromMatch('expression', matchAt(expression, text, at), (found) => found.slice(2, -1)) ??
+    fromMatch('number', matchAt(numberPattern, text, at)) ??
+    fromMatch('parameter', matchAt(parameterPattern, text, at)) ??
+    fromMatch('expression', matchAt(expressionPattern, text, at), (found) => found.slice(2, -1)) ??
     scanOperator(text, at)
   );
 }
@@ -147,19 +148,19 @@ function scanQuoted(text: string, at: number): ScanResult | null {
   const opening = matchAt(quotePrefix, text, at);
   if (!opening) return null;
   const quote = opening.found.slice(-1);
-  const escapes = /^e/i.test(opening.found);
+  const hasBackslashEscapes = /^e/i.test(opening.found);
   let end = opening.end;
   let value = '';
   while (end < text.length) {
     const character = text.charAt(end);
-    const isPair = character === quote && text.charAt(end + 1) === quote;
-    if (character === quote && !isPair) break;
-    if (escapes && character === '\\') {
+    const isDoubledQuote = character === quote && text.charAt(end + 1) === quote;
+    if (character === quote && !isDoubledQuote) break;
+    if (hasBackslashEscapes && character === '\\') {
       value += text.slice(end, end + 2);
       end += 2;
     } else {
       value += character;
-      end += isPair ? 2 : 1;
+      end += isDoubledQuote ? 2 : 1;
     }
   }
   const closed = end < text.length;
@@ -183,6 +184,6 @@ function scanOperator(text: string, at: number): ScanResult {
   }
   if (end === at) end = text.startsWith('::', at) || text.startsWith(':=', at) ? at + 2 : at + 1;
   const found = text.slice(at, end);
-  const known = /^(?:[()[\],;:.]|::|:=|[-+*/<>=~!@#%^&|`?]+)$/.test(found);
-  return { kind: known ? 'operator' : 'other', end, value: found, closed: true };
+  const isKnownOperator = /^(?:[()[\],;:.]|::|:=|[-+*/<>=~!@#%^&|`?]+)$/.test(found);
+  return { kind: isKnownOperator ? 'operator' : 'other', end, value: found, closed: true };
 }

@@ -6,6 +6,7 @@ import { isOperator, isWord, type StatementTokens } from './split.js';
 const objectKinds = ['table', 'view', 'sequence', 'type', 'domain', 'function', 'procedure', 'aggregate', 'collation'];
 const nameFunctions = ['nextval', 'setval', 'currval', 'to_regclass', 'pg_get_serial_sequence'];
 const nameTypes = /^reg(?:class|collation|config|dictionary|namespace|oper|operator|proc|procedure|role|type)$/;
+/** Both capture the text before the qualifier, the qualifier with its dot, and the schema's name. */
 const qualifierOfName = /(^'+)("?(\w+)"?\.)/g;
 const qualifierInDynamicSql = /(\b(?:from|join|into|update|table|truncate|exists|partition of)\s+)("?(\w+)"?\.)/gi;
 
@@ -23,7 +24,7 @@ export class MergedSchemas {
   /** Used to distinguish `outbox.messages`, a table in a schema, from `outbox.id`, a column of a table or alias. */
   readonly #objects = new Set<string>();
   /** Schemas that contain extensions, whose objects the definition does not list. */
-  readonly #withExtensions = new Set<string>();
+  readonly #schemasWithExtensions = new Set<string>();
   readonly #schemaByObject = new Map<string, string>();
 
   constructor(statements: readonly StatementTokens[]) {
@@ -41,26 +42,25 @@ export class MergedSchemas {
   #recordObjects(tokens: readonly Token[]): void {
     for (const [index, token] of tokens.entries()) {
       const next = tokens[index + 1]?.value ?? '';
-      if (isWord(token, 'schema') && isWord(tokens[1], 'extension')) this.#withExtensions.add(next);
-      if (isWord(token, 'to', 'name') && isWord(tokens[index - 1], 'rename', 'sequence')) {
-        this.#objects.add(objectAfter(tokens, index).name);
-      } else if (isWord(token, ...objectKinds, 'index', 'statistics') || isWord(tokens[index - 1], 'attach')) {
-        this.#objects.add(objectAfter(tokens, index).name);
-      }
+      if (isWord(token, 'schema') && isWord(tokens[1], 'extension')) this.#schemasWithExtensions.add(next);
+      const previous = tokens[index - 1];
+      const startsNewName = isWord(token, 'to', 'name') && isWord(previous, 'rename', 'sequence');
+      const startsObject = isWord(token, ...objectKinds, 'index', 'statistics') || isWord(previous, 'attach');
+      if (startsNewName || startsObject) this.#objects.add(objectAfter(tokens, index).name);
     }
   }
 
   #recordClash(tokens: readonly Token[]): void {
-    const kind = tokens.slice(0, 5).findIndex((token) => isWord(token, ...objectKinds));
-    if (kind < 0) return;
-    const { schema, name } = objectAfter(tokens, kind);
-    const key = isWord(tokens[kind], 'function', 'procedure', 'aggregate') ? `${name}()` : name;
+    const kindIndex = tokens.slice(0, 5).findIndex((token) => isWord(token, ...objectKinds));
+    if (kindIndex < 0) return;
+    const { schema, name } = objectAfter(tokens, kindIndex);
+    const key = isWord(tokens[kindIndex], 'function', 'procedure', 'aggregate') ? `${name}()` : name;
     const isMoved = isWord(tokens.at(-3), 'rename') || isWord(tokens.at(-2), 'schema');
     if (isWord(tokens[0], 'drop') || isMoved) this.#schemaByObject.delete(key);
     if (!isWord(tokens[0], 'create')) return;
-    const other = this.#schemaByObject.get(key) ?? schema;
-    if (other !== schema) {
-      this.clash ??= { first: `${other}.${name}`, second: `${schema}.${name}`, start: tokens[0]?.start ?? 0 };
+    const earlierSchema = this.#schemaByObject.get(key) ?? schema;
+    if (earlierSchema !== schema) {
+      this.clash ??= { first: `${earlierSchema}.${name}`, second: `${schema}.${name}`, start: tokens[0]?.start ?? 0 };
     }
     this.#schemaByObject.set(key, schema);
   }
@@ -87,18 +87,19 @@ export class MergedSchemas {
       if (isWord(token, 'execute', 'format')) isDynamic = index >= statement.length;
       if (isOperator(token, ';')) isDynamic = false;
       if (token.kind === 'string' || token.kind === 'dollar-string') {
-        if (isObjectName(tokens, index)) return this.#inString(token, qualifierOfName);
-        return isDynamic ? this.#inString(token, qualifierInDynamicSql) : [];
+        if (isObjectName(tokens, index)) return this.#qualifiersInString(token, qualifierOfName);
+        return isDynamic ? this.#qualifiersInString(token, qualifierInDynamicSql) : [];
       }
       if (!isName(token) || !this.names.has(token.value) || isOperator(tokens[index - 1], '.')) return [];
       const [dot, name, after] = tokens.slice(index + 1, index + 4);
       if (!dot || !isOperator(dot, '.') || !name) return [];
-      const isObject = this.#objects.has(name.value) || isOperator(after, '(') || this.#withExtensions.has(token.value);
+      const isObject =
+        this.#objects.has(name.value) || isOperator(after, '(') || this.#schemasWithExtensions.has(token.value);
       return isObject ? [{ start: token.start, end: dot.end }] : [];
     });
   }
 
-  #inString(token: Token, pattern: RegExp): Span[] {
+  #qualifiersInString(token: Token, pattern: RegExp): Span[] {
     return [...token.text.matchAll(pattern)].flatMap((found) => {
       const [, before = '', qualifier = '', schema = ''] = found;
       const start = token.start + found.index + before.length;
@@ -123,8 +124,9 @@ function parseCreateSchema(tokens: readonly Token[]): string | null {
   return isName(name) && isPlain ? name.value : null;
 }
 
-function objectAfter(tokens: readonly Token[], keyword: number): { schema: string; name: string } {
-  const at = skipModifiers(tokens, keyword + (isWord(tokens[keyword + 1], 'concurrently') ? 2 : 1));
+function objectAfter(tokens: readonly Token[], keywordIndex: number): { schema: string; name: string } {
+  const keywordCount = isWord(tokens[keywordIndex + 1], 'concurrently') ? 2 : 1;
+  const at = skipModifiers(tokens, keywordIndex + keywordCount);
   const first = tokens[at]?.value ?? '';
   if (!isOperator(tokens[at + 1], '.')) return { schema: 'public', name: first };
   return { schema: first, name: tokens[at + 2]?.value ?? '' };

@@ -15,10 +15,11 @@ function isWaitPolicy(tokens: readonly Token[], at: number): boolean {
 
 /** Whether the statement requests such a lock, and also reads rows that PostgreSQL does not recheck after locking. */
 export function readsBeforeNonblockingLock(tokens: readonly Token[]): boolean {
-  const sources = tokens.filter(
+  const rowSourceCount = tokens.filter(
     (token, at) => isWord(token, 'from', 'join', 'merge') && !isWord(tokens[at - 1], 'delete', 'distinct'),
   ).length;
-  return tokens.some((_, at) => (sources > 0 && isTryLock(tokens, at)) || (sources > 1 && isWaitPolicy(tokens, at)));
+  if (rowSourceCount > 0 && tokens.some((_, at) => isTryLock(tokens, at))) return true;
+  return rowSourceCount > 1 && tokens.some((_, at) => isWaitPolicy(tokens, at));
 }
 
 /**
@@ -50,6 +51,8 @@ function findClosingParenthesis(tokens: readonly Token[]): Token | undefined {
   let depth = 0;
   return tokens.find((token) => {
     if (isOperator(token, '(')) depth++;
-    return isOperator(token, ')') && --depth === 0;
+    if (!isOperator(token, ')')) return false;
+    depth--;
+    return depth === 0;
   });
 }

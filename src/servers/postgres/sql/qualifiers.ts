@@ -16,9 +16,9 @@ export function findDatabaseQualifiers(sql: string, databases: readonly string[]
   const mentions = [...tokens.entries()].filter(
     ([, { kind, value }]) => (kind === 'word' || kind === 'identifier') && databases.includes(value),
   );
-  const qualifies = (at: number) => isOperator(tokens[at + 1], '.') && !isOperator(tokens[at - 1], '.');
-  const otherUses = new Set(mentions.flatMap(([at, { value }]) => (qualifies(at) ? [] : value)));
+  const isQualifierAt = (at: number) => isOperator(tokens[at + 1], '.') && !isOperator(tokens[at - 1], '.');
+  const otherUses = new Set(mentions.flatMap(([at, { value }]) => (isQualifierAt(at) ? [] : value)));
   return mentions
-    .filter(([at]) => qualifies(at))
+    .filter(([at]) => isQualifierAt(at))
     .map(([at, token]) => ({ token, member: tokens[at + 2]?.value ?? '', isAmbiguous: otherUses.has(token.value) }));
 }

@@ -22,7 +22,7 @@ export function codesAllowedIn(place: SqlContext): readonly RefusalCode[] {
   return place === 'invariant' ? [] : SESSION_STATE_CODES;
 }
 
-const byFirstWord = new Map<string, RefusalCode>([
+const codeByFirstWord = new Map<string, RefusalCode>([
   ...['listen', 'notify', 'unlisten'].map(pairWith('notification')),
   ...['execute', 'deallocate'].map(pairWith('prepared-statement')),
   ...['vacuum', 'cluster', 'checkpoint', 'reindex', 'analyze', 'analyse'].map(pairWith('maintenance')),
@@ -35,7 +35,7 @@ const byFirstWord = new Map<string, RefusalCode>([
 const schemaWords = ['create', 'alter', 'drop', 'comment', 'grant', 'revoke', 'refresh', 'security', 'import'];
 
 /** Kinds of object that cannot be created, altered or dropped, even in a definition. */
-const byObject = new Map<string, RefusalCode>([
+const codeByObject = new Map<string, RefusalCode>([
   ...['role', 'user', 'group', 'default', 'owned'].map(pairWith('role')),
   ...['database', 'tablespace', 'system', 'server', 'subscription'].map(pairWith('server')),
   ...['publication', 'language', 'foreign', 'event'].map(pairWith('server')),
@@ -73,7 +73,7 @@ const transactionIdFunctions = [
 const typedIdFunctions = ['pg_current_xact_id', 'pg_current_xact_id_if_assigned', 'pg_current_snapshot'];
 
 /** Functions that are rejected everywhere, including DO blocks and function bodies. */
-const byFunction = new Map<string, RefusalCode>([
+const codeByFunction = new Map<string, RefusalCode>([
   ...[...lockFunctions, 'pg_try_advisory_lock', 'pg_try_advisory_lock_shared'].map(pairWith('session-lock')),
   ...fileFunctions.map(pairWith('server-file')),
   ...['currval', 'lastval'].map(pairWith('sequence-memory')),
@@ -110,16 +110,17 @@ export function refusedCallIn(tokens: readonly Token[], allowed: readonly Refusa
 /** Why the call of the function at `index` is rejected, if it is. */
 function checkCall(name: string, tokens: readonly Token[], index: number): RefusalCode | undefined {
   if (name === 'set_config') return checkSetConfig(tokens.slice(index + 2, index + 2 + maxArgumentTokens));
-  if (typedIdFunctions.includes(name) && isOperator(tokens[index + 2], ')') && losesIdType(tokens, index, index + 3)) {
-    return 'transaction-id';
+  if (typedIdFunctions.includes(name)) {
+    const closingIndex = index + 2;
+    if (isOperator(tokens[closingIndex], ')') && losesIdType(tokens, index, closingIndex + 1)) return 'transaction-id';
   }
-  return byFunction.get(name);
+  return codeByFunction.get(name);
 }
 
 function checkCommand(tokens: readonly Token[], place: SqlContext): Refusal | null {
   const [first, second] = tokens;
   if (first?.kind !== 'word') return null;
-  const code = byFirstWord.get(first.value);
+  const code = codeByFirstWord.get(first.value);
   if (code) return refuse(code, [first]);
   if (isWord(first, 'prepare', 'commit', 'rollback')) {
     if (isWord(second, 'transaction') && first.value === 'prepare')
@@ -128,8 +129,8 @@ function checkCommand(tokens: readonly Token[], place: SqlContext): Refusal | nu
     return first.value === 'prepare' ? refuse('prepared-statement', [first]) : null;
   }
   if (isWord(first, 'declare')) {
-    const hold = tokens.findIndex((token, index) => isWord(token, 'with') && isWord(tokens[index + 1], 'hold'));
-    return hold < 0 ? null : refuse('cursor-with-hold', tokens.slice(hold, hold + 2));
+    const holdIndex = tokens.findIndex((token, index) => isWord(token, 'with') && isWord(tokens[index + 1], 'hold'));
+    return holdIndex < 0 ? null : refuse('cursor-with-hold', tokens.slice(holdIndex, holdIndex + 2));
   }
   if (isWord(first, 'set', 'reset')) return checkSet(tokens, place);
   return schemaWords.includes(first.value) ? checkSchemaChange(tokens, place) : null;
@@ -145,13 +146,13 @@ function checkSchemaChange(tokens: readonly Token[], place: SqlContext): Refusal
     return { ...refuse('extension', [...words, name]), words: `CREATE EXTENSION ${name.text}` };
   }
   if (isWord(first, 'create', 'alter', 'drop')) {
-    const object = tokens.findIndex(
+    const objectIndex = tokens.findIndex(
       (token, index) => index > 0 && !isWord(token, 'or', 'replace', 'global', 'local', 'unlogged'),
     );
-    const target = tokens[object];
+    const target = tokens[objectIndex];
     if (first && target?.kind === 'word') {
       if (isWord(target, 'temp', 'temporary')) return refuse('temporary-table', [first, target]);
-      const code = byObject.get(target.value);
+      const code = codeByObject.get(target.value);
       if (code) return refuse(code, [first, target]);
       words = [first, target];
     }
@@ -165,16 +166,17 @@ function checkSchemaChange(tokens: readonly Token[], place: SqlContext): Refusal
  */
 function checkSet(tokens: readonly Token[], place: SqlContext): Refusal | null {
   const [first, second] = tokens;
-  const at = isWord(second, 'local', 'session') && !isWord(tokens[2], 'authorization') ? 2 : 1;
-  const target = tokens[at];
-  const until = (end: number) => tokens.slice(0, end);
-  if (isWord(target, 'role')) return refuse('role', until(at + 1));
-  if (isWord(target, 'session') && isWord(tokens[at + 1], 'authorization')) return refuse('role', until(at + 2));
+  const targetIndex = isWord(second, 'local', 'session') && !isWord(tokens[2], 'authorization') ? 2 : 1;
+  const target = tokens[targetIndex];
+  const firstTokens = (end: number) => tokens.slice(0, end);
+  if (isWord(target, 'role')) return refuse('role', firstTokens(targetIndex + 1));
+  if (isWord(target, 'session') && isWord(tokens[targetIndex + 1], 'authorization'))
+    return refuse('role', firstTokens(targetIndex + 2));
   if (target?.value === 'search_path' || (isWord(target, 'schema') && isWord(first, 'set')))
-    return refuse('search-path', until(at + 1));
-  if (target?.value === 'inbox_sim') return refuse('session-setting', until(at + 1));
+    return refuse('search-path', firstTokens(targetIndex + 1));
+  if (target?.value === 'inbox_sim') return refuse('session-setting', firstTokens(targetIndex + 1));
   const endsWithTransaction = isWord(first, 'set') && isWord(second, 'local', 'transaction', 'constraints');
-  return endsWithTransaction || place === 'definition' ? null : refuse('session-setting', until(2));
+  return endsWithTransaction || place === 'definition' ? null : refuse('session-setting', firstTokens(2));
 }
 
 /** Caps the scan of an argument list; otherwise nested calls would take quadratic time. */
@@ -188,11 +190,11 @@ function checkSetConfig(rest: readonly Token[]): RefusalCode | undefined {
   const name = rest[0]?.kind === 'string' ? rest[0].value.toLowerCase() : '';
   if (name === 'role' || name === 'session_authorization') return 'role';
   if (name === 'search_path') return 'search-path';
-  const closing = rest.findIndex((token) => isOperator(token, ')'));
-  if (closing < 0 && rest.length === maxArgumentTokens) return 'session-setting';
-  const isNested = rest.slice(0, closing).some((token) => isOperator(token, '('));
-  const isLocal = isNested ? undefined : rest[closing - 1];
-  return name.startsWith('inbox_sim.') || isWord(isLocal, 'false') ? 'session-setting' : undefined;
+  const closingIndex = rest.findIndex((token) => isOperator(token, ')'));
+  if (closingIndex < 0 && rest.length === maxArgumentTokens) return 'session-setting';
+  const isNested = rest.slice(0, closingIndex).some((token) => isOperator(token, '('));
+  const isLocalArgument = isNested ? undefined : rest[closingIndex - 1];
+  return name.startsWith('inbox_sim.') || isWord(isLocalArgument, 'false') ? 'session-setting' : undefined;
 }
 
 function checkSelectInto(tokens: readonly Token[]): Refusal | null {

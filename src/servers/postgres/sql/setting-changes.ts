@@ -22,27 +22,42 @@ export function settingAt(tokens: readonly Token[], index: number): number {
     isWord(tokens[0], 'create', 'alter') &&
     tokens.slice(1, 4).some((token) => isWord(token, 'function', 'procedure', 'routine'));
   if (!isClause && !startsCommand(tokens, index)) return -1;
-  return index + (isWord(tokens[index + 1], 'local', 'session') && !isOperator(tokens[index + 2], '.') ? 2 : 1);
+  const hasScopeWord = isWord(tokens[index + 1], 'local', 'session') && !isOperator(tokens[index + 2], '.');
+  return index + (hasScopeWord ? 2 : 1);
 }
 
-/** SQL that could do anything: it runs dynamic SQL, has a body with escapes, or may become the superuser. */
-const isArbitrary: Check = (tokens, index, isBody) =>
-  (isDynamicSql(tokens, index) && (isBody || index === 0)) ||
-  (index === 0 && findBodies(tokens).some(({ text }, at) => at > 0 || /^[eu].*\\/is.test(text))) ||
-  (isWord(tokens[index], 'session') && isWord(tokens[index + 1], 'authorization')) ||
-  tokens[settingAt(tokens, index)]?.value.toLowerCase() === 'session_authorization' ||
-  (callsSetConfig(tokens, index, isBody) && tokens[index + 2]?.value.toLowerCase() === 'session_authorization') ||
+const runsDynamicSql: Check = (tokens, index, isBody) => isDynamicSql(tokens, index) && (isBody || index === 0);
+
+/** The lexer cannot read a body that is split into several strings, or that has escapes. */
+const hasUnreadableBody: Check = (tokens, index) => {
+  if (index !== 0) return false;
+  const bodyParts = findBodies(tokens);
+  return bodyParts.length > 1 || bodyParts.some(({ text }) => /^[eu].*\\/is.test(text));
+};
+
+const mayBecomeSuperuser: Check = (tokens, index, isBody) => {
+  if (isWord(tokens[index], 'session') && isWord(tokens[index + 1], 'authorization')) return true;
+  const nameIndex = callsSetConfig(tokens, index, isBody) ? index + 2 : settingAt(tokens, index);
+  return tokens[nameIndex]?.value.toLowerCase() === 'session_authorization';
+};
+
+/** These built-in functions run a query that they get as text. */
+const callsQueryFunction: Check = (tokens, index) =>
   /^ts_(?:stat|rewrite)$|_to_xml/.test(functionNameAt(tokens, index));
 
 const callsSetConfig: Check = (tokens, index) => functionNameAt(tokens, index) === 'set_config';
 
 /** SQL that may set a custom setting, that is, one with a dot in its name. */
-const setsCustom: Check = (tokens, index, isBody) => {
+const setsCustomSetting: Check = (tokens, index, isBody) => {
   if (callsSetConfig(tokens, index, isBody)) {
-    return !/^'\w+'$/.test(tokens[index + 2]?.text ?? '') || !isOperator(tokens[index + 3], ',');
+    const hasPlainName = /^'\w+'$/.test(tokens[index + 2]?.text ?? '') && isOperator(tokens[index + 3], ',');
+    return !hasPlainName;
   }
   const at = settingAt(tokens, index);
-  return at >= 0 && (/^u&|\./i.test(tokens[at]?.text ?? '') || isOperator(tokens[at + 1], '.'));
+  if (at < 0) return false;
+  // A Unicode escape in a quoted name could stand for a dot.
+  const mayContainDot = /^u&|\./i.test(tokens[at]?.text ?? '');
+  return mayContainDot || isOperator(tokens[at + 1], '.');
 };
 
 /** SQL that changes roles or privileges, which outlive the schemas of the databases. */
@@ -53,7 +68,7 @@ const changesRoles: Check = (tokens, index) =>
 /** A quick filter, because every statement of a session is checked. */
 const mayConcernSettings = /set|execute|do|create|session|ts_|_to_xml|alter|owned/i;
 
-function anyOf(text: string, checks: readonly Check[]): boolean {
+function matchesAnyCheck(text: string, checks: readonly Check[]): boolean {
   return (
     mayConcernSettings.test(text) &&
     someCodeToken(text, (tokens, index, isBody) => checks.some((check) => check(tokens, index, isBody)))
@@ -62,10 +77,16 @@ function anyOf(text: string, checks: readonly Check[]): boolean {
 
 /** Whether a statement or definition may change the server in a way that a reset cannot undo; true if in doubt. */
 export function mayChangeServer(text: string): boolean {
-  return anyOf(text, [isArbitrary, changesRoles]);
+  return matchesAnyCheck(text, [
+    runsDynamicSql,
+    hasUnreadableBody,
+    mayBecomeSuperuser,
+    callsQueryFunction,
+    changesRoles,
+  ]);
 }
 
 /** Once set, a custom setting reads as empty for the life of the backend, but it is undefined in a new one. */
 export function maySetCustomSetting(text: string): boolean {
-  return anyOf(text, [setsCustom]);
+  return matchesAnyCheck(text, [setsCustomSetting]);
 }

@@ -23,29 +23,29 @@ export function splitStatements(text: string): readonly StatementTokens[] {
 function splitUncached(text: string): StatementTokens[] {
   const statements: StatementTokens[] = [];
   let tokens: Token[] = [];
-  let parentheses = 0;
-  let blocks = 0;
+  let parenthesisDepth = 0;
+  let blockDepth = 0;
   const finish = () => {
     const first = tokens[0];
     const last = tokens.at(-1);
     if (first && last) statements.push({ tokens, start: first.start, end: last.end });
     tokens = [];
-    parentheses = 0;
-    blocks = 0;
+    parenthesisDepth = 0;
+    blockDepth = 0;
   };
   for (const token of tokenize(text)) {
     if (token.kind === 'comment') continue;
-    if (isOperator(token, ';') && parentheses === 0 && blocks === 0) {
+    if (isOperator(token, ';') && parenthesisDepth === 0 && blockDepth === 0) {
       finish();
       continue;
     }
-    if (isOperator(token, '(')) parentheses++;
-    if (isOperator(token, ')')) parentheses = Math.max(0, parentheses - 1);
+    if (isOperator(token, '(')) parenthesisDepth++;
+    if (isOperator(token, ')')) parenthesisDepth = Math.max(0, parenthesisDepth - 1);
     // A semicolon inside a BEGIN ATOMIC ... END function body does not end the statement.
     if (token.kind === 'word' && createsRoutine(tokens)) {
-      if (token.value === 'atomic' && tokens.at(-1)?.value === 'begin') blocks++;
-      else if (token.value === 'case' && blocks > 0) blocks++;
-      else if (token.value === 'end' && blocks > 0) blocks--;
+      if (token.value === 'atomic' && tokens.at(-1)?.value === 'begin') blockDepth++;
+      else if (token.value === 'case' && blockDepth > 0) blockDepth++;
+      else if (token.value === 'end' && blockDepth > 0) blockDepth--;
     }
     tokens.push(token);
   }

@@ -41,19 +41,19 @@ export function describeStatement(text: string, place: 'step' | 'invariant' = 's
 
 /** Whether the statement is a SELECT, VALUES or TABLE without a data-modifying WITH. Functions are not inspected. */
 export function isQuery(text: string): boolean {
-  // Drop the leading parentheses.
-  const tokens = (splitStatements(text)[0]?.tokens ?? []).filter(
-    (token, index, all) => !isOperator(token, '(') || all.slice(0, index).some((before) => !isOperator(before, '(')),
-  );
-  const [begin] = tokens;
-  if (!isWord(begin, 'with')) return isWord(begin, 'select', 'values', 'table');
-  const writes = tokens.some(
+  const allTokens = splitStatements(text)[0]?.tokens ?? [];
+  const afterParentheses = allTokens.findIndex((token) => !isOperator(token, '('));
+  if (afterParentheses < 0) return false;
+  const tokens = allTokens.slice(afterParentheses);
+  const [firstToken] = tokens;
+  if (!isWord(firstToken, 'with')) return isWord(firstToken, 'select', 'values', 'table');
+  const hasDataModifyingWith = tokens.some(
     (token, index) =>
       isWord(token, 'insert', 'update', 'delete', 'merge') &&
       isOperator(tokens[index - 1], '(') &&
       isWord(tokens[index - 2], 'as', 'materialized'),
   );
-  return !writes && isWord(findMainKeyword(tokens), 'select', 'values', 'table');
+  return !hasDataModifyingWith && isWord(findMainKeyword(tokens), 'select', 'values', 'table');
 }
 
 /** The keyword that starts the main statement after a WITH clause. */
@@ -75,7 +75,7 @@ function describe(text: string, place: SqlContext): StatementDescription {
   const statements = splitStatements(text);
   const [first, second] = statements;
   const { kind, chain } = first ? classifyTransactionControl(first.tokens) : { kind: 'empty' as const, chain: false };
-  const parts = statements.map((statement) => [...statement.tokens, ...blockTokens(statement)]);
+  const tokensWithBodies = statements.map((statement) => [...statement.tokens, ...blockTokens(statement)]);
   return {
     count: statements.length,
     kind,
@@ -85,10 +85,10 @@ function describe(text: string, place: SqlContext): StatementDescription {
     refusal: earliestRefusal(
       statements.flatMap(
         (statement, index) =>
-          findRefusal(statement, place) ?? refusedCallIn(parts[index] ?? [], codesAllowedIn(place)) ?? [],
+          findRefusal(statement, place) ?? refusedCallIn(tokensWithBodies[index] ?? [], codesAllowedIn(place)) ?? [],
       ),
     ),
-    unrepeatable: parts.flatMap(findUnrepeatable),
+    unrepeatable: tokensWithBodies.flatMap(findUnrepeatable),
   };
 }
 
@@ -114,13 +114,17 @@ export function classifyTransactionControl(tokens: readonly Token[]): { kind: St
 }
 
 function parseIsolationLevel(tokens: readonly Token[]): IsolationLevel | null {
-  const level = tokens.findIndex((token, index) => isWord(token, 'level') && isWord(tokens[index - 1], 'isolation'));
-  if (level < 0) return null;
-  const one = tokens[level + 1]?.value;
-  const two = tokens[level + 2]?.value;
-  if (one === 'serializable') return one;
-  const both = `${one} ${two}`;
-  return both === 'read uncommitted' || both === 'read committed' || both === 'repeatable read' ? both : null;
+  const levelIndex = tokens.findIndex(
+    (token, index) => isWord(token, 'level') && isWord(tokens[index - 1], 'isolation'),
+  );
+  if (levelIndex < 0) return null;
+  const firstWord = tokens[levelIndex + 1]?.value;
+  const secondWord = tokens[levelIndex + 2]?.value;
+  if (firstWord === 'serializable') return firstWord;
+  const twoWords = `${firstWord} ${secondWord}`;
+  return twoWords === 'read uncommitted' || twoWords === 'read committed' || twoWords === 'repeatable read'
+    ? twoWords
+    : null;
 }
 
 /** The statement of `text` that holds the character at `offset`; null between statements. */

@@ -38,17 +38,16 @@ export function usesTransactionIds(text: string): boolean {
 /** Distinguishes a type from a column of the same name: `1::xid`, `xid '1'`, `CAST(1 AS xid)`, `(id int, seen xid)`. */
 function isTypeAt(tokens: readonly Token[], index: number): boolean {
   const at = tokens[index - 2]?.value === 'pg_catalog' ? index - 2 : index;
-  const before = tokens[at - 2];
+  const beforePrevious = tokens[at - 2];
   const previous = tokens[at - 1];
   const next = tokens[index + 1];
   if (isOperator(previous, '::') || isString(next) || isWord(previous, 'returns', 'setof')) return true;
   if (isWord(previous, 'as')) return isOperator(next, ')') || isOperator(next, '[') || isWord(tokens[1], 'domain');
   const startsDeclaration =
-    ['(', ',', ';'].some((mark) => isOperator(before, mark)) || isWord(before, 'add', 'column', 'exists', 'declare');
-  return (
-    (isWord(previous, 'type') || (startsDeclaration && isName(previous))) &&
-    !isWord(previous, 'select', 'not', 'distinct')
-  );
+    ['(', ',', ';'].some((mark) => isOperator(beforePrevious, mark)) ||
+    isWord(beforePrevious, 'add', 'column', 'exists', 'declare');
+  if (isWord(previous, 'select', 'not', 'distinct')) return false;
+  return isWord(previous, 'type') || (startsDeclaration && isName(previous));
 }
 
 /**
@@ -57,8 +56,9 @@ function isTypeAt(tokens: readonly Token[], index: number): boolean {
  */
 export function losesIdType(tokens: readonly Token[], index: number, end: number): boolean {
   const [cast, first, second] = tokens.slice(end, end + 3);
-  const begin = isOperator(tokens[index - 1], '.') ? index - 2 : index;
-  const inCast = isOperator(tokens[begin - 1], '(') && isWord(tokens[begin - 2], 'cast') && isWord(cast, 'as');
+  const expressionStart = isOperator(tokens[index - 1], '.') ? index - 2 : index;
+  const inCast =
+    isOperator(tokens[expressionStart - 1], '(') && isWord(tokens[expressionStart - 2], 'cast') && isWord(cast, 'as');
   if (!isOperator(cast, '::') && !inCast) return false;
   const type = isWord(first, 'pg_catalog') && isOperator(second, '.') ? tokens[end + 3] : first;
   return !isWord(type, ...idTypes);

@@ -22,7 +22,7 @@ function ended(name: string, blockOrder: number, ...written: readonly string[]):
     const row = (text: string) => (text === '-' || text === '*' ? null : text);
     return [number, 'd', table, kind, row(before), row(after)];
   });
-  return { session, captured: [], written: rows };
+  return { session, captured: [], writtenRows: rows };
 }
 
 /** Marks that `one` last waited for `others`. */
