@@ -39,7 +39,8 @@ export async function buildInitialContents(
   const recorder = new Recorder({}, (event) => {
     if (event.kind !== 'record-appended') return;
     const timestamp = Math.max(0, event.record.timestamp - scenarioStart + now);
-    onRecord(records.push({ ...event.record, timestamp }));
+    records.push({ ...event.record, timestamp });
+    onRecord(records.length);
   });
   const servers = await Servers.start({
     recorder,
@@ -67,13 +68,10 @@ async function runWithoutDatabase(step: Step, actors: ReadonlyMap<string, Actor>
   if (step.action === 'say' || step.action === 'check') return true;
   if (step.action !== 'produce' && step.action !== 'crash' && step.action !== 'restart') return false;
   const actor = actors.get(step.actor);
+  if (!actor) return false;
   // `KafkaContents` cannot represent transactions, and a transactional producer sends only inside one.
-  if (
-    !actor ||
-    actor.spec.producer['transactional.id'] !== undefined ||
-    step.faults.some(({ fault }) => effectOnRequest(fault.kind) === 'delayed')
-  )
-    return false;
+  if (actor.spec.producer['transactional.id'] !== undefined) return false;
+  if (step.faults.some(({ fault }) => effectOnRequest(fault.kind) === 'delayed')) return false;
   try {
     if (step.action === 'crash') await actor.end('crashed');
     else if (step.action === 'restart') await actor.restart();

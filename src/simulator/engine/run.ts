@@ -30,7 +30,7 @@ export interface CheckedInvariant {
    * exercise the invariants that it is expected to violate.
    */
   readonly needed: boolean;
-  /** Whether the scenario expects a violation. */
+  /** Whether the scenario expects a violation. "Announced" is the word for "expected" in stored output. */
   readonly announced: boolean;
   readonly evidence: NamedVerdict['evidence'];
   /** How many pieces of evidence were left out. */
@@ -39,6 +39,7 @@ export interface CheckedInvariant {
   readonly columns?: NamedVerdict['columns'];
 }
 
+/** The values are stored in snapshots and JSON, where "as announced" means "as expected". */
 export type RunVerdict = 'as-announced' | 'not-as-announced' | 'inconclusive';
 
 /** The result of running one scenario branch. */
@@ -65,7 +66,7 @@ export interface RunOptions {
   /** Called before the first step. */
   readonly onStart?: (world: World) => void;
   /** Called after the last step, before the messages still in flight are delivered. */
-  readonly visit?: ((world: World) => void) | undefined;
+  readonly onLastStepEnded?: ((world: World) => void) | undefined;
   /** Also records the data for the diagram, so that the run's JSON trace includes it. */
   readonly withPicture?: boolean;
   /** Reruns the branch to find the exact step at which a custom invariant was violated. Defaults to `withPicture`. */
@@ -83,19 +84,19 @@ export interface RunOptions {
  */
 export async function runBranch(
   scenario: Scenario,
-  written: BranchSpec,
+  declaredBranch: BranchSpec,
   server: DatabaseServer,
   {
     variant,
     onStart,
-    visit,
+    onLastStepEnded,
     onEvent,
     onStatement,
     withPicture = false,
     withViolationSteps = withPicture,
   }: RunOptions = {},
 ): Promise<Run> {
-  const branch = branchInVariant(written, variant);
+  const branch = branchInVariant(declaredBranch, variant);
   const { databases = scenario.databases } = branch;
   const sessions = withPicture
     ? new SessionLog(databases.map((spec) => resolveSchema(spec, scenario.processes, variant).sql))
@@ -104,42 +105,42 @@ export async function runBranch(
   const world = await World.create({ scenario, branch, variant, server, recorder });
   onStart?.(world);
   const defaultVariant = writtenVariant(scenario, variant);
-  const player = new StepRunner(
-    world,
-    new ExpectationChecker(
-      recorder,
-      variant,
-      defaultVariant,
-      branch.end.violates,
-      branch !== written,
-      Boolean(scenario.challenge),
-    ),
-  );
-  const end = await runToCompletion(scenario, branch, world, player, visit).finally(() => world.close());
-  const complete = end !== 'stopped';
-  if (complete) {
+  const checker = new ExpectationChecker(recorder, {
+    variant,
+    defaultVariant,
+    finalViolations: branch.end.violates,
+    hasVariantSteps: branch !== declaredBranch,
+    comparesByType: Boolean(scenario.challenge),
+  });
+  const runner = new StepRunner(world, checker);
+  const end = await runToCompletion(scenario, branch, world, runner, onLastStepEnded).finally(() => world.close());
+  const isComplete = end !== 'stopped';
+  if (isComplete) {
     recorder.emit({ kind: 'run-ended', unfinished: world.unfinishedParticipants(), blocked: world.blockedSessions() });
-    player.checker.checkState(end === 'complete' ? branch.end : { ...branch.end, violates: null });
+    checker.checkState(end === 'complete' ? branch.end : { ...branch.end, violates: null });
   }
   const expected = expectedViolationsFor(branch.end.violates, variant);
-  const isNamed = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
-  const isBuggyVariant = isNamed && variant !== defaultVariant && expected.length > 0;
+  const isListedInViolates = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
+  const isBuggyVariant = isListedInViolates && variant !== defaultVariant && expected.length > 0;
   // The starter code of a challenge may do almost nothing. Grading requires a solution to exercise every invariant.
-  const isIncomplete = isBuggyVariant || scenario.challenge?.kind === 'mend';
+  const isFixChallenge = scenario.challenge?.kind === 'mend';
+  const mayLeaveUnexercised = isBuggyVariant || isFixChallenge;
   const invariants = recorder.monitor
     .verdicts()
-    .map((invariant) => (complete ? invariant : partialVerdict(invariant)))
+    .map((invariant) => (isComplete ? invariant : partialVerdict(invariant)))
     .map((invariant): CheckedInvariant => {
       const isExpected = expected.includes(invariant.name);
-      return { ...invariant, needed: invariant.applies && (isExpected || !isIncomplete), announced: isExpected };
+      return { ...invariant, needed: invariant.applies && (isExpected || !mayLeaveUnexercised), announced: isExpected };
     });
-  for (const verdict of complete ? await checkExternalHandlers(world) : [])
-    invariants.push({ ...verdict, needed: false, announced: false });
-  const broken = branch.customInvariants.filter(({ name }) =>
+  const handlerVerdicts = isComplete ? await checkExternalHandlers(world) : [];
+  for (const verdict of handlerVerdicts) invariants.push({ ...verdict, needed: false, announced: false });
+  const violatedCustomInvariants = branch.customInvariants.filter(({ name }) =>
     invariants.some((invariant) => invariant.name === name && invariant.verdict === 'violated'),
   );
-  const runsAgain =
-    withViolationSteps && broken.length > 0 && !scenario.processes.some(({ externalHandler }) => externalHandler);
+  const needsRerun =
+    withViolationSteps &&
+    violatedCustomInvariants.length > 0 &&
+    !scenario.processes.some(({ externalHandler }) => externalHandler);
   return {
     branch,
     variant: variant ?? defaultVariant ?? null,
@@ -149,7 +150,9 @@ export async function runBranch(
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
     ...(sessions && { sessions: sessions.history }),
-    ...(runsAgain && { stepAnswers: await queryAfterEachStep({ scenario, branch, variant, server }, broken) }),
+    ...(needsRerun && {
+      stepAnswers: await queryAfterEachStep({ scenario, branch, variant, server }, violatedCustomInvariants),
+    }),
   };
 }
 
@@ -161,13 +164,13 @@ async function runToCompletion(
   { databases, processes }: Scenario,
   { invariants, customInvariants, steps }: BranchSpec,
   world: World,
-  player: StepRunner,
-  visit: RunOptions['visit'],
+  runner: StepRunner,
+  onLastStepEnded: RunOptions['onLastStepEnded'],
 ): Promise<'complete' | 'invariants-skipped' | 'stopped'> {
   try {
-    for (const step of steps) await player.run(step);
-    visit?.(world);
-    await player.finish(invariants.includes('drained'));
+    for (const step of steps) await runner.run(step);
+    onLastStepEnded?.(world);
+    await runner.finish(invariants.includes('drained'));
     await world.verifyTables();
     return (await world.queryInvariants()) ? 'complete' : 'invariants-skipped';
   } catch (error) {
@@ -183,7 +186,7 @@ async function runToCompletion(
       error instanceof ServerUnavailable ||
       (error instanceof EngineBroken && hasUserSql);
     if (!stopsRun) throw error;
-    player.stop(error);
+    runner.stop(error);
     return 'stopped';
   }
 }
@@ -207,21 +210,22 @@ function leavesRunIncomplete(event: TraceEvent): boolean {
 
 /** An unexpected result takes precedence over an inconclusive one. */
 export function runVerdict(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): RunVerdict {
-  const unmet = trace.some((event) => event.kind === 'program-failed' || (event.kind === 'expectation' && !event.met));
-  if (
-    unmet ||
-    invariants.some(
-      ({ verdict, announced: expected }) => (verdict === 'violated') !== expected && verdict !== 'not-exercised',
-    )
-  ) {
-    return 'not-as-announced';
-  }
-  const incomplete =
+  const hasUnmetExpectation = trace.some(
+    (event) => event.kind === 'program-failed' || (event.kind === 'expectation' && !event.met),
+  );
+  if (hasUnmetExpectation || invariants.some(hasUnexpectedVerdict)) return 'not-as-announced';
+  const isIncomplete =
     !hasChecks(trace, invariants) ||
     !trace.some(({ kind }) => kind === 'step-began') ||
     trace.some(leavesRunIncomplete);
-  const unexercised = invariants.some(({ verdict, needed }) => verdict === 'not-exercised' && needed);
-  return incomplete || unexercised ? 'inconclusive' : 'as-announced';
+  const hasUnexercisedInvariant = invariants.some(({ verdict, needed }) => verdict === 'not-exercised' && needed);
+  return isIncomplete || hasUnexercisedInvariant ? 'inconclusive' : 'as-announced';
+}
+
+function hasUnexpectedVerdict({ verdict, announced: expectsViolation }: CheckedInvariant): boolean {
+  if (verdict === 'not-exercised') return false;
+  const isViolated = verdict === 'violated';
+  return isViolated !== expectsViolation;
 }
 
 /** The run as it would be if the scenario declared its invalid SQL. */

@@ -25,6 +25,7 @@ function isAffectedByExtraQueries(sql: string): boolean {
   return someCodeToken(sql, (tokens, index) => {
     const value = tokens[index]?.value.toLowerCase();
     if (!isString(tokens[index])) return value === 'oid' || value === 'oidvector' || value === 'serializable';
+    // A string counts only as the value in `transaction_isolation = 'serializable'` or a similar `set_config` call.
     return value === 'serializable' && /transaction_isolation$/i.test(tokens[index - 2]?.value ?? '');
   });
 }
@@ -54,13 +55,14 @@ export class SessionLog {
   async addStatement(connection: LoggedConnection, statement: string, executed: SessionResult): Promise<void> {
     const { answer, transaction, resumed, changes } = executed;
     this.#canQuery &&= !isAffectedByExtraQueries(statement);
-    const rows = (changes.length === 0 && this.#rows.get(connection)) || [];
+    const hasCommitted = changes.length > 0;
+    const rows = hasCommitted ? [] : (this.#rows.get(connection) ?? []);
     this.setRows(connection, rows);
     if (!this.#canQuery || transaction !== 'open' || answer.kind !== 'done' || resumed.length > 0) return;
     // A query right after BEGIN or SET would take the transaction's snapshot too early.
     const mayHaveWritten = parseRowCount(answer.result.tag) !== null && rows.length < maxUncommittedRows;
-    if (mayHaveWritten || (rows.length > 0 && describeStatement(statement).kind === 'rollback-to'))
-      this.setRows(connection, await connection.session.uncommitted());
+    const mayHaveUndone = () => rows.length > 0 && describeStatement(statement).kind === 'rollback-to';
+    if (mayHaveWritten || mayHaveUndone()) this.setRows(connection, await connection.session.uncommitted());
   }
 
   setRows(connection: LoggedConnection, all: readonly RowChange[]): void {
@@ -71,10 +73,10 @@ export class SessionLog {
   /** Records what has changed since the previous event. */
   addEvent(event: TraceEvent): void {
     const changes: TransactionChange[] = [];
-    for (const [connection, written] of this.#rows) {
+    for (const [connection, uncommittedRows] of this.#rows) {
       const { inTransaction, database, owner, sessionEnded } = connection;
       const before = this.#reported.get(connection);
-      const rows = inTransaction ? written : null;
+      const rows = inTransaction ? uncommittedRows : null;
       if (!rows) this.#rows.delete(connection);
       if (rows === (before?.rows ?? null)) continue;
       const session = before?.session ?? this.#freeName(connection.name);

@@ -28,11 +28,11 @@ export async function queryAfterEachStep(
     for (const invariant of invariants)
       answers.push({ ...(await queryInvariant(invariant, world.database(invariant.database))), step });
   };
-  const player = new StepRunner(world, new ExpectationChecker(recorder, undefined, undefined, null, false));
+  const runner = new StepRunner(world, new ExpectationChecker(recorder));
   try {
     await query(0);
     for (const [index, step] of options.branch.steps.entries()) {
-      await player.run(step);
+      await runner.run(step);
       await query(index + 1);
     }
     return answers;

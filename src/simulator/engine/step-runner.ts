@@ -32,6 +32,8 @@ export class StepRefused extends Error {
   }
 }
 
+type StoppingError = LimitExceeded | EngineBroken | ServerUnavailable | ProgramStopped;
+
 /** A step that has not been checked yet. While it waits for a reply, its faults may still fire. */
 interface OpenStep {
   readonly number: number;
@@ -112,19 +114,15 @@ export class StepRunner {
   }
 
   /** Records why and where PostgreSQL or an external handler became unusable, and ends the current step. */
-  stop(error: LimitExceeded | EngineBroken | ServerUnavailable | ProgramStopped): void {
+  stop(error: StoppingError): void {
     const { recorder } = this.world;
-    const isLimit = error instanceof LimitExceeded;
-    const isProgram = error instanceof ProgramStopped;
-    if (isProgram) recorder.emit(error.event);
-    const failure = error instanceof ServerUnavailable ? 'server-gone' : 'broken';
-    const why = isLimit ? error.limit : failure;
+    if (error instanceof ProgramStopped) recorder.emit(error.event);
     recorder.emit({
       kind: 'run-stopped',
       step: this.#step,
       line: this.#current?.line ?? null,
-      why: isProgram ? 'program' : why,
-      limit: isLimit ? error.value : null,
+      why: stopReason(error),
+      limit: error instanceof LimitExceeded ? error.value : null,
     });
     // Uncommitted rows can no longer be queried.
     if (this.#current) recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: [] });
@@ -138,11 +136,11 @@ export class StepRunner {
     if (!(actor instanceof Actor)) return subject;
     if ((step.each !== null || step.unless) && actor.countRequests(step) === 0) {
       const isEmpty = step.each !== null && actor.countRequests({ ...step, unless: undefined }) === 0;
-      return Object.defineProperty({ ...subject }, 'skippedBy', { value: isEmpty ? 'each' : 'unless' });
+      return withHiddenProperty(subject, 'skippedBy', isEmpty ? 'each' : 'unless');
     }
     const text = subject.text ?? subject.event ?? '';
     if (step.action === 'sql' || !text.includes('${')) return subject;
-    return Object.defineProperty({ ...subject }, 'values', { value: actor.evaluateReferences(text, step.each) });
+    return withHiddenProperty(subject, 'values', actor.evaluateReferences(text, step.each));
   }
 
   /** Whether the step's process or session still waits for a reply. */
@@ -157,17 +155,25 @@ export class StepRunner {
   async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
     const { recorder } = this.world;
     for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
-      const isOwn = 'actor' in step && this.world.processes.get(step.actor)?.spec.externalHandler;
-      const own = isOwn && ({ byExternalHandler: true } as const);
+      const isExternalHandler = 'actor' in step && this.world.processes.get(step.actor)?.spec.externalHandler;
+      const handlerFlag = isExternalHandler && ({ byExternalHandler: true } as const);
       for (const { line, operation, fault, occurrence } of plan.unfiredFaults()) {
-        recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence, ...own });
+        recorder.emit({
+          kind: 'fault-unfired',
+          step: number,
+          line,
+          operation,
+          fault: fault.kind,
+          occurrence,
+          ...handlerFlag,
+        });
       }
       const events = recorder.events.slice(firstEvent);
       // Query the invariants only now, so that they see the changes of a delayed request.
-      const queried = !step.expect?.state.violates || (await this.world.queryInvariants());
+      const canCheckAll = !step.expect?.state.violates || (await this.world.queryInvariants());
       const operations = findStepOperations(step, events, plan.operationIds);
       // An external handler deals with errors itself, including when a `thaw` or `kill-session` step resumes it.
-      if (!isOwn) checkStep(this.checker, queried ? step : withoutViolates(step), events, operations);
+      if (!isExternalHandler) checkStep(this.checker, canCheckAll ? step : withoutViolates(step), events, operations);
       recorder.notes.push(...errorNotes(step, number, operations, recorder.serverMessages));
     }
     this.#open = this.#open.filter((open) => !isFinished(open));
@@ -184,7 +190,7 @@ export class StepRunner {
       if (error instanceof EngineRefusal)
         throw new StepRefused(this.#step, line, driverSessions.withTracedNames(error));
       const { recorder } = this.world;
-      if (error instanceof NoValue) recorder.emit(error.skipped);
+      if (error instanceof NoValue) recorder.emit(error.skipEvent);
       else if (error instanceof KafkaRefusal)
         recorder.emit({ kind: 'step-skipped', why: 'refused', subject: error.code });
       else throw error;
@@ -217,13 +223,16 @@ export class StepRunner {
       if (this.#reportedSql.has(key) || events.some(isReported)) continue;
       this.#reportedSql.add(key);
       const codeLine = findCodeLine(operation, options.scenario);
-      const line = codeLine ?? this.#current?.line ?? options.branch.steps.at(-1)?.line ?? 1;
+      // The final drain has no line of its own.
+      const lastStepLine = options.branch.steps.at(-1)?.line ?? 1;
+      const stepLine = this.#current?.line ?? lastStepLine;
+      const line = codeLine ?? stepLine;
       const expectation = { line, subject: 'error', expected: ['-'], found: [code], met: false };
       recorder.emit({ kind: 'expectation', ...expectation, isInvalidSql: true });
       const note = { step: this.#step, line, message, statement: null, position: null };
-      const earlier = recorder.notes.findIndex((other) => other.step === note.step && other.message === message);
-      if (earlier < 0) recorder.notes.push(note);
-      else if (codeLine !== null) recorder.notes[earlier] = note;
+      const earlierIndex = recorder.notes.findIndex((other) => other.step === note.step && other.message === message);
+      if (earlierIndex < 0) recorder.notes.push(note);
+      else if (codeLine !== null) recorder.notes[earlierIndex] = note;
     }
   }
 
@@ -232,6 +241,21 @@ export class StepRunner {
     this.world.recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: await this.world.uncommitted() });
     this.#current = null;
   }
+}
+
+function stopReason(error: StoppingError) {
+  if (error instanceof ProgramStopped) return 'program';
+  if (error instanceof LimitExceeded) return error.limit;
+  return error instanceof ServerUnavailable ? 'server-gone' : 'broken';
+}
+
+/** Copies the subject and adds a non-enumerable property, which JSON traces therefore omit. */
+function withHiddenProperty<K extends keyof StepSubject>(
+  subject: StepSubject,
+  key: K,
+  value: StepSubject[K],
+): StepSubject {
+  return Object.defineProperty({ ...subject }, key, { value });
 }
 
 /** `violates` cannot be checked if the invariant queries did not run. */

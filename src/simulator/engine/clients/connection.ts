@@ -40,8 +40,8 @@ type State =
   /** The session ends as soon as the requests in flight have arrived. */
   | { readonly kind: 'closing'; readonly backend: Backend; readonly lostInTransaction: boolean }
   /** The server has ended the session. The client finds out with its next request. */
-  | { readonly kind: 'killed'; readonly kill: SessionTermination }
-  | { readonly kind: 'closed'; readonly kill: SessionTermination | null; readonly lostInTransaction: boolean };
+  | { readonly kind: 'killed'; readonly termination: SessionTermination }
+  | { readonly kind: 'closed'; readonly termination: SessionTermination | null; readonly lostInTransaction: boolean };
 
 const adminShutdown: Failure = {
   code: '57P01',
@@ -73,8 +73,8 @@ export class Connection {
     return 'backend' in this.#state ? this.#state.backend : null;
   }
 
-  get #kill(): SessionTermination | null {
-    return 'kill' in this.#state ? this.#state.kill : null;
+  get #termination(): SessionTermination | null {
+    return 'termination' in this.#state ? this.#state.termination : null;
   }
 
   /** Whether the session has ended at the server. */
@@ -92,8 +92,8 @@ export class Connection {
   }
 
   /** The error with which the server ended the session, if it did. */
-  get killed(): Failure | null {
-    return this.#kill?.failure ?? null;
+  get killFailure(): Failure | null {
+    return this.#termination?.failure ?? null;
   }
 
   /** Whether a transaction is open at the server. */
@@ -107,7 +107,7 @@ export class Connection {
 
   /** Whether the client believes that a transaction is open. A kill does not change that belief. */
   get clientInTransaction(): boolean {
-    return this.#kill?.inTransaction ?? this.inTransaction;
+    return this.#termination?.inTransaction ?? this.inTransaction;
   }
 
   /** Whether a statement waits for a lock. */
@@ -117,7 +117,7 @@ export class Connection {
 
   /** The timeout that expires first if nothing else happens. */
   get timeout(): Timeout | null {
-    return this.sessionEnded ? null : this.#timeouts.next(this.blocked);
+    return this.sessionEnded ? null : this.#timeouts.nextTimeout(this.blocked);
   }
 
   /** `send` runs the statement in this connection's session. */
@@ -173,7 +173,8 @@ export class Connection {
   markLost(lostInTransaction: boolean): void {
     const state = this.#state;
     if (state.kind === 'open') this.#state = { kind: 'lost', backend: state.backend, lostInTransaction };
-    else if (state.kind === 'killed') this.#state = { kind: 'closed', kill: state.kill, lostInTransaction };
+    else if (state.kind === 'killed')
+      this.#state = { kind: 'closed', termination: state.termination, lostInTransaction };
   }
 
   /** The client disconnects. It cannot close a connection that it lost: the server must notice that loss itself. */
@@ -190,15 +191,15 @@ export class Connection {
     if (!backend) return;
     const { lostInTransaction } = this;
     if (backend.requestsInFlight > 0) this.#state = { kind: 'closing', backend, lostInTransaction };
-    else await this.#endSession({ kind: 'closed', kill: null, lostInTransaction });
+    else await this.#endSession({ kind: 'closed', termination: null, lostInTransaction });
   }
 
   /** The server ends the session, as `pg_terminate_backend` does. */
   async kill(failure: Failure = adminShutdown): Promise<void> {
     const { inTransaction, blocked } = present(this.#backend, `backend of ${this.session.name}`);
     const { lost, lostInTransaction } = this;
-    const kill = { failure, inTransaction };
-    await this.#endSession(lost ? { kind: 'closed', kill, lostInTransaction } : { kind: 'killed', kill });
+    const termination = { failure, inTransaction };
+    await this.#endSession(lost ? { kind: 'closed', termination, lostInTransaction } : { kind: 'killed', termination });
     if (!blocked) return;
     // A client that waits for a reply gets the error at once.
     this.markLost(blocked.statement.leavesTransactionOpen());

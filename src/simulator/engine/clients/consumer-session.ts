@@ -76,9 +76,10 @@ export class ConsumerSession {
    */
   end(state: 'crashed' | 'stopped' | 'leave-lost'): void {
     const now = this.world.now();
+    const isLeaveDelivered = state === 'stopped';
     // A frozen consumer cannot shut down cleanly.
     if (state === 'crashed' || this.#frozen) this.client.crash(now);
-    else this.client.close(now, state === 'stopped');
+    else this.client.close(now, isLeaveDelivered);
     this.recordEvents();
     this.world.recordKafkaEvents();
     this.#client = this.#createClient();
@@ -114,23 +115,24 @@ export class ConsumerSession {
     this.recordEvents();
   }
 
-  /** The assigned partitions that a step selects. */
+  /** The assigned partitions that a step selects. A null topic or partition matches any. */
   selectPartitions(
     { topic, partition }: Omit<PartitionSelection, 'actor'>,
-    among = this.client.assigned(),
+    candidates = this.client.assigned(),
   ): TopicPartition[] {
-    return among.filter(
-      (candidate) =>
-        (topic ?? candidate.topic) === candidate.topic && (partition ?? candidate.partition) === candidate.partition,
-    );
+    return candidates.filter((candidate) => {
+      const matchesTopic = candidate.topic === (topic ?? candidate.topic);
+      const matchesPartition = candidate.partition === (partition ?? candidate.partition);
+      return matchesTopic && matchesPartition;
+    });
   }
 
   /** @throws KafkaRefusal if the selection names a partition that is not assigned. */
   setPaused(call: 'pause' | 'resume', selection: PartitionSelection): void {
     const { topic, partition } = selection;
-    this.client[call](
-      partition === null ? this.selectPartitions(selection) : [{ topic: topic ?? this.group.topic, partition }],
-    );
+    const partitions =
+      partition === null ? this.selectPartitions(selection) : [{ topic: topic ?? this.group.topic, partition }];
+    this.client[call](partitions);
     this.recordEvents();
   }
 
@@ -206,10 +208,9 @@ export class ConsumerSession {
       case 'position-moved': {
         const { partition, offset, cause } = event;
         // If a transaction marker lies between two fetched records, the traced position is already past it.
-        const traced = this.world.recorder.monitor.world.position(this.owner, topic, partition) ?? -1;
-        return cause === 'skipped' && offset <= traced
-          ? null
-          : { kind: event.kind, partition, offset, cause, ...source };
+        const tracedPosition = this.world.recorder.monitor.world.position(this.owner, topic, partition) ?? -1;
+        if (cause === 'skipped' && offset <= tracedPosition) return null;
+        return { kind: event.kind, partition, offset, cause, ...source };
       }
       case 'partitions-assigned': {
         const change = event.cooperative && { added: event.added, removed: [] };

@@ -35,22 +35,29 @@ export interface Timeout {
   readonly failure: Failure;
 }
 
+const settingFunctions = ['set_config', 'current_setting'];
+
+/** A value as SHOW prints it, such as `2s` or `0`. */
+const durationPattern = /^(\d+)(\w*)$/;
+
 /**
  * Returns the timeout settings that a statement names. Returns null if it cannot access any, even by listing all
  * settings.
  */
 function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
   if (!/_timeout|pg_settings|show/i.test(statement)) return null;
-  const isNamed = (name: string) =>
+  const mentionsSetting = (name: string) =>
     someCodeToken(statement, (tokens, index) => {
       if (tokens[index]?.value.toLowerCase() !== name) return false;
-      const isArgument = /^(?:set_config|current_setting)$/.test(functionNameAt(tokens, index - 2));
+      // In `set_config('name', ...)`, the function name is two tokens before the setting.
+      const isArgument = settingFunctions.includes(functionNameAt(tokens, index - 2));
       const isCommand = isWord(tokens[index - 1], 'local', 'session', 'show', 'reset', 'set');
       return isArgument || (isCommand && !isWord(tokens[0], 'update', 'insert', 'with'));
     });
-  const named = settings.filter(isNamed);
-  const readsAll = isNamed('all') || someCodeToken(statement, (tokens, index) => isWord(tokens[index], 'pg_settings'));
-  return named.length > 0 || readsAll ? named : null;
+  const mentionedSettings = settings.filter(mentionsSetting);
+  const readsAll =
+    mentionsSetting('all') || someCodeToken(statement, (tokens, index) => isWord(tokens[index], 'pg_settings'));
+  return mentionedSettings.length > 0 || readsAll ? mentionedSettings : null;
 }
 
 const millisecondsPerUnit: Readonly<Record<string, number>> = {
@@ -77,8 +84,8 @@ export class SessionTimeouts {
   constructor(readonly session: Session) {}
 
   async execute(statement: string, send: () => Promise<SessionResult>, now: Instant): Promise<SessionResult> {
-    const named = findTimeoutSettings(statement);
-    if (named) await this.#setOnServer(this.#limits);
+    const mentionedSettings = findTimeoutSettings(statement);
+    if (mentionedSettings) await this.#setOnServer(this.#limits);
     const executed = await send();
     const { answer, transaction } = executed;
     this.#lastActivity = now;
@@ -86,8 +93,8 @@ export class SessionTimeouts {
     this.#inTransaction = transaction !== 'none';
     if (!this.#inTransaction) this.#clear();
     else if (answer.kind === 'done') this.#trackSavepoints(statement, now);
-    if (named && transaction === 'open' && answer.kind === 'done') {
-      this.#limits = await this.#readFromServer(named);
+    if (mentionedSettings && transaction === 'open' && answer.kind === 'done') {
+      this.#limits = await this.#readFromServer(mentionedSettings);
       await this.#setOnServer(Object.fromEntries(Object.keys(this.#limits).map((name) => [name, 0])));
     }
     return executed;
@@ -98,21 +105,21 @@ export class SessionTimeouts {
   }
 
   /** The timeout that expires first if the session stays blocked or idle. */
-  next(isBlocked: boolean): Timeout | null {
+  nextTimeout(isBlocked: boolean): Timeout | null {
     if (!this.#inTransaction && !isBlocked) return null;
     const inactive: readonly TimeoutSetting[] = isBlocked
       ? ['idle_in_transaction_session_timeout']
       : ['statement_timeout', 'lock_timeout'];
-    let next: Timeout | null = null;
+    let nextTimeout: Timeout | null = null;
     for (const setting of settings) {
       const limit = this.#limits[setting];
       if (limit === undefined || inactive.includes(setting)) continue;
       const instant = (setting === 'transaction_timeout' ? this.#transactionStart : this.#lastActivity) + limit;
       const { ends, code, message } = timeoutActions[setting];
-      if (next && next.instant <= instant) continue;
-      next = { setting, instant, ends, failure: { code, constraint: null, position: null, message } };
+      if (nextTimeout && nextTimeout.instant <= instant) continue;
+      nextTimeout = { setting, instant, ends, failure: { code, constraint: null, position: null, message } };
     }
-    return next;
+    return nextTimeout;
   }
 
   #clear(): void {
@@ -122,8 +129,8 @@ export class SessionTimeouts {
 
   /** ROLLBACK TO undoes the timeouts set after the savepoint. A chained transaction starts without timeouts. */
   #trackSavepoints(statement: string, now: Instant): void {
-    if (Object.keys(this.#limits).length === 0 && this.#savepoints.length === 0 && !/savepoint/i.test(statement))
-      return;
+    const hasTrackedState = Object.keys(this.#limits).length > 0 || this.#savepoints.length > 0;
+    if (!hasTrackedState && !/savepoint/i.test(statement)) return;
     const { kind, chain } = describeStatement(statement);
     const name = splitStatements(statement)[0]?.tokens.at(-1)?.value ?? '';
     if (chain) {
@@ -131,10 +138,11 @@ export class SessionTimeouts {
       this.#transactionStart = now;
     } else if (kind === 'savepoint') this.#savepoints.push({ name, limits: this.#limits });
     if (kind !== 'rollback-to' && kind !== 'release') return;
-    const at = this.#savepoints.findLastIndex((savepoint) => savepoint.name === name);
-    if (at < 0) return;
-    if (kind === 'rollback-to') this.#limits = this.#savepoints[at]?.limits ?? {};
-    this.#savepoints.length = kind === 'release' ? at : at + 1;
+    const index = this.#savepoints.findLastIndex((savepoint) => savepoint.name === name);
+    if (index < 0) return;
+    if (kind === 'rollback-to') this.#limits = this.#savepoints[index]?.limits ?? {};
+    // Both discard the later savepoints. RELEASE also discards the named one.
+    this.#savepoints.length = kind === 'release' ? index : index + 1;
   }
 
   async #setOnServer(limits: Limits): Promise<void> {
@@ -147,13 +155,13 @@ export class SessionTimeouts {
    * SHOW takes no snapshot, so it does not affect the transaction. Reads only the settings in use, because older
    * servers lack some.
    */
-  async #readFromServer(named: readonly TimeoutSetting[]): Promise<Limits> {
+  async #readFromServer(mentionedSettings: readonly TimeoutSetting[]): Promise<Limits> {
     const limits: Limits = {};
     for (const setting of settings) {
-      if (!named.includes(setting) && this.#limits[setting] === undefined) continue;
+      if (!mentionedSettings.includes(setting) && this.#limits[setting] === undefined) continue;
       const { answer } = await this.session.execute(`SHOW ${setting}`);
       const shown = answer.kind === 'done' ? answer.result.rows[0]?.[0] : null;
-      const [, number = '0', unit = 'ms'] = /^(\d+)(\w*)$/.exec(shown ?? '') ?? [];
+      const [, number = '0', unit = 'ms'] = durationPattern.exec(shown ?? '') ?? [];
       const milliseconds = Number(number) * (millisecondsPerUnit[unit] ?? 1);
       if (milliseconds > 0) limits[setting] = milliseconds;
     }

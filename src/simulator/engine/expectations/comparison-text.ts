@@ -17,12 +17,16 @@ export function printRows(
   found: readonly Row[],
   order: 'any-order' | 'in-order',
 ): ComparisonLines {
-  const expectedLines = expected.map((row) => printAs(row, row, columns));
-  const printFound = (foundIndex: number, expectedIndex: number | undefined) =>
-    printAs(found[foundIndex] ?? [], expected[expectedIndex ?? -1] ?? expected.at(-1) ?? [], columns);
+  const expectedLines = expected.map((row) => printRowLike(row, row, columns));
+  const printFound = (foundIndex: number, expectedIndex: number | undefined) => {
+    const matchingRow = expectedIndex === undefined ? undefined : expected[expectedIndex];
+    // A surplus row shows the same columns as the last expected row.
+    const pattern = matchingRow ?? expected.at(-1) ?? [];
+    return printRowLike(found[foundIndex] ?? [], pattern, columns);
+  };
   if (order === 'in-order') return [expectedLines, found.map((_, index) => printFound(index, index))];
-  const sameColumns = new Set(expected.map((row) => JSON.stringify(namedColumns(row)))).size < 2;
-  const matches = sameColumns ? [] : matchRows(expectedLines, found.length, printFound);
+  const columnSets = new Set(expected.map((row) => JSON.stringify(namedColumns(row))));
+  const matches = columnSets.size > 1 ? matchRows(expectedLines, found.length, printFound) : [];
   return [expectedLines.sort(), found.map((_, index) => printFound(index, matches[index])).sort()];
 }
 
@@ -53,7 +57,8 @@ function matchRows(
   return matches.map((expectedIndex) => expectedIndex ?? unmatched.shift());
 }
 
-function printAs(row: ExpectedRow, pattern: ExpectedRow, columns: readonly string[]): string {
+/** Prints `row` in the notation of `pattern`: as a list, or with only the columns that `pattern` names. */
+function printRowLike(row: ExpectedRow, pattern: ExpectedRow, columns: readonly string[]): string {
   if (isList(pattern)) return JSON.stringify(row);
   const value = (name: string) => (isList(row) ? row[columns.indexOf(name)] : row[name]);
   return printNamed(namedColumns(pattern).map((name) => [name, value(name)]));
@@ -87,17 +92,17 @@ export function recordFields(
 
 /** Prints only the fields that each expected record names. Extra records show the fields of all expected ones. */
 export function printRecords(expected: readonly ExpectedRecord[], found: readonly ExpectedRecord[]): ComparisonLines {
-  const parts = [...new Set(expected.flatMap((record) => Object.keys(record)))];
-  const extraParts = parts.length > 0 ? parts : ['event'];
+  const fields = [...new Set(expected.flatMap((record) => Object.keys(record)))];
+  const extraFields = fields.length > 0 ? fields : ['event'];
   return [
     expected.map((record) => printRecord(record, Object.keys(record))),
-    found.map((record, index) => printFound(record, expected[index] ? Object.keys(expected[index]) : extraParts)),
+    found.map((record, index) => printLogEntry(record, expected[index] ? Object.keys(expected[index]) : extraFields)),
   ];
 }
 
 /** Prints an actual log entry so that a transaction marker is never mistaken for a record without an event id. */
-function printFound(found: ExpectedRecord, parts: readonly string[]): string {
-  if (parts.includes('marker') === Boolean(found.marker)) return printRecord(found, parts);
+function printLogEntry(found: ExpectedRecord, fields: readonly string[]): string {
+  if (fields.includes('marker') === Boolean(found.marker)) return printRecord(found, fields);
   return printRecord(found, found.marker ? ['offset', 'marker'] : ['offset', 'event']);
 }
 
@@ -105,15 +110,14 @@ export function printNames(names: readonly string[]): string[] {
   return names.length === 0 ? ['-'] : [...names].sort();
 }
 
-function printRecord(record: ExpectedRecord, parts: readonly string[]): string {
-  const [only] = parts;
-  if (parts.length === 1 && only === 'event') return record.event ?? '~';
-  return printNamed(parts.map((part) => [part, record[part as keyof ExpectedRecord]]));
+function printRecord(record: ExpectedRecord, fields: readonly string[]): string {
+  if (fields.length === 1 && fields[0] === 'event') return record.event ?? '~';
+  return printNamed(fields.map((field) => [field, record[field as keyof ExpectedRecord]]));
 }
 
 function printNamed(values: readonly (readonly [name: string, value: SqlValue | undefined])[]): string {
-  const parts = values.map(([name, value]) => `${name}: ${value === undefined ? '-' : JSON.stringify(value)}`);
-  return `{${parts.join(', ')}}`;
+  const fields = values.map(([name, value]) => `${name}: ${value === undefined ? '-' : JSON.stringify(value)}`);
+  return `{${fields.join(', ')}}`;
 }
 
 function isList(row: ExpectedRow): row is readonly SqlValue[] {

@@ -29,7 +29,7 @@ export async function queryInvariant(invariant: CustomInvariantSpec, database: D
   assert(answer.kind === 'done', 'an invariant query is blocked although no transaction is open');
   // COMMIT, SET and the like are not queries. A SELECT without columns is one.
   const { columns, rows, tag } = answer.result;
-  if (transaction !== 'open' || (columns.length === 0 && !tag.startsWith('SELECT')))
-    throw toError({ kind: 'no-query' }, null);
+  const hasResultSet = columns.length > 0 || tag.startsWith('SELECT');
+  if (transaction !== 'open' || !hasResultSet) throw toError({ kind: 'no-query' }, null);
   return { kind: 'query-answered', invariant: invariant.name, columns, rows };
 }

@@ -36,7 +36,7 @@ function errorsWithOtherCode({ action, expect }: Step, operations: readonly Oper
   const codes = expect?.error?.value;
   if (!codes) return [];
   const compared = action === 'run' ? operations.filter(({ error }) => error !== null).slice(0, 1) : operations;
-  return compared.filter(
-    ({ fault, error }, index) => error && fault === null && error.code !== codes[codes.length === 1 ? 0 : index],
-  );
+  // A single code applies to every operation.
+  const expectedCodeAt = (index: number) => (codes.length === 1 ? codes[0] : codes[index]);
+  return compared.filter(({ fault, error }, index) => error && fault === null && error.code !== expectedCodeAt(index));
 }

@@ -13,9 +13,20 @@ import type { PartitionState } from '../../trace/partition-state.js';
 import type { Recorder } from '../recorder.js';
 import { printNames, printRecords, printRows, recordFields } from './comparison-text.js';
 import { checkKafkaState, printAssignment } from './kafka-expectations.js';
-import { unifySpellings } from './typed-rows.js';
+import { normalizeValues } from './typed-rows.js';
 
 type Comparison = Omit<Expectation, 'kind' | 'met'>;
+
+interface CheckerOptions {
+  readonly variant?: string | undefined;
+  readonly defaultVariant?: string | undefined;
+  /** The `violates` at the end of the branch. */
+  readonly finalViolations?: ExpectedViolations | null;
+  /** Whether the variant's steps differ from the scenario's default steps. */
+  readonly hasVariantSteps?: boolean;
+  /** Whether tables are compared by SQL type instead of as text. In a challenge, the student may choose the types. */
+  readonly comparesByType?: boolean;
+}
 
 /**
  * Compares the scenario's expectations with the run and records each comparison in the trace. Expected outcomes, rows
@@ -28,14 +39,9 @@ export class ExpectationChecker {
 
   constructor(
     readonly recorder: Recorder,
-    readonly variant: string | undefined,
-    defaultVariant: string | undefined,
-    finalViolations: ExpectedViolations | null,
-    /** Whether the variant's steps differ from the scenario's default steps. */
-    readonly hasVariantSteps = false,
-    /** Whether tables are compared by SQL type instead of as text. In a challenge, the student may choose the types. */
-    readonly comparesByType = false,
+    readonly options: CheckerOptions = {},
   ) {
+    const { variant, defaultVariant, finalViolations = null } = options;
     this.#checksAll = variant === defaultVariant || !this.#namesVariant(finalViolations);
     this.#finalViolations = finalViolations;
   }
@@ -50,7 +56,7 @@ export class ExpectationChecker {
    * scenario.
    */
   unexpectedError(line: number, code: string): void {
-    if (this.#checksAll || (this.hasVariantSteps && code.startsWith('42'))) {
+    if (this.#checksAll || (this.options.hasVariantSteps && code.startsWith('42'))) {
       this.#emit({ line, subject: 'error', expected: ['-'], found: [code] });
     }
   }
@@ -62,7 +68,7 @@ export class ExpectationChecker {
       const stored = world.databases.get(database)?.get(table);
       const values = [...(stored?.rows() ?? [])].map((row) => row.values);
       const [expected, found] =
-        stored && this.comparesByType ? unifySpellings(rows, values, stored.info) : [rows, values];
+        stored && this.options.comparesByType ? normalizeValues(rows, values, stored.info) : [rows, values];
       const [expectedLines, foundLines] = printRows(expected, stored?.info.columns ?? [], found, 'any-order');
       // A missing table must not pass as an empty one.
       this.compare(line, `${database}.${table}`, expectedLines, stored ? foundLines : ['-']);
@@ -104,13 +110,15 @@ export class ExpectationChecker {
   }
 
   #namesVariant(violations: ExpectedViolations | null): boolean {
-    return this.variant !== undefined && Object.hasOwn(violations?.byVariant ?? {}, this.variant);
+    const { variant } = this.options;
+    return variant !== undefined && Object.hasOwn(violations?.byVariant ?? {}, variant);
   }
 
   #checkViolations(violations: ExpectedViolations): void {
     // For a variant listed in the final `violates`, an earlier `violates` applies only if it lists the variant too.
-    if (!this.#checksAll && violations !== this.#finalViolations && !this.#namesVariant(violations)) return;
-    const expected = expectedViolationsFor(violations, this.variant);
+    const appliesToVariant = this.#checksAll || violations === this.#finalViolations || this.#namesVariant(violations);
+    if (!appliesToVariant) return;
+    const expected = expectedViolationsFor(violations, this.options.variant);
     const found = this.recorder.monitor.verdicts().filter(({ verdict }) => verdict === 'violated');
     this.#emit({
       line: violations.line,

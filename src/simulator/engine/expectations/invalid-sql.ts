@@ -52,8 +52,8 @@ export function findInvalidSql(
  * and the code is fine.
  */
 function lacksKnownField({ sql, error }: OperationDone, { options: { scenario, branch } }: World): boolean {
-  const rest = sql && error?.position ? sql.text.slice(textOffset(sql.text, error.position)) : '';
-  const name = /^:(\w+)/.exec(rest)?.[1];
+  const textFromError = sql && error?.position ? sql.text.slice(textOffset(sql.text, error.position)) : '';
+  const name = /^:(\w+)/.exec(textFromError)?.[1];
   if (name === undefined) return false;
   const inputs = branch.steps.map((step) => {
     if (step.action === 'run') return step.request;
@@ -68,14 +68,17 @@ export function findCodeLine({ actor, sql, error }: OperationDone, { processes }
   const code = spec?.programOptions.code;
   if (!sql || !spec || code === undefined) return null;
   const statement = findStatement(parseCode(code, spec.program as CodeRole), sql.text);
-  const linesAbove = sql.text.slice(0, textOffset(sql.text, error?.position ?? 1)).split('\n').length - 1;
-  return (statement && spec.codeLines[statement.line - 1 + linesAbove]) ?? null;
+  if (!statement) return null;
+  const textBeforeError = sql.text.slice(0, textOffset(sql.text, error?.position ?? 1));
+  const linesAboveError = textBeforeError.split('\n').length - 1;
+  const firstLineIndex = statement.line - 1;
+  return spec.codeLines[firstLineIndex + linesAboveError] ?? null;
 }
 
 function findStepLine({ actor, subject }: OperationDone, { branches, processes }: Scenario): number {
   const name = findInstanceSpec(actor, processes)?.name ?? actor;
   const ownSteps = branches.flatMap(({ steps }) => steps).filter((step) => 'actor' in step && step.actor === name);
-  return (
-    (ownSteps.find((step) => step.action === 'sql' && step.statement.source === subject) ?? ownSteps[0])?.line ?? 1
-  );
+  const matchingStep = ownSteps.find((step) => step.action === 'sql' && step.statement.source === subject);
+  const closestStep = matchingStep ?? ownSteps[0];
+  return closestStep?.line ?? 1;
 }

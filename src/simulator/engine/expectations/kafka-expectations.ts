@@ -6,10 +6,14 @@ import type { WorldState } from '../../trace/world-state.js';
 type Compare = (line: number, subject: string, expected: readonly string[], found: readonly string[]) => void;
 
 export function checkKafkaState(expected: KafkaExpectation, world: WorldState, compare: Compare): void {
-  const checkOffsets = (what: string, field: 'lastStableOffset' | 'highWatermark', all: readonly ExpectedOffset[]) => {
-    for (const { line, topic, partition, offset } of all) {
+  const checkOffsets = (
+    label: string,
+    field: 'lastStableOffset' | 'highWatermark',
+    offsets: readonly ExpectedOffset[],
+  ) => {
+    for (const { line, topic, partition, offset } of offsets) {
       const found = world.partitions.get(topic)?.[partition]?.[field];
-      compare(line, `${what} of ${topic}-${partition}`, [String(offset)], [String(found ?? '-')]);
+      compare(line, `${label} of ${topic}-${partition}`, [String(offset)], [String(found ?? '-')]);
     }
   };
   checkOffsets('last-stable-offset', 'lastStableOffset', expected.lastStableOffset);
@@ -58,11 +62,11 @@ function topicsOfGroup(name: string, { groups }: WorldState): readonly string[] 
 
 /** Formats a partition list, with topic names only if there are several topics. */
 function printPartitions(partitions: ExpectedPartitions, topics: readonly string[]): string {
-  const names = topics.flatMap((topic) =>
-    sortNumbers(
-      partitions.filter((partition) => (partition.topic ?? topic) === topic).map(({ partition }) => partition),
-    ).map((partition) => (topics.length > 1 ? `${topic}-${partition}` : partition)),
-  );
+  const names = topics.flatMap((topic) => {
+    const inTopic = partitions.filter((entry) => (entry.topic ?? topic) === topic);
+    const numbers = sortNumbers(inTopic.map(({ partition }) => partition));
+    return numbers.map((partition) => (topics.length > 1 ? `${topic}-${partition}` : partition));
+  });
   return names.join(', ') || '-';
 }
 

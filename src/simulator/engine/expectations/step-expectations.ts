@@ -40,14 +40,14 @@ function checkResults(
   };
   const results = operations.flatMap(({ result }) => (result?.kind === 'sql' ? [result] : []));
   const last = operations.at(-1);
-  const failed = operations.find(({ error }) => error !== null)?.error;
-  const counts = results.flatMap(({ tag }) => parseRowCount(tag) ?? []);
+  const firstError = operations.find(({ error }) => error !== null)?.error;
+  const rowCounts = results.flatMap(({ tag }) => parseRowCount(tag) ?? []);
   checkField('outcome', outcome);
   if (expect.response) checkResponse(checker, expect.response, operations);
   checkField('tag', results.at(-1)?.tag ?? null);
-  checkField('count', counts.length > 0 ? String(counts.reduce((sum, count) => sum + count, 0)) : null);
+  checkField('count', rowCounts.length > 0 ? String(rowCounts.reduce((sum, count) => sum + count, 0)) : null);
   if (expect.error) checkExpectedErrors(checker, step, expect.error, operations);
-  checkField('constraint', failed?.constraint ?? null);
+  checkField('constraint', firstError?.constraint ?? null);
   checkField('client', last?.client ?? null);
   checkField('server', last?.server ?? null);
   if (expect.rows) {
@@ -71,8 +71,8 @@ function checkResponse(
 ): void {
   const received = operations.flatMap((operation) => receivedResponse(operation) ?? []).at(-1);
   const status = String(received?.status ?? 'none');
-  const isInClass = expected.status === `${status[0]}xx`;
-  checker.compare(line, 'response', [expected.status], [isInClass ? expected.status : status]);
+  const matchesStatusClass = expected.status === `${status[0]}xx`;
+  checker.compare(line, 'response', [expected.status], [matchesStatusClass ? expected.status : status]);
   const names = Object.keys(expected.body);
   if (names.length === 0 || !received) return;
   const fields = Object.entries(received.body ?? {});
@@ -90,11 +90,13 @@ function checkExpectedErrors(
   { line, value }: ExpectedValue<readonly string[]>,
   operations: readonly OperationDone[],
 ): void {
-  const all = operations.map(({ error }) => error);
-  const errors = step.action === 'run' || all.length === 0 ? [all.find((error) => error !== null) ?? null] : all;
-  const [only = '-'] = value;
-  const expected = value.length === 1 ? errors.map(() => only) : value;
-  const found = errors.map((error, at) => (error ? matchErrorName(error, expected[at] ?? '') : '-'));
+  const allErrors = operations.map(({ error }) => error);
+  const firstError = allErrors.find((error) => error !== null) ?? null;
+  const errors = step.action === 'run' || operations.length === 0 ? [firstError] : allErrors;
+  // A single code applies to every operation.
+  const [firstCode = '-'] = value;
+  const expected = value.length === 1 ? errors.map(() => firstCode) : value;
+  const found = errors.map((error, index) => (error ? matchErrorName(error, expected[index] ?? '') : '-'));
   checker.compare(line, 'error', expected, found);
 }
 
@@ -133,8 +135,8 @@ export function findStepOperations(
     if (event.kind === 'step-ended') withinStep = false;
     if (event.kind !== 'operation' || !('actor' in step) || event.actor !== step.actor) continue;
     // With `each`, a step that has waited for a reply may send requests while a later step runs.
-    const isOfThisStep = (withinStep && !event.arrived) || byId.has(event.id);
-    const belongsToStep = sentIds.has(event.id) || (step.action !== 'sql' && isOfThisStep);
+    const wasSentDuringStep = (withinStep && !event.arrived) || byId.has(event.id);
+    const belongsToStep = sentIds.has(event.id) || (step.action !== 'sql' && wasSentDuringStep);
     if (belongsToStep || step.action === 'run') byId.set(event.id, event);
   }
   return [...byId.values()];

@@ -40,21 +40,21 @@ const cache = new WeakMap<object, Map<string, ReadonlyMap<string, BuiltInResult>
  */
 export async function checkExternalHandlers({ options }: World): Promise<NamedVerdict[]> {
   const { scenario, branch, recorder } = options;
-  const teams = new Map<string, ProcessSpec[]>();
+  const specsByWorkload = new Map<string, ProcessSpec[]>();
   for (const spec of scenario.processes.filter(({ externalHandler }) => externalHandler)) {
     const key = JSON.stringify([spec.program, spec.database, topicsOf(groupOf(spec, branch))]);
-    teams.set(key, [...(teams.get(key) ?? []), spec]);
+    specsByWorkload.set(key, [...(specsByWorkload.get(key) ?? []), spec]);
   }
   const references: BuiltInReference[] = [];
-  for (const specs of teams.values()) {
+  for (const specs of specsByWorkload.values()) {
     const spec = present(specs[0], 'process');
     const processes = specs.map(({ name }) => name);
-    const handlings = await computeBuiltInResults(
+    const resultsByRecord = await computeBuiltInResults(
       spec,
       selectRecords(processes, topicsOf(groupOf(spec, branch)), recorder.events),
       options,
     );
-    references.push({ processes, database: present(spec.database, 'database'), handlings });
+    references.push({ processes, database: present(spec.database, 'database'), handlings: resultsByRecord });
   }
   const verdict = compareWithBuiltIn(references, recorder.events, recorder.monitor.world);
   return verdict ? [{ name: matchesBuiltIn, applies: true, ...verdict }] : [];
@@ -83,11 +83,13 @@ function selectRecords(
 ): RecordAppended[] {
   const fetches = eventsOf(trace, 'operation').filter(({ actor }) => processes.includes(actor));
   const delivered = new Set(fetches.flatMap(fetchedRecords).map(recordName));
-  const all = eventsOf(trace, 'record-appended').filter(
-    ({ record }) => topics.includes(record.topic) && delivered.size > 0,
+  if (delivered.size === 0) return [];
+  const inTopics = eventsOf(trace, 'record-appended').filter(({ record }) => topics.includes(record.topic));
+  const selected = inTopics.filter(
+    ({ record }, index) => index < maxUndeliveredRecords || delivered.has(recordName(record)),
   );
-  const wanted = all.filter(({ record }, index) => index < maxUndeliveredRecords || delivered.has(recordName(record)));
-  return [...new Map(wanted.map((wantedRecord) => [recordContentKey(wantedRecord.record), wantedRecord])).values()];
+  const byContent = new Map(selected.map((appended) => [recordContentKey(appended.record), appended]));
+  return [...byContent.values()];
 }
 
 async function computeBuiltInResults(
@@ -102,19 +104,19 @@ async function computeBuiltInResults(
   const { schema, bindings, rows } = database;
   const contents = records.map(({ record, event }) => [recordContentKey(record), event]);
   const key = JSON.stringify([spec.program, schema, bindings, rows, contents]);
-  const known = cache.get(options.server) ?? new Map<string, ReadonlyMap<string, BuiltInResult>>();
-  cache.set(options.server, known);
-  const handlings = known.get(key) ?? classify(await replayAll(spec, records, options), schema.kind === 'built-in');
-  if (known.size < maxCachedReferences) known.set(key, handlings);
-  return handlings;
+  const serverCache = cache.get(options.server) ?? new Map<string, ReadonlyMap<string, BuiltInResult>>();
+  cache.set(options.server, serverCache);
+  const results = serverCache.get(key) ?? classify(await replayAll(spec, records, options), schema.kind === 'built-in');
+  if (serverCache.size < maxCachedReferences) serverCache.set(key, results);
+  return results;
 }
 
 interface ReplayedRecord {
   readonly appended: RecordAppended;
   readonly outcome: 'applied' | 'already-applied' | 'failed';
   readonly rows: readonly ReferenceRow[];
-  /** `isData`: the handler could not decode the record, or PostgreSQL could not read one of its values. */
-  readonly error: { readonly text: string; readonly isData: boolean } | null;
+  /** `isDataError`: the handler could not decode the record, or PostgreSQL could not read one of its values. */
+  readonly error: { readonly text: string; readonly isDataError: boolean } | null;
 }
 
 /**
@@ -126,24 +128,24 @@ async function replayAll(
   options: WorldOptions,
 ): Promise<ReplayedRecord[]> {
   if (records.length === 0) return [];
-  const executed = await replayOnce(spec, records, options);
+  const replayed = await replayOnce(spec, records, options);
   const isDuplicate = ({ outcome }: ReplayedRecord) => outcome === 'already-applied';
-  if (!executed.some(({ outcome }) => outcome === 'applied')) return executed;
-  const again = executed.filter(isDuplicate).map(({ appended }) => appended);
-  return [...executed.filter((record) => !isDuplicate(record)), ...(await replayAll(spec, again, options))];
+  if (!replayed.some(({ outcome }) => outcome === 'applied')) return replayed;
+  const duplicates = replayed.filter(isDuplicate).map(({ appended }) => appended);
+  return [...replayed.filter((record) => !isDuplicate(record)), ...(await replayAll(spec, duplicates, options))];
 }
 
 async function replayOnce(
-  own: ProcessSpec,
+  externalSpec: ProcessSpec,
   records: readonly RecordAppended[],
   { scenario, branch, server, recorder: original }: WorldOptions,
 ): Promise<ReplayedRecord[]> {
-  const { externalHandler: _, ...spec } = own;
+  const { externalHandler: _, ...spec } = externalSpec;
   // All records go into one partition, which keeps their order.
-  const { topics: _topics, ...single } = groupOf(own, branch);
-  const group = { ...single, reset: 'earliest', committed: [] } as const;
-  const eventId = original.eventIdPlacesOf(groupOf(own, branch));
-  const initial = records.map(({ record: { key, value, headers } }) => {
+  const { topics: _topics, ...singleTopicGroup } = groupOf(externalSpec, branch);
+  const group = { ...singleTopicGroup, reset: 'earliest', committed: [] } as const;
+  const eventId = original.eventIdPlacesOf(groupOf(externalSpec, branch));
+  const initialRecords = records.map(({ record: { key, value, headers } }) => {
     return { topic: group.topic, partition: 0, key, value, headers, event: null, count: 1, timestamp: null };
   });
   const consumer = { group: group.name, partitions: [0], config: {} };
@@ -155,7 +157,7 @@ async function replayOnce(
       databases: scenario.databases.filter(({ name }) => name === spec.database),
       topics: scenario.topics.map((topic) =>
         topic.name === group.topic
-          ? { name: topic.name, partitions: 1, config: {}, ...(eventId && { eventId }), records: initial }
+          ? { name: topic.name, partitions: 1, config: {}, ...(eventId && { eventId }), records: initialRecords }
           : { ...topic, records: [] },
       ),
       processes: [{ ...spec, variant: programOf(spec).defaultVariant, programOptions: {}, consumer }],
@@ -166,13 +168,13 @@ async function replayOnce(
     server,
     recorder,
   });
-  const executed: ReplayedRecord[] = [];
+  const replayed: ReplayedRecord[] = [];
   for (const appended of records) {
     const from = recorder.events.length;
     await present(world.processes.get(spec.name), 'process').runUnit(new FaultPlan([]), null);
-    executed.push({ appended, ...extractResult(recorder.events.slice(from), recorder) });
+    replayed.push({ appended, ...extractResult(recorder.events.slice(from), recorder) });
   }
-  return executed;
+  return replayed;
 }
 
 function extractResult(
@@ -184,8 +186,9 @@ function extractResult(
   const failed = eventsOf(events, 'operation').find(({ error }) => error);
   const hasSql = eventsOf(events, 'operation').some(({ sql }) => sql);
   const text = (failed && serverMessages.get(failed.id)) ?? reason ?? '';
-  const isData = failed ? failed.error?.code.startsWith('22') === true : !hasSql;
-  return { outcome: 'failed', rows: [], error: { text, isData } };
+  // SQLSTATE class 22 is "data exception". A handler that sent no SQL could not decode the record.
+  const isDataError = failed ? failed.error?.code.startsWith('22') === true : !hasSql;
+  return { outcome: 'failed', rows: [], error: { text, isDataError } };
 }
 
 /** Returns the inserted rows, without the columns set to a default or the current time, which may differ. */
@@ -203,26 +206,27 @@ function extractInsertedRows(events: readonly TraceEvent[], world: WorldState): 
   });
 }
 
+/** Captures the table, the column list and the value list. */
 const builtInInsert = /^INSERT INTO (\w+) ?\((.*?)\)\s+VALUES \((.*)\)/;
 
 /**
  * Classifies records by how the built-in variant handled them. That variant defines a valid event only for the built-in
  * schema and format. With another schema, it can detect only that a value is not a JSON object.
  */
-function classify(executed: readonly ReplayedRecord[], isBuiltInSchema: boolean): Map<string, BuiltInResult> {
-  const storesSome = executed.some(({ error }) => !error);
-  const hasItsFormat = ({ appended: { record, event } }: ReplayedRecord) => {
+function classify(replayed: readonly ReplayedRecord[], isBuiltInSchema: boolean): Map<string, BuiltInResult> {
+  const hasValidRecord = replayed.some(({ error }) => !error);
+  const hasBuiltInFormat = ({ appended: { record, event } }: ReplayedRecord) => {
     const object = parseObject(record.value);
     return object ? 'event_id' in object : event === null;
   };
-  const knowsFormat = isBuiltInSchema && (storesSome || executed.every(hasItsFormat));
-  return new Map(
-    executed.map(({ appended: { record }, rows, error }): [string, BuiltInResult] => {
-      if (!error) return [recordContentKey(record), { kind: 'valid', rows }];
-      const isInvalid = knowsFormat ? error.isData : storesSome && record.value !== null && !parseObject(record.value);
-      return [recordContentKey(record), isInvalid ? { kind: 'invalid' } : { kind: 'fails', error: error.text }];
-    }),
-  );
+  const knowsFormat = isBuiltInSchema && (hasValidRecord || replayed.every(hasBuiltInFormat));
+  const toResult = ({ appended: { record }, rows, error }: ReplayedRecord): BuiltInResult => {
+    if (!error) return { kind: 'valid', rows };
+    const isMalformed = record.value !== null && !parseObject(record.value);
+    const isInvalid = knowsFormat ? error.isDataError : hasValidRecord && isMalformed;
+    return isInvalid ? { kind: 'invalid' } : { kind: 'fails', error: error.text };
+  };
+  return new Map(replayed.map((entry) => [recordContentKey(entry.appended.record), toResult(entry)]));
 }
 
 function parseObject(value: string | null): object | null {

@@ -33,7 +33,7 @@ export interface StatementClassification {
 export interface DriverHost {
   readonly world: SqlWorld;
   /** Whether the named server session belongs to a connection that the program can still use. */
-  holds(session: string): boolean;
+  ownsSession(session: string): boolean;
   refuse(refusal: EngineRefusal): ErrorReply;
 }
 
@@ -44,6 +44,8 @@ export const queryCanceledFailure: Failure = {
   message: 'canceling statement due to user request',
 };
 
+const featureNotSupported = '0A000';
+
 const completionUnknown: Failure = {
   ...queryCanceledFailure,
   code: '40003',
@@ -52,19 +54,20 @@ const completionUnknown: Failure = {
 
 /** A statement sent by an external handler's database driver. */
 export class DriverCall extends SqlCall implements ProgramCall {
-  waitsForSender = false;
+  /** See `ProgramCall`. */
+  isBlockedByOwnProgram = false;
   /** The result, if the statement was executed before being added to the trace. */
   executed: ServerResult | null = null;
   isPassive: boolean;
   errorReply: HostReply<never> = { kind: 'lost' };
   #refusal: ErrorReply | null = null;
   /** The program's own driver decides what the tag ROLLBACK means after a COMMIT. */
-  readonly #library = postgresDriver(this.connection, false);
+  readonly #library = postgresDriver(this.connection, { checksCommitTag: false });
   override readonly client: ClientLibrary = {
     ...this.#library,
     errorFor: (failure) => {
       this.errorReply = this.#refusal ?? { kind: 'error', failure };
-      if (this.waitsForSender) this.sent.reply(this.errorReply);
+      if (this.isBlockedByOwnProgram) this.sent.reply(this.errorReply);
       return this.#library.errorFor(failure);
     },
     // A driver would wait forever on an open connection, so reply with statement_completion_unknown instead.
@@ -76,12 +79,12 @@ export class DriverCall extends SqlCall implements ProgramCall {
     readonly host: DriverHost,
     readonly driver: DriverConnection,
     readonly sent: DriverRequest,
-    readonly triaged: StatementClassification,
+    readonly classification: StatementClassification,
   ) {
-    const name = triaged.operation ?? 'sql';
+    const name = classification.operation ?? 'sql';
     const { statement, parameters } = sent;
     super(host.world, driver.connection, { name, statement, parameters, tracedParameters: [], source: null });
-    this.isPassive = triaged.role !== 'active';
+    this.isPassive = classification.role !== 'active';
   }
 
   override get isAutocommit(): boolean {
@@ -104,7 +107,7 @@ export class DriverCall extends SqlCall implements ProgramCall {
 
   async #abortAfterRefusal(): Promise<void> {
     try {
-      await this.refuse('0A000');
+      await this.refuse(featureNotSupported);
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
       this.driver.transaction = 'aborted';
@@ -115,7 +118,7 @@ export class DriverCall extends SqlCall implements ProgramCall {
     const { session, connection } = this.driver;
     const { statement, parameters, parameterTypes, isDescribe } = this.sent;
     if (isDescribe) return session.describe(statement, parameterTypes);
-    if (this.triaged.role !== 'hidden')
+    if (this.classification.role !== 'hidden')
       this.world.recorder.onStatement({ session: connection.name, text: statement, parameters });
     return connection.execute(
       statement,
@@ -127,14 +130,16 @@ export class DriverCall extends SqlCall implements ProgramCall {
   override handleAnswer(executed: SessionResult | ResumedStatement): ServerResult {
     const { answer, transaction } = executed;
     this.driver.transaction = this.defersCommit ? 'none' : transaction;
-    if (answer.kind === 'blocked') this.waitsForSender = answer.by.some((session) => this.host.holds(session));
-    else if (this.waitsForSender && answer.kind === 'done') this.sent.reply({ kind: 'done', value: answer.result });
+    if (answer.kind === 'blocked')
+      this.isBlockedByOwnProgram = answer.by.some((session) => this.host.ownsSession(session));
+    else if (this.isBlockedByOwnProgram && answer.kind === 'done')
+      this.sent.reply({ kind: 'done', value: answer.result });
     const result = super.handleAnswer(executed);
-    const { current, connection } = this.driver;
+    const { currentTransaction, connection } = this.driver;
     // The rest of the engine sees only the handler's transactions.
-    connection.inTransaction &&= current.belongsToHandler;
-    if (answer.kind === 'done' && parseRowCount(answer.result.tag))
-      current.hasWritten ||= !isQuery(this.sent.statement);
+    if (!currentTransaction.belongsToHandler) connection.inTransaction = false;
+    const hasAffectedRows = answer.kind === 'done' && Boolean(parseRowCount(answer.result.tag));
+    if (hasAffectedRows) currentTransaction.hasWritten ||= !isQuery(this.sent.statement);
     return result;
   }
 }

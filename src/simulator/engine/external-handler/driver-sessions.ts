@@ -10,7 +10,7 @@ export interface DriverConnection {
   readonly session: DriverSession;
   transaction: HostSession['transaction'];
   /** The open transaction, or else the latest statement. */
-  current: DriverTransaction;
+  currentTransaction: DriverTransaction;
   /** Whether the connection sent an operation for the current record. */
   hasOperations: boolean;
   /** Who uses the connection; null while it has sent only housekeeping. Once set to `handler`, it never changes. */
@@ -21,7 +21,7 @@ export interface DriverConnection {
 export interface ProgramCall extends ServerCall {
   isPassive: boolean;
   /** Whether the statement was blocked by another connection of the same program. If so, the program keeps running. */
-  readonly waitsForSender: boolean;
+  readonly isBlockedByOwnProgram: boolean;
   /** The reply if the call fails. */
   readonly errorReply: HostReply<never>;
   readonly sent: { reply(reply: HostReply<SqlResult>): void };
@@ -31,7 +31,7 @@ export interface DriverTransaction {
   /** Whether the transaction belongs to the handler. Set by the first statement that relates to the current record. */
   belongsToHandler: boolean;
   /** The statements that ran before the transaction was attributed to the handler. */
-  readonly held: ProgramCall[];
+  readonly untracedCalls: ProgramCall[];
   /** Whether the transaction has run only BEGIN. */
   isEmpty: boolean;
   triesToWrite: boolean;
@@ -42,13 +42,21 @@ export interface DriverTransaction {
 }
 
 export function newTransaction(): DriverTransaction {
-  return { belongsToHandler: false, held: [], isEmpty: true, triesToWrite: false, hasWritten: false, staysOpen: false };
+  return {
+    belongsToHandler: false,
+    untracedCalls: [],
+    isEmpty: true,
+    triesToWrite: false,
+    hasWritten: false,
+    staysOpen: false,
+  };
 }
 
 /** A program sent SQL that neither PostgreSQL engine supports, before it handled its first record. */
 export class StartupRefusal extends EngineRefusal {
   /** Whether the SQL looks like a migration. Functions are excluded, because Sequelize's `findOrCreate` creates one. */
   get isMigration(): boolean {
+    // For refused SQL, `sessions` holds the session name, the refused keywords and the refusal code.
     const [, words = '', code = ''] = this.sessions;
     return ['schema-change', 'role', 'schema', 'extension'].includes(code) && !words.includes('FUNCTION');
   }
@@ -72,7 +80,14 @@ export class DriverSessions {
     const session = database.driverSession(`${owner}#${this.#byServerName.size + 1}`);
     const connection = this.world.connect(database, owner, owner, session);
     this.#byServerName.set(session.name, connection);
-    return { connection, session, transaction: 'none', current: newTransaction(), hasOperations: false, usedBy: null };
+    return {
+      connection,
+      session,
+      transaction: 'none',
+      currentTransaction: newTransaction(),
+      hasOperations: false,
+      usedBy: null,
+    };
   }
 
   tracedNames(serverNames: readonly string[]): string[] {
@@ -90,7 +105,8 @@ export class DriverSessions {
    * program handles that error.
    */
   noteRefusal({ reason, sessions }: EngineRefusal, isStartUp: boolean): void {
-    this.#refusal ??= new (isStartUp ? StartupRefusal : EngineRefusal)(reason, this.tracedNames(sessions));
+    const RefusalClass = isStartUp ? StartupRefusal : EngineRefusal;
+    this.#refusal ??= new RefusalClass(reason, this.tracedNames(sessions));
   }
 
   throwRefusal(): void {

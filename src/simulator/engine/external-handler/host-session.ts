@@ -20,6 +20,8 @@ export interface SessionHost extends DriverHost {
   serve(session: QueuedSession, request: DriverRequest): Promise<void>;
 }
 
+const dataException = '22000';
+
 /** A connection as the program sees it. Calls can arrive at any time, so each method only queues a task. */
 export class QueuedSession implements HostSession {
   /** The statement that has no reply yet. */
@@ -35,12 +37,12 @@ export class QueuedSession implements HostSession {
   }
 
   async describe(statement: string, parameterTypes: readonly number[]): Promise<HostReply<StatementDescription>> {
-    const reply = await this.#request({ statement, parameters: [], parameterTypes }, true);
+    const reply = await this.#request({ statement, parameters: [], parameterTypes }, { isDescribe: true });
     return reply.kind === 'done' ? { kind: 'done', value: toStatementShape(reply.value) } : reply;
   }
 
   async execute(request: HostRequest): Promise<HostReply<HostResult>> {
-    const reply = await this.#request(request, false);
+    const reply = await this.#request(request, { isDescribe: false });
     return reply.kind === 'done' ? { kind: 'done', value: toHostResult(reply.value) } : reply;
   }
 
@@ -58,7 +60,7 @@ export class QueuedSession implements HostSession {
       const { world } = this.host;
       if (driver?.transaction === 'open') {
         driver.transaction = 'aborted';
-        world.lockWaits.addResumed((await session.raise('22000')).resumed);
+        world.lockWaits.addResumed((await session.raise(dataException)).resumed);
         driver.connection.statementEnded(world.now());
       }
       return { kind: 'done', value: null };
@@ -81,7 +83,9 @@ export class QueuedSession implements HostSession {
 
   /** Ends a lock wait that the program has given up on. */
   async interruptWait(): Promise<void> {
-    if (!this.driver?.connection.blocked || !this.pending || !(this.pending.isCancelled || this.#isClosed)) return;
+    if (!this.driver?.connection.blocked || !this.pending) return;
+    const isAbandoned = this.pending.isCancelled || this.#isClosed;
+    if (!isAbandoned) return;
     const { lockWaits } = this.host.world;
     lockWaits.addResumed(await this.driver.session.cancel(queryCanceledFailure.code, queryCanceledFailure.message));
     lockWaits.recordResults();
@@ -105,7 +109,7 @@ export class QueuedSession implements HostSession {
     return result;
   }
 
-  #request(sent: HostRequest, isDescribe: boolean): Promise<HostReply<SqlResult>> {
+  #request(sent: HostRequest, { isDescribe }: Pick<DriverRequest, 'isDescribe'>): Promise<HostReply<SqlResult>> {
     return new Promise((resolve) => {
       const reply: DriverRequest['reply'] = (value) => {
         if (this.pending === request) this.pending = null;

@@ -31,8 +31,8 @@ export function inferOperationName(
   if (isWord(tokens[0], ...housekeepingCommands) && !isWord(tokens[1], 'constraints')) return null;
   if (isQuery(text)) return isServerMetadataQuery(tokens, tables) ? null : 'sql';
   if (isWord(tokens[0], 'prepare', 'explain', 'delete')) return 'sql';
-  const written = writtenTables(tokens);
-  const roles = tables.filter(({ name }) => written.includes(name)).map(({ binding }) => binding?.role);
+  const targetTables = writtenTables(tokens);
+  const roles = tables.filter(({ name }) => targetTables.includes(name)).map(({ binding }) => binding?.role);
   if (roles.includes('marker')) return 'tryInbox';
   if (roles.includes('effect') && Object.hasOwn(statements, 'saveHistory')) return 'saveHistory';
   return roles.length > 0 && Object.hasOwn(statements, 'reserve') ? 'reserve' : 'sql';
@@ -62,8 +62,9 @@ function writtenTables(tokens: readonly Token[]): string[] {
       (isWord(token, 'from') && isWord(before, 'delete')) ||
       (isWord(token, 'update') && !isWord(before, 'for', 'key', 'do'));
     if (!precedesTarget) return [];
-    let at = isWord(tokens[index + 1], 'only') ? index + 2 : index + 1;
-    while (isOperator(tokens[at + 1], '.')) at += 2;
-    return tokens[at]?.value ?? [];
+    let nameIndex = isWord(tokens[index + 1], 'only') ? index + 2 : index + 1;
+    // Skip each qualifier and its dot, as in `public.orders`.
+    while (isOperator(tokens[nameIndex + 1], '.')) nameIndex += 2;
+    return tokens[nameIndex]?.value ?? [];
   });
 }

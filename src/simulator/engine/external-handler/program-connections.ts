@@ -20,7 +20,7 @@ export class ProgramConnections {
   }
 
   /** Whether the program lost its last connection and has not opened another. */
-  get isCutOff(): boolean {
+  get isDisconnected(): boolean {
     this.#forgetLost();
     return this.#hasLost && this.#sessions.length === 0;
   }
@@ -37,16 +37,16 @@ export class ProgramConnections {
   }
 
   /** Returns the connections with an open background transaction that may end soon. */
-  otherTransactions(except?: DriverConnection): DriverConnection[] {
+  backgroundTransactions(except?: DriverConnection): DriverConnection[] {
     return this.drivers.filter((driver) => {
-      const { transaction, current, connection } = driver;
+      const { transaction, currentTransaction, connection } = driver;
       const isOpen = transaction !== 'none' && !connection.blocked;
-      return driver !== except && isOpen && !current.belongsToHandler && !current.staysOpen;
+      return driver !== except && isOpen && !currentTransaction.belongsToHandler && !currentTransaction.staysOpen;
     });
   }
 
   /** A session whose statement waits for a lock. */
-  get blocked(): QueuedSession | undefined {
+  get blockedSession(): QueuedSession | undefined {
     return this.#sessions.find(({ driver, pending }) => pending && driver?.connection.blocked);
   }
 
@@ -63,7 +63,8 @@ export class ProgramConnections {
   async disconnectAll(): Promise<void> {
     const open = this.drivers.map(({ connection }) => connection);
     // Close the blocked sessions first: closing the others would release locks and let the blocked statements run.
-    for (const connection of [...open.filter(({ blocked }) => blocked), ...open]) await connection.disconnect();
+    for (const connection of [...open.filter(({ blocked: blockedSession }) => blockedSession), ...open])
+      await connection.disconnect();
   }
 
   /**
@@ -71,9 +72,11 @@ export class ProgramConnections {
    * their number depends on the pool.
    */
   async killSessions(): Promise<void> {
-    const busy = this.busy.sort((one, other) => Number(other.blocked) - Number(one.blocked));
+    const blockedFirst = (one: Connection, other: Connection) => Number(other.blocked) - Number(one.blocked);
+    const busy = this.busy.sort(blockedFirst);
     const idle = this.latest ? [this.latest] : [];
-    for (const connection of busy.length > 0 ? busy : idle) if (!connection.sessionEnded) await connection.kill();
+    const targets = busy.length > 0 ? busy : idle;
+    for (const connection of targets) if (!connection.sessionEnded) await connection.kill();
   }
 
   async interruptWaits(): Promise<void> {

@@ -20,7 +20,7 @@ import { type StatementHost, StatementRunner, type Turn } from './statement-runn
 import { type Task, TaskQueue } from './task-queue.js';
 import { StatementClassifier } from './triage.js';
 
-const { externalHandler: bounds } = limits;
+const { externalHandler: handlerLimits } = limits;
 
 /**
  * Hosts an external handler from its first record until a crash or restart. Its calls are queued and served only by its
@@ -30,7 +30,7 @@ export class ProgramHost implements StatementHost {
   readonly connections: ProgramConnections;
   isBetweenRecords = true;
   readonly tasks = new TaskQueue();
-  readonly triage: StatementClassifier;
+  readonly classifier: StatementClassifier;
   readonly #statements = new StatementRunner(this);
   #running: RunningProgram | null = null;
   #turn: Turn | null = null;
@@ -48,7 +48,11 @@ export class ProgramHost implements StatementHost {
   ) {
     this.connections = new ProgramConnections(spec.name);
     const tables = () => [...(world.recorder.monitor.world.databases.get(database.name)?.values() ?? [])];
-    this.triage = new StatementClassifier(program, () => tables().map(({ info }) => info), programOf(spec).statements);
+    this.classifier = new StatementClassifier(
+      program,
+      () => tables().map(({ info }) => info),
+      programOf(spec).statements,
+    );
   }
 
   get turn(): Turn {
@@ -57,8 +61,14 @@ export class ProgramHost implements StatementHost {
 
   /** The handler for one unit of work, whose operations go to `send`. */
   handler(send: Turn['send']): ExternalHandlerPort {
-    const counts = () => ({ statements: 0, errors: 0 });
-    const turn: Turn = { send, handlers: counts(), hidden: counts(), waitedMilliseconds: 0, answer: null };
+    const zeroCounts = () => ({ statements: 0, errors: 0 });
+    const turn: Turn = {
+      send,
+      handlerCounts: zeroCounts(),
+      hiddenCounts: zeroCounts(),
+      waitedMilliseconds: 0,
+      answer: null,
+    };
     this.#turn = turn;
     return { handle: (record, eventId) => this.#handle(record, eventId, turn), cleanUp: () => this.#cleanUp(turn) };
   }
@@ -81,12 +91,13 @@ export class ProgramHost implements StatementHost {
     return this.world.driverSessions.open(this.database, this.spec.name);
   }
 
-  holds(name: string): boolean {
+  ownsSession(name: string): boolean {
     return this.connections.drivers.some(({ session }) => session.name === name);
   }
 
   refuse(refusal: EngineRefusal): ErrorReply {
-    this.world.driverSessions.noteRefusal(refusal, !this.triage.hasHandled && refusal.reason === 'refused-sql');
+    const isStartUp = !this.classifier.hasHandledRecord && refusal.reason === 'refused-sql';
+    this.world.driverSessions.noteRefusal(refusal, isStartUp);
     return refusalReply(refusal, this.program.language);
   }
 
@@ -94,33 +105,33 @@ export class ProgramHost implements StatementHost {
     return this.#statements.serve(session, request);
   }
 
-  async #handle(consumed: ConsumedRecord, places: EventIdPaths | undefined, turn: Turn): Promise<ProgramAnswer> {
+  async #handle(consumed: ConsumedRecord, eventIdPaths: EventIdPaths | undefined, turn: Turn): Promise<ProgramAnswer> {
     const { topic, partition, offset, key, value, headers } = consumed;
     // A strict decoder would reject an unknown key, so send headers only to a program that needs them.
-    const needsHeaders = places?.some((place) => place.startsWith('header'));
+    const needsHeaders = eventIdPaths?.some((place) => place.startsWith('header'));
     const record = { topic, partition, offset, key, value, ...(needsHeaders && { headers }) };
-    this.triage.beginRecord(record, extractEventId(consumed, places));
+    this.classifier.beginRecord(record, extractEventId(consumed, eventIdPaths));
     this.isBetweenRecords = false;
     this.#running ??= this.program.start(
       { database: this.database.name, connect: () => this.#connect() },
       this.deadLetter,
     );
-    const answered = this.#running.handle(record);
+    const pendingAnswer = this.#running.handle(record);
     const queueAnswer = () => {
       this.isBetweenRecords = true;
       this.tasks.pushFirst(async () => {
-        const result = await answered;
+        const result = await pendingAnswer;
         turn.answer = result.kind === 'answer' ? result : this.fail(result);
       });
     };
-    answered.then(queueAnswer, queueAnswer);
+    pendingAnswer.then(queueAnswer, queueAnswer);
     while (!turn.answer) await this.#runNextTask(null);
-    this.triage.hasHandled = true;
+    this.classifier.hasHandledRecord = true;
     this.#answers++;
     for (const driver of this.connections.drivers) {
       if (driver.transaction === 'none') driver.hasOperations = false;
       // Only the BEGIN of a transaction that stays open can still belong to a later record.
-      driver.current.held.splice(1);
+      driver.currentTransaction.untracedCalls.splice(1);
     }
     return turn.answer;
   }
@@ -132,17 +143,17 @@ export class ProgramHost implements StatementHost {
   async #cleanUp(turn: Turn): Promise<void> {
     const { connections } = this;
     // In production, a redelivery takes long enough for a program to reconnect in the background.
-    if (turn.answer?.outcome === 'unknown' && turn.handlers.statements === 0)
-      await this.#serveWhile(() => connections.isCutOff, bounds.reconnectMilliseconds, turn);
+    if (turn.answer?.outcome === 'unknown' && turn.handlerCounts.statements === 0)
+      await this.#serveWhile(() => connections.isDisconnected, handlerLimits.reconnectMilliseconds, turn);
     do {
       await this.#awaitHandler(turn);
       // Let background transactions finish, or they would hold their locks until the next turn.
       await this.#serveWhile(
-        () => connections.otherTransactions().length > 0,
-        bounds.otherTransactionMilliseconds,
+        () => connections.backgroundTransactions().length > 0,
+        handlerLimits.otherTransactionMilliseconds,
         turn,
       );
-      for (const { current } of connections.otherTransactions()) current.staysOpen = true;
+      for (const { currentTransaction } of connections.backgroundTransactions()) currentTransaction.staysOpen = true;
     } while (!this.#leavesTransactionsOpen && connections.busy.length > 0);
   }
 
@@ -150,7 +161,7 @@ export class ProgramHost implements StatementHost {
     const { connections } = this;
     turn.waitedMilliseconds = 0;
     while (!this.#leavesTransactionsOpen && connections.busy.length > 0) {
-      if (await this.#runNextTask(bounds.cleanUpMilliseconds)) continue;
+      if (await this.#runNextTask(handlerLimits.cleanUpMilliseconds)) continue;
       this.#leavesTransactionsOpen = true;
       const { recorder } = this.world;
       const { process, record } = present(recorder.lastConcluded.get(this.spec.name), 'outcome');
@@ -163,20 +174,22 @@ export class ProgramHost implements StatementHost {
     while (condition() && turn.waitedMilliseconds < milliseconds) await this.#runNextTask(milliseconds);
   }
 
-  /** Runs the next queued task. Returns false if none arrived in time. */
+  /** Runs the next queued task. Returns false if none arrived in time; null means no timeout. */
   async #runNextTask(milliseconds: number | null): Promise<boolean> {
     // A wait for another participant suspends the unit of work, so a statement blocked here is waiting on the same
     // program.
-    const { blocked } = this.connections;
+    const { blockedSession } = this.connections;
     const turn = this.turn;
-    const blockedTimeout = blocked?.driver?.current.belongsToHandler
-      ? bounds.selfBlockMilliseconds
-      : bounds.answerMilliseconds;
-    const limit = blocked ? blockedTimeout : milliseconds;
+    const blockedTimeout = blockedSession?.driver?.currentTransaction.belongsToHandler
+      ? handlerLimits.selfBlockMilliseconds
+      : handlerLimits.answerMilliseconds;
+    const limit = blockedSession ? blockedTimeout : milliseconds;
     const start = platform.host.milliseconds();
-    const task = await this.tasks.next(limit === null ? null : Math.max(0, limit - turn.waitedMilliseconds));
+    const remainingMilliseconds = limit === null ? null : Math.max(0, limit - turn.waitedMilliseconds);
+    const task = await this.tasks.next(remainingMilliseconds);
     if (limit !== null) turn.waitedMilliseconds += platform.host.milliseconds() - start;
-    if (!task && blocked?.pending) this.fail({ kind: 'blocks-itself', statement: blocked.pending.statement });
+    if (!task && blockedSession?.pending)
+      this.fail({ kind: 'blocks-itself', statement: blockedSession.pending.statement });
     await task?.();
     this.world.lockWaits.recordResults();
     return task !== undefined;
@@ -196,7 +209,7 @@ export class ProgramHost implements StatementHost {
     this.#hasFailed = true;
     const { command } = this.program;
     const log = [...(this.#running?.log() ?? [])];
-    const missingTable = this.triage.hasHandled ? undefined : this.#statements.missingTable;
+    const missingTable = this.classifier.hasHandledRecord ? undefined : this.#statements.missingTable;
     const event = {
       kind: 'program-failed',
       process: this.spec.name,

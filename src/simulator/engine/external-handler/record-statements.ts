@@ -12,15 +12,16 @@ const handlerFunctions = ['pg_advisory_xact_lock', 'pg_xact_status', 'txid_statu
 
 export interface RecordValues {
   /** The event id, the topic and the key. */
-  readonly names: ReadonlySet<string>;
-  /** Everything in `names`, plus the record value and every string in it. */
+  readonly identifiers: ReadonlySet<string>;
+  /** Everything in `identifiers`, plus the record value and every string in it. */
   readonly all: ReadonlySet<string>;
 }
 
 export function recordValues({ topic, key, value }: DeliveredRecord, event: string | null): RecordValues {
-  const names = new Set([event, topic, key].flatMap((name) => name || []));
-  const all = new Set([...names, value ?? '']);
+  const identifiers = new Set([event, topic, key].flatMap((name) => (name ? [name] : [])));
+  const all = new Set([...identifiers, value ?? '']);
   try {
+    // The reviver visits every nested value.
     JSON.parse(value ?? '', (_, value: unknown) => {
       if (typeof value === 'string') all.add(value);
       return value;
@@ -29,7 +30,7 @@ export function recordValues({ topic, key, value }: DeliveredRecord, event: stri
     // The whole value is already in the set.
   }
   all.delete('');
-  return { names: event === null ? all : names, all };
+  return { identifiers: event === null ? all : identifiers, all };
 }
 
 /**
@@ -39,7 +40,7 @@ export function recordValues({ topic, key, value }: DeliveredRecord, event: stri
 export function relatesToRecord(
   operation: SqlOperation,
   { statement, parameters, isBetweenRecords }: DriverRequest,
-  { names, all }: RecordValues,
+  { identifiers, all }: RecordValues,
 ): boolean {
   const tokens = tokenize(statement).filter(({ kind }) => kind !== 'comment');
   // A background job may delete old inbox rows or mark rows as published, but it never inserts them.
@@ -48,11 +49,13 @@ export function relatesToRecord(
   if (isWord(tokens[0], 'lock') || tokens.some((token) => isWord(token, ...handlerFunctions))) return true;
   const constants = tokens.flatMap(({ kind, value }) => (kind === 'string' || kind === 'dollar-string' ? value : []));
   // A metrics query may share a common value with the record, such as a status.
-  const values = isQuery(statement) ? names : all;
+  const values = isQuery(statement) ? identifiers : all;
   return [...parameters, ...constants].some((text) => text !== null && hasValue(text, values));
 }
 
+const valueSeparators = /[\s"'{}[\](),:/|]+/;
+
 /** A value may be part of an array, of JSON or of a composed key such as `history:event-1`. */
 function hasValue(text: string, values: ReadonlySet<string>): boolean {
-  return values.has(text) || text.split(/[\s"'{}[\](),:/|]+/).some((part) => values.has(part));
+  return values.has(text) || text.split(valueSeparators).some((part) => values.has(part));
 }

@@ -13,8 +13,8 @@ import type { StatementClassifier } from './triage.js';
 /** The current unit of work. */
 export interface Turn {
   send(call: ServerCall): Promise<unknown>;
-  readonly handlers: { statements: number; errors: number };
-  readonly hidden: { statements: number; errors: number };
+  readonly handlerCounts: { statements: number; errors: number };
+  readonly hiddenCounts: { statements: number; errors: number };
   /** The time spent in bounded waits since the last operation. Connection pool pings do not reset it. */
   waitedMilliseconds: number;
   answer: ProgramAnswer | null;
@@ -23,12 +23,12 @@ export interface Turn {
 export interface StatementHost extends SessionHost {
   readonly turn: Turn;
   readonly tasks: TaskQueue;
-  readonly triage: StatementClassifier;
+  readonly classifier: StatementClassifier;
   readonly connections: ProgramConnections;
   fail(problem: ProgramProblem): never;
 }
 
-const { externalHandler: bounds } = limits;
+const { externalHandler: handlerLimits } = limits;
 const undefinedTable = '42P01';
 
 /** Runs an external handler's statements. Those that handle a record become operations; the rest run untraced. */
@@ -40,41 +40,47 @@ export class StatementRunner {
 
   async serve(session: QueuedSession, request: DriverRequest): Promise<void> {
     const driver = session.open();
-    const triaged: StatementClassification = driver.connection.lost
+    const classification: StatementClassification = driver.connection.lost
       ? { operation: null, role: 'hidden' }
-      : await this.host.triage.classify(request, driver);
-    this.#count(triaged, request);
-    if (triaged.role === 'hidden') return this.#runHidden(session, request, triaged);
+      : await this.host.classifier.classify(request, driver);
+    this.#count(classification, request);
+    if (classification.role === 'hidden') return this.#runHidden(session, request, classification);
     // Let a short background transaction finish first, so that its timing does not affect the run.
-    const isAlone = () => this.host.connections.otherTransactions(driver).length === 0;
-    const run = () => this.#runOperation(driver, request, triaged);
-    if (isAlone()) return run();
-    this.host.tasks.postpone(run, isAlone, bounds.otherTransactionMilliseconds);
+    const hasNoOtherTransactions = () => this.host.connections.backgroundTransactions(driver).length === 0;
+    const run = () => this.#runOperation(driver, request, classification);
+    if (hasNoOtherTransactions()) return run();
+    this.host.tasks.postpone(run, hasNoOtherTransactions, handlerLimits.otherTransactionMilliseconds);
   }
 
   #count({ role }: StatementClassification, { statement }: DriverRequest): void {
     const turn = this.host.turn;
-    const [counts, factor] = role === 'hidden' ? [turn.hidden, bounds.hiddenFactor] : [turn.handlers, 1];
+    const counts = role === 'hidden' ? turn.hiddenCounts : turn.handlerCounts;
+    const factor = role === 'hidden' ? handlerLimits.hiddenFactor : 1;
     const { statements, errors } = counts;
-    if (statements >= factor * bounds.statements || errors >= factor * bounds.errors)
+    if (statements >= factor * handlerLimits.statements || errors >= factor * handlerLimits.errors)
       this.host.fail({ kind: 'endless', statements, statement });
     counts.statements++;
   }
 
-  async #runHidden(session: QueuedSession, request: DriverRequest, triaged: StatementClassification): Promise<void> {
+  async #runHidden(
+    session: QueuedSession,
+    request: DriverRequest,
+    classification: StatementClassification,
+  ): Promise<void> {
     const { connection } = session.open();
     if (connection.lost) return request.reply({ kind: 'lost' });
     this.host.connections.nameSession(connection);
     await session.withLiveSession(async (driver) => {
-      const call = new DriverCall(this.host, driver, request, triaged);
+      const call = new DriverCall(this.host, driver, request, classification);
       call.executed = await call.apply();
       const { blocked, failure, reply } = call.executed;
-      if (triaged.operation && driver.usedBy === null) driver.usedBy = 'other';
+      if (classification.operation && driver.usedBy === null) driver.usedBy = 'other';
       if (blocked) return void (await this.#send(call));
-      if (triaged.operation) driver.current.held.push(call);
+      if (classification.operation) driver.currentTransaction.untracedCalls.push(call);
       if (!failure) return request.reply({ kind: 'done', value: reply as SqlResult });
-      this.host.turn.hidden.errors++;
+      this.host.turn.hiddenCounts.errors++;
       if (failure.code === undefinedTable) this.missingTable = failure.message;
+      // Sets `call.errorReply`.
       call.client.errorFor(failure);
       request.reply(call.errorReply);
     });
@@ -83,18 +89,18 @@ export class StatementRunner {
   async #runOperation(
     driver: DriverConnection,
     request: DriverRequest,
-    triaged: StatementClassification,
+    classification: StatementClassification,
   ): Promise<void> {
     if (driver.connection.lost) return request.reply({ kind: 'lost' });
     this.host.turn.waitedMilliseconds = 0;
-    for (const other of this.host.connections.otherTransactions(driver)) {
+    for (const other of this.host.connections.backgroundTransactions(driver)) {
       // The handler sent BEGIN on one connection and then continued on another.
-      if (other.current.isEmpty) await this.#attributeToHandler(other);
-      else other.current.staysOpen = true;
+      if (other.currentTransaction.isEmpty) await this.#attributeToHandler(other);
+      else other.currentTransaction.staysOpen = true;
     }
-    const failed = await this.#attributeToHandler(driver);
-    if (failed) return request.reply(failed.errorReply);
-    await this.#send(new DriverCall(this.host, driver, request, triaged));
+    const failedBegin = await this.#attributeToHandler(driver);
+    if (failedBegin) return request.reply(failedBegin.errorReply);
+    await this.#send(new DriverCall(this.host, driver, request, classification));
   }
 
   /**
@@ -102,16 +108,18 @@ export class StatementRunner {
    * fault hit it.
    */
   async #attributeToHandler(driver: DriverConnection): Promise<ProgramCall | null> {
-    const { current, connection } = driver;
+    const { currentTransaction, connection } = driver;
     this.host.connections.nameSession(connection);
     this.host.connections.latest = connection;
-    Object.assign(driver, { hasOperations: true, usedBy: 'handler' });
-    if (current.belongsToHandler) return null;
-    current.belongsToHandler = true;
+    driver.hasOperations = true;
+    driver.usedBy = 'handler';
+    if (currentTransaction.belongsToHandler) return null;
+    currentTransaction.belongsToHandler = true;
     connection.inTransaction = driver.transaction !== 'none';
-    for (const call of current.held.splice(0)) {
+    for (const call of currentTransaction.untracedCalls.splice(0)) {
       call.isPassive = call.name !== 'begin';
-      if (!(await this.#send(call)) && !call.isPassive) return call;
+      const succeeded = await this.#send(call);
+      if (!succeeded && !call.isPassive) return call;
     }
     return null;
   }
@@ -121,10 +129,10 @@ export class StatementRunner {
     const turn = this.host.turn;
     try {
       const value = (await turn.send(call)) as SqlResult;
-      if (!call.waitsForSender) call.sent.reply({ kind: 'done', value });
+      if (!call.isBlockedByOwnProgram) call.sent.reply({ kind: 'done', value });
       return true;
     } catch {
-      turn.handlers.errors++;
+      turn.handlerCounts.errors++;
       call.sent.reply(call.errorReply);
       return false;
     }

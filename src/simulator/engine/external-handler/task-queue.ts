@@ -35,8 +35,8 @@ export class TaskQueue {
    * Takes the next task. Returns undefined if none arrives within `milliseconds` of real time; null means no timeout.
    */
   async next(milliseconds: number | null): Promise<Task | undefined> {
-    const ready = this.#postponed.findIndex((task) => task.milliseconds <= 0 || task.isReady());
-    if (ready >= 0) return this.#postponed.splice(ready, 1)[0]?.task;
+    const readyIndex = this.#postponed.findIndex((task) => task.milliseconds <= 0 || task.isReady());
+    if (readyIndex >= 0) return this.#postponed.splice(readyIndex, 1)[0]?.task;
     const start = platform.host.milliseconds();
     const limit = Math.min(milliseconds ?? Infinity, ...this.#postponed.map((task) => task.milliseconds));
     if (this.#tasks.length === 0) await this.#waitForTask(limit);
@@ -44,7 +44,8 @@ export class TaskQueue {
     await platform.host.nextTurn();
     const spent = platform.host.milliseconds() - start;
     for (const task of this.#postponed) task.milliseconds -= spent;
-    if (this.#tasks.length > 0 || limit === milliseconds) return this.#tasks.shift();
+    const wasFullTimeout = limit === milliseconds;
+    if (this.#tasks.length > 0 || wasFullTimeout) return this.#tasks.shift();
     return this.next(milliseconds === null ? null : Math.max(0, milliseconds - spent));
   }
 

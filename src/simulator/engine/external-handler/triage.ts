@@ -22,9 +22,9 @@ const programsWithBackgroundWork = new WeakSet<ExternalHandler>();
 /** Classifies a program's statements. Each start of the program gets a new instance. */
 export class StatementClassifier {
   /** Whether the program has handled a record. Until then, it may still be starting up. */
-  hasHandled = false;
+  hasHandledRecord = false;
   #isBeginExpected = false;
-  #values: RecordValues = { names: new Set(), all: new Set() };
+  #values: RecordValues = { identifiers: new Set(), all: new Set() };
 
   constructor(
     readonly program: ExternalHandler,
@@ -34,19 +34,19 @@ export class StatementClassifier {
 
   beginRecord(record: DeliveredRecord, event: string | null): void {
     this.#values = recordValues(record, event);
-    this.#isBeginExpected = this.hasHandled;
+    this.#isBeginExpected = this.hasHandledRecord;
   }
 
   async classify(request: DriverRequest, driver: DriverConnection): Promise<StatementClassification> {
     const { statement, isDescribe, isImplicit, isBetweenRecords } = request;
-    if (driver.transaction === 'none') driver.current = newTransaction();
+    if (driver.transaction === 'none') driver.currentTransaction = newTransaction();
     const operation = isDescribe ? null : inferOperationName(statement, this.tables(), this.statements);
-    driver.current.isEmpty &&= operation === 'begin';
+    driver.currentTransaction.isEmpty &&= operation === 'begin';
     // A batch of settings has an implicit transaction too.
     if (operation === null || (isImplicit && operation === 'begin')) return { operation: null, role: 'hidden' };
     const role = await this.#chooseRole(operation, request, driver);
     if (role !== 'hidden') {
-      this.hasHandled = true;
+      this.hasHandledRecord = true;
       this.#isBeginExpected = false;
     } else if (isBetweenRecords && operation !== 'rollback' && operation !== 'commit')
       programsWithBackgroundWork.add(this.program);
@@ -54,15 +54,15 @@ export class StatementClassifier {
   }
 
   async #chooseRole(operation: SqlOperation, request: DriverRequest, driver: DriverConnection): Promise<StatementRole> {
-    const { current } = driver;
+    const { currentTransaction } = driver;
     if (operation === 'commit' || operation === 'rollback') return classifyTransactionEnd(operation, driver);
-    const isHandlers =
-      current.belongsToHandler ||
+    const belongsToHandler =
+      currentTransaction.belongsToHandler ||
       (operation === 'begin'
         ? this.#isHandlersBegin(request, driver)
         : relatesToRecord(operation, request, this.#values));
-    if (!isHandlers) return 'hidden';
-    current.triesToWrite ||= operation !== 'begin' && !isQuery(request.statement);
+    if (!belongsToHandler) return 'hidden';
+    currentTransaction.triesToWrite ||= operation !== 'begin' && !isQuery(request.statement);
     return 'active';
   }
 
@@ -73,22 +73,23 @@ export class StatementClassifier {
   #isHandlersBegin({ isBetweenRecords }: DriverRequest, { usedBy, connection }: DriverConnection): boolean {
     // Only the handler's sessions get killed.
     if (connection.sessionEnded) return true;
-    const mayBeOther = programsWithBackgroundWork.has(this.program) || isBetweenRecords || usedBy === 'other';
-    return this.#isBeginExpected && !mayBeOther;
+    const mayBeBackgroundWork = programsWithBackgroundWork.has(this.program) || isBetweenRecords || usedBy === 'other';
+    return this.#isBeginExpected && !mayBeBackgroundWork;
   }
 }
 
 /** Classifies a COMMIT or ROLLBACK. A fault at `commit` must hit the transaction that wrote rows. */
 async function classifyTransactionEnd(operation: SqlOperation, driver: DriverConnection): Promise<StatementRole> {
-  const { current, transaction, connection, hasOperations } = driver;
+  const { currentTransaction, transaction, connection, hasOperations } = driver;
   // A pool may roll back an idle connection.
   if (transaction === 'none') {
     if (!hasOperations) return 'hidden';
     return operation === 'rollback' ? 'active' : 'passive';
   }
-  if (!current.belongsToHandler) return 'hidden';
-  if (operation === 'rollback') return current.triesToWrite ? 'active' : 'passive';
+  if (!currentTransaction.belongsToHandler) return 'hidden';
+  if (operation === 'rollback') return currentTransaction.triesToWrite ? 'active' : 'passive';
   // A query may have called a function that writes.
-  const hasWritten = current.hasWritten || (transaction === 'open' && (await connection.uncommitted()).length > 0);
+  const hasWritten =
+    currentTransaction.hasWritten || (transaction === 'open' && (await connection.uncommitted()).length > 0);
   return hasWritten ? 'active' : 'passive';
 }

@@ -42,7 +42,10 @@ function hasTransactionControl(sql: string): boolean {
 export function listFunctions(schema: string): string[] {
   const tokens = codeTokens(schema);
   return tokens.flatMap((token, index) => {
-    const nameIndex = index + (isOperator(tokens[index + 2], '.') ? 3 : 1);
-    return (isWord(token, 'function') && functionNameAt(tokens, nameIndex)) || [];
+    if (!isWord(token, 'function')) return [];
+    // FUNCTION name, or FUNCTION schema.name.
+    const isQualified = isOperator(tokens[index + 2], '.');
+    const name = functionNameAt(tokens, isQualified ? index + 3 : index + 1);
+    return name ? [name] : [];
   });
 }

@@ -5,12 +5,15 @@ import type { SqlResult } from '../../../common/model/sql.js';
 import { EffectError, KafkaError, SqlError } from '../../programs/ports.js';
 import type { ClientLibrary } from './server-call.js';
 
-/** If `checksCommit` is set, a COMMIT fails unless its command tag is COMMIT. */
-export function postgresDriver(connection: { readonly lost: boolean }, checksCommit: boolean): ClientLibrary {
+/** If `checksCommitTag` is set, a COMMIT fails unless its command tag is COMMIT. */
+export function postgresDriver(
+  connection: { readonly lost: boolean },
+  { checksCommitTag }: { readonly checksCommitTag: boolean },
+): ClientLibrary {
   return {
     prepare: () => (connection.lost ? new SqlError('08003', null, 'the connection is gone') : null),
     receive: (result: SqlResult) =>
-      checksCommit && result.tag !== 'COMMIT'
+      checksCommitTag && result.tag !== 'COMMIT'
         ? new SqlError('40000', null, `COMMIT was answered ${result.tag}: the transaction had been aborted`)
         : result,
     errorFor: ({ code, constraint, message }) => new SqlError(code, constraint, message),

@@ -18,7 +18,7 @@ export function fetchOne(consumer: ConsumerSession): ServerCall {
 
 /** Programs commit one offset at a time, synchronously. */
 export function commitOne(consumer: ConsumerSession, committed: PartitionOffset): ServerCall {
-  return new CommitOffsetCall(consumer, committed, '', false);
+  return new CommitOffsetCall(consumer, committed, { metadata: '', async: false });
 }
 
 /** Fetches the next records. The consumer's positions advance only when it receives the reply. */
@@ -30,7 +30,7 @@ export class FetchCall extends KafkaCall {
       const { client } = this.consumer;
       const gapStart = fetched[0] && client.gapStart(fetched[0].partition, fetched[0].topic);
       const records = fetched.flatMap(({ topic, partition }) => client.read(partition, topic) ?? []);
-      if (records.length > 0 && records.length < this.max) client.skipUnreadable();
+      if (records.length > 0 && records.length < this.maxRecords) client.skipUnreadable();
       return this.shape === 'many' ? records : this.#toConsumedRecord(records[0], gapStart);
     },
     afterReply: () => this.consumer.recordEvents(),
@@ -40,7 +40,7 @@ export class FetchCall extends KafkaCall {
 
   constructor(
     readonly consumer: ConsumerSession,
-    readonly max: number,
+    readonly maxRecords: number,
     readonly selection: Omit<PartitionSelection, 'actor'>,
     /** An actor gets a list. A program gets one record, with the log start offset from the fetch response. */
     readonly shape: 'one' | 'many',
@@ -50,7 +50,7 @@ export class FetchCall extends KafkaCall {
 
   execute(): ServerResult {
     const { client, firstPartition } = this.consumer;
-    const { world, max } = this;
+    const { world, maxRecords } = this;
     const now = world.now();
     this.consumer.poll();
     const ready = this.consumer.selectPartitions(this.selection, client.readyPartitions(now));
@@ -59,12 +59,11 @@ export class FetchCall extends KafkaCall {
       client.waitInPoll();
       return this.#resultFor([], this.#explainEmptyFetch());
     }
-    const partitions = ready.toSorted(
-      (one, other) => Number(other.partition === firstPartition) - Number(one.partition === firstPartition),
-    );
+    const priorityOf = ({ partition }: { readonly partition: number }) => (partition === firstPartition ? 0 : 1);
+    const partitions = ready.toSorted((one, other) => priorityOf(one) - priorityOf(other));
     const records: RecordRef[] = [];
     for (const { topic, partition } of partitions) {
-      for (const record of client.peek(partition, max - records.length, topic))
+      for (const record of client.peek(partition, maxRecords - records.length, topic))
         records.push({ topic, partition, offset: record.offset, event: world.recorder.eventIdOf(record) });
     }
     return this.#resultFor(records);
@@ -91,10 +90,11 @@ export class FetchCall extends KafkaCall {
     return null;
   }
 
-  #resultFor(records: readonly RecordRef[], obstacle: EmptyFetchReason | null = null): ServerResult {
-    const why = obstacle ? { obstacle } : {};
-    if (this.shape === 'many') return successResult({ kind: 'records', records, ...why }, records);
-    return successResult({ kind: 'record', record: records[0] ?? null, ...why }, records);
+  #resultFor(records: readonly RecordRef[], emptyReason: EmptyFetchReason | null = null): ServerResult {
+    // Stored traces call the reason for an empty fetch `obstacle`.
+    const explanation = emptyReason ? { obstacle: emptyReason } : {};
+    if (this.shape === 'many') return successResult({ kind: 'records', records, ...explanation }, records);
+    return successResult({ kind: 'record', record: records[0] ?? null, ...explanation }, records);
   }
 
   #toConsumedRecord(record: LogRecord | undefined, gapStart: number | undefined): ConsumedRecord | null {
@@ -114,23 +114,23 @@ export class CommitOffsetCall extends KafkaCall {
    * consumer that knows it is no longer a member sends nothing, so no fault can hit its commit.
    */
   override readonly client = clientWithPrepare(() => {
-    const { consumer, metadata } = this;
+    const { consumer } = this;
+    const { metadata } = this.options;
     const { topic, partition, offset } = this.committed;
-    if (this.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata, topic);
+    if (this.options.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata, topic);
     else this.#sent = consumer.client.prepareCommit(partition, offset, metadata, topic);
   });
 
   constructor(
     readonly consumer: ConsumerSession,
     readonly committed: PartitionOffset,
-    readonly metadata: string,
-    readonly async: boolean,
+    readonly options: { readonly metadata: string; readonly async: boolean },
   ) {
     super(consumer.world);
   }
 
   override async loseConnection(): Promise<void> {
-    if (this.async) this.consumer.client.loseCommit(this.#sentCommit());
+    if (this.options.async) this.consumer.client.loseCommit(this.#sentCommit());
   }
 
   /**
@@ -139,7 +139,11 @@ export class CommitOffsetCall extends KafkaCall {
    */
   async refuse(code: string): Promise<ServerResult> {
     await this.loseConnection();
-    const exception = this.consumer.client.handleCommitError(this.#sentCommit(), this.async ? 'async' : 'sync', code);
+    const exception = this.consumer.client.handleCommitError(
+      this.#sentCommit(),
+      this.options.async ? 'async' : 'sync',
+      code,
+    );
     this.world.recordKafkaEvents();
     return injectedFailure(code, exception);
   }
@@ -155,7 +159,7 @@ export class CommitOffsetCall extends KafkaCall {
     const now = world.now();
     const { name } = group;
     let isNew = true;
-    if (this.async) isNew = client.deliver(this.#sentCommit(), now);
+    if (this.options.async) isNew = client.deliver(this.#sentCommit(), now);
     else client.sendCommit(this.#sentCommit(), now);
     this.consumer.recordEvents();
     // A later commit already delivered this one. For compatibility with stored traces, record it again unless it was

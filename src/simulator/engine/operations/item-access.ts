@@ -38,7 +38,8 @@ export function itemAccessResult(
   if (!result || result.failure || result.inTransaction || server !== 'done') return {};
   const { summary } = result;
   // COMMIT of an aborted transaction returns the tag ROLLBACK.
-  const isWritten = writes && !(summary?.kind === 'sql' && summary.tag === 'ROLLBACK');
+  const isRolledBack = summary?.kind === 'sql' && summary.tag === 'ROLLBACK';
+  const isWritten = writes && !isRolledBack;
   const read = reads && client === 'ok' && summary?.kind === 'sql' ? readItem(reads, summary) : null;
   return { ...(isWritten ? { writes } : {}), ...(read ? { reads: read } : {}) };
 }

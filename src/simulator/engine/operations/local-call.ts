@@ -13,10 +13,10 @@ export function tryLocalCall(name: LocalCall, call: () => void, producerState?: 
     return null;
   } catch (error) {
     if (!(error instanceof KafkaRefusal)) throw error;
-    const refuse = () => {
+    const rethrow = () => {
       throw error;
     };
-    return { ...localCall(name, refuse, call), producerState };
+    return { ...localCall(name, rethrow, call), producerState };
   }
 }
 

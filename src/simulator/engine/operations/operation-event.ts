@@ -23,8 +23,6 @@ export function operationEvent(
   error: Error | undefined,
 ): OperationDone {
   const server = toServerView(result, client);
-  const code = error && 'code' in error ? String(error.code) : result?.failure?.code;
-  const exception = result?.failure ? result.failure.exception : clientException(error);
   return {
     kind: 'operation',
     id,
@@ -43,16 +41,25 @@ export function operationEvent(
     client,
     server,
     result: result?.summary ?? null,
-    error:
-      code === undefined
-        ? null
-        : {
-            code,
-            constraint: result?.failure?.constraint ?? null,
-            position: result?.failure?.position ?? null,
-            ...(exception === undefined ? {} : { exception }),
-            ...(call.producerState && { producerState: call.producerState }),
-          },
+    error: toOperationError(call, result?.failure, error),
+  };
+}
+
+/** Combines the server's failure with the error that the client library threw. The client's code takes precedence. */
+function toOperationError(
+  call: ServerCall,
+  failure: ServerResult['failure'] | undefined,
+  error: Error | undefined,
+): OperationDone['error'] {
+  const code = error && 'code' in error ? String(error.code) : failure?.code;
+  if (code === undefined) return null;
+  const exception = failure ? failure.exception : clientException(error);
+  return {
+    code,
+    constraint: failure?.constraint ?? null,
+    position: failure?.position ?? null,
+    ...(exception === undefined ? {} : { exception }),
+    ...(call.producerState && { producerState: call.producerState }),
   };
 }
 

@@ -9,9 +9,15 @@ import type { KafkaWorld } from '../world/kafka-world.js';
 import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type ServerResult, successResult } from './server-call.js';
 
+/** The offset that a producer reports with acks=0. */
+const unknownOffset = -1;
+
 /** Sends one record to the broker. */
 export class ProduceCall extends KafkaCall {
   readonly name = 'produce';
+  override readonly subject: string | null;
+  /** Whether an unacknowledged record stays in the buffer for a retry. Otherwise the producer drops it. */
+  readonly #staysQueued: boolean;
   #enqueued: EnqueuedRecord | null = null;
   override readonly client = clientWithPrepare(() => {
     this.#enqueued = this.enqueue();
@@ -21,17 +27,18 @@ export class ProduceCall extends KafkaCall {
   constructor(
     world: KafkaWorld,
     readonly producer: ProducerSession,
-    override readonly subject: string | null,
+    readonly eventId: string | null,
     /** Enqueues the record, or returns one that is already in the producer's buffer. */
     readonly enqueue: () => EnqueuedRecord,
-    /** Whether an unacknowledged record stays in the buffer for a retry. Otherwise the producer drops it. */
-    readonly staysQueued: boolean,
+    { staysQueued = false } = {},
   ) {
     super(world);
+    this.subject = eventId;
+    this.#staysQueued = staysQueued;
   }
 
   get values(): readonly SqlValue[] {
-    return this.subject === null ? [] : [this.subject];
+    return this.eventId === null ? [] : [this.eventId];
   }
 
   get producerState() {
@@ -39,34 +46,37 @@ export class ProduceCall extends KafkaCall {
   }
 
   execute(): ServerResult {
-    const { producer, subject: event } = this;
-    const ack = this.#send(this.#record());
-    if (ack.refusal?.message === injectedMessage) producer.client.handleSendError(this.#record(), ack.refusal.code);
-    if (ack.refusal) return this.#resultWithoutAck();
-    const { appended, offset } = ack;
+    const { refusal, appended, offset } = this.#send(this.#record());
+    if (refusal) {
+      if (refusal.message === injectedMessage) this.producer.client.handleSendError(this.#record(), refusal.code);
+      return this.#resultWithoutAck();
+    }
     const reported = appended && { ...appended, offset: offset ?? appended.offset };
-    const record = reported && { topic: reported.topic, partition: reported.partition, offset: reported.offset, event };
-    // With acks=all the broker does not reply until the followers have the record.
-    return {
-      ...successResult({ kind: 'record', record }, reported),
-      unanswered: appended !== null && offset === null,
+    const record = reported && {
+      topic: reported.topic,
+      partition: reported.partition,
+      offset: reported.offset,
+      event: this.eventId,
     };
+    // With acks=all the broker does not reply until the followers have the record.
+    const awaitsReplication = appended !== null && offset === null;
+    return { ...successResult({ kind: 'record', record }, reported), unanswered: awaitsReplication };
   }
 
   /** Unless `staysQueued` is set, a rejected or unreplicated record is dropped with its sequence number. */
   #send(enqueued: EnqueuedRecord): Acknowledgement {
     const { client } = this.producer;
     try {
-      const ack = client.ack(enqueued, this.world.now());
-      if (ack.offset === null && !this.staysQueued) client.nack(enqueued);
-      return ack;
+      const acknowledgement = client.ack(enqueued, this.world.now());
+      if (acknowledgement.offset === null && !this.#staysQueued) client.nack(enqueued);
+      return acknowledgement;
     } catch (error) {
       if (error instanceof KafkaRefusal && error.message === injectedMessage) {
         // As with an injected fault, one rejection represents all of the client's retries.
         client.handleSendError(enqueued, error.code);
         throw new KafkaRefusal(error.code, error.message, this.#exceptionFor(error.code));
       }
-      if (!this.staysQueued) client.nack(enqueued);
+      if (!this.#staysQueued) client.nack(enqueued);
       throw error;
     }
   }
@@ -78,12 +88,15 @@ export class ProduceCall extends KafkaCall {
     return injectedFailure(code, this.#exceptionFor(code));
   }
 
-  /** With acks=0 the producer waits for no reply. A rejected record looks sent, with the usual offset of -1. */
+  /** With acks=0 the producer waits for no reply. A rejected record looks as if it was sent. */
   #resultWithoutAck(): ServerResult {
     const { record, createTime } = this.#record();
     const { topic, partition } = record;
-    const sent: LogRecord = { ...record, offset: -1, timestamp: createTime ?? this.world.now() };
-    return successResult({ kind: 'record', record: { topic, partition, offset: -1, event: this.subject } }, sent);
+    const sent: LogRecord = { ...record, offset: unknownOffset, timestamp: createTime ?? this.world.now() };
+    return successResult(
+      { kind: 'record', record: { topic, partition, offset: unknownOffset, event: this.eventId } },
+      sent,
+    );
   }
 
   #exceptionFor(code: string): string {
@@ -91,7 +104,7 @@ export class ProduceCall extends KafkaCall {
   }
 
   override async loseConnection(): Promise<void> {
-    if (!this.staysQueued) this.producer.client.nack(this.#record());
+    if (!this.#staysQueued) this.producer.client.nack(this.#record());
     else if (!this.isServerDown()) this.producer.client.markSent(this.#record());
   }
 

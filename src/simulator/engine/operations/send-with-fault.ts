@@ -46,13 +46,13 @@ export async function sendWithFault(
   const fault = clientError || isLocal ? null : plan.take(call.name);
   const operation: PendingOperation = { world, id, sender, call, fault, resume };
   if (clientError) {
-    record(operation, 'at-once', 'not-sent', null, clientError);
+    recordOperation(operation, 'at-once', 'not-sent', null, clientError);
     return { kind: 'error', error: clientError };
   }
   if (isLocal) return receiveReply(operation, 'at-once', { ...(await call.apply()), isLocal });
   // An outage does not matter to a request that is not sent, and a delayed one may find the server up again.
-  const request = effectOnRequest(fault?.kind);
-  if (call.isServerDown() && request !== 'unsent' && request !== 'delayed') {
+  const requestEffect = effectOnRequest(fault?.kind);
+  if (call.isServerDown() && requestEffect !== 'unsent' && requestEffect !== 'delayed') {
     await call.loseConnection(undefined);
     if (isCrash(fault?.kind)) return crashSender(operation, null, errorOf(call.client.noReply()));
     return receiveNothing(operation, 'at-once', null);
@@ -64,10 +64,10 @@ export async function sendWithFault(
       return crashSender(operation, await call.apply());
     case 'lost-request':
     case 'lost-reply': {
-      const result = request === 'executed' ? await call.apply() : null;
+      const result = requestEffect === 'executed' ? await call.apply() : null;
       // A blocked statement may still finish before the server notices the loss. Only the trace shows its result.
       result?.blocked?.whenReleased((finalResult) => {
-        record(operation, 'after-waiting', 'no-reply', finalResult);
+        recordOperation(operation, 'after-waiting', 'no-reply', finalResult);
         return async () => {};
       });
       if (fault.connection !== 'kept' || result?.blocked) await call.loseConnection(fault.noticed);
@@ -76,14 +76,14 @@ export async function sendWithFault(
     case 'error':
       return receiveReply(operation, 'at-once', await call.refuse(fault.code));
     case 'delay':
-      record(operation, 'at-once', 'waiting', null);
+      recordOperation(operation, 'at-once', 'waiting', null);
       await call.setInFlight(true);
       world.inFlight.add(sender.name, fault.until, world.now(), () => deliverLateRequest(operation));
       return { kind: 'waiting' };
     case 'late-reply': {
       const result = await call.apply();
       if (result.blocked) return waitForLock(operation, 'at-once', result);
-      record(operation, 'at-once', 'waiting', result);
+      recordOperation(operation, 'at-once', 'waiting', result);
       world.inFlight.add(sender.name, fault.until, world.now(), () => deliverLateReply(operation, 'late', result));
       return { kind: 'waiting' };
     }
@@ -99,21 +99,21 @@ async function crashSender(
   result: ServerResult | null,
   error?: Error,
 ): Promise<ClientResult> {
-  record(operation, 'at-once', 'crashed', result, error);
+  recordOperation(operation, 'at-once', 'crashed', result, error);
   await operation.sender.crash();
   return { kind: 'dead' };
 }
 
 function waitForLock(operation: PendingOperation, timing: ResultTiming, result: ServerResult): ClientResult {
   const { sender, resume } = operation;
-  record(operation, timing, 'waiting', result);
+  recordOperation(operation, timing, 'waiting', result);
   result.blocked?.whenReleased((finalResult) => {
     if (sender.isAlive() && !sender.gate.frozen) {
       const received = receiveReply(operation, 'after-waiting', finalResult);
       return () => resume(received);
     }
     // The server is done, but a frozen sender does not know yet.
-    if (sender.gate.frozen) record(operation, 'after-waiting', 'waiting', finalResult);
+    if (sender.gate.frozen) recordOperation(operation, 'after-waiting', 'waiting', finalResult);
     return () => deliverLateReply(operation, 'after-waiting', finalResult);
   });
   return { kind: 'waiting' };
@@ -127,12 +127,12 @@ async function deliverLateRequest(operation: PendingOperation): Promise<void> {
     await call.setInFlight(false);
     return sender.gate.deliver(async () => {
       if (sender.isAlive()) await resume(receiveNothing(operation, 'late', null));
-      else record(operation, 'late', 'crashed', null, errorOf(call.client.noReply()));
+      else recordOperation(operation, 'late', 'crashed', null, errorOf(call.client.noReply()));
     });
   }
   const result = await call.apply();
   // The server is done, but a frozen sender does not know yet.
-  if (!result.blocked && sender.gate.frozen) record(operation, 'late', 'waiting', result);
+  if (!result.blocked && sender.gate.frozen) recordOperation(operation, 'late', 'waiting', result);
   await call.setInFlight(false);
   if (result.blocked) waitForLock(operation, 'late', result);
   else await deliverLateReply(operation, 'late', result);
@@ -143,7 +143,7 @@ function deliverLateReply(operation: PendingOperation, timing: ResultTiming, res
   const { sender, resume } = operation;
   return sender.gate.deliver(async () => {
     if (sender.isAlive()) await resume(receiveReply(operation, timing, result));
-    else record(operation, timing, 'crashed', result);
+    else recordOperation(operation, timing, 'crashed', result);
   });
 }
 
@@ -153,23 +153,23 @@ function receiveReply(operation: PendingOperation, timing: ResultTiming, result:
   const { client } = operation.call;
   if (failure && failure.exception !== null) {
     const error = client.errorFor(failure);
-    record(operation, timing, failure.sent === false ? 'not-sent' : 'error', result, error);
+    recordOperation(operation, timing, failure.sent === false ? 'not-sent' : 'error', result, error);
     return { kind: 'error', error };
   }
   if (result.unanswered) return receiveNothing(operation, timing, result);
   const value = client.receive ? client.receive(reply) : reply;
   if (value instanceof Error) {
-    record(operation, timing, 'error', result, value);
+    recordOperation(operation, timing, 'error', result, value);
     return { kind: 'error', error: value };
   }
-  record(operation, timing, 'ok', result);
+  recordOperation(operation, timing, 'ok', result);
   client.afterReply?.();
   return { kind: 'value', value };
 }
 
 function receiveNothing(operation: PendingOperation, timing: ResultTiming, result: ServerResult | null): ClientResult {
   const noReply = operation.call.client.noReply();
-  record(operation, timing, 'no-reply', result, errorOf(noReply));
+  recordOperation(operation, timing, 'no-reply', result, errorOf(noReply));
   return 'error' in noReply ? { kind: 'error', error: noReply.error } : { kind: 'value', value: noReply.value };
 }
 
@@ -178,7 +178,7 @@ function errorOf(noReply: NoReply): Error | undefined {
 }
 
 /** Adds the operation's current state to the trace. `result` is null if the request has not reached the server. */
-function record(
+function recordOperation(
   operation: PendingOperation,
   timing: ResultTiming,
   client: ClientView,

@@ -55,7 +55,8 @@ export class SqlCall implements ServerCall {
   ) {
     this.name = request.name;
     // An actor gets the tag of a COMMIT unchanged.
-    this.client = postgresDriver(connection, request.name === 'commit' && request.source === null);
+    const isProgramCommit = request.name === 'commit' && request.source === null;
+    this.client = postgresDriver(connection, { checksCommitTag: isProgramCommit });
   }
 
   get session(): string {
@@ -81,8 +82,8 @@ export class SqlCall implements ServerCall {
   }
 
   async apply(): Promise<ServerResult> {
-    const ended = this.#failIfEnded();
-    if (ended) return ended;
+    const sessionFailure = this.#failIfEnded();
+    if (sessionFailure) return sessionFailure;
     if (this.defersCommit && !this.connection.inTransaction) await this.connection.session.begin();
     const executed = await this.execute();
     const { sessions } = this.world.recorder;
@@ -102,8 +103,8 @@ export class SqlCall implements ServerCall {
   }
 
   async refuse(code: string): Promise<ServerResult> {
-    const ended = this.#failIfEnded();
-    if (ended) return ended;
+    const sessionFailure = this.#failIfEnded();
+    if (sessionFailure) return sessionFailure;
     const { session } = this.connection;
     const endsTransaction = this.name === 'commit' || this.name === 'rollback';
     // COMMIT and ROLLBACK end the transaction even when they fail; an error of any other statement only aborts it.
@@ -131,9 +132,9 @@ export class SqlCall implements ServerCall {
   /** The error for a request to a session that has ended. It takes precedence over an injected error. */
   #failIfEnded(): ServerResult | null {
     const { connection } = this;
-    if (connection.killed) {
+    if (connection.killFailure) {
       connection.markLost(this.leavesTransactionOpen());
-      return failureResult(connection.killed);
+      return failureResult(connection.killFailure);
     }
     // The server may have noticed a lost connection and closed the session before this request arrived.
     if (!connection.sessionEnded) return null;
@@ -181,16 +182,21 @@ export class SqlCall implements ServerCall {
   }
 }
 
+const leadingParameter = /^\$\d+/;
+const leadingExpression = /^\$\{[^}\n]*\}/;
+
 /** Maps an error position in the SQL sent (with `$1`) to the scenario's text (with `${...}`). */
 function sourcePosition(source: string, sent: string, position: number): number {
-  let inSource = 0;
-  let inSent = 0;
-  const end = textOffset(sent, position);
-  while (inSent < end) {
-    const parameter = /^\$\d+/.exec(sent.slice(inSent))?.[0];
-    const expression = /^\$\{[^}\n]*\}/.exec(source.slice(inSource))?.[0];
-    inSent += parameter !== undefined && expression !== undefined ? parameter.length : 1;
-    inSource += parameter !== undefined && expression !== undefined ? expression.length : 1;
+  let sourceOffset = 0;
+  let sentOffset = 0;
+  const errorOffset = textOffset(sent, position);
+  while (sentOffset < errorOffset) {
+    const parameter = leadingParameter.exec(sent.slice(sentOffset))?.[0];
+    const expression = leadingExpression.exec(source.slice(sourceOffset))?.[0];
+    const isSubstitution = parameter !== undefined && expression !== undefined;
+    sentOffset += isSubstitution ? parameter.length : 1;
+    sourceOffset += isSubstitution ? expression.length : 1;
   }
-  return [...source.slice(0, inSource)].length + 1;
+  // PostgreSQL counts code points, from 1.
+  return [...source.slice(0, sourceOffset)].length + 1;
 }

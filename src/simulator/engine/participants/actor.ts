@@ -31,7 +31,7 @@ interface StepInProgress {
   readonly step: Step & ActorAction;
   readonly origin: StepOrigin;
   readonly plan: FaultPlan;
-  readonly life: ActorIncarnation;
+  readonly incarnation: ActorIncarnation;
   readonly onFaultError: (() => void) | undefined;
   /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
   items: ItemAccess | undefined;
@@ -57,7 +57,7 @@ export class Actor extends Participant<ActorIncarnation> {
     super(world, spec, databases, group);
   }
 
-  protected createLife({ consumer, connections, gate }: Incarnation): ActorIncarnation {
+  protected createIncarnation({ consumer, connections, gate }: Incarnation): ActorIncarnation {
     const memory = new ActorMemory(this.spec.memory);
     const producer = new ProducerSession(this.world, this.name, this.spec.producer);
     return { consumer, connections, gate, memory, producer, lastFetched: null, waitingSessions: new Set() };
@@ -69,25 +69,27 @@ export class Actor extends Participant<ActorIncarnation> {
   }
 
   get waiting(): boolean {
-    return (this.life?.waitingSessions.size ?? 0) > 0;
+    return (this.incarnation?.waitingSessions.size ?? 0) > 0;
   }
 
   get producer(): ProducerSession | null {
-    return this.life?.producer ?? null;
+    return this.incarnation?.producer ?? null;
   }
 
   get openSessions(): string[] {
-    return [...this.databases.keys()].filter((name) => this.life?.connections.latest(name)?.sessionEnded === false);
+    return [...this.databases.keys()].filter(
+      (name) => this.incarnation?.connections.latest(name)?.sessionEnded === false,
+    );
   }
 
   waitsIn(session: string): boolean {
-    return this.life?.waitingSessions.has(session) ?? false;
+    return this.incarnation?.waitingSessions.has(session) ?? false;
   }
 
   /** Whether the step sends a blocking request, and its session or producer is still waiting for a reply. */
   awaitsReplyTo(action: ActorAction): boolean {
-    const blocked = blockedBy(action);
-    return blocked !== null && this.waitsIn(blocked);
+    const session = sessionBlockedBy(action);
+    return session !== null && this.waitsIn(session);
   }
 
   /**
@@ -97,20 +99,23 @@ export class Actor extends Participant<ActorIncarnation> {
   stateFor(action: ActorAction): ParticipantStatus {
     const { state } = this;
     if (state !== 'waiting') return state;
-    const isHeld =
+    const isBlocked =
       this.awaitsReplyTo(action) || (producerSteps.includes(action.action) && this.waitsIn(producerSession));
-    return isHeld ? 'waiting' : 'ready';
+    return isBlocked ? 'waiting' : 'ready';
   }
 
   /** Returns how many requests the step would send now, or 1 if an expression has no value. */
   countRequests(step: Step & ActorAction): number {
-    if (!this.life) return 1;
-    const { life } = this;
+    if (!this.incarnation) return 1;
+    const { incarnation } = this;
     try {
-      const items = life.memory.iterationsOf(step);
-      if (step.action === 'ack')
-        return items.flatMap((item) => evaluateQueued(step.name, step.each, createScope(this.world, life, item)))
-          .length;
+      const items = incarnation.memory.iterationsOf(step);
+      if (step.action === 'ack') {
+        const queued = items.flatMap((item) =>
+          evaluateQueued(step.name, step.each, createScope(this.world, incarnation, item)),
+        );
+        return queued.length;
+      }
       if (step.action === 'commit-offset') return items.length * step.offsets.length;
       return items.length * (step.action === 'produce' ? step.count : 1);
     } catch (error) {
@@ -123,15 +128,15 @@ export class Actor extends Participant<ActorIncarnation> {
    * Evaluates the references in `text`, skipping those without a value. With `each`, uses the first and the last item.
    */
   evaluateReferences(text: string, each: string | null): Record<string, string> {
-    const { life } = this;
+    const { incarnation } = this;
     const parsed = parseTemplate(text);
     const values: Record<string, string> = {};
-    if (!life || parsed.kind === 'wrong') return values;
+    if (!incarnation || parsed.kind === 'wrong') return values;
     for (const reference of referencesOf(parsed.template)) {
       try {
-        const items = each === null ? [null] : life.memory.itemsOf(each);
+        const items = each === null ? [null] : incarnation.memory.itemsOf(each);
         const [first, last] = [items[0], items.at(-1)].map(
-          (item) => evaluate([reference], createScope(this.world, life, item ?? null)) ?? 'null',
+          (item) => evaluate([reference], createScope(this.world, incarnation, item ?? null)) ?? 'null',
         );
         const separator = items.length > 2 ? ' … ' : ', ';
         values[referenceText(reference)] = first === last ? `${first}` : [first, last].join(separator);
@@ -148,13 +153,13 @@ export class Actor extends Participant<ActorIncarnation> {
    * @throws NoValue if an expression has no value.
    */
   async runStep(step: Step & ActorAction, plan: FaultPlan, onFaultError?: () => void): Promise<void> {
-    const life = this.requireLife();
+    const incarnation = this.requireIncarnation();
     const origin = currentStepOrigin(this.world.recorder, step);
     const progress: StepInProgress = {
       step,
       origin,
       plan,
-      life,
+      incarnation,
       onFaultError,
       items: undefined,
       failed: false,
@@ -165,41 +170,47 @@ export class Actor extends Participant<ActorIncarnation> {
 
   /** Generates the step's requests lazily, because an iteration of `each` may depend on earlier replies. */
   *#generateRequests(progress: StepInProgress): Requests {
-    const { step, life } = progress;
+    const { step, incarnation } = progress;
     const remember = (value: MemoryValue) => storeResult(progress, value);
-    for (const item of life.memory.iterationsOf(step)) {
-      const scope = createScope(this.world, life, item);
+    for (const item of incarnation.memory.iterationsOf(step)) {
+      const scope = createScope(this.world, incarnation, item);
       progress.failed = false;
       progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
-      yield* runActorStep(step.action, step, { world: this.world, life, scope, remember });
+      yield* runActorStep(step.action, step, { world: this.world, incarnation, scope, remember });
       // `concludes` does not apply to a failed iteration, unless the step expects errors.
       if (!progress.failed || expectsErrors(step)) reportStepOutcome(progress, scope);
     }
   }
 
   async #sendAll(progress: StepInProgress, requests: Requests): Promise<void> {
-    const { step, plan, life } = progress;
-    const blocked = blockedBy(step);
+    const { step, plan, incarnation } = progress;
+    const blockedSession = sessionBlockedBy(step);
     for (let next = requests.next(); !next.done; next = requests.next()) {
       await yieldIfDue();
       const request = next.value;
       if (!request) continue;
       const unfiredBefore = plan.unfiredFaults().length;
       const receive = (result: ClientResult) => {
-        // An error is expected if a fault hit the request.
-        if (result.kind === 'error' && plan.unfiredFaults().length === unfiredBefore) progress.failed = true;
-        else if (result.kind === 'error') progress.onFaultError?.();
+        if (result.kind === 'error') {
+          // An error is expected if a fault hit the request.
+          const hasFaultFired = plan.unfiredFaults().length !== unfiredBefore;
+          if (hasFaultFired) progress.onFaultError?.();
+          else progress.failed = true;
+        }
         this.#handleResult(progress, request, result);
       };
-      const sender = this.createSender(life, { unit: 0, items: progress.items });
-      const result = await sendWithFault(this.world, sender, request.call, plan, async (late) => {
-        if (blocked !== null) life.waitingSessions.delete(blocked);
-        if (this.life !== life) return;
-        receive(late);
-        if (blocked !== null) await this.#resume(progress, requests);
+      const sender = this.createSender(incarnation, { unit: 0, items: progress.items });
+      const result = await sendWithFault(this.world, sender, request.call, plan, async (lateResult) => {
+        if (blockedSession !== null) incarnation.waitingSessions.delete(blockedSession);
+        if (this.incarnation !== incarnation) return;
+        receive(lateResult);
+        if (blockedSession !== null) await this.#resume(progress, requests);
       });
       if (result.kind === 'dead') return;
-      if (result.kind === 'waiting' && blocked !== null) return void life.waitingSessions.add(blocked);
+      if (result.kind === 'waiting' && blockedSession !== null) {
+        incarnation.waitingSessions.add(blockedSession);
+        return;
+      }
       receive(result);
     }
   }
@@ -210,7 +221,7 @@ export class Actor extends Participant<ActorIncarnation> {
       await this.#sendAll(progress, requests);
     } catch (error) {
       if (!(error instanceof NoValue)) throw error;
-      this.world.recorder.emit({ ...error.skipped, of: progress.origin });
+      this.world.recorder.emit({ ...error.skipEvent, of: progress.origin });
     }
   }
 
@@ -221,16 +232,16 @@ export class Actor extends Participant<ActorIncarnation> {
   }
 
   /** Records a skip if the invariants cannot use the step's `writes` or `reads`. */
-  #validateItemAccess({ step, life, items, origin }: StepInProgress, reply: unknown): void {
+  #validateItemAccess({ step, incarnation, items, origin }: StepInProgress, reply: unknown): void {
     if (!items || step.action !== 'sql') return;
     const { recorder } = this.world;
-    if (life.connections.latest(step.session)?.inTransaction) {
+    if (incarnation.connections.latest(step.session)?.inTransaction) {
       skipStep(recorder, { why: 'item-in-transaction', subject: sessionName(this.name, step.session) }, origin);
     } else if (items.reads) {
       const { columns, rows } = reply as SqlResult;
       const column = missingColumn(items.reads, columns);
-      const holds = { what: 'rows', count: rows.length, columns } as const;
-      if (column !== null) skipStep(recorder, { why: 'no-column', subject: column, holds }, origin);
+      const shape = { what: 'rows', count: rows.length, columns } as const;
+      if (column !== null) skipStep(recorder, { why: 'no-column', subject: column, holds: shape }, origin);
     }
   }
 }
@@ -243,7 +254,7 @@ const producerSteps: readonly ActorStep[] = ['produce', 'enqueue', 'ack', 'nack'
  * Returns the session that a request blocks: the database session for SQL, or the producer for a transactional call.
  * Other requests do not block, so the step continues without the reply.
  */
-function blockedBy(action: ActorAction): string | null {
+function sessionBlockedBy(action: ActorAction): string | null {
   if (action.action === 'sql') return action.session;
   return TRANSACTION_OPERATIONS.some((name) => name === action.action) ? producerSession : null;
 }
@@ -258,20 +269,20 @@ function createScope(
 
 /** The first result of a step replaces the value under its `as` name. Later results are appended. */
 function storeResult(progress: StepInProgress, value: MemoryValue): void {
-  const { step, life } = progress;
+  const { step, incarnation } = progress;
   if (step.as === null) return;
-  if (progress.hasStored) life.memory.add(step.as, value);
-  else life.memory.set(step.as, value);
+  if (progress.hasStored) incarnation.memory.add(step.as, value);
+  else incarnation.memory.set(step.as, value);
   progress.hasStored = true;
 }
 
-function reportStepOutcome({ step, life }: StepInProgress, scope: Scope): void {
+function reportStepOutcome({ step, incarnation }: StepInProgress, scope: Scope): void {
   const { concludes } = step;
   if (!concludes) return;
   const [item] = scope.item?.kind === 'records' ? scope.item.records : [];
-  const records = concludes.record ? evaluateRecords(concludes.record, scope) : [item ?? life.lastFetched];
+  const records = concludes.record ? evaluateRecords(concludes.record, scope) : [item ?? incarnation.lastFetched];
   for (const record of records) {
-    if (!record || !life.consumer) throw new NoValue('concludes');
-    life.consumer.conclude(record, concludes.outcome);
+    if (!record || !incarnation.consumer) throw new NoValue('concludes');
+    incarnation.consumer.conclude(record, concludes.outcome);
   }
 }

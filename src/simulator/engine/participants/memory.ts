@@ -31,18 +31,22 @@ export type MemoryValue =
 export class NoValue extends Error {
   override readonly name = 'NoValue';
 
-  /** `expression` is the scenario's text. `holds` describes the value stored under its name. */
+  /** `expression` is the scenario's text. `shape` describes the value stored under its name. */
   constructor(
     readonly expression: string,
-    readonly holds: ValueShape | null = null,
+    readonly shape: ValueShape | null = null,
   ) {
     super(`${expression} has no value`);
   }
 
   /** The trace event for this error. */
-  get skipped(): StepSkipped {
-    const holds = this.holds ? { holds: this.holds } : {};
-    return { kind: 'step-skipped', why: 'no-value', subject: this.expression, ...holds };
+  get skipEvent(): StepSkipped {
+    return {
+      kind: 'step-skipped',
+      why: 'no-value',
+      subject: this.expression,
+      ...(this.shape && { holds: this.shape }),
+    };
   }
 }
 
@@ -140,15 +144,24 @@ type Recipient = 'other' | 'postgres';
 export function evaluate(template: ValueTemplate, scope: Scope, recipient: Recipient = 'other'): string | null {
   if (template === null) return null;
   const lookUp = (reference: Reference) => referencedValue(reference, scope, recipient);
-  const [only] = template;
-  if (template.length === 1 && only !== undefined && typeof only !== 'string') return lookUp(only);
+  const reference = soleReference(template);
+  if (reference) return lookUp(reference);
   return template.map((part) => (typeof part === 'string' ? part : (lookUp(part) ?? ''))).join('');
 }
+
+/** Returns null unless the template is a single `${...}` expression with no text around it. */
+function soleReference(template: Template): Reference | null {
+  const [first] = template;
+  return template.length === 1 && first !== undefined && typeof first !== 'string' ? first : null;
+}
+
+/** A number of up to 15 digits is always a safe integer. */
+const integerPattern = /^-?\d{1,15}$/;
 
 /** @throws NoValue if the value is missing or not an integer. */
 export function evaluateNumber(template: Template, scope: Scope): number {
   const value = evaluate(template, scope);
-  if (value !== null && /^-?\d{1,15}$/.test(value)) return Number(value);
+  if (value !== null && integerPattern.test(value)) return Number(value);
   throw new NoValue(template.map((part) => (typeof part === 'string' ? part : referenceText(part))).join(''));
 }
 
@@ -165,14 +178,12 @@ export function evaluatePayload(payload: Payload, scope: Scope): string | null {
  * @throws NoValue
  */
 export function evaluateRecords(template: Template, scope: Scope): readonly LogRecord[] {
-  const [only] = template;
-  if (template.length === 1 && only !== undefined && typeof only !== 'string') {
-    const found = resolve(only, scope);
-    const records = found.value?.kind === 'records' ? found.value.records : [];
-    if (records.length > 0 && found.rest.length === 0) return records;
-    throw new NoValue(referenceText(only));
-  }
-  throw new NoValue(String(only));
+  const reference = soleReference(template);
+  if (!reference) throw new NoValue(String(template[0]));
+  const { value, rest } = resolve(reference, scope);
+  const records = value?.kind === 'records' ? value.records : [];
+  if (records.length > 0 && rest.length === 0) return records;
+  throw new NoValue(referenceText(reference));
 }
 
 /**
@@ -180,15 +191,17 @@ export function evaluateRecords(template: Template, scope: Scope): readonly LogR
  * @throws NoValue if they are missing, for example after a crash.
  */
 export function evaluateQueued(name: string, each: string | null, scope: Scope): readonly EnqueuedRecord[] {
-  const [first = '', ...path] = (name === each ? eachName : name).split('.');
-  const { value, rest } = resolve({ name: first, path }, scope);
+  const dottedPath = name === each ? eachName : name;
+  const [variable = '', ...path] = dottedPath.split('.');
+  const { value, rest } = resolve({ name: variable, path }, scope);
   if (value?.kind === 'queued' && rest.length === 0) return value.enqueued;
   throw new NoValue(name);
 }
 
 function referencedValue(reference: Reference, scope: Scope, recipient: Recipient): string | null {
   if (reference.name === '') {
-    const [record = scope.lastFetched] = scope.item?.kind === 'records' ? scope.item.records : [];
+    const currentRecord = scope.item?.kind === 'records' ? scope.item.records[0] : undefined;
+    const record = currentRecord ?? scope.lastFetched;
     return record && scope.eventIdOf(record);
   }
   const { value, rest } = resolve(reference, scope);
@@ -295,7 +308,7 @@ function memberText(value: string | null, path: readonly string[]): string | nul
   }
   if (found === undefined) return undefined;
   if (found === null) return null;
-  // JavaScript rounds a 64-bit id.
+  // JSON.parse rounds a 64-bit id, so parse the value again without losing digits.
   if (Number.isInteger(found) && !Number.isSafeInteger(found))
     return String(path.reduce(getJsonField, parseLossless(value ?? '')));
   return typeof found === 'string' ? found : JSON.stringify(found);

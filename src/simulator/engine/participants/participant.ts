@@ -29,7 +29,7 @@ export interface Incarnation {
 export abstract class Participant<L extends Incarnation> {
   readonly name: string;
   readonly #consumerSpec: ConsumerSpec | null;
-  #life: L | null = null;
+  #incarnation: L | null = null;
 
   constructor(
     readonly world: ParticipantWorld,
@@ -45,18 +45,18 @@ export abstract class Participant<L extends Incarnation> {
   /** Whether the participant waits for a reply, frozen or not. */
   abstract get waiting(): boolean;
 
-  protected abstract createLife(common: Incarnation): L;
+  protected abstract createIncarnation(common: Incarnation): L;
 
   protected abstract startConsumer(consumer: ConsumerSession): void;
 
   get state(): ParticipantStatus {
-    if (!this.#life) return 'dead';
-    if (this.#life.gate.frozen) return 'frozen';
+    if (!this.#incarnation) return 'dead';
+    if (this.#incarnation.gate.frozen) return 'frozen';
     return this.waiting ? 'waiting' : 'ready';
   }
 
   get consumer(): ConsumerSession | null {
-    return this.#life?.consumer ?? null;
+    return this.#incarnation?.consumer ?? null;
   }
 
   /** Starts the participant with the initial memory and new clients, including a new producer session (rule P7). */
@@ -64,21 +64,21 @@ export abstract class Participant<L extends Incarnation> {
     const { world, name, group, databases } = this;
     const consumer = this.#consumerSpec && group && new ConsumerSession(world, name, this.#consumerSpec, group);
     const connections = new Connections(world, name, databases);
-    this.#life = this.createLife({ consumer, connections, gate: new FreezeGate() });
+    this.#incarnation = this.createIncarnation({ consumer, connections, gate: new FreezeGate() });
     world.recorder.emit({ kind: 'process', name, state: 'started' });
     if (consumer) this.startConsumer(consumer);
   }
 
   /** Drops the memory and disconnects, which rolls back open transactions. Does nothing if already dead. */
   async end(state: 'crashed' | 'stopped'): Promise<void> {
-    const life = this.#life;
-    if (!life) return;
-    this.#life = null;
+    const incarnation = this.#incarnation;
+    if (!incarnation) return;
+    this.#incarnation = null;
     this.world.recorder.emit({ kind: 'process', name: this.name, state });
-    if (state === 'stopped' && !life.gate.frozen) life.producer?.close();
-    life.consumer?.end(state);
-    await life.connections.disconnectAll();
-    await life.gate.release();
+    if (state === 'stopped' && !incarnation.gate.frozen) incarnation.producer?.close();
+    incarnation.consumer?.end(state);
+    await incarnation.connections.disconnectAll();
+    await incarnation.gate.release();
   }
 
   async restart(): Promise<void> {
@@ -90,49 +90,50 @@ export abstract class Participant<L extends Incarnation> {
    * Freezes the participant, like a long GC pause: heartbeats stop and replies go unread, but connections stay open.
    */
   freeze(): void {
-    const { gate, consumer } = this.requireLife();
+    const { gate, consumer } = this.requireIncarnation();
     gate.freeze();
     consumer?.freeze();
   }
 
   async thaw(): Promise<void> {
-    const { gate, consumer } = this.requireLife();
+    const { gate, consumer } = this.requireIncarnation();
     consumer?.thaw();
     await gate.release();
   }
 
   /** Whether the session's next statement would run outside a transaction. */
   isInAutocommit(session: string): boolean {
-    const connection = this.#life?.connections.latest(session);
+    const connection = this.#incarnation?.connections.latest(session);
     if (!connection) return true;
-    return connection.lost ? !connection.lostInTransaction : !connection.inTransaction && !connection.sessionEnded;
+    if (connection.lost) return !connection.lostInTransaction;
+    return !connection.inTransaction && !connection.sessionEnded;
   }
 
   /** Makes the server end a session. Returns false if the session is not open. */
   async killSession(session: string): Promise<boolean> {
-    const connection = this.#life?.connections.latest(session);
+    const connection = this.#incarnation?.connections.latest(session);
     if (!connection || connection.sessionEnded) return false;
     await connection.kill();
     return true;
   }
 
-  protected get life(): L | null {
-    return this.#life;
+  protected get incarnation(): L | null {
+    return this.#incarnation;
   }
 
-  protected requireLife(): L {
-    return present(this.#life, `life of ${this.name}`);
+  protected requireIncarnation(): L {
+    return present(this.#incarnation, `life of ${this.name}`);
   }
 
-  /** The sender is tied to `life`, so that a late reply never reaches a restarted participant. */
-  protected createSender(life: L, { unit, items, onError }: Pick<Sender, 'unit' | 'items' | 'onError'>): Sender {
+  /** The sender is tied to `incarnation`, so that a late reply never reaches a restarted participant. */
+  protected createSender(incarnation: L, { unit, items, onError }: Pick<Sender, 'unit' | 'items' | 'onError'>): Sender {
     return {
       name: this.name,
       unit,
       items,
       onError,
-      gate: life.gate,
-      isAlive: () => this.#life === life,
+      gate: incarnation.gate,
+      isAlive: () => this.#incarnation === incarnation,
       crash: () => this.end('crashed'),
     };
   }

@@ -6,18 +6,21 @@ export type Pause = Exclude<StopCondition, 'idle'> | 'next' | 'next-or-implicit-
 
 /** Counts a program's operations until it reaches a pause. */
 export class PauseCounter {
-  #seen = 0;
+  #occurrences = 0;
 
   constructor(readonly until: Pause) {}
 
   get awaitsImplicitCommit(): boolean {
     const { until } = this;
-    return typeof until === 'object' ? until.operation === IMPLICIT_COMMIT : until !== 'next';
+    return typeof until === 'object' ? until.operation === IMPLICIT_COMMIT : until === 'next-or-implicit-commit';
   }
 
   /** Counts an operation and returns whether to pause before it. */
   reaches(operation: Operation): boolean {
     const { until } = this;
-    return typeof until !== 'object' || (operation === until.operation && ++this.#seen === until.occurrence);
+    if (typeof until !== 'object') return true;
+    if (operation !== until.operation) return false;
+    this.#occurrences++;
+    return this.#occurrences === until.occurrence;
   }
 }

@@ -115,7 +115,7 @@ function consumerClient({ name, world }: PortOwner, clients: Clients, send: Send
 function producerClient({ name, world, topic }: PortOwner, clients: Clients, send: Send): ProducerClient {
   const producer = () => present(clients.producer, `producer of ${name}`);
   const deliver = async (event: string | null, getRecord: () => EnqueuedRecord) =>
-    void (await send(new ProduceCall(world, producer(), event, getRecord, false)));
+    void (await send(new ProduceCall(world, producer(), event, getRecord)));
   const enqueue = (record: NewRecord) => producer().enqueue({ record, timestamp: null });
   return {
     get topic() {

@@ -60,10 +60,10 @@ export class Process extends Participant<ProcessIncarnation> {
     super(world, spec, new Map(database ? [['', database]] : []), group);
   }
 
-  protected createLife({ consumer, connections, gate }: Incarnation): ProcessIncarnation {
+  protected createIncarnation({ consumer, connections, gate }: Incarnation): ProcessIncarnation {
     const { spec, world } = this;
     const database = this.databases.get('');
-    const produces = spec.topic !== null || spec.sendsTo.length > 0 || this.group?.deadLetter !== undefined;
+    const needsProducer = spec.topic !== null || spec.sendsTo.length > 0 || this.group?.deadLetter !== undefined;
     return {
       consumer,
       connections,
@@ -73,7 +73,7 @@ export class Process extends Participant<ProcessIncarnation> {
         spec.externalHandler && database
           ? new ProgramHost(world, spec, spec.externalHandler, database, this.group?.deadLetter)
           : null,
-      producer: produces ? new ProducerSession(world, spec.name, spec.producer) : null,
+      producer: needsProducer ? new ProducerSession(world, spec.name, spec.producer) : null,
       request: null,
       stream: { slot: null, position: 0 },
       ids: [],
@@ -91,7 +91,7 @@ export class Process extends Participant<ProcessIncarnation> {
 
   /** The external handler's host; null if the process is dead or runs a built-in program. */
   get host(): ProgramHost | null {
-    return this.life?.host ?? null;
+    return this.incarnation?.host ?? null;
   }
 
   override async end(state: 'crashed' | 'stopped'): Promise<void> {
@@ -109,16 +109,16 @@ export class Process extends Participant<ProcessIncarnation> {
   }
 
   get waiting(): boolean {
-    return this.life?.waiting ?? false;
+    return this.incarnation?.waiting ?? false;
   }
 
   seek(partition: number, offset: number, topic: string | null = null): void {
-    present(this.requireLife().consumer, `consumer of ${this.name}`).seek(partition, offset, topic);
+    present(this.requireIncarnation().consumer, `consumer of ${this.name}`).seek(partition, offset, topic);
   }
 
   /** The request that the process sends next; null unless it is paused. */
   get nextCall(): ServerCall | null {
-    return this.life?.pausedCall?.call ?? null;
+    return this.incarnation?.pausedCall?.call ?? null;
   }
 
   /** Whether the process can pause between `call` and its implicit commit. */
@@ -136,109 +136,113 @@ export class Process extends Participant<ProcessIncarnation> {
 
   /** The program's memory and the state of its clients, for inspection; null if the process is dead. */
   get volatileState(): VolatileState | null {
-    if (!this.life) return null;
-    const { memory, connections, stream, request, ids } = this.life;
+    if (!this.incarnation) return null;
+    const { memory, connections, stream, request, ids } = this.incarnation;
     return { memory, connection: connections.latest(), stream, request, ids };
   }
 
   /** Hands the process an incoming request. Null keeps the pending one. */
   submitRequest(request: Request | null): void {
-    if (request) this.requireLife().request = request;
+    if (request) this.requireIncarnation().request = request;
   }
 
   /** Runs the program until its unit of work ends, it dies, it has to wait, or it reaches the operation `until`. */
   async runUnit(plan: FaultPlan, until: Pause | null): Promise<UnitRunResult> {
-    const life = this.requireLife();
+    const incarnation = this.requireIncarnation();
     const { variant, programOptions } = this.program;
-    life.pause = until && new PauseCounter(until);
-    life.unit ??= new UnitOfWork(++this.#lastUnit, (send) =>
-      variant.unit(this.#buildPorts(life, send), life.memory, programOptions),
+    incarnation.pause = until && new PauseCounter(until);
+    incarnation.unit ??= new UnitOfWork(++this.#lastUnit, (send) =>
+      variant.unit(this.#buildPorts(incarnation, send), incarnation.memory, programOptions),
     );
-    return this.#runProgram(plan, life, life.unit);
+    return this.#runProgram(plan, incarnation, incarnation.unit);
   }
 
-  async #runProgram(plan: FaultPlan, life: ProcessIncarnation, unit: UnitOfWork): Promise<UnitRunResult> {
-    const { pause } = life;
+  async #runProgram(plan: FaultPlan, incarnation: ProcessIncarnation, unit: UnitOfWork): Promise<UnitRunResult> {
+    const { pause } = incarnation;
     for (;;) {
-      const signal: ProgramSignal = life.pausedCall ?? (await unit.next());
+      const signal: ProgramSignal = incarnation.pausedCall ?? (await unit.next());
       if (signal.kind === 'failed') throw signal.error;
       if (signal.kind === 'ended') {
         this.world.driverSessions.throwRefusal();
-        life.unit = null;
-        life.ids = [];
-        life.consumer?.waitInPoll();
+        incarnation.unit = null;
+        incarnation.ids = [];
+        incarnation.consumer?.waitInPoll();
         return signal.end;
       }
       const driverCall = signal.call instanceof DriverCall ? signal.call : null;
       if (!driverCall) assertDeclared(this.spec, signal.call);
       // Never pause twice before the same request.
-      const wasPaused = life.pausedCall !== null;
-      life.pausedCall = null;
-      if (!wasPaused && !driverCall?.isPassive && pause?.reaches(signal.call.name)) {
-        life.pausedCall = signal;
+      const wasPaused = incarnation.pausedCall !== null;
+      incarnation.pausedCall = null;
+      const mayPause = !wasPaused && !driverCall?.isPassive;
+      if (mayPause && pause?.reaches(signal.call.name)) {
+        incarnation.pausedCall = signal;
         return 'paused';
       }
       if (pause?.awaitsImplicitCommit && this.isAutocommitWrite(signal.call))
         signal.call.defersCommit = pause.reaches(IMPLICIT_COMMIT) && !plan.hasFaultFor(signal.call.name);
       await yieldIfDue();
-      const sender = this.createSender(life, {
+      const sender = this.createSender(incarnation, {
         unit: unit.number,
         onError: (error, operation) => this.#errorSources.set(error, operation),
       });
       let keepsRunning = false;
       const faults = driverCall?.isPassive ? new FaultPlan([]) : plan;
-      const result = await sendWithFault(this.world, sender, signal.call, faults, async (late) => {
-        if (!keepsRunning) await this.#resume(life, unit, signal, late, plan);
+      const result = await sendWithFault(this.world, sender, signal.call, faults, async (lateResult) => {
+        if (!keepsRunning) await this.#resume(incarnation, unit, signal, lateResult, plan);
       });
       if (result.kind === 'dead') return 'dead';
       // Only the program itself can release a lock that one of its connections holds.
-      keepsRunning = result.kind === 'waiting' && driverCall?.waitsForSender === true;
+      keepsRunning = result.kind === 'waiting' && driverCall?.isBlockedByOwnProgram === true;
       if (result.kind === 'waiting' && !keepsRunning) {
-        life.waiting = true;
+        incarnation.waiting = true;
         return 'waiting';
       }
-      life.pausedCall = await settleOrDeferCommit(signal, keepsRunning ? { kind: 'value', value: null } : result);
-      if (life.pausedCall) return 'paused';
+      incarnation.pausedCall = await settleOrDeferCommit(
+        signal,
+        keepsRunning ? { kind: 'value', value: null } : result,
+      );
+      if (incarnation.pausedCall) return 'paused';
     }
   }
 
   /** Continues the program after a late reply. */
   async #resume(
-    life: ProcessIncarnation,
+    incarnation: ProcessIncarnation,
     unit: UnitOfWork,
     signal: CallSignal,
     result: ClientResult,
     plan: FaultPlan,
   ): Promise<void> {
     // The drain can restart a process between the end of its lock wait and this call, which kills an external handler.
-    if (life.host && this.life !== life) return;
-    const { onResumed } = life;
-    life.waiting = false;
-    life.onResumed = null;
-    life.pausedCall = await settleOrDeferCommit(signal, result);
-    const end = life.pausedCall ? 'paused' : await this.#runProgram(plan, life, unit);
-    if (this.life !== life || !onResumed) return;
-    if (life.waiting) life.onResumed = onResumed;
+    if (incarnation.host && this.incarnation !== incarnation) return;
+    const { onResumed } = incarnation;
+    incarnation.waiting = false;
+    incarnation.onResumed = null;
+    incarnation.pausedCall = await settleOrDeferCommit(signal, result);
+    const end = incarnation.pausedCall ? 'paused' : await this.#runProgram(plan, incarnation, unit);
+    if (this.incarnation !== incarnation || !onResumed) return;
+    if (incarnation.waiting) incarnation.onResumed = onResumed;
     else await onResumed(end);
   }
 
   /** Calls `onResumed` once the waiting program has continued and its run has ended. A crash drops the callback. */
   whenResumed(onResumed: (end: UnitRunResult) => Promise<void>): void {
-    this.requireLife().onResumed = onResumed;
+    this.requireIncarnation().onResumed = onResumed;
   }
 
-  #buildPorts(life: ProcessIncarnation, send: (call: ServerCall) => Promise<unknown>): Ports {
+  #buildPorts(incarnation: ProcessIncarnation, send: (call: ServerCall) => Promise<unknown>): Ports {
     const { name, world, spec } = this;
     return {
-      ...createPorts({ name, world, topic: spec.topic }, life, send),
-      ownHandler: life.host?.handler(send),
+      ...createPorts({ name, world, topic: spec.topic }, incarnation, send),
+      ownHandler: incarnation.host?.handler(send),
       conclude: (record, outcome, error) => this.#reportOutcome(record, outcome, error),
     };
   }
 
   #reportOutcome(record: ConsumedRecord, outcome: Outcome, error: unknown): void {
     const source = typeof error === 'object' && error !== null ? this.#errorSources.get(error) : undefined;
-    present(this.requireLife().consumer, `consumer of ${this.name}`).conclude(record, outcome, this.#lastUnit, {
+    present(this.requireIncarnation().consumer, `consumer of ${this.name}`).conclude(record, outcome, this.#lastUnit, {
       errorFrom: error === undefined ? null : (source ?? 'other'),
       reason: source === undefined && error instanceof Error ? error.message : null,
     });

@@ -25,7 +25,7 @@ export interface ActorRequest {
 
 interface Context {
   readonly world: ParticipantWorld;
-  readonly life: ActorIncarnation;
+  readonly incarnation: ActorIncarnation;
   readonly scope: Scope;
   /** Stores a result under the step's `as` name, if it has one. */
   remember(value: MemoryValue): void;
@@ -36,7 +36,7 @@ type Requests = Iterable<ActorRequest | null>;
 
 /** One function per step type in `ACTOR_STEPS`. With `each`, it runs once per row or record. */
 const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, context: Context) => Requests } = {
-  *sql({ statement, session, operation }, { world, life, scope, remember }) {
+  *sql({ statement, session, operation }, { world, incarnation, scope, remember }) {
     const request: SqlRequest = {
       name: operation,
       statement: statement.text,
@@ -45,22 +45,22 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
       source: statement.source,
     };
     yield {
-      call: new SqlCall(world, life.connections.acquire(operation, session), request),
+      call: new SqlCall(world, incarnation.connections.acquire(operation, session), request),
       onReply: ({ columns, rows, rawRows = rows }: SqlResult) => remember({ kind: 'rows', columns, rows, rawRows }),
     };
   },
 
   *produce({ record, count }, context) {
-    const { producer } = context.life;
+    const { producer } = context.incarnation;
     for (let number = 1; number <= count; number++) {
       const prepared = producer.prepare(record, number, count, context.scope);
       const event = context.scope.eventIdOf(prepared.record);
-      const call = new ProduceCall(context.world, producer, event, () => producer.enqueue(prepared), false);
+      const call = new ProduceCall(context.world, producer, event, () => producer.enqueue(prepared));
       yield produceRequest(call, context);
     }
   },
 
-  *enqueue({ actor, record, count }, { life: { producer }, scope, remember }) {
+  *enqueue({ actor, record, count }, { incarnation: { producer }, scope, remember }) {
     for (let number = 1; number <= count; number++) {
       const enqueued = producer.enqueue(producer.prepare(record, number, count, scope));
       producer.recordQueued(actor, enqueued);
@@ -70,70 +70,65 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
   },
 
   *ack({ name, each }, context) {
-    const { producer } = context.life;
+    const { producer } = context.incarnation;
     for (const enqueued of evaluateQueued(name, each, context.scope)) {
       producer.client.checkInFlight(enqueued);
-      const call = new ProduceCall(
-        context.world,
-        producer,
-        context.scope.eventIdOf(enqueued.record),
-        () => enqueued,
-        true,
-      );
+      const event = context.scope.eventIdOf(enqueued.record);
+      const call = new ProduceCall(context.world, producer, event, () => enqueued, { staysQueued: true });
       yield produceRequest(call, context);
     }
   },
 
-  nack({ actor, name, each, error }, { life, scope }) {
-    for (const enqueued of evaluateQueued(name, each, scope)) life.producer.failQueued(actor, enqueued, error);
+  nack({ actor, name, each, error }, { incarnation, scope }) {
+    for (const enqueued of evaluateQueued(name, each, scope)) incarnation.producer.failQueued(actor, enqueued, error);
     return [];
   },
 
-  *fetch({ max, topic, partition }, { life, remember }) {
-    const consumer = requireConsumer(life);
+  *fetch({ max, topic, partition }, { incarnation, remember }) {
+    const consumer = requireConsumer(incarnation);
     yield {
       call: new FetchCall(consumer, max ?? consumer.client.config['max.poll.records'], { topic, partition }, 'many'),
       onReply(records: LogRecord[]) {
-        life.lastFetched = records.at(-1) ?? life.lastFetched;
+        incarnation.lastFetched = records.at(-1) ?? incarnation.lastFetched;
         remember({ kind: 'records', records });
       },
     };
   },
 
-  *'commit-offset'(step, { life, scope }) {
-    const consumer = requireConsumer(life);
+  *'commit-offset'(step, { incarnation, scope }) {
+    const consumer = requireConsumer(incarnation);
     for (const offset of evaluateOffsets(step, consumer, scope))
-      yield { call: new CommitOffsetCall(consumer, offset, step.metadata, step.async) };
+      yield { call: new CommitOffsetCall(consumer, offset, { metadata: step.metadata, async: step.async }) };
   },
 
-  seek({ topic, partition, offset }, { life, scope }) {
-    requireConsumer(life).seek(partition, evaluateNumber(offset, scope), topic);
+  seek({ topic, partition, offset }, { incarnation, scope }) {
+    requireConsumer(incarnation).seek(partition, evaluateNumber(offset, scope), topic);
     return [];
   },
 
-  *join(_step, { life }) {
-    yield { call: new JoinCall(requireConsumer(life)) };
+  *join(_step, { incarnation }) {
+    yield { call: new JoinCall(requireConsumer(incarnation)) };
   },
 
-  *leave(_step, { life }) {
-    yield { call: new LeaveCall(requireConsumer(life)) };
+  *leave(_step, { incarnation }) {
+    yield { call: new LeaveCall(requireConsumer(incarnation)) };
   },
 
   'init-transactions': transactionRequest,
 
-  'begin-transaction': ({ action, faults }, { life: { producer } }) =>
+  'begin-transaction': ({ action, faults }, { incarnation: { producer } }) =>
     faults.length > 0
       ? [{ call: beginCall(producer) }]
       : requestIfRefused(tryLocalCall(action, () => producer.beginTransaction(), producer.transactionState)),
 
-  *'send-offsets'(step, { life, scope }) {
-    const consumer = requireConsumer(life);
+  *'send-offsets'(step, { incarnation, scope }) {
+    const consumer = requireConsumer(incarnation);
     const offsets = [...evaluateOffsets(step, consumer, scope)].map((offset) => ({
       ...offset,
       metadata: step.metadata,
     }));
     const group = consumer.client.groupMetadata();
-    yield { call: new TransactionCall(life.producer, { name: 'send-offsets', group, offsets }) };
+    yield { call: new TransactionCall(incarnation.producer, { name: 'send-offsets', group, offsets }) };
   },
 
   'commit-transaction': transactionRequest,
@@ -150,9 +145,9 @@ export function isActorStep(step: Step): step is Step & ActorAction {
   return Object.hasOwn(actorSteps, step.action);
 }
 
-/** `word` repeats `step.action` so that TypeScript can match the step to its function. */
-export function runActorStep<W extends ActorStep>(word: W, step: Step & { action: W }, context: Context): Requests {
-  return actorSteps[word](step, context);
+/** `stepType` repeats `step.action` so that TypeScript can match the step to its function. */
+export function runActorStep<W extends ActorStep>(stepType: W, step: Step & { action: W }, context: Context): Requests {
+  return actorSteps[stepType](step, context);
 }
 
 function produceRequest(call: ProduceCall, { remember }: Context): ActorRequest {
@@ -166,13 +161,13 @@ function produceRequest(call: ProduceCall, { remember }: Context): ActorRequest 
 
 function transactionRequest(
   { action }: { readonly action: Exclude<TransactionOperation, 'send-offsets'> },
-  { life }: Context,
+  { incarnation }: Context,
 ): Requests {
-  return [{ call: new TransactionCall(life.producer, { name: action }) }];
+  return [{ call: new TransactionCall(incarnation.producer, { name: action }) }];
 }
 
-function setPaused(step: Step & { action: 'pause' | 'resume' }, { life }: Context): Requests {
-  return requestIfRefused(tryLocalCall(step.action, () => requireConsumer(life).setPaused(step.action, step)));
+function setPaused(step: Step & { action: 'pause' | 'resume' }, { incarnation }: Context): Requests {
+  return requestIfRefused(tryLocalCall(step.action, () => requireConsumer(incarnation).setPaused(step.action, step)));
 }
 
 function requestIfRefused(call: ServerCall | null): Requests {

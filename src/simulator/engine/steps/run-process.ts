@@ -14,12 +14,12 @@ export async function runOneUnit(
   origin: StepOrigin,
 ): Promise<void> {
   const onEnd = (end: UnitRunResult) => {
-    if (end === 'waiting') process.whenResumed(async (later) => onEnd(later));
+    if (end === 'waiting') process.whenResumed(async (laterEnd) => onEnd(laterEnd));
     // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
     else if (until && end !== 'paused' && end !== 'dead') {
       const { operation: subject, occurrence } = until;
-      const own = process.spec.externalHandler && ({ byExternalHandler: true } as const);
-      skipStep(process.world.recorder, { why: 'never-came', subject, occurrence, ...own }, origin);
+      const handlerFlag = process.spec.externalHandler && ({ byExternalHandler: true } as const);
+      skipStep(process.world.recorder, { why: 'never-came', subject, occurrence, ...handlerFlag }, origin);
     }
   };
   onEnd(await process.runUnit(plan, until));
@@ -42,19 +42,24 @@ export async function runUntilIdle(process: Process, plan: FaultPlan, origin: St
 export async function runUnits(process: Process, plan: FaultPlan): Promise<'busy' | 'idle' | 'endless'> {
   const recorder = process.world.recorder;
   let attempts = 0;
-  let stuckAt = '';
+  let lastUnresolvedRecord: string | null = null;
   for (let unit = 0; unit < limits.unitsPerStep; unit++) {
     if (process.state !== 'ready') return unit > 0 ? 'busy' : 'idle';
     const from = recorder.events.length;
     const end = await process.runUnit(plan, null);
     // A unit hit by a fault shows neither that the process is idle nor that it is stuck.
     const hadFault = recorder.events.slice(from).some((event) => event.kind === 'operation' && event.fault !== null);
-    if (end !== 'handled' && !(end === 'idle' && hadFault)) return unit > 0 ? 'busy' : 'idle';
+    const mayHaveMoreWork = end === 'handled' || (end === 'idle' && hadFault);
+    if (!mayHaveMoreWork) return unit > 0 ? 'busy' : 'idle';
     const concluded = end === 'handled' ? recorder.lastConcluded.get(process.name) : undefined;
-    const unresolved = concluded && !isApplied(concluded.outcome) && !hadFault ? recordName(concluded.record) : '';
-    attempts = unresolved !== '' && unresolved === stuckAt ? attempts + 1 : 1;
-    stuckAt = unresolved;
-    if (unresolved !== '' && attempts >= limits.attemptsPerRecord) return 'endless';
+    if (!concluded || isApplied(concluded.outcome) || hadFault) {
+      lastUnresolvedRecord = null;
+      continue;
+    }
+    const record = recordName(concluded.record);
+    attempts = record === lastUnresolvedRecord ? attempts + 1 : 1;
+    lastUnresolvedRecord = record;
+    if (attempts >= limits.attemptsPerRecord) return 'endless';
   }
   return 'endless';
 }

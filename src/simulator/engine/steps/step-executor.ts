@@ -46,10 +46,12 @@ export class StepExecutor {
     for (const process of processes) await runUnits(process, new FaultPlan([]));
     for (const process of processes) await process.restart();
     await this.world.settleGroups();
-    let busy = true;
-    for (let round = 0; busy && round < limits.drainRounds; round++) {
-      busy = false;
-      for (const process of processes) busy = (await runUnits(process, new FaultPlan([]))) === 'busy' || busy;
+    for (let round = 0; round < limits.drainRounds; round++) {
+      let foundWork = false;
+      for (const process of processes) {
+        if ((await runUnits(process, new FaultPlan([]))) === 'busy') foundWork = true;
+      }
+      if (!foundWork) break;
     }
   }
 

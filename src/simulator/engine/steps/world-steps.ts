@@ -102,13 +102,13 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
   },
 };
 
-/** `word` repeats `step.action` so that TypeScript can match the step to its function. */
+/** `stepType` repeats `step.action` so that TypeScript can match the step to its function. */
 export function runWorldStep<W extends WorldStep>(
-  word: W,
+  stepType: W,
   step: Step & { action: W },
   context: Context,
 ): StepCompletion {
-  return worldSteps[word](step, context);
+  return worldSteps[stepType](step, context);
 }
 
 const nodeStates = { stall: 'stalled', 'catch-up': 'running', stop: 'stopped', start: 'running' } as const;

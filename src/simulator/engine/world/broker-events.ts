@@ -15,12 +15,12 @@ export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[
   const events = broker.takeEvents();
   if (events.length === 0) return [];
   // A join or leave during a rebalance does not change the group's state, so the broker emits no `group-changed`.
-  const outdated = new Set<string>();
+  const outdatedGroups = new Set<string>();
   for (const event of events) {
-    if (event.kind === 'member-joined' || event.kind === 'member-removed') outdated.add(event.group);
-    if (event.kind === 'group-changed') outdated.delete(event.group);
+    if (event.kind === 'member-joined' || event.kind === 'member-removed') outdatedGroups.add(event.group);
+    if (event.kind === 'group-changed') outdatedGroups.delete(event.group);
   }
-  const views = outdated.size === 0 ? [] : broker.groups().filter(({ group }) => outdated.has(group));
+  const views = outdatedGroups.size === 0 ? [] : broker.groups().filter(({ group }) => outdatedGroups.has(group));
   const replicas = new ReplicaEvents(broker, world);
   return [
     ...events.flatMap((event) => [toTraceEvents(event, world), replicas.track(event)].flat()),
@@ -126,10 +126,13 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
 /** Decodes the assignments as Kafka's tools do. For an undeclared group, the trace tracks only the first topic. */
 function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
   const { group, state, generation, protocolType, protocolName } = view;
-  const isConsumers = protocolType === consumerProtocolType;
-  const assignments = view.members.map(({ assignment }) => (isConsumers ? decodeAssignment(assignment) : undefined));
+  const isConsumerGroup = protocolType === consumerProtocolType;
+  const assignments = view.members.map(({ assignment }) =>
+    isConsumerGroup ? decodeAssignment(assignment) : undefined,
+  );
   const info = world.groups.get(group);
-  const topic = info?.topic ?? assignments.flatMap((assignment) => [...(assignment?.keys() ?? [])])[0] ?? '';
+  const [firstAssignedTopic = ''] = assignments.flatMap((assignment) => (assignment ? [...assignment.keys()] : []));
+  const topic = info?.topic ?? firstAssignedTopic;
   const members = view.members.map(({ memberId, clientId, instanceId }, index): GroupMember => {
     const partitionsOf = (name: string) => assignments[index]?.get(name) ?? [];
     const partitions = partitionsOf(topic);
@@ -142,7 +145,7 @@ function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
     };
     return { ...member, partitions: [], ...former };
   });
-  const assignor = isConsumers && protocolName !== null && protocolName !== 'range' && { assignor: protocolName };
+  const assignor = isConsumerGroup && protocolName !== null && protocolName !== 'range' && { assignor: protocolName };
   return { kind: 'group-changed', group, state, generation, ...assignor, members };
 }
 

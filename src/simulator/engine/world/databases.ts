@@ -47,10 +47,10 @@ export async function createDatabase(
   if (replica) return async () => replica;
   const database = await runDefinition(spec, definition.sql, server);
   for (const binding of definition.bindings) checkBinding(spec, binding, database.initial);
-  return () => withRoles(spec, definition, database);
+  return () => assignRoles(spec, definition, database);
 }
 
-async function withRoles(spec: DatabaseSpec, definition: Definition, database: Database): Promise<CreatedDatabase> {
+async function assignRoles(spec: DatabaseSpec, definition: Definition, database: Database): Promise<CreatedDatabase> {
   const tables = database.initial;
   const bindings: RoleBinding[] = [];
   for (const binding of definition.bindings) bindings.push(await withTypedPendingValues(binding, spec, database));
@@ -90,7 +90,7 @@ export function buildDefinitions(
   variant: string | undefined,
 ): readonly (readonly [name: string, sql: string])[] | null {
   if (databases.some(({ replica }) => replica !== null)) return null;
-  return databases.map((spec) => [spec.name, withRows(spec, resolveSchema(spec, processes, variant).sql)]);
+  return databases.map((spec) => [spec.name, withSeedRows(spec, resolveSchema(spec, processes, variant).sql)]);
 }
 
 /** The variants that use a database may replace its built-in schema, and may add tables to any schema. */
@@ -99,23 +99,22 @@ export function resolveSchema(
   processes: readonly ProcessSpec[],
   variant: string | undefined,
 ): Definition {
-  const variants = processes
-    .filter(({ database }) => database === name)
-    .map((spec) => processVariant(spec, variant).variant);
+  const databaseUsers = processes.filter(({ database }) => database === name);
+  const variants = databaseUsers.map((spec) => processVariant(spec, variant).variant);
   const additions = [...new Set(variants.flatMap(({ addition }) => addition ?? []))];
-  const startSql = processes
-    .filter(({ database }) => database === name)
-    .flatMap((spec) => Object.values(programOf(spec).startSql?.(processVariant(spec, variant).programOptions) ?? {}));
-  const sql = (base: string) => [base, ...additions.map((addition) => addition.sql), ...startSql].join('\n');
-  if (schema.kind === 'custom') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
+  const startSql = databaseUsers.flatMap((spec) => {
+    const { programOptions } = processVariant(spec, variant);
+    return Object.values(programOf(spec).startSql?.(programOptions) ?? {});
+  });
+  const withAdditions = (base: string) => [base, ...additions.map((addition) => addition.sql), ...startSql].join('\n');
+  if (schema.kind === 'custom') return { sql: withAdditions(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
   // An external handler is written for the correct schema, even if a buggy variant shares its database.
-  const hasExternalHandler = processes.some(({ database, externalHandler }) => database === name && externalHandler);
-  const variantSchema = hasExternalHandler
-    ? undefined
-    : variants.flatMap((programVariant) => programVariant.schema ?? [])[0];
+  const hasExternalHandler = databaseUsers.some(({ externalHandler }) => externalHandler);
+  const variantSchema = hasExternalHandler ? undefined : variants.find((candidate) => candidate.schema)?.schema;
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
-  const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
-  return { sql: sql(definition.sql), bindings: bindings ?? base };
+  let defaultBindings = definition.bindings;
+  for (const addition of additions) if (addition.bindings) defaultBindings = addition.bindings(defaultBindings);
+  return { sql: withAdditions(definition.sql), bindings: bindings ?? defaultBindings };
 }
 
 function insertStatement({ table, columns, row }: SeedRow): string {
@@ -124,12 +123,12 @@ function insertStatement({ table, columns, row }: SeedRow): string {
   return `;INSERT INTO ${identifier(table)}${names} OVERRIDING SYSTEM VALUE VALUES (${values})`;
 }
 
-function withRows({ rows }: DatabaseSpec, schema: string): string {
+function withSeedRows({ rows }: DatabaseSpec, schema: string): string {
   return [schema, ...rows.map(insertStatement)].join('\n');
 }
 
 async function runDefinition(spec: DatabaseSpec, schema: string, server: DatabaseServer): Promise<Database> {
-  const definition = withRows(spec, schema);
+  const definition = withSeedRows(spec, schema);
   try {
     return await server.createDatabase(spec.name, definition);
   } catch (error) {
@@ -165,10 +164,10 @@ function toScenarioFailed(
   const isFromFile = statement.end <= file.length;
   const text = (isFromFile ? file : definition).slice(statement.start, statement.end);
   // PostgreSQL's position counts from the start of the whole definition.
-  const before = [...definition.slice(0, statement.start)].length;
+  const charactersBefore = [...definition.slice(0, statement.start)].length;
   const failedStatement = {
     text,
-    position: position === null ? null : position - before,
+    position: position === null ? null : position - charactersBefore,
     ...(isFromFile ? { isFromFile } : {}),
   };
   return new ScenarioFailed(subject, line, { kind: 'postgres', message }, failedStatement);
@@ -192,10 +191,11 @@ function fileLocation(
 function rowAt(rows: readonly SeedRow[], schema: string, offset: number): SeedRow | undefined {
   let end = schema.length;
   if (offset <= end) return undefined;
-  return rows.find((row) => {
-    end += 1 + insertStatement(row).length;
-    return offset <= end;
-  });
+  for (const row of rows) {
+    end += `\n${insertStatement(row)}`.length;
+    if (offset <= end) return row;
+  }
+  return undefined;
 }
 
 function checkBinding(spec: DatabaseSpec, binding: RoleBinding, tables: readonly TableRows[]): void {

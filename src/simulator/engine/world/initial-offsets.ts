@@ -4,8 +4,8 @@ import type { KafkaWorld } from './kafka-world.js';
 
 export function commitInitialOffsets(world: KafkaWorld, groups: readonly GroupSpec[]): void {
   const admin = new Admin(world.network);
-  for (const { name, topic: first, committed } of groups) {
-    for (const { topic = first, partition, offset } of committed)
+  for (const { name, topic: groupTopic, committed } of groups) {
+    for (const { topic = groupTopic, partition, offset } of committed)
       admin.commitOffset(name, topic, partition, offset, world.now());
   }
   world.recordKafkaEvents();

@@ -36,19 +36,20 @@ function consumerInfo(
   if (!consumer) return { partitions: [] };
   const { partitions, config } = consumer;
   const isolation = config['isolation.level'] === 'read_committed' && ({ readsCommitted: true } as const);
-  const read = branches[0]?.groups.find(({ name }) => name === consumer.group)?.topics;
-  if (!partitions || !read) return { partitions, ...isolation };
-  const lists = read.map((topic) => {
+  const groupTopics = branches[0]?.groups.find(({ name }) => name === consumer.group)?.topics;
+  if (!partitions || !groupTopics) return { partitions, ...isolation };
+  const partitionsIn = (topic: string | undefined) => {
     const count = topics.find(({ name }) => name === topic)?.partitions ?? 0;
-    return [topic, partitions.filter((partition) => partition < count)] as const;
-  });
-  return { partitions: lists[0]?.[1] ?? [], byTopic: Object.fromEntries(lists), ...isolation };
+    return partitions.filter((partition) => partition < count);
+  };
+  const byTopic = Object.fromEntries(groupTopics.map((topic) => [topic, partitionsIn(topic)]));
+  return { partitions: partitionsIn(groupTopics[0]), byTopic, ...isolation };
 }
 
 function processInfo(spec: ProcessSpec, override: string | undefined, scenario: Scenario): ParticipantInfo {
   const { variant, programOptions } = processVariant(spec, override);
   const topic = scenario.topics.find(({ name }) => name === spec.topic);
-  const records = (programOptions.publishes ?? 'one-record') as RecordsPerRow;
+  const recordsPerRow = (programOptions.publishes ?? 'one-record') as RecordsPerRow;
   return {
     name: spec.name,
     program: spec.program,
@@ -57,7 +58,10 @@ function processInfo(spec: ProcessSpec, override: string | undefined, scenario: 
     database: spec.database,
     ...consumerInfo(spec.consumer, scenario),
     claims: variant.claims,
-    ...(topic && records !== 'one-record' && { publishes: { topic: topic.name, eventId: topic.eventId, records } }),
+    ...(topic &&
+      recordsPerRow !== 'one-record' && {
+        publishes: { topic: topic.name, eventId: topic.eventId, records: recordsPerRow },
+      }),
   };
 }
 

@@ -19,8 +19,9 @@ export async function withTypedPendingValues(
   const session = database.session('pending values');
   const typed: SqlValue[][] = [];
   try {
-    for (const [at, column] of pendingColumns.entries()) {
-      const values = (pendingValues[at] ?? []).map((value) => (value === null ? 'NULL' : literal(value)));
+    for (const [index, column] of pendingColumns.entries()) {
+      const values = (pendingValues[index] ?? []).map((value) => (value === null ? 'NULL' : literal(value)));
+      // The empty first SELECT gives the union the column's type.
       const selects = [`SELECT ${identifier(column)} FROM ${identifier(table)} WHERE false`, ...values];
       const { answer } = await session.execute(selects.join(' UNION ALL SELECT '));
       if (answer.kind === 'error') {

@@ -85,9 +85,9 @@ function toChangeEvents(
 ): ReplicasChanged[] {
   const { topic, partition, end, latest } = touched;
   const { leader, leaderEpoch, heldAt } = view;
-  const replicas = view.replicas.map(({ node, end: own, isInSync, state }) => ({
+  const replicas = view.replicas.map(({ node, end: replicaEnd, isInSync, state }) => ({
     broker: node,
-    logEnd: own ?? end,
+    logEnd: replicaEnd ?? end,
     inSync: isInSync,
     state,
   }));
@@ -100,18 +100,19 @@ function toChangeEvents(
     highWatermark: heldAt ?? end,
     replicas,
   } as const;
-  if (latest && JSON.stringify({ ...state, change: latest.change }) === JSON.stringify(latest)) return [];
-  touched.latest = { ...state, change: mainChange(state, latest, election) };
+  const isUnchanged = latest && JSON.stringify({ ...state, change: latest.change }) === JSON.stringify(latest);
+  if (isUnchanged) return [];
+  touched.latest = { ...state, change: classifyChange(state, latest, election) };
   return [touched.latest];
 }
 
-function mainChange(
-  now: Omit<ReplicasChanged, 'change'>,
+function classifyChange(
+  after: Omit<ReplicasChanged, 'change'>,
   before: ReplicasChanged | null,
   election: 'clean' | 'unclean' | null,
 ): ReplicasChanged['change'] {
   if (election !== null) return election === 'clean' ? 'election' : 'unclean-election';
   if (!before) return 'progress';
-  if (now.leader === null && before.leader !== null) return 'offline';
-  return inSyncBrokers(now).join() === inSyncBrokers(before).join() ? 'progress' : 'in-sync';
+  if (after.leader === null && before.leader !== null) return 'offline';
+  return inSyncBrokers(after).join() === inSyncBrokers(before).join() ? 'progress' : 'in-sync';
 }

@@ -30,7 +30,9 @@ export class Replication {
   /** Returns the commit's position if the database has a replica. */
   addCommit(database: string): Pick<RowsCommitted, 'position'> {
     const commits = this.#commits.get(database);
-    return commits ? { position: commits.push(this.now()) } : {};
+    if (!commits) return {};
+    commits.push(this.now());
+    return { position: commits.length };
   }
 
   /** When a replica with a fixed lag next replays a commit; null if none does by `limit`. */
@@ -56,9 +58,9 @@ export class Replication {
   /** Replays `commits` commits, or all if null. Returns false and does nothing if none or too few are pending. */
   async replay(name: string, commits: number | null): Promise<boolean> {
     const standby = present(this.#standbys.get(name), `replica ${name}`);
-    const left = this.#commitsOf(standby).length - standby.position;
-    if (left === 0 || (commits ?? 0) > left) return false;
-    await this.#replayCommits(standby, commits ?? left);
+    const pendingCommits = this.#commitsOf(standby).length - standby.position;
+    if (pendingCommits === 0 || (commits ?? 0) > pendingCommits) return false;
+    await this.#replayCommits(standby, commits ?? pendingCommits);
     return true;
   }
 

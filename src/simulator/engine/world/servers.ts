@@ -169,11 +169,13 @@ export class Servers implements ProcessWorld {
     await postgres?.reset();
     for (const { name, partitions, config, replicas } of topics)
       this.broker.createTopic(name, partitions, config, this.#clock, replicas);
-    const defined: (() => Promise<CreatedDatabase>)[] = [];
+    const roleAssignments: (() => Promise<CreatedDatabase>)[] = [];
     const created: CreatedDatabase[] = [];
     for (const spec of databases)
-      defined.push(await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication));
-    for (const withRoles of defined) created.push(await withRoles());
+      roleAssignments.push(
+        await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication),
+      );
+    for (const assignRoles of roleAssignments) created.push(await assignRoles());
     for (const { database } of created) this.#databases.set(database.name, database);
     return created;
   }

@@ -59,12 +59,12 @@ export class Slots {
   /** Whole transactions after `position`, up to `maxRows` outbox rows. The first one may exceed that limit. */
   commitsAfter(database: string, position: number, maxRows: number): CommittedTransaction[] {
     const found: CommittedTransaction[] = [];
-    let room = maxRows;
+    let remainingRows = maxRows;
     for (const [index, commit] of this.#commitsOf(database).entries()) {
       if (index < position) continue;
       const inserted = this.#insertedBy(commit);
-      if (found.length > 0 && inserted.length > room) break;
-      room -= inserted.length;
+      if (found.length > 0 && inserted.length > remainingRows) break;
+      remainingRows -= inserted.length;
       found.push({ position: index + 1, rows: inserted });
     }
     return found;

@@ -12,16 +12,17 @@ export function nextTimeout(connections: Iterable<Connection>, limit: Instant): 
 /** Cancels the statements and ends the sessions whose timeouts have expired. */
 export async function fireTimeouts(world: OperationWorld, connections: Iterable<Connection>): Promise<void> {
   const { lockWaits, recorder } = world;
-  const expired = ({ timeout }: Connection) => (timeout && timeout.instant <= world.now() ? timeout : null);
+  const expiredTimeoutOf = ({ timeout }: Connection) => (timeout && timeout.instant <= world.now() ? timeout : null);
   for (const connection of [...connections]) {
     // A statement that acquired its lock at this same instant is no longer waiting.
-    if (expired(connection) && lockWaits.hasResult(connection.session)) lockWaits.recordResults();
-    const timeout = expired(connection);
+    if (expiredTimeoutOf(connection) && lockWaits.hasResult(connection.session)) lockWaits.recordResults();
+    const timeout = expiredTimeoutOf(connection);
     if (!timeout) continue;
     await connection.timeOut(timeout);
     lockWaits.recordResults();
     if (timeout.ends === 'statement') continue;
     const { owner } = connection;
+    // The connection's name is the owner's, followed by a dot and the session name unless that is empty.
     const name = connection.name.slice(owner.length + 1);
     recorder.emit({ kind: 'session-ended', actor: owner, session: name, timeout: timeout.setting });
   }

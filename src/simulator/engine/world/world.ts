@@ -67,17 +67,16 @@ export class World extends Servers {
   /** Whether another participant connects to the database of this participant's session. */
   sharesDatabase(name: string, session = ''): boolean {
     const database = this.participant(name).databases.get(session);
-    return [...this.processes.values(), ...this.#actors.values()].some(
+    return this.#participants().some(
       (other) => other.name !== name && [...other.databases.values()].some((candidate) => candidate === database),
     );
   }
 
   /** The participants that have an open transaction or wait for a reply. */
   unfinishedParticipants(): string[] {
-    const waiting = [...this.processes.values(), ...this.#actors.values()].filter(({ waiting }) => waiting);
-    return [
-      ...new Set([...this.connectionsInTransaction().map(({ owner }) => owner), ...waiting.map(({ name }) => name)]),
-    ];
+    const waiting = this.#participants().flatMap(({ name, waiting }) => (waiting ? [name] : []));
+    const inTransaction = this.connectionsInTransaction().map(({ owner }) => owner);
+    return [...new Set([...inTransaction, ...waiting])];
   }
 
   /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
@@ -123,18 +122,20 @@ export class World extends Servers {
     const limit = this.now() + limits.settlingMilliseconds;
     const memberStates = () =>
       [...this.processes.values()].flatMap(({ consumer }) => consumer?.client.membershipState ?? []);
-    const unsettled = () => memberStates().some((state) => state !== 'stable');
-    for (
-      let due = this.network.nextInstant(limit);
-      unsettled() && due !== null;
-      due = this.network.nextInstant(limit)
-    ) {
+    for (;;) {
+      const due = this.network.nextInstant(limit);
+      const isSettled = memberStates().every((state) => state === 'stable');
+      if (isSettled || due === null) return;
       await this.advance(Math.max(0, due - this.now()));
     }
   }
 
+  #participants(): (Process | Actor)[] {
+    return [...this.processes.values(), ...this.#actors.values()];
+  }
+
   #consumers(): ConsumerSession[] {
-    return [...this.processes.values(), ...this.#actors.values()].flatMap(({ consumer }) => consumer ?? []);
+    return this.#participants().flatMap(({ consumer }) => consumer ?? []);
   }
 
   async #build(): Promise<void> {
