@@ -139,9 +139,10 @@ export async function explore(
   const cachingServer = new CachingServer(server, findUnusedSurrogateKeys(setup.scenario));
   const explorer = await Explorer.open(setup, cachingServer, bound);
   const { root, space, played } = explorer;
-  for (let more = true; more && space.size < limits.explore.states; ) {
+  let hasMore = true;
+  while (hasMore && space.size < limits.explore.states) {
     if (await shouldStop({ played: played.schedules, states: space.size, foundViolation: space.foundViolation })) break;
-    more = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
+    hasMore = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
   }
   const states = postOrder(root);
   const ends = countSchedules(root, states);
@@ -154,14 +155,14 @@ export async function explore(
   return {
     ...summarizeGraph(setup, bound, root, states, ends, counterexample),
     ...(stall && { stall }),
-    complete: root.done && space.refused.size === 0 && space.endless === 0,
+    complete: root.done && space.refused.size === 0 && space.endlessPaths === 0,
     hitStateLimit: !root.done && space.size >= limits.explore.states,
     states: space.size,
     played: played.schedules,
     queries: cachingServer.queries,
     refused: space.refused,
     skipsInnerRaces: explorer.innerRaces.found,
-    endless: space.endless,
+    endless: space.endlessPaths,
   };
 }
 
@@ -187,7 +188,7 @@ export function summarizeGraph(
     states,
     actorCallSites(setup),
   );
-  const timeUse = setup.time.matters ? 'explored' : 'unread';
+  const timeUse = setup.time.isClockRead ? 'explored' : 'unread';
   const expectedVerdict = runsBuggyVariant(setup) ? 'breaks' : 'holds';
   return {
     base,

@@ -22,35 +22,43 @@ export interface ExploredActor {
 
 /** Describes the explored actors, except those that only produce input records. */
 export function exploredActors({ base, script, plans }: RunSetup): ExploredActor[] {
-  const written = selectedBranch(base).steps;
-  return [...plans].flatMap(([name, { role, joins }]) => {
-    const steps = (script.steps.get(name) ?? []).map(({ index }) => present(written[index], 'step'));
-    const found = [
-      ['fixedOffset', steps.find(commitsFixedOffset)],
-      ['ignoredConflict', steps.find((step, at) => ignoresConflict(step, steps[at + 1]))],
-    ] as const;
-    const consumes = steps.some(({ action }) => action === 'fetch');
-    const hints = found.flatMap(([kind, step]) => (step && consumes ? { kind, line: step.line } : []));
-    const missesFaults = joins || (role === null && steps.some(({ faults }) => faults.length > 0));
-    return steps.every((step) => (faultableOperation(step) ?? 'produce') === 'produce')
-      ? []
-      : { name, role, missesFaults, joins, hints };
+  const originalSteps = selectedBranch(base).steps;
+  return [...plans].flatMap(([name, { role, hasJoinStep }]) => {
+    const steps = (script.steps.get(name) ?? []).map(({ index }) => present(originalSteps[index], 'step'));
+    if (steps.every(onlySuppliesInput)) return [];
+    const isConsumer = steps.some(({ action }) => action === 'fetch');
+    const missesFaults = hasJoinStep || (role === null && steps.some(({ faults }) => faults.length > 0));
+    return { name, role, missesFaults, joins: hasJoinStep, hints: isConsumer ? findHints(steps) : [] };
   });
+}
+
+function onlySuppliesInput(step: Step): boolean {
+  const operation = faultableOperation(step);
+  return operation === null || operation === 'produce';
+}
+
+function findHints(steps: readonly Step[]): ExploredActor['hints'] {
+  const hints: ExploredActor['hints'][number][] = [];
+  const fixedOffset = steps.find(commitsFixedOffset);
+  if (fixedOffset) hints.push({ kind: 'fixedOffset', line: fixedOffset.line });
+  const ignoredConflict = steps.find((step, index) => ignoresConflict(step, steps[index + 1]));
+  if (ignoredConflict) hints.push({ kind: 'ignoredConflict', line: ignoredConflict.line });
+  return hints;
 }
 
 /** Maps each actor step, by its index in the original branch, to its row in the fault matrix. */
 export function actorCallSites({ base, script }: RunSetup): Map<number, CallSite> {
-  const written = selectedBranch(base).steps;
+  const originalSteps = selectedBranch(base).steps;
   const sites = new Map<number, CallSite>();
   for (const [program, steps] of script.steps) {
-    const counts = new Map<string, number>();
+    const countsByLabel = new Map<string, number>();
     for (const { index, step } of steps) {
       const operation = faultableOperation(step);
       if (operation === null) continue;
       const label = stepLabel(step);
-      const occurrence = (counts.get(label) ?? 0) + 1;
-      counts.set(label, occurrence);
-      const { line } = present(written[index], 'step');
+      const occurrence = (countsByLabel.get(label) ?? 0) + 1;
+      countsByLabel.set(label, occurrence);
+      const { line } = present(originalSteps[index], 'step');
       sites.set(index, { program, operation, occurrence, step: { number: index + 1, line, label } });
     }
   }

@@ -53,7 +53,8 @@ export function applyReplayToken(
   if (hash !== currentHash && !isReworded) return { problem: 'other-scenario' };
   const payload = unpack(packed);
   // A lesson that has gained branches keeps its original steps in the first one.
-  const branch = payload?.branch ?? (isReworded ? (scenario.branches[0]?.name ?? null) : null);
+  const firstBranch = scenario.branches[0]?.name ?? null;
+  const branch = payload?.branch ?? (isReworded ? firstBranch : null);
   if (!payload || !scenario.branches.some(({ name }) => name === branch)) return { problem: 'no-token' };
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
   const { variant, processes, violates } = payload;
@@ -74,13 +75,16 @@ export function applyReplayToken(
   }
 }
 
+/** Matches `billing` in `billing: ...` and in `billing.session: ...`. */
+const leadingParticipantName = /^[^:.]+/;
+
 function withCurrentNames({ steps, without }: Schedule, scenario: Scenario): Schedule {
   const rename = (name: string) => toCurrentName(name, scenario);
   return {
     steps: steps.map((step) => {
       if ('crash' in step) return { ...step, crash: rename(step.crash) };
       if ('restart' in step) return { ...step, restart: rename(step.restart) };
-      return 'yaml' in step ? { ...step, yaml: step.yaml.replace(/^[^:.]+/, rename) } : step;
+      return 'yaml' in step ? { ...step, yaml: step.yaml.replace(leadingParticipantName, rename) } : step;
     }),
     without: { ...without, actors: without.actors?.map(rename) ?? [] },
   };

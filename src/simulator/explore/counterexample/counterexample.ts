@@ -8,7 +8,8 @@ import type { EvidenceCode } from '../../invariants/registry.js';
 import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { Scenario, Step } from '../../scenario/scenario.js';
+import type { TraceEvent } from '../../trace/event.js';
 import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
 import type { TimeDependence } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
@@ -83,15 +84,17 @@ export async function shrink(
   if (first === 'refused') return null;
   assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
   if (!(await isCounterexample(schedule))) return null;
-  for (let next: Schedule | null = schedule; next; ) {
-    schedule = next;
-    next = null;
-    for (const smaller of shrinkCandidates(schedule, setup, hasBuggyVariant)) {
-      if (signal?.aborted) break;
-      if (!(await isCounterexample(smaller))) continue;
-      next = smaller;
-      break;
+  const findSmaller = async () => {
+    for (const candidate of shrinkCandidates(schedule, setup, hasBuggyVariant)) {
+      if (signal?.aborted) return null;
+      if (await isCounterexample(candidate)) return candidate;
     }
+    return null;
+  };
+  for (;;) {
+    const smaller = await findSmaller();
+    if (!smaller) break;
+    schedule = smaller;
   }
   const found = await toScenario(base, schedule, server);
   assert(found, `a counterexample of ${base.scenario.id} is not reproducible`);
@@ -105,11 +108,9 @@ export async function shrink(
 function commitsInDrain({ trace, invariants }: Run): boolean {
   const start = trace.findIndex(({ kind }) => kind === 'drain-began');
   const inDrain = start < 0 ? [] : trace.slice(start);
-  const isOmitted = invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'not-exercised');
-  return inDrain.some(
-    (event) =>
-      (event.kind === 'operation' && event.name === IMPLICIT_COMMIT) || (isOmitted && event.kind === 'rows-committed'),
-  );
+  if (inDrain.some((event) => event.kind === 'operation' && event.name === IMPLICIT_COMMIT)) return true;
+  const omitsDrain = invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'not-exercised');
+  return omitsDrain && inDrain.some(({ kind }) => kind === 'rows-committed');
 }
 
 /**
@@ -138,7 +139,8 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
     const { until, ...rest } = step;
     if (until) yield { steps: steps.with(index, rest), without };
   }
-  for (const kind of mayDropScript ? removableDefinitions : []) {
+  if (!mayDropScript) return;
+  for (const kind of removableDefinitions) {
     const removed = without[kind] ?? [];
     for (const { name } of scenario[kind]) {
       if (!removed.includes(name)) yield { steps, without: { ...without, [kind]: [...removed, name] } };
@@ -239,17 +241,28 @@ function findStepErrors({ trace, branch }: Run, number: number): readonly string
   const step = branch.steps[number - 1];
   if (!step || !('actor' in step)) return null;
   const events = trace.slice(trace.findIndex((event) => event.kind === 'step-began' && event.step === number));
-  // After a lock wait, `each` sends its statement during later steps.
-  const sentIds = new Set<number>();
-  for (const event of events.slice(1)) {
-    if (step.action !== 'sql') break;
-    const later = event.kind === 'step-began' ? branch.steps[event.step - 1] : undefined;
-    if (later?.action === 'sql' && later.actor === step.actor && later.statement.source === step.statement.source)
-      break;
-    if (event.kind === 'operation' && !event.arrived && event.subject === step.statement.source) sentIds.add(event.id);
-  }
+  const sentIds = step.action === 'sql' ? findStatementIds(step, events.slice(1), branch.steps) : new Set<number>();
   const operations = findStepOperations(step, events, sentIds);
   return unexpectedErrors(step, operations).length === 0 ? null : operations.map(({ error }) => error?.code ?? '-');
+}
+
+/**
+ * Returns the ids of the operations that sent the step's statement. After a lock wait, `each` sends it during later
+ * steps, so the search continues until the same actor has another step with that statement.
+ */
+function findStatementIds(
+  { actor, statement }: Step & { readonly action: 'sql' },
+  events: readonly TraceEvent[],
+  steps: readonly Step[],
+): Set<number> {
+  const repeatsStatement = (step: Step | undefined) =>
+    step?.action === 'sql' && step.actor === actor && step.statement.source === statement.source;
+  const ids = new Set<number>();
+  for (const event of events) {
+    if (event.kind === 'step-began' && repeatsStatement(steps[event.step - 1])) break;
+    if (event.kind === 'operation' && !event.arrived && event.subject === statement.source) ids.add(event.id);
+  }
+  return ids;
 }
 
 /**
@@ -260,6 +273,9 @@ export function countFaults(step: ScheduledStep): number {
   const count = 'faults' in step ? (step.faults?.length ?? 0) : 0;
   return step.interrupted ? Math.min(count, 1) : count;
 }
+
+const maxIdLength = 64;
+const manualRunSuffix = '-by-hand';
 
 /** Writes a schedule as a YAML scenario. `end` holds the final expectations. Pass `description` for a file to save. */
 export function scheduleToYaml(
@@ -275,14 +291,14 @@ export function scheduleToYaml(
   const script = { steps, without, end, ...description, withoutComments: description !== undefined };
   if (base.asWritten) {
     return generateScenarioYaml(base, {
-      id: `${scenario.id.slice(0, 56)}-by-hand`,
+      id: `${scenario.id.slice(0, maxIdLength - manualRunSuffix.length)}${manualRunSuffix}`,
       title: { en: `${scenario.id}, manual run`, ru: `${scenario.id}, ручной прогон` },
       teaches: { en: `Violated: ${violatedText}.`, ru: `Нарушено: ${violatedText}.` },
       ...script,
     });
   }
   return generateScenarioYaml(base, {
-    id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, 64),
+    id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, maxIdLength),
     title: { en: `How ${subject} breaks`, ru: `Как ломается ${subject}` },
     teaches: { en: `This schedule violates ${violatedText}.`, ru: `Этот прогон нарушает ${violatedText}.` },
     ...script,

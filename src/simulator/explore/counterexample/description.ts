@@ -6,7 +6,7 @@ import type { Scenario, Step } from '../../scenario/scenario.js';
 export type Description = Pick<ScenarioScript, 'title' | 'teaches'>;
 
 const en = {
-  byHand: (id: string) => `${id}, manual run`,
+  manualRun: (id: string) => `${id}, manual run`,
   breaks: (name: string) => `How ${name} breaks`,
   origin: (id: string, branch: string | null) => `Based on ${id}${branch === null ? '' : `, branch ${branch}`}.`,
   variants: 'Variants',
@@ -19,7 +19,7 @@ const en = {
 };
 
 const ru: typeof en = {
-  byHand: (id) => `${id}, ручной прогон`,
+  manualRun: (id) => `${id}, ручной прогон`,
   breaks: (name) => `Как ломается ${name}`,
   origin: (id, branch) => `На основе ${id}${branch === null ? '' : `, ветка ${branch}`}.`,
   variants: 'Варианты',
@@ -38,9 +38,9 @@ export function describeRun(base: BaseScenario, { processes }: Scenario, { branc
   const isChecked = invariants.some(({ verdict }) => verdict === 'holds');
   return {
     title: inBothLanguages((words) => {
-      const [only, ...others] = branch.steps.flatMap((step) => describeFaults(step, words));
-      const title = base.asWritten ? words.byHand(id) : words.breaks(base.variant ?? id);
-      return only && others.length === 0 ? `${title} (${only})` : title;
+      const faults = branch.steps.flatMap((step) => describeFaults(step, words));
+      const title = base.asWritten ? words.manualRun(id) : words.breaks(base.variant ?? id);
+      return faults.length === 1 ? `${title} (${faults[0]})` : title;
     }),
     teaches: inBothLanguages((words) => {
       const variants = processes.map(({ name, variant }) => `${variant} (${name})`);

@@ -4,30 +4,50 @@ import type { WorldState } from '../../trace/world-state.js';
 
 /** Tables, offsets, logs and effects, in the form of a scenario's final expectations. */
 export function describeFinalState(world: WorldState): Readonly<Record<string, unknown>> {
-  const tables = [...world.databases].flatMap(([database, all]) =>
-    [...all].map(
-      ([table, stored]) => [`${database}.${table}`, [...stored.rows()].map(({ values }) => values)] as const,
-    ),
-  );
-  const logs = [...world.partitions].map(([topic, all]) => {
-    return [topic, Object.fromEntries(all.map((log) => [log.partition, log.recordsAndMarkers.map(describeLogEntry)]))];
-  });
-  const offsets = [...world.groups.values()].flatMap((group) => {
-    const topics = topicsOf(group).flatMap((topic) => {
-      const committed = (world.partitions.get(topic) ?? []).flatMap(({ partition }) => {
-        const offset = world.committed(group.name, topic, partition);
-        return offset === null ? [] : [[partition, offset] as const];
-      });
-      return committed.length === 0 ? [] : [[topic, Object.fromEntries(committed)] as const];
-    });
-    return topics.length === 0 ? [] : [[group.name, Object.fromEntries(topics)] as const];
-  });
   return {
-    tables: Object.fromEntries(tables),
-    offsets: Object.fromEntries(offsets),
-    log: Object.fromEntries(logs),
+    tables: describeTables(world),
+    offsets: describeOffsets(world),
+    log: describeLogs(world),
     ledger: world.ledger.map(({ effect, event }) => [effect, event]),
   };
+}
+
+function describeTables(world: WorldState): Record<string, unknown> {
+  const rowsByTable = new Map<string, unknown>();
+  for (const [database, tables] of world.databases) {
+    for (const [table, stored] of tables) {
+      const rows = [...stored.rows()].map(({ values }) => values);
+      rowsByTable.set(`${database}.${table}`, rows);
+    }
+  }
+  return Object.fromEntries(rowsByTable);
+}
+
+function describeLogs(world: WorldState): Record<string, unknown> {
+  const logsByTopic = new Map<string, unknown>();
+  for (const [topic, logs] of world.partitions) {
+    const entriesByPartition = logs.map((log) => [log.partition, log.recordsAndMarkers.map(describeLogEntry)]);
+    logsByTopic.set(topic, Object.fromEntries(entriesByPartition));
+  }
+  return Object.fromEntries(logsByTopic);
+}
+
+/** The committed offsets by group, topic and partition. Groups and topics without any are omitted. */
+function describeOffsets(world: WorldState): Record<string, unknown> {
+  const byGroup = new Map<string, unknown>();
+  for (const group of world.groups.values()) {
+    const byTopic = new Map<string, unknown>();
+    for (const topic of topicsOf(group)) {
+      const byPartition = new Map<number, number>();
+      for (const { partition } of world.partitions.get(topic) ?? []) {
+        const offset = world.committed(group.name, topic, partition);
+        if (offset !== null) byPartition.set(partition, offset);
+      }
+      if (byPartition.size > 0) byTopic.set(topic, Object.fromEntries(byPartition));
+    }
+    if (byTopic.size > 0) byGroup.set(group.name, Object.fromEntries(byTopic));
+  }
+  return Object.fromEntries(byGroup);
 }
 
 function describeLogEntry(entry: StoredRecord | StoredMarker): unknown {

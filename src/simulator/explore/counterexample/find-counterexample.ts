@@ -23,14 +23,14 @@ export async function findCounterexample(
   signal: AbortSignal | undefined,
 ): Promise<Counterexample | null> {
   const violatedAtEnds = states.flatMap(({ violated }) => violated ?? []);
-  for (const wanted of groupByImpact(setup, violatedAtEnds)) {
-    for (const moves of candidatePaths(setup, root, states, wanted, signal)) {
+  for (const targetInvariants of groupByImpact(setup, violatedAtEnds)) {
+    for (const moves of candidatePaths(setup, root, states, targetInvariants, signal)) {
       const run = await startRun(setup, cachingServer);
       const recorder = new ScheduleRecorder(run);
       for (const move of moves) await recorder.take(move);
       const steps = recorder.steps();
       // Stopping early can itself violate an invariant, so accept only violations that a complete schedule has too.
-      const verdict = (await finishAndCheck(run)).verdicts.find(({ name }) => wanted.includes(name));
+      const verdict = (await finishAndCheck(run)).verdicts.find(({ name }) => targetInvariants.includes(name));
       if (!verdict) continue;
       cachingServer.release();
       const violation = { invariant: verdict.name, reason: verdict.evidence[0]?.code };
@@ -49,16 +49,17 @@ function* candidatePaths(
   setup: RunSetup,
   root: State,
   states: readonly State[],
-  wanted: readonly string[],
+  targetInvariants: readonly string[],
   signal?: AbortSignal,
 ): Generator<readonly Move[]> {
   const violated = violatedWithoutFaults(states);
-  const isEnd = (state: State) => wanted.some((name) => state.violated?.includes(name));
-  const leadsToEnd = (state: State) => wanted.some((name) => violated.get(state)?.has(name));
+  const isEnd = (state: State) => targetInvariants.some((name) => state.violated?.includes(name));
+  const leadsToEnd = (state: State) => targetInvariants.some((name) => violated.get(state)?.has(name));
   let tries = 0;
   for (const moves of shortestPaths(root, runsBuggyVariant(setup) ? leadsToEnd : isEnd)) {
     yield moves;
-    if (!signal?.aborted && ++tries < limits.explore.counterexampleCandidates) continue;
+    tries++;
+    if (!signal?.aborted && tries < limits.explore.counterexampleCandidates) continue;
     const [toEnd] = shortestPaths(root, isEnd);
     if (toEnd) yield toEnd;
     return;

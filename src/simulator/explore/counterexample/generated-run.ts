@@ -45,9 +45,9 @@ export function omitsNeededAdvance(
   shorter: readonly ScheduledStep[],
   { invariants }: Run,
 ): boolean {
-  const countIn = (all: readonly ScheduledStep[]) => all.filter((step) => isAdvance(setup, step)).length;
+  const countAdvances = (all: readonly ScheduledStep[]) => all.filter((step) => isAdvance(setup, step)).length;
   return (
-    countIn(shorter) < countIn(steps) &&
+    countAdvances(shorter) < countAdvances(steps) &&
     invariants.some((invariant) => invariant.name === 'drained' && invariant.verdict === 'violated')
   );
 }

@@ -9,12 +9,13 @@ const earlyWarnings: readonly InvariantName[] = [
   'repository-contract',
 ];
 
-/**
- * Ranks a violation by how clearly it shows the impact: 0 for incorrect data, 1 for stuck work, 2 for an early warning.
- */
+/** A lower rank shows the impact of a bug more clearly. */
+const impactRanks = { incorrectData: 0, stuckWork: 1, earlyWarning: 2, notGuaranteed: 3 };
+
+/** Returns one of `impactRanks`. */
 export function rankByImpact(invariant: string): number {
-  if (earlyWarnings.some((name) => name === invariant)) return 2;
-  return invariant === 'drained' ? 1 : 0;
+  if (earlyWarnings.some((name) => name === invariant)) return impactRanks.earlyWarning;
+  return invariant === 'drained' ? impactRanks.stuckWork : impactRanks.incorrectData;
 }
 
 /** Groups violated invariants in the order in which an example should show them. */
@@ -22,8 +23,9 @@ export function groupByImpact(setup: RunSetup, violated: Iterable<string>): stri
   const exempt: readonly string[] = runsBuggyVariant(setup) ? [] : notGuaranteedBy(setup);
   const groups: string[][] = [];
   for (const name of new Set(violated)) {
-    const rank = exempt.includes(name) ? 3 : rankByImpact(name);
+    const rank = exempt.includes(name) ? impactRanks.notGuaranteed : rankByImpact(name);
     groups[rank] = [...(groups[rank] ?? []), name];
   }
+  // An unused rank leaves a hole in the array.
   return groups.filter(Boolean);
 }

@@ -21,7 +21,7 @@ interface Turn {
   /** The operation that the process is paused before. Null if its unit of work ended, undefined while it waits. */
   next: Operation | null | undefined;
   /** Whether the process had to wait for a reply. That ends the turn, because the process resumes by itself. */
-  waited: boolean;
+  hasWaited: boolean;
   readonly firstPartition?: number;
   /** Set if a delayed operation arrives right before this turn. */
   readonly label?: string;
@@ -52,7 +52,7 @@ export class ScheduleRecorder {
     const { run } = this;
     const { actor, action } = move;
     const operation = [...allOperations, IMPLICIT_COMMIT].find((name) => name === action);
-    const write = run.uncommittedStep(actor);
+    const uncommittedWrite = run.uncommittedStep(actor);
     if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
     else if (action === 'restart') this.#add({ restart: actor });
     else if (action === 'redeliver') {
@@ -62,7 +62,7 @@ export class ScheduleRecorder {
       const fault = this.#inFlight.get(actor);
       this.#inFlight.delete(actor);
       if (fault) this.#arrived.push(fault);
-    } else if (write) this.#addCommit(actor, write);
+    } else if (uncommittedWrite) this.#addCommit(actor, uncommittedWrite);
     else if (operation) this.#addOperation(actor, operation, move.fault);
     const { firstPartition } = move;
     if (firstPartition !== undefined) Object.assign(present(this.#steps.at(-1), 'step'), { firstPartition });
@@ -75,7 +75,7 @@ export class ScheduleRecorder {
     for (const step of this.#steps) {
       if (!('operations' in step) || step.next !== undefined) continue;
       step.next = this.#nextOperation(step);
-      step.waited ||= step.next === undefined;
+      step.hasWaited ||= step.next === undefined;
     }
   }
 
@@ -116,7 +116,8 @@ export class ScheduleRecorder {
   #addCommit(actor: string, { concludes }: Step): void {
     const step = present(this.#writeSteps.get(actor), 'write');
     const begin = this.#steps.at(-2);
-    if (begin && 'part' in begin && begin.part === 'begin' && begin.step === step && this.#arrived.length === 0) {
+    const followsOwnBegin = begin && 'part' in begin && begin.part === 'begin' && begin.step === step;
+    if (followsOwnBegin && this.#arrived.length === 0) {
       const { part: _, ...original } = begin;
       this.#steps.splice(-2, 2, original);
     } else this.#add({ step, part: 'commit', ...(!concludes && { interrupted: true }) });
@@ -130,20 +131,8 @@ export class ScheduleRecorder {
     this.#startedUnits.add(name);
     const isSameUnit = last && 'operations' in last && last.process === process && last.unit === unit;
     // An arrival needs a new step to carry its label, and a wait ends the turn.
-    const turn: Turn =
-      isSameUnit && this.#arrived.length === 0 && !last.waited
-        ? last
-        : {
-            process,
-            unit,
-            resumesUnit,
-            request: resumesUnit ? null : request,
-            operations: [],
-            faults: [],
-            autocommitWrites: 0,
-            next: null,
-            waited: false,
-          };
+    const continuesTurn = isSameUnit && this.#arrived.length === 0 && !last.hasWaited;
+    const turn = continuesTurn ? last : newTurn({ process, unit, resumesUnit, request: resumesUnit ? null : request });
     if (turn !== last) this.#add(turn);
     turn.operations.push(operation);
     turn.next = undefined;
@@ -158,9 +147,13 @@ export class ScheduleRecorder {
 
   #nextOperation({ process, unit }: Turn): Operation | null | undefined {
     const status = this.run.statusOf(process);
-    if (status.waits) return undefined;
+    if (status.isWaiting) return undefined;
     return status.unit === unit ? status.next : null;
   }
+}
+
+function newTurn(start: Pick<Turn, 'process' | 'unit' | 'resumesUnit' | 'request'>): Turn {
+  return { ...start, operations: [], faults: [], autocommitWrites: 0, next: null, hasWaited: false };
 }
 
 function toStep({
@@ -175,8 +168,9 @@ function toStep({
   label,
 }: Turn): ScheduledStep {
   // When a step resumes a paused unit of work, `until` does not count the step's first operation.
-  const earlier = (resumesUnit ? operations.slice(1) : operations).filter((name) => name === next).length;
-  const occurrence = next === IMPLICIT_COMMIT ? autocommitWrites : earlier + 1;
+  const countedOperations = resumesUnit ? operations.slice(1) : operations;
+  const earlierOccurrences = countedOperations.filter((name) => name === next).length;
+  const occurrence = next === IMPLICIT_COMMIT ? autocommitWrites : earlierOccurrences + 1;
   return {
     run: process,
     ...(next ? { until: { operation: next, occurrence } } : {}),

@@ -20,7 +20,7 @@ const switchCost = 1000;
  */
 export function* shortestPaths(root: State, isTarget: (state: State) => boolean): Generator<readonly Move[]> {
   const pathsByCost = new Map<number, Path[]>([[0, [{ state: root, previous: null }]]]);
-  const seen = new Set<string>();
+  const expandedKeys = new Set<string>();
   const stateIds = new Map(postOrder(root).map((state, index) => [state, index]));
   const visited = new Set<State>();
   while (pathsByCost.size > 0) {
@@ -31,29 +31,32 @@ export function* shortestPaths(root: State, isTarget: (state: State) => boolean)
       const { state, previous } = path;
       const lastMover = previous?.edge.move.actor;
       const key = `${stateIds.get(state)} ${lastMover}`;
-      if (seen.has(key)) continue;
-      seen.add(key);
+      if (expandedKeys.has(key)) continue;
+      expandedKeys.add(key);
       const hasPendingCommit = state.edges?.some(({ move }) => move.action === IMPLICIT_COMMIT);
       if (!visited.has(state) && !hasPendingCommit && isTarget(state)) yield pathToMoves(path);
       visited.add(state);
       for (const edge of state.edges ?? []) {
-        const { move, to } = edge;
-        if (!to) continue;
-        const isOutage = move.actor === clockName && Boolean(previous?.edge.move.fault);
-        const commits = move.action === IMPLICIT_COMMIT;
-        const next =
-          cost +
-          (isOutage || commits ? 0 : 1) +
-          (commits && move.actor !== lastMover ? overlapCost : 0) +
-          (move.actor === lastMover ? 0 : switchCost) +
-          (move.fault === null ? 0 : faultCost);
-        const others = pathsByCost.get(next);
-        const extended = { state: to, previous: { path, edge } };
-        if (others) others.push(extended);
-        else pathsByCost.set(next, [extended]);
+        if (!edge.to) continue;
+        const extendedCost = cost + moveCost(edge.move, previous?.edge.move);
+        const extended = { state: edge.to, previous: { path, edge } };
+        const equallyCheap = pathsByCost.get(extendedCost);
+        if (equallyCheap) equallyCheap.push(extended);
+        else pathsByCost.set(extendedCost, [extended]);
       }
     }
   }
+}
+
+function moveCost(move: Move, previous: Move | undefined): number {
+  const isOutage = move.actor === clockName && Boolean(previous?.fault);
+  const isImplicitCommit = move.action === IMPLICIT_COMMIT;
+  const switchesParticipant = move.actor !== previous?.actor;
+  let cost = isOutage || isImplicitCommit ? 0 : 1;
+  if (switchesParticipant) cost += switchCost;
+  if (switchesParticipant && isImplicitCommit) cost += overlapCost;
+  if (move.fault !== null) cost += faultCost;
+  return cost;
 }
 
 function pathToMoves(path: Path): Move[] {

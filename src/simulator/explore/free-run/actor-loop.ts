@@ -45,7 +45,7 @@ export class ActorLoop {
   /** Set when a relay finds no rows. It does not poll again until another participant wakes it. */
   isIdle = false;
   /** An autocommit write that was sent inside a transaction. Its COMMIT is the actor's next move. */
-  uncommitted: SqlStep | null = null;
+  uncommittedWrite: SqlStep | null = null;
   #unitIndex = 0;
   #round: Round;
   #mustRestart = false;
@@ -78,13 +78,13 @@ export class ActorLoop {
     const isOver = this.#mustRestart || (this.plan.role !== null && !this.#unit);
     const replies = isOver ? null : this.replies.fingerprint(this.actor.name, 0);
     const position = [this.#unitIndex, queue.length, queue[0]?.index];
-    const clients = [this.actor.openSessions, transactionFingerprint(this.actor), this.uncommitted];
+    const clients = [this.actor.openSessions, transactionFingerprint(this.actor), this.uncommittedWrite];
     return [position, round, sent, replies, clients, this.#mustRestart, this.isIdle, this.#lastBatch];
   }
 
   get nextMove(): Pick<LocalState, 'next' | 'sends' | 'fetchPositions' | 'fetchesAnyPartition'> {
     const scripted = this.nextStep;
-    if (this.uncommitted)
+    if (this.uncommittedWrite)
       return { next: this.actor.waiting ? null : IMPLICIT_COMMIT, fetchPositions: null, fetchesAnyPartition: true };
     if (this.#mustRestart || !scripted || !this.#canTake(scripted)) {
       return { next: this.#mustRestart ? 'restart' : null, fetchPositions: null, fetchesAnyPartition: true };
@@ -129,13 +129,13 @@ export class ActorLoop {
   }
 
   async #writeWithoutCommit(step: SqlStep): Promise<void> {
-    this.uncommitted = step;
+    this.uncommittedWrite = step;
     await this.executor.execute(transactionStep(step, 'begin'), new FaultPlan([]));
     await this.executor.execute({ ...step, concludes: null }, new FaultPlan([]));
   }
 
   async commit(): Promise<void> {
-    await this.executor.execute(transactionStep(present(this.uncommitted, 'write'), 'commit'), new FaultPlan([]));
+    await this.executor.execute(transactionStep(present(this.uncommittedWrite, 'write'), 'commit'), new FaultPlan([]));
   }
 
   async restart(): Promise<void> {
@@ -145,7 +145,7 @@ export class ActorLoop {
 
   /** Chooses the next step once the current one has finished. Call after every move: any move can end a lock wait. */
   advance(events: readonly TraceEvent[]): void {
-    this.uncommitted &&= trackUncommitted(this.uncommitted, events);
+    this.uncommittedWrite &&= trackUncommitted(this.uncommittedWrite, events);
     const sent = this.#sent;
     if (!sent) return;
     const { scripted, fault } = sent;
@@ -157,17 +157,19 @@ export class ActorLoop {
     const hasFailed = fault && (fault.isNoticed || this.actor.state === 'dead' || operation === 'fetch');
     if (!hasFailed && (this.actor.waiting || this.#hasRequestInFlight)) return;
     this.#sent = null;
-    const commits = ({ step }: ScriptedStep) => commitsOffset(step, this.#unit?.steps ?? []);
-    if (commits(scripted) && !this.#round.queue.some(commits))
+    const isOffsetCommit = ({ step }: ScriptedStep) => commitsOffset(step, this.#unit?.steps ?? []);
+    if (isOffsetCommit(scripted) && !this.#round.queue.some(isOffsetCommit))
       this.#round.isCommitted = sent.operations.at(-1)?.server === 'done';
     const lostConflict = sent.operations.some(isRetryableConflict);
     const isFenced = !scripted.expectsError && sent.operations.some(isStaleEpoch);
     const timedOut = !scripted.expectsError && sent.operations.some(isTimeout);
+    const mustRecover = hasFailed || timedOut || isFenced || (lostConflict && this.plan.repeatsLastUnit);
     if (isFenced && hasSuccessor(this.actor.name, this.#state)) this.#stop();
-    else if (hasFailed || timedOut || isFenced || (lostConflict && this.plan.loops)) this.#recover();
+    else if (mustRecover) this.#recover();
     else {
       const { as } = scripted.step;
-      if (as !== null && operation && sent.operations.every(({ client }) => client !== 'ok')) {
+      const gotNoResult = operation && sent.operations.every(({ client }) => client !== 'ok');
+      if (as !== null && gotNoResult) {
         this.#round.emptyNames = [...this.#round.emptyNames, as];
       }
       if (scripted === this.#unit?.poll) this.#afterPoll(sent);
@@ -200,12 +202,13 @@ export class ActorLoop {
   #awaitedPositions(scripted: ScriptedStep): readonly Position[] | null {
     if (scripted.onlyPolls) return null;
     const unit = this.#unit;
-    const poll = scripted === unit?.steps[0] || scripted === unit?.poll ? unit.poll?.step : null;
+    const startsOrPolls = scripted === unit?.steps[0] || scripted === unit?.poll;
+    const poll = startsOrPolls ? unit.poll?.step : null;
     const fetch = poll?.action === 'fetch' ? poll : scripted.step;
     if (fetch.action !== 'fetch') return null;
-    const selects = ({ topic, partition }: Position) =>
+    const isFetched = ({ topic, partition }: Position) =>
       (fetch.topic ?? topic) === topic && (fetch.partition ?? partition) === partition;
-    const positions = fetch === poll ? this.#positions.filter(selects) : this.#positions;
+    const positions = fetch === poll ? this.#positions.filter(isFetched) : this.#positions;
     // Only the actor's own next step can end a pause.
     return positions.length === 0 && hasPaused(this.#state, this.actor.name) ? null : positions;
   }
@@ -222,7 +225,8 @@ export class ActorLoop {
     if (step.action === 'freeze' || step.action === 'kill-session') return actor.state !== 'dead';
     // A service waits for each reply. Only a script that interleaves several sessions continues without waiting.
     const isSequential = this.plan.role !== null && (this.plan.role !== 'writer' || actor.databases.size === 1);
-    return (isActorStep(step) && !isSequential ? actor.stateFor(step) : actor.state) === 'ready';
+    const state = isActorStep(step) && !isSequential ? actor.stateFor(step) : actor.state;
+    return state === 'ready';
   }
 
   #afterPoll({ scripted, operations, positions }: SentStep): void {
@@ -240,11 +244,7 @@ export class ActorLoop {
       if (round.found === 'work') return;
       // After a wait the result may be out of date.
       this.isIdle = this.#isLastUnit && !lastOperation.arrived;
-      const boundary = round.queue.find(({ step }) => ['begin', 'commit', 'rollback'].includes(stepVerb(step) ?? ''));
-      const inKafka = round.queue.find(({ step }) => step.action.endsWith('-transaction'));
-      round.queue = round.queue.filter(
-        (step) => [boundary, inKafka].includes(step) && !(stepVerb(step.step) ?? step.step.action).startsWith('begin'),
-      );
+      round.queue = selectTransactionEnds(round.queue);
     }
   }
 
@@ -261,8 +261,9 @@ export class ActorLoop {
 
   #finishRound(): void {
     const { found } = this.#round;
-    const repeats = this.#isLastUnit && (found === 'nothing' || (found === 'work' && this.plan.loops));
-    if (!repeats) this.#unitIndex++;
+    const mayPollAgain = found === 'nothing' || (found === 'work' && this.plan.repeatsLastUnit);
+    const repeatsUnit = this.#isLastUnit && mayPollAgain;
+    if (!repeatsUnit) this.#unitIndex++;
     this.#round = newRound(this.#unit);
     if (!this.plan.carriesState) this.replies.forget(this.actor.name);
   }
@@ -270,7 +271,8 @@ export class ActorLoop {
   #recover(): void {
     const { plan } = this;
     const isWorkGone = this.#unit?.role === 'writer' || this.#round.isCommitted;
-    if (isWorkGone && !(this.#isLastUnit && plan.loops)) this.#unitIndex++;
+    const repeatsUnit = this.#isLastUnit && plan.repeatsLastUnit;
+    if (isWorkGone && !repeatsUnit) this.#unitIndex++;
     this.#round = newRound(this.#unit);
     if (this.#unit?.poll) this.#round.queue = [...plan.startup, ...this.#round.queue];
     else if (!this.#unit && plan.init) this.#round.queue = [plan.init];
@@ -291,6 +293,16 @@ export class ActorLoop {
 function transactionFingerprint({ producer }: Actor): string | null {
   if (!producer?.transactionState) return null;
   return JSON.stringify(producer.client.transactions.fingerprint, (key, value) => (key === 'producerId' ? 0 : value));
+}
+
+/** Returns the steps that end the open SQL and Kafka transactions. They are all that remains after an empty poll. */
+function selectTransactionEnds(queue: readonly ScriptedStep[]): ScriptedStep[] {
+  const nextSqlBoundary = queue.find(({ step }) => ['begin', 'commit', 'rollback'].includes(stepVerb(step) ?? ''));
+  const nextKafkaBoundary = queue.find(({ step }) => step.action.endsWith('-transaction'));
+  const isBegin = ({ step }: ScriptedStep) => stepVerb(step) === 'begin' || step.action === 'begin-transaction';
+  return queue.filter(
+    (scripted) => (scripted === nextSqlBoundary || scripted === nextKafkaBoundary) && !isBegin(scripted),
+  );
 }
 
 function newRound(unit: ActorUnit | undefined): Round {

@@ -28,11 +28,11 @@ export interface ActorPlan {
   /** A restarted producer takes this step even if it has no work left, which aborts its open transaction. */
   readonly init: ScriptedStep | null;
   /** Whether the last unit repeats while there is work. */
-  readonly loops: boolean;
+  readonly repeatsLastUnit: boolean;
   /** Whether a unit may depend on the replies in an earlier one. */
   readonly carriesState: boolean;
   /** Whether the actor has a `join` step. */
-  readonly joins: boolean;
+  readonly hasJoinStep: boolean;
 }
 
 interface ActorContext {
@@ -51,8 +51,8 @@ export function planActors(
   return new Map(
     actors.map(({ name, consumer }) => {
       const script = steps.get(name) ?? [];
-      const emptied = script.flatMap(({ step }) => (stepVerb(step) === 'delete' ? stepTable(step) : []));
-      const queues = sources.filter(({ table, pendingColumns }) => pendingColumns || emptied.includes(table));
+      const deletedFromTables = script.flatMap(({ step }) => (stepVerb(step) === 'delete' ? stepTable(step) : []));
+      const queues = sources.filter(({ table, pendingColumns }) => pendingColumns || deletedFromTables.includes(table));
       const isOutbox = (table: string) => /outbox/i.test(table) || queues.some((queue) => queue.table === table);
       const topics = groups.filter((group) => group.name === consumer?.group).flatMap(topicsOf);
       return [name, planActor(script, { topics, isOutbox, hasProcesses: processes.length > 0 })];
@@ -66,27 +66,28 @@ function planActor(script: readonly ScriptedStep[], context: ActorContext): Acto
   let role: ActorPlan['role'] = 'writer';
   if (fetches.length > 0) role = 'consumer';
   else if (polls.length > 0) role = 'relay';
-  const joins = script.some(({ step }) => step.action === 'join');
+  const hasJoinStep = script.some(({ step }) => step.action === 'join');
   // A group waits for a crashed member's session timeout, and the script does not advance the clock for that.
-  if (joins || !canRecover(script, role, context)) {
+  if (hasJoinStep || !canRecover(script, role, context)) {
     const units = [{ role: 'writer', steps: script, poll: null }] as const;
-    return { role: null, units, startup: [], init: null, loops: false, carriesState: true, joins };
+    return { role: null, units, startup: [], init: null, repeatsLastUnit: false, carriesState: true, hasJoinStep };
   }
   const units = splitIntoUnits(script, polls, role);
   // A final fetch only confirms that nothing is left. In a different order, it would consume a record and drop it.
   if (units.at(-1)?.poll && units.at(-1)?.steps.length === 1) {
-    const working = units.findLastIndex(({ steps }) => steps.length > 1);
-    if (canLoop(units[working], context)) units.length = working + 1;
+    const lastWorkingIndex = units.findLastIndex(({ steps }) => steps.length > 1);
+    if (canLoop(units[lastWorkingIndex], context)) units.splice(lastWorkingIndex + 1);
   }
   const [first] = units;
+  const hasStartupUnit = role !== 'writer' && first && !first.poll;
   return {
     role,
     units,
-    startup: role === 'writer' || !first || first.poll ? [] : first.steps.filter(({ step }) => preparesClient(step)),
+    startup: hasStartupUnit ? first.steps.filter(({ step }) => preparesClient(step)) : [],
     init: script.find(({ step }) => step.action === 'init-transactions') ?? null,
-    loops: canLoop(units.at(-1), context),
+    repeatsLastUnit: canLoop(units.at(-1), context),
     carriesState: units.some(dependsOnEarlierUnit),
-    joins,
+    hasJoinStep,
   };
 }
 
@@ -95,16 +96,16 @@ function canRecover(
   role: ActorRole,
   { isOutbox, hasProcesses }: ActorContext,
 ): boolean {
-  const has = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
+  const hasStep = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
   // The script hard-codes which pass sees the duplicate, so neither pass is valid after a different crash.
-  if (script.some(isCrashOrRestart) && script.some(({ step }, at) => ignoresConflict(step, script[at + 1]?.step)))
+  if (script.some(isCrashOrRestart) && script.some(({ step }, index) => ignoresConflict(step, script[index + 1]?.step)))
     return false;
   if (role !== 'writer') return true;
   // This writer only supplies input to the programs: under any fault, that input is either fully written or absent.
   if (hasProcesses && isOneTransaction(script)) return false;
   // A relay that never queries its outbox cannot tell what is left to send.
-  if (has(isSend) && !has(isInsertStep) && has((step) => isOutbox(stepTable(step) ?? ''))) return false;
-  return has((step) => step.action === 'effect' || step.action === 'commit-transaction' || mayWrite(step));
+  if (hasStep(isSend) && !hasStep(isInsertStep) && hasStep((step) => isOutbox(stepTable(step) ?? ''))) return false;
+  return hasStep((step) => step.action === 'effect' || step.action === 'commit-transaction' || mayWrite(step));
 }
 
 function isOneTransaction(script: readonly ScriptedStep[]): boolean {
@@ -120,18 +121,20 @@ function isOneTransaction(script: readonly ScriptedStep[]): boolean {
  * uncommitted records would all be redelivered.
  */
 function findUnitFetches(script: readonly ScriptedStep[]): ScriptedStep[] {
-  const relevant = script.filter(
+  const fetchesAndBoundaries = script.filter(
     ({ step }) => step.action === 'fetch' || step.action === 'restart' || commitsOffset(step, script),
   );
-  return relevant.filter(({ step }, at) => step.action === 'fetch' && relevant[at - 1]?.step.action !== 'fetch');
+  return fetchesAndBoundaries.filter(
+    ({ step }, index) => step.action === 'fetch' && fetchesAndBoundaries[index - 1]?.step.action !== 'fetch',
+  );
 }
 
 /** For each send, the outbox query that supplies its rows, or else the last one before it. */
 function findOutboxQueries(script: readonly ScriptedStep[], { isOutbox }: ActorContext): ScriptedStep[] {
-  const found = script.flatMap(({ step: send }, at) => {
+  const found = script.flatMap(({ step: send }, index) => {
     if (!isSend(send)) return [];
     const names = namesReadBy(send);
-    const queries = script.slice(0, at).filter(({ step }) => !isInsertStep(step) && sqlWords(step).some(isOutbox));
+    const queries = script.slice(0, index).filter(({ step }) => !isInsertStep(step) && sqlWords(step).some(isOutbox));
     const supplier = queries.findLast(({ step }) => step.as !== null && names.includes(step.as));
     return supplier ?? queries.findLast(({ step }) => !mayWrite(step)) ?? [];
   });
@@ -141,8 +144,9 @@ function findOutboxQueries(script: readonly ScriptedStep[], { isOutbox }: ActorC
 function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly ScriptedStep[], role: ActorRole): ActorUnit[] {
   const starts = new Set(polls.map((poll) => findUnitStart(script, poll)));
   const groups: ScriptedStep[][] = [];
-  for (const [at, step] of script.entries()) {
-    if (at === 0 || starts.has(at) || isCrashOrRestart(step) || isCrashOrRestart(script[at - 1])) groups.push([]);
+  for (const [index, step] of script.entries()) {
+    if (index === 0 || starts.has(index) || isCrashOrRestart(step) || isCrashOrRestart(script[index - 1]))
+      groups.push([]);
     groups.at(-1)?.push(step);
   }
   return groups.map((steps) => {
@@ -150,6 +154,12 @@ function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly Scripte
     return { role: poll ? role : 'writer', steps, poll };
   });
 }
+
+/** What begins and ends a transaction in SQL and in Kafka. */
+const transactionVerbs = [
+  { begin: 'begin', ends: ['commit', 'rollback'] },
+  { begin: 'begin-transaction', ends: ['commit-transaction', 'abort-transaction'] },
+];
 
 /**
  * Finds where a unit of work starts. A unit includes the BEGIN before its poll. A relay's unit also includes
@@ -161,15 +171,14 @@ function findUnitStart(script: readonly ScriptedStep[], poll: ScriptedStep): num
     before.findLastIndex((earlier) => isCrashOrRestart(earlier) || earlier.step.action === 'init-transactions') + 1;
   const isFirstWork = before.slice(afterRestart).every(({ step }) => !isSend(step) && !isInsertStep(step));
   if (poll.step.action === 'sql' && isFirstWork) return afterRestart;
-  const last = (...words: string[]) =>
-    before.findLastIndex(({ step }) => words.includes(stepVerb(step) ?? step.action));
-  const openAt = (begin: string, ...ends: string[]) =>
-    last(begin) >= afterRestart && last(begin) > last(...ends) ? last(begin) : [];
-  const open = [
-    openAt('begin', 'commit', 'rollback'),
-    openAt('begin-transaction', 'commit-transaction', 'abort-transaction'),
-  ].flat();
-  if (open.length > 0) return Math.min(...open);
+  const lastIndexOf = (...verbs: string[]) =>
+    before.findLastIndex(({ step }) => verbs.includes(stepVerb(step) ?? step.action));
+  const openBegins: number[] = [];
+  for (const { begin, ends } of transactionVerbs) {
+    const beginIndex = lastIndexOf(begin);
+    if (beginIndex >= afterRestart && beginIndex > lastIndexOf(...ends)) openBegins.push(beginIndex);
+  }
+  if (openBegins.length > 0) return Math.min(...openBegins);
   const previous = before.at(-1)?.step;
   const readsCursor = previous?.as && stepTable(previous) && namesReadBy(poll.step).includes(previous.as);
   return readsCursor && !mayWrite(previous) ? before.length - 1 : before.length;
@@ -193,6 +202,7 @@ export function commitsFixedOffset(step: Step): boolean {
 }
 
 function dependsOnEarlierUnit({ steps }: ActorUnit): boolean {
+  // The empty name refers to the last fetched record.
   const defined = new Set<string | null>(['']);
   for (const { step } of steps) {
     if (step.action === 'kill-session' || namesReadBy(step).some((name) => !defined.has(name))) return true;

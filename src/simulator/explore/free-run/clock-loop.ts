@@ -13,10 +13,10 @@ import type { TimeDependence } from './time-use.js';
  * state that matters only as time passes, such as an offset's age.
  */
 export class ClockLoop {
-  #taken = 0;
+  #advancesTaken = 0;
   #hasEnded = false;
   /** For each `advance` so far, the timed clients that were frozen. The trace does not show a freeze. */
-  readonly #frozen: (readonly string[])[] = [];
+  readonly #frozenClients: (readonly string[])[] = [];
 
   constructor(
     readonly world: World,
@@ -29,14 +29,14 @@ export class ClockLoop {
   }
 
   get next(): ClockAdvance | undefined {
-    return this.#hasEnded ? undefined : this.advances[this.#taken];
+    return this.#hasEnded ? undefined : this.advances[this.#advancesTaken];
   }
 
   get localState(): LocalState {
     // Retention would delete the record on which a consumer is stuck, so the run is also checked before that.
     const mayEnd = !this.#hasEnded && (!this.next || this.time.kafkaDataExpires);
     return {
-      fingerprint: [this.#taken, this.#hasEnded],
+      fingerprint: [this.#advancesTaken, this.#hasEnded],
       next: this.next ? 'advance' : null,
       ...(mayEnd && { atRest: 'end' }),
       occurrence: 1,
@@ -48,9 +48,9 @@ export class ClockLoop {
   }
 
   /** Takes the next `advance` step, or the given one again. */
-  async advance(again?: ClockAdvance): Promise<void> {
-    const { milliseconds } = again ?? present(this.advances[this.#taken++], 'advance step');
-    this.#frozen.push(this.time.timedClients.filter((name) => this.world.participant(name).state === 'frozen'));
+  async advance(repeated?: ClockAdvance): Promise<void> {
+    const { milliseconds } = repeated ?? present(this.advances[this.#advancesTaken++], 'advance step');
+    this.#frozenClients.push(this.time.timedClients.filter((name) => this.world.participant(name).state === 'frozen'));
     await this.world.advance(milliseconds);
   }
 
@@ -63,13 +63,13 @@ export class ClockLoop {
    */
   get sharedFingerprint(): unknown {
     if (this.advances.length === 0) return null;
-    if (!this.time.kafkaDataExpires && !this.time.compacts) return this.#frozen;
+    if (!this.time.kafkaDataExpires && !this.time.mayCompact) return this.#frozenClients;
     const { events, monitor } = this.world.recorder;
     const deleted = events.flatMap((event) => {
       if (event.kind !== 'record-appended' || monitor.world.holds(event.record)) return [];
       return JSON.stringify([event.record, monitor.world.stored(event.record)?.transaction?.state]);
     });
-    return [this.#frozen, deleted.sort()];
+    return [this.#frozenClients, deleted.sort()];
   }
 
   /**

@@ -41,7 +41,7 @@ export interface RunPlan {
   readonly plans: ReadonlyMap<string, ActorPlan>;
   readonly time: TimeDependence;
   /** The processes that may get a failed record again without a restart. */
-  readonly redelivered: readonly string[];
+  readonly redeliverableProcesses: readonly string[];
 }
 
 /** The step refers to something that does not exist yet, such as a value that another actor's step provides. */
@@ -61,7 +61,7 @@ export interface ProcessStatus {
   readonly unit: number;
   readonly request: Request | null;
   readonly next: Operation | null;
-  readonly waits: boolean;
+  readonly isWaiting: boolean;
   /** The record that would be redelivered. */
   readonly failedRecord: RecordRef | undefined;
 }
@@ -87,11 +87,11 @@ export class FreeRun {
     readonly world: World,
     expectations: ExpectationChecker,
     readonly losses: KafkaLosses,
-    { script, plans, time, redelivered }: RunPlan,
+    { script, plans, time, redeliverableProcesses }: RunPlan,
   ) {
-    this.clock = new ClockLoop(world, time.matters ? script.advances : [], time);
+    this.clock = new ClockLoop(world, time.isClockRead ? script.advances : [], time);
     this.#brokerScope = computeBrokerScope(script, time);
-    this.#writtenSteps = script.written;
+    this.#writtenSteps = script.originalSteps;
     this.#executor = new StepExecutor(world, expectations);
     for (const [name, plan] of plans) {
       const actor = world.participant(name);
@@ -101,7 +101,13 @@ export class FreeRun {
       const requests = script.requests.get(name) ?? [];
       this.#loops.set(
         name,
-        new ProcessLoop(process, requests, redelivered.includes(name), this.#replies, world.sharesDatabase(name)),
+        new ProcessLoop(
+          process,
+          requests,
+          redeliverableProcesses.includes(name),
+          this.#replies,
+          world.sharesDatabase(name),
+        ),
       );
     }
     const participants = [...this.#actors.keys(), ...this.#loops.keys()].map((name) => {
@@ -109,7 +115,7 @@ export class FreeRun {
       const sessions = participant instanceof Actor ? [...participant.databases.keys()] : [''];
       return { name, sessions: sessions.map((session) => sessionName(name, session)) };
     });
-    const hasClock = this.clock.advances.length + redelivered.length > 0;
+    const hasClock = this.clock.advances.length + redeliverableProcesses.length > 0;
     this.participants = hasClock ? [...participants, { name: clockName, sessions: [] }] : participants;
   }
 
@@ -121,21 +127,22 @@ export class FreeRun {
   get shared(): SharedState {
     const { recorder, inFlight, idCount, slots, processes } = this.world;
     const { world } = recorder.monitor;
-    const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
+    const slotBacklogs = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
+    const { time } = this.clock;
+    const dependsOnTime = time.inSql || time.timedClients.some((name) => processes.has(name));
     return {
       fingerprint: [
         this.world.broker.fingerprint(this.#brokerScope),
         world.fingerprint(),
         idCount,
-        changes,
+        slotBacklogs,
         this.clock.sharedFingerprint,
         this.losses.fingerprint,
       ],
-      clock:
-        this.clock.time.inSql || this.clock.time.timedClients.some((name) => processes.has(name)) ? world.clock : null,
+      clock: dependsOnTime ? world.clock : null,
       logEnds: collectLogEnds(world),
       senders: inFlight.senders,
-      dependsOnNames: inFlight.size > 0 || changes.some((unread) => unread !== null),
+      dependsOnNames: inFlight.size > 0 || slotBacklogs.some((unread) => unread !== null),
     };
   }
 
@@ -147,8 +154,7 @@ export class FreeRun {
     const isGroupMember = state.processes.get(name)?.partitions === null;
     const { isIdle } = actor ?? this.#loopOf(name);
     const { waiting, consumer } = this.world.participant(name);
-    const otherwise = canUnblockMembers(state, name) ? 'anything' : 'nothing';
-    let changedBy: LocalState['changedBy'] = otherwise;
+    let changedBy: LocalState['changedBy'] = canUnblockMembers(state, name) ? 'anything' : 'nothing';
     if (isGroupMember) changedBy = 'anything';
     else if (isIdle) changedBy = 'wake-up';
     else if (waiting) changedBy = 'unblocking';
@@ -165,7 +171,7 @@ export class FreeRun {
     return {
       fingerprint: [loop.fingerprint, common],
       next,
-      waits: loop.process.state === 'waiting',
+      isWaiting: loop.process.state === 'waiting',
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
       occurrence: this.#replies.count(name, loop.process.unit, next) + 1,
       fetchPositions: next === 'fetch' ? consumerPositions(state, name) : null,
@@ -250,7 +256,7 @@ export class FreeRun {
 
   /** The actors that have an explicit `join` step. */
   get scriptedMembers(): readonly string[] {
-    return [...this.#actors].flatMap(([name, { plan }]) => (plan.joins ? name : []));
+    return [...this.#actors].flatMap(([name, { plan }]) => (plan.hasJoinStep ? name : []));
   }
 
   statusOf(name: string): ProcessStatus {
@@ -259,19 +265,20 @@ export class FreeRun {
       unit: process.unit,
       request: currentRequest,
       next: process.nextCall?.name ?? null,
-      waits: process.state === 'waiting',
+      isWaiting: process.state === 'waiting',
       failedRecord,
     };
   }
 
   /** The index in the original branch of the next step of an actor or of the clock. */
   nextStep(actor: string): number | null {
-    return (actor === clockName ? this.clock.next : this.#actors.get(actor)?.nextStep)?.index ?? null;
+    const step = actor === clockName ? this.clock.next : this.#actors.get(actor)?.nextStep;
+    return step?.index ?? null;
   }
 
   /** The step of an actor's autocommit write that has not committed yet. */
   uncommittedStep(actor: string): Step | null {
-    return this.#actors.get(actor)?.uncommitted ?? null;
+    return this.#actors.get(actor)?.uncommittedWrite ?? null;
   }
 
   #loopOf(name: string): ProcessLoop {
@@ -293,7 +300,7 @@ export class FreeRun {
     if (event.name !== 'rollback' && event.name !== 'commit') return false;
     const actor = this.#actors.get(event.actor);
     // Otherwise, idle relays that poll with an UPDATE would wake each other forever.
-    if (actor?.uncommitted) return false;
+    if (actor?.uncommittedWrite) return false;
     if (actor?.plan.role) return actor.mayHoldLocks;
     // The end of a transaction releases row locks only if it touched rows.
     return this.#lastUnitWithRows.get(event.actor) === event.unit;

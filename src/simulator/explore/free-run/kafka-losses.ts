@@ -36,7 +36,7 @@ export function concernsRecords({ evidence }: NamedVerdict): boolean {
  */
 export class KafkaLosses {
   /** How many times Kafka deleted records or expired an offset. */
-  count = 0;
+  lossCount = 0;
   /** The expired offset of each group and partition, kept until the next commit. */
   readonly #expired = new Map<string, number>();
   /** The groups and partitions where the passage of time may have changed a consumer's starting offset. */
@@ -56,21 +56,21 @@ export class KafkaLosses {
         this.#expired.delete(groupPartitionKey(event));
         break;
       case 'offset-expired':
-        this.count++;
+        this.lossCount++;
         this.#expired.set(groupPartitionKey(event), event.offset);
         this.#affected.add(groupPartitionKey(event));
         break;
       case 'log-start-moved':
-        this.count++;
-        for (const place of listGroupPartitions(world)) {
-          if (place.topic !== event.topic || place.partition !== event.partition) continue;
-          this.#affected.add(groupPartitionKey(place));
-          this.#hasSkipped ||= this.#skipsTo(event.offset, place, world);
+        this.lossCount++;
+        for (const groupPartition of listGroupPartitions(world)) {
+          if (groupPartition.topic !== event.topic || groupPartition.partition !== event.partition) continue;
+          this.#affected.add(groupPartitionKey(groupPartition));
+          this.#hasSkipped ||= this.#skipsTo(event.offset, groupPartition, world);
         }
         break;
       case 'clock-advanced':
-        for (const place of listGroupPartitions(world))
-          if (place.info.reset.startsWith('by_')) this.#affected.add(groupPartitionKey(place));
+        for (const groupPartition of listGroupPartitions(world))
+          if (groupPartition.info.reset.startsWith('by_')) this.#affected.add(groupPartitionKey(groupPartition));
         break;
       case 'position-moved':
         if (event.cause === 'reset' && this.#isAffected(event))
@@ -111,34 +111,35 @@ export class KafkaLosses {
   explains({ name, evidence }: Pick<NamedVerdict, 'name' | 'evidence'>, world: WorldState): boolean {
     if (evidence.some(({ code }) => nonKafkaCodes.includes(code) || duplicateCodes.includes(code))) return false;
     const hasLoss =
-      this.#hasSkipped || listGroupPartitions(world).some((place) => this.#skipsAfterRestart(place, world));
+      this.#hasSkipped ||
+      listGroupPartitions(world).some((groupPartition) => this.#skipsAfterRestart(groupPartition, world));
     if (name === 'drained') return hasLoss || this.#expired.size > 0;
     // Custom invariants may depend on any record.
-    return (
-      hasLoss && (name === 'no-lost-event' || ![...INVARIANTS, matchesBuiltIn].some((invariant) => invariant === name))
-    );
+    const isCustom = ![...INVARIANTS, matchesBuiltIn].some((invariant) => invariant === name);
+    return hasLoss && (name === 'no-lost-event' || isCustom);
   }
 
   /**
    * If offsets can expire, every partition is affected: having no committed offset yet is equivalent to losing it
    * later.
    */
-  #isAffected(place: GroupPartition): boolean {
-    return this.offsetsExpire || this.#affected.has(groupPartitionKey(place));
+  #isAffected(groupPartition: GroupPartition): boolean {
+    return this.offsetsExpire || this.#affected.has(groupPartitionKey(groupPartition));
   }
 
-  #skipsAfterRestart(place: GroupPartition & { readonly info: GroupInfo }, world: WorldState): boolean {
-    if (!this.#isAffected(place)) return false;
-    const { topic, partition, info } = place;
+  #skipsAfterRestart(groupPartition: GroupPartition & { readonly info: GroupInfo }, world: WorldState): boolean {
+    if (!this.#isAffected(groupPartition)) return false;
+    const { topic, partition, info } = groupPartition;
     const start = restartPosition(world, info, partition, topic) ?? world.partition(topic, partition).end;
-    return this.#skipsTo(start, place, world);
+    return this.#skipsTo(start, groupPartition, world);
   }
 
   /** Whether a record lies between `offset` and the offset that the group committed last, even if that has expired. */
-  #skipsTo(offset: number, place: GroupPartition, world: WorldState): boolean {
+  #skipsTo(offset: number, groupPartition: GroupPartition, world: WorldState): boolean {
     const progress =
-      world.committed(place.group, place.topic, place.partition) ?? this.#expired.get(groupPartitionKey(place));
-    return world.partition(place.topic, place.partition).skipsRecord(progress ?? 0, offset);
+      world.committed(groupPartition.group, groupPartition.topic, groupPartition.partition) ??
+      this.#expired.get(groupPartitionKey(groupPartition));
+    return world.partition(groupPartition.topic, groupPartition.partition).skipsRecord(progress ?? 0, offset);
   }
 }
 

@@ -52,7 +52,8 @@ export function hasNothingToFetch({ log, offset, group, readsCommitted }: Positi
   const ends = logEnds[log];
   if (!ends) return false;
   if (offset === null) return ends.pendingGroups.includes(group);
-  return (readsCommitted ? ends.afterLastCommitted : ends.afterLast) <= offset && offset <= ends.end;
+  const afterLastReadable = readsCommitted ? ends.afterLastCommitted : ends.afterLast;
+  return afterLastReadable <= offset && offset <= ends.end;
 }
 
 export function consumerPositions(state: WorldState, name: string): readonly Position[] {

@@ -35,7 +35,7 @@ export class ProcessLoop {
   /**
    * The records whose latest outcome since the process started is `unknown`; null if no further redelivery is allowed.
    */
-  #failed: readonly RecordRef[] | null;
+  #failedRecords: readonly RecordRef[] | null;
 
   constructor(
     readonly process: Process,
@@ -45,15 +45,22 @@ export class ProcessLoop {
     readonly sharesDatabase: boolean,
   ) {
     this.#requests = requests;
-    this.#failed = getsRedelivery ? [] : null;
+    this.#failedRecords = getsRedelivery ? [] : null;
   }
 
   /** Everything in a process that can affect its later moves. The search ignores any other difference. */
   get fingerprint(): unknown {
     const { process } = this;
     const { connection, stream, request, ids, memory } = process.volatileState ?? {};
-    const client = connection && [connection.lostInTransaction, connection.killed, connection.clientInTransaction];
-    const status = [process.state, this.isIdle, this.#isStopped, this.#hadFault, this.#failedAttempts, this.#failed];
+    const client = connection && [connection.lostInTransaction, connection.killFailure, connection.clientInTransaction];
+    const status = [
+      process.state,
+      this.isIdle,
+      this.#isStopped,
+      this.#hadFault,
+      this.#failedAttempts,
+      this.#failedRecords,
+    ];
     return [
       status,
       [this.#requests, this.currentRequest, request, ids],
@@ -67,13 +74,13 @@ export class ProcessLoop {
 
   /** The record that would be redelivered. */
   get failedRecord(): RecordRef | undefined {
-    return this.process.state === 'ready' && !this.#isStopped ? this.#failed?.[0] : undefined;
+    return this.process.state === 'ready' && !this.#isStopped ? this.#failedRecords?.[0] : undefined;
   }
 
   /** Moves the consumer back to its failed record. The program keeps its memory, as after a rebalance. */
   redeliver(): void {
     const { partition, offset } = present(this.failedRecord, 'failed record');
-    this.#failed = null;
+    this.#failedRecords = null;
     this.isIdle = false;
     this.process.seek(partition, offset);
   }
@@ -85,7 +92,7 @@ export class ProcessLoop {
     this.#hadFault = false;
     this.#memory = '';
     this.#failedAttempts = noAttempts;
-    this.#failed &&= [];
+    if (this.#failedRecords) this.#failedRecords = [];
   }
 
   /** Sends the next operation, with the fault if one is given. */
@@ -114,33 +121,36 @@ export class ProcessLoop {
   }
 
   observe(event: TraceEvent): void {
-    if (!this.#failed || event.kind !== 'concluded' || event.process !== this.process.name) return;
-    const others = this.#failed.filter((record) => recordName(record) !== recordName(event.record));
-    this.#failed = event.outcome === 'unknown' ? [...others, event.record] : others;
+    if (!this.#failedRecords || event.kind !== 'concluded' || event.process !== this.process.name) return;
+    const others = this.#failedRecords.filter((record) => recordName(record) !== recordName(event.record));
+    this.#failedRecords = event.outcome === 'unknown' ? [...others, event.record] : others;
   }
 
   #afterRun(end: UnitRunResult): void {
-    if (end === 'waiting') this.process.whenResumed(async (later) => this.#afterRun(later));
+    if (end === 'waiting') this.process.whenResumed(async (laterEnd) => this.#afterRun(laterEnd));
     if (end === 'paused' || end === 'waiting') return;
     const hadFault = this.#hadFault;
     this.#hadFault = false;
     this.isIdle = end === 'idle' && !hadFault;
-    const record = end === 'handled' && !hadFault ? this.#unknownRecord : '';
-    const earlier = record === this.#failedAttempts.record ? this.#failedAttempts : noAttempts;
-    const hadConflict = record !== '' && this.#hadSerializationFailure;
-    const times = earlier.times + Number(!hadConflict);
-    const conflicts = earlier.conflicts + Number(hadConflict);
-    this.#failedAttempts = record === '' ? noAttempts : { record, times, conflicts };
+    const failedRecord = end === 'handled' && !hadFault ? this.#unknownRecord : '';
+    this.#failedAttempts = failedRecord === '' ? noAttempts : this.#attemptsAfterFailure(failedRecord);
+    const { times, conflicts } = this.#failedAttempts;
     const { failedAttempts, serializationFailures } = limits.explore;
-    const givesUp = record !== '' && (times >= failedAttempts || conflicts >= serializationFailures);
+    const givesUp = failedRecord !== '' && (times >= failedAttempts || conflicts >= serializationFailures);
     this.#isStopped = end === 'stopped' || givesUp;
+  }
+
+  #attemptsAfterFailure(record: string): typeof noAttempts {
+    const { times, conflicts } = record === this.#failedAttempts.record ? this.#failedAttempts : noAttempts;
+    if (this.#hadSerializationFailure) return { record, times, conflicts: conflicts + 1 };
+    return { record, times: times + 1, conflicts };
   }
 
   /** Whether an operation of the last unit of work failed with 40001. */
   get #hadSerializationFailure(): boolean {
     const { name, world } = this.process;
-    const own = eventsOf(world.recorder.events, 'operation').filter(({ actor }) => actor === name);
-    return own.some(({ unit, error }) => unit === own.at(-1)?.unit && error?.code === '40001');
+    const operations = eventsOf(world.recorder.events, 'operation').filter(({ actor }) => actor === name);
+    return operations.some(({ unit, error }) => unit === operations.at(-1)?.unit && error?.code === '40001');
   }
 
   /** The name of the last handled record if it was not applied, otherwise an empty string. */

@@ -38,7 +38,7 @@ export interface LocalState {
   /** An extra move that is offered when nothing but the clock can move. */
   readonly atRest?: OptionalAction;
   /** Whether a process waits for a reply. It is implied by `fingerprint`. */
-  readonly waits?: boolean;
+  readonly isWaiting?: boolean;
   /** Present if `next` is a step that faults can hit. */
   readonly sends?: StepFaultPoint;
   /** The 1-based occurrence of `next` within the unit of work. It is implied by `fingerprint`, so it adds no states. */
@@ -62,10 +62,10 @@ export interface LocalState {
 /** The parts of the broker's state that can affect this run. */
 export function computeBrokerScope({ steps }: Script, time: TimeDependence): FingerprintScope {
   // Only `ack` sends a record with a previously assigned sequence number. Any other send uses the next number.
-  const retrying = [...steps].filter(([, own]) => own.some(({ step }) => step.action === 'ack'));
+  const retrying = [...steps].filter(([, actorSteps]) => actorSteps.some(({ step }) => step.action === 'ack'));
   return {
     timestamps: time.inRecords,
-    timers: time.matters,
+    timers: time.isClockRead,
     commitTimes: time.kafkaDataExpires && time.offsetsExpire,
     retryingProducers: retrying.map(([actor]) => actor),
   };
@@ -141,5 +141,6 @@ export function canUnblockMembers({ processes }: WorldState, name: string): bool
 }
 
 export function touchedRows({ name, result }: OperationDone): boolean {
-  return name !== 'fetch' && result?.kind === 'sql' && (result.rows.length > 0 || (parseRowCount(result.tag) ?? 0) > 0);
+  if (name === 'fetch' || result?.kind !== 'sql') return false;
+  return result.rows.length > 0 || (parseRowCount(result.tag) ?? 0) > 0;
 }

@@ -33,7 +33,7 @@ export interface Script {
   /** Steps that belong to no participant, such as `broker`. A free run does not take them. */
   readonly omitted: readonly Step[];
   /** The branch's steps as written. */
-  readonly written: readonly Step[];
+  readonly originalSteps: readonly Step[];
 }
 
 /**
@@ -68,20 +68,24 @@ export function buildScript({ actors }: Scenario, { steps }: BranchSpec): Script
   for (const [index, step] of steps.entries()) {
     const script = 'actor' in step ? scripts.get(step.actor) : undefined;
     if (script) {
-      const bare = { ...step, faults: [], expect: null, ask: null, say: null };
-      script.push({ index, step: bare, expectsError: expectsErrors(step), onlyPolls: onlyPolls(step, members) });
+      const bareStep = { ...step, faults: [], expect: null, ask: null, say: null };
+      script.push({ index, step: bareStep, expectsError: expectsErrors(step), onlyPolls: onlyPolls(step, members) });
     } else if (step.action === 'advance') advances.push({ index, milliseconds: step.milliseconds });
     else if (step.action === 'run' && step.request) {
       requests.set(step.actor, [...(requests.get(step.actor) ?? []), step.request]);
     } else if (isActorStep(step) || isReportedAsOmitted[step.action]) omitted.push(step);
   }
-  return { steps: scripts, requests, advances, omitted, written: steps };
+  return { steps: scripts, requests, advances, omitted, originalSteps: steps };
 }
 
 /** Maps each actor that joins a group to whether any of its fetches stores the records with `as`. */
 function findGroupMembers(steps: readonly Step[]): ReadonlyMap<string, boolean> {
-  const saving = new Set(steps.flatMap((step) => (step.action === 'fetch' && step.as !== null ? step.actor : [])));
-  return new Map(steps.flatMap((step) => (step.action === 'join' ? [[step.actor, saving.has(step.actor)]] : [])));
+  const storingActors = new Set(
+    steps.flatMap((step) => (step.action === 'fetch' && step.as !== null ? step.actor : [])),
+  );
+  return new Map(
+    steps.flatMap((step) => (step.action === 'join' ? [[step.actor, storingActors.has(step.actor)]] : [])),
+  );
 }
 
 function onlyPolls(step: Step, members: ReadonlyMap<string, boolean>): boolean {

@@ -25,11 +25,11 @@ export interface RunSetup extends RunPlan {
 
 /** The selected branch of the original scenario. */
 export function selectedBranch({ scenario, branch, variant }: BaseScenario): BranchSpec {
-  const written = present(
+  const declaredBranch = present(
     scenario.branches.find(({ name }) => name === branch),
     `branch ${branch}`,
   );
-  return branchInVariant(written, variant);
+  return branchInVariant(declaredBranch, variant);
 }
 
 /** Whether some process runs a variant that is deliberately buggy. */
@@ -52,7 +52,8 @@ export function prepareSetup(base: BaseScenario): RunSetup {
       `process ${name}`,
     );
     const instances = [name, ...nameExtraInstances(spec, base)];
-    return requests.map((request, at) => ({ run: instances[at % instances.length] ?? name, request }));
+    // Distribute the requests round-robin.
+    return requests.map((request, index) => ({ run: instances[index % instances.length] ?? name, request }));
   });
   const steps = [...scripted.map(({ index }) => ({ step: index })), ...requestSteps];
   const { id } = base.scenario;
@@ -73,14 +74,22 @@ export function prepareSetup(base: BaseScenario): RunSetup {
   const reloaded = buildScript(scenario, branch);
   // Schedules refer to steps by their index in the original branch.
   const reindexed = new Map(
-    [...reloaded.steps].map(([actor, all]) => [
+    [...reloaded.steps].map(([actor, actorSteps]) => [
       actor,
-      all.map(({ index, step }) => ({ ...present(scripted[index], 'step'), step })),
+      actorSteps.map(({ index, step }) => ({ ...present(scripted[index], 'step'), step })),
     ]),
   );
   const script = { ...original, requests: reloaded.requests, steps: reindexed };
   const time = analyzeTimeDependence(scenario, branch, script.advances, text);
-  return { base, scenario, branch, script, plans: planActors(scenario, branch, script), time, redelivered: [] };
+  return {
+    base,
+    scenario,
+    branch,
+    script,
+    plans: planActors(scenario, branch, script),
+    time,
+    redeliverableProcesses: [],
+  };
 }
 
 /** Starts a free run, with every participant paused before its first move. */
@@ -89,7 +98,7 @@ export async function startRun(setup: RunSetup, server: DatabaseServer): Promise
   const losses = new KafkaLosses(setup.time.offsetsExpire);
   const recorder = new Recorder(branch, (event, world) => losses.observe(event, world));
   const world = await World.create({ scenario, branch, variant: undefined, server, recorder });
-  const run = new FreeRun(world, new ExpectationChecker(recorder, undefined, undefined, null), losses, setup);
+  const run = new FreeRun(world, new ExpectationChecker(recorder), losses, setup);
   await run.begin();
   return run;
 }

@@ -23,10 +23,10 @@ export function isSend({ action }: Step): boolean {
   return action === 'produce' || action === 'enqueue' || action === 'effect';
 }
 
-/** Whether the step commits an offset. `all` holds all of the consumer's steps. */
-export function commitsOffset({ action }: Step, all: readonly { readonly step: Step }[]): boolean {
+/** Whether the step commits an offset. */
+export function commitsOffset({ action }: Step, consumerSteps: readonly { readonly step: Step }[]): boolean {
   if (action !== 'commit-transaction') return action === 'commit-offset';
-  return all.some(({ step }) => step.action === 'send-offsets');
+  return consumerSteps.some(({ step }) => step.action === 'send-offsets');
 }
 
 /** The operation of an actor's step that the search can put a fault on, if any. */
@@ -41,9 +41,8 @@ export function faultableOperation(step: Step): Operation | null {
 /** Returns the variable names that the step reads. An empty name means the last fetched record. */
 export function namesReadBy(step: Step): string[] {
   const queued = step.action === 'ack' || step.action === 'nack' ? step.name.split('.', 1) : [];
-  return [...findReferences(step), ...queued, step.each ?? eachName, step.unless ?? eachName].filter(
-    (name) => name !== eachName,
-  );
+  const listNames = [step.each, step.unless].filter((name) => name !== null && name !== undefined);
+  return [...findReferences(step), ...queued, ...listNames].filter((name) => name !== eachName);
 }
 
 /** Finds references by their structure, because each step type stores its templates in different fields. */

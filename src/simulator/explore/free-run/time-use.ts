@@ -9,7 +9,7 @@ import type { ClockAdvance } from './script.js';
 
 export interface TimeDependence {
   /** Whether anything reads the clock. If not, an `advance` step gives the same result wherever it is scheduled. */
-  readonly matters: boolean;
+  readonly isClockRead: boolean;
   /** Whether SQL or a program may read the clock. */
   readonly inSql: boolean;
   /** Whether the timestamp of a record may have an effect. */
@@ -21,13 +21,13 @@ export interface TimeDependence {
   /**
    * Whether compaction may remove a record. The author opted into compaction, so the resulting losses are violations.
    */
-  readonly compacts: boolean;
+  readonly mayCompact: boolean;
   /** The participants whose Kafka clients act on timers. */
   readonly timedClients: readonly string[];
 }
 
 /** The ways to read the clock in SQL or in an expression. Built-in consumers write it to `processed_at`. */
-const readsClock =
+const clockReadPattern =
   /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
 
 /** Analyzes how a scenario depends on time. `text` is the scenario's YAML with its schemas inline. */
@@ -37,36 +37,42 @@ export function analyzeTimeDependence(
   advances: readonly ClockAdvance[],
   text: string,
 ): TimeDependence {
-  const passes = advances.length > 0;
-  const total = advances.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
+  const hasAdvances = advances.length > 0;
+  const totalMilliseconds = advances.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
   const resetByTime = groups.filter(({ reset }) => reset.startsWith('by_duration')).map(({ name }) => name);
-  const hasTimers = ({ consumer, producer }: ActorSpec | ProcessSpec) =>
-    producer['partitioner.class'] === 'crc32' ||
-    (consumer !== null &&
-      (!consumer.partitions || consumer.config['enable.auto.commit'] === true || resetByTime.includes(consumer.group)));
-  const timedClients = passes
+  const hasTimers = ({ consumer, producer }: ActorSpec | ProcessSpec) => {
+    if (producer['partitioner.class'] === 'crc32') return true;
+    if (consumer === null) return false;
+    const isGroupMember = !consumer.partitions;
+    return isGroupMember || consumer.config['enable.auto.commit'] === true || resetByTime.includes(consumer.group);
+  };
+  const timedClients = hasAdvances
     ? [...scenario.actors, ...scenario.processes].filter(hasTimers).map(({ name }) => name)
     : [];
   // Relays and services compare and store timestamps themselves.
-  const inSql = readsClock.test(text) || scenario.processes.some(({ consumer }) => !consumer);
-  const offsetsExpire = total >= configure(brokerSettings, scenario.broker)['offsets.retention.minutes'] * 60_000;
+  const inSql = clockReadPattern.test(text) || scenario.processes.some(({ consumer }) => !consumer);
+  const offsetsExpire =
+    totalMilliseconds >= configure(brokerSettings, scenario.broker)['offsets.retention.minutes'] * 60_000;
   // A record with an explicit timestamp may already be old when the run starts.
-  const recordsAge =
-    resetByTime.length > 0 || total >= shortestRetention(scenario) || /\btimestamp["']?\s*:/.test(text);
-  const kafkaDataExpires = passes && (offsetsExpire || recordsAge);
-  const compacts =
-    passes && scenario.topics.some(({ config }) => configure(topicSettings, config)['cleanup.policy'] !== 'delete');
+  const hasTimestampKey = /\btimestamp["']?\s*:/.test(text);
+  const recordAgeMatters =
+    resetByTime.length > 0 || totalMilliseconds >= shortestRetention(scenario) || hasTimestampKey;
+  const kafkaDataExpires = hasAdvances && (offsetsExpire || recordAgeMatters);
+  const mayCompact =
+    hasAdvances &&
+    scenario.topics.some(({ config }) => configure(topicSettings, config)['cleanup.policy'] !== 'delete');
   const hasTransactions = [...scenario.actors, ...scenario.processes].some(
     ({ producer }) => producer['transactional.id'],
   );
-  const matters = passes && (inSql || kafkaDataExpires || compacts || hasTransactions || timedClients.length > 0);
+  const isClockRead =
+    hasAdvances && (inSql || kafkaDataExpires || mayCompact || hasTransactions || timedClients.length > 0);
   return {
-    matters,
+    isClockRead,
     inSql,
-    inRecords: recordsAge || /\btimestamp\b/.test(text),
+    inRecords: recordAgeMatters || /\btimestamp\b/.test(text),
     offsetsExpire,
     kafkaDataExpires,
-    compacts,
+    mayCompact,
     timedClients,
   };
 }

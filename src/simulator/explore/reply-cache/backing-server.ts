@@ -31,7 +31,7 @@ interface DefinedDatabase {
 }
 
 /** Generated UUIDs and transaction ids come from counters in the server. */
-const usesCounter = /uuid|xid|snapshot/i;
+const counterPattern = /uuid|xid|snapshot/i;
 
 /** Whether the query only ends a wait and has no reply of its own. */
 function isInterruption({ kind }: Query): boolean {
@@ -66,10 +66,8 @@ export class BackingServer {
     if (this.#defined.length === 0) await this.server.reset();
     const database = await this.server.createDatabase(name, definition);
     // Initial rows reach the trace with their real keys.
-    if (
-      database.initial.some(({ table, rows }) => rows.length > 0 && this.hiddenKeys.some((key) => key.table === table))
-    )
-      this.hiddenKeys = [];
+    const hasHiddenKey = (table: string) => this.hiddenKeys.some((key) => key.table === table);
+    if (database.initial.some(({ table, rows }) => rows.length > 0 && hasHiddenKey(table))) this.hiddenKeys = [];
     this.#defined.push({ name, definition, hasCode: definesCode(definition), database });
     return database;
   }
@@ -100,7 +98,7 @@ export class BackingServer {
     if (this.hiddenKeys.length > 0) return saved;
     // One sequence always exists: the one that generates UUIDs.
     this.hasCounters ||=
-      saved.sequences.length > 1 || this.#defined.some(({ definition }) => usesCounter.test(definition));
+      saved.sequences.length > 1 || this.#defined.some(({ definition }) => counterPattern.test(definition));
     return saved;
   }
 
@@ -117,7 +115,7 @@ export class BackingServer {
   /** Puts the server into `state` by the shortest route. */
   async moveTo(state: ServerState): Promise<void> {
     if (this.#isReleased) await this.#recreateDatabases();
-    const { saved, since, contended } = state.baseline;
+    const { saved, queriesSince, contendedQueries } = state.baseline;
     const route = this.#routeTo(state);
     // The replies are already known, so send all queries without waiting for each.
     const inFlight: Promise<unknown>[] = [];
@@ -126,9 +124,9 @@ export class BackingServer {
       inFlight.push(present(this.#sessions.get(key), `session ${key}`).close());
       this.#sessions.delete(key);
     }
-    for (const query of route ? route.queries : since) {
-      const mayWait = contended.includes(query);
-      inFlight.push(...(isInterruption(query) ? [this.#interrupt(query)] : this.#execute(query, mayWait)));
+    for (const query of route ? route.queries : queriesSince) {
+      const mayWait = contendedQueries.includes(query);
+      inFlight.push(...(isInterruption(query) ? [this.#interrupt(query)] : this.#execute(query, { mayWait })));
     }
     await Promise.all(inFlight);
     this.markAt(state);
@@ -144,10 +142,8 @@ export class BackingServer {
   /** Runs a query. The server must be in `state`. */
   async run(query: Query, state: ServerState): Promise<QueryResult> {
     const { open } = state;
-    const earlier = state.conflicts && (await this.server.inspect([]));
-    const executed = isInterruption(query)
-      ? { ...emptyReply(''), resumed: await this.#interrupt(query) }
-      : present((await Promise.all(this.#execute(query, true))).at(-1), 'reply');
+    const inspectionBefore = state.conflicts && (await this.server.inspect([]));
+    const executed = await this.#send(query);
     const reply = {
       ...executed,
       changes: this.#hideKeys(executed.changes),
@@ -165,12 +161,18 @@ export class BackingServer {
       code: hasCode ? definition : null,
       observesSessions: this.traits.observesSessions,
     };
-    const effects = await inspectAfter(inspected, query, state, earlier);
-    const own = effects.sessions.find(({ session }) => session === query.session);
-    const isEmpty = own !== undefined && !own.hidden && !own.holdsLocks && !own.keepsSnapshot;
+    const effects = await inspectAfter(inspected, query, state, inspectionBefore);
+    const report = effects.sessions.find(({ session }) => session === query.session);
+    const isEmpty = report !== undefined && !report.hidden && !report.holdsLocks && !report.keepsSnapshot;
     const holdsNothing = isEmpty && this.#mayHoldNothing(query, reply);
     if (holdsNothing) await this.#sessionOf(query).rollback();
     return { reply, uncommitted, holdsNothing, ...effects };
+  }
+
+  async #send(query: Query): Promise<SessionResult> {
+    if (isInterruption(query)) return { ...emptyReply(''), resumed: await this.#interrupt(query) };
+    const replies = await Promise.all(this.#execute(query, { mayWait: true }));
+    return present(replies.at(-1), 'reply');
   }
 
   /** Whether the query began a transaction, and can have left nothing in it that PostgreSQL does not report. */
@@ -189,7 +191,7 @@ export class BackingServer {
   }
 
   /** Sends the deferred BEGIN, if any, and then the statement. Returns the replies in that order. */
-  #execute(query: Query, mayWait: boolean): Promise<SessionResult>[] {
+  #execute(query: Query, { mayWait }: { readonly mayWait: boolean }): Promise<SessionResult>[] {
     const { kind, text, parameters, begin, clock } = query;
     const session = this.#sessionOf(query);
     const replies: Promise<SessionResult>[] = [];

@@ -191,6 +191,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     if (handled) return handled;
     const { key, database, scope, deferredBegin, hasQueried } = session;
     let begin = deferredBegin;
+    // Replay a query first, so that PostgreSQL rejects a change of the transaction's modes as it normally would.
     if (begin && hasQueried && effectsOf(request.text).maySetModes)
       begin = { ...begin, statements: [...begin.statements, 'SELECT'] };
     const query = { ...request, session: key, database, begin, clock: this.#clock, ...(scope && { scope }) };
@@ -267,7 +268,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     const saved = await this.#backing.save();
     const rows = collectInitialRows(this.#backing.databases);
     const start = this.#cache.intern({
-      baseline: { saved, since: [], contended: [] },
+      baseline: { saved, queriesSince: [], contendedQueries: [] },
       rows,
       open: [],
       waiting: [],

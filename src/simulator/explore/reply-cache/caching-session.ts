@@ -36,7 +36,8 @@ export class CachingSession implements Session {
   noteActivity(text: string, { answer, transaction }: Omit<SessionResult, 'resumed'>, now: Instant): void {
     const usesTimeouts = this.times.usesTimeouts || /_timeout/i.test(text);
     const isOpen = transaction !== 'none' || answer.kind === 'blocked';
-    const beganAt = /\band\s+chain\b/i.test(text) ? now : (this.times.beganAt ?? now);
+    const startsChainedTransaction = /\band\s+chain\b/i.test(text);
+    const beganAt = startsChainedTransaction ? now : (this.times.beganAt ?? now);
     this.times = { beganAt: isOpen ? beganAt : null, activeAt: isOpen && usesTimeouts ? now : null, usesTimeouts };
   }
 

@@ -42,8 +42,8 @@ export class DatabaseParts {
       parts.set(database, part);
       this.#parts.set(part, new Map([[database, part]]));
     }
-    const all = [...parts.values()].sort((one, other) => one.id - other.id);
-    if (all.length <= 1) return all[0] ?? this.initial;
+    const sortedParts = [...parts.values()].sort((one, other) => one.id - other.id);
+    if (sortedParts.length <= 1) return sortedParts[0] ?? this.initial;
     const rows = [...parts].flatMap(([name, serverState]) =>
       [...serverState.rows].filter(([table]) => table.startsWith(`${name}.`)),
     );
@@ -51,11 +51,11 @@ export class DatabaseParts {
       {
         ...this.initial,
         rows: new Map([...this.initial.rows, ...rows]),
-        open: all.flatMap(({ open }) => open),
-        waiting: all.flatMap(({ waiting }) => waiting),
-        sessions: new Map(all.flatMap(({ sessions }) => [...sessions])),
+        open: sortedParts.flatMap(({ open }) => open),
+        waiting: sortedParts.flatMap(({ waiting }) => waiting),
+        sessions: new Map(sortedParts.flatMap(({ sessions }) => [...sessions])),
       },
-      all.map(({ id }) => id).join(),
+      sortedParts.map(({ id }) => id).join(),
     );
     this.#parts.set(combined, parts);
     return combined;

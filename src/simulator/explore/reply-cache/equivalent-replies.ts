@@ -45,11 +45,11 @@ export class EquivalentReplies {
   }
 
   #queryKey(state: ServerState, query: Query): AnonymousKey {
-    const own = state.open.find(({ session }) => session === query.session);
+    const ownTransaction = state.open.find(({ session }) => session === query.session);
     const { text, sessions } = endsOwnTransaction(state, query)
       ? { text: '', sessions: [] }
       : this.#anonymousKey(state);
-    return anonymizeQuery({ text: `${own?.isAborted} ${text}`, sessions }, query);
+    return anonymizeQuery({ text: `${ownTransaction?.isAborted} ${text}`, sessions }, query);
   }
 
   /** The conflicts that remain after an abort depend on the state, but not on the cause of the abort. */
@@ -87,13 +87,13 @@ function anonymizeQuery(state: AnonymousKey, { session, ...query }: Query): Anon
 }
 
 function anonymizeState(state: ServerState): AnonymousKey {
-  if (!state.history) return anonymizeModel(state, false);
+  if (!state.history) return anonymizeModel(state, { keepsAborted: false });
   const { start, events } = state.history;
-  return withSessionStates(events.reduce(anonymizeQuery, anonymizeModel(start, true)), state);
+  return withSessionStates(events.reduce(anonymizeQuery, anonymizeModel(start, { keepsAborted: true })), state);
 }
 
 /** An aborted transaction matters only if a later event of the history belongs to it. */
-function anonymizeModel(state: ServerState, keepsAborted: boolean): AnonymousKey {
+function anonymizeModel(state: ServerState, { keepsAborted }: { readonly keepsAborted: boolean }): AnonymousKey {
   const { rowsId, waiting, conflicts, counterUses, baseline } = state;
   const open = state.open.filter(({ isAborted }) => keepsAborted || !isAborted);
   const sessions = [...new Set([...open.map(({ session }) => session), ...waiting])];

@@ -10,8 +10,8 @@ import { transactionCommandOf } from './statement-effects.js';
  * keep some of it.
  */
 export function discardsTransaction({ open, sessions }: ServerState, { session, kind, text }: Query): boolean {
-  const own = sessions.get(session);
-  if (own?.hidden === 'session' || own?.lockCalls.length) return false;
+  const sessionState = sessions.get(session);
+  if (sessionState?.hidden === 'session' || sessionState?.lockCalls.length) return false;
   if (kind === 'raise') return !open.some((transaction) => transaction.session === session && transaction.hasSavepoint);
   return kind === 'close' || (kind === 'execute' && transactionCommandOf(text) === 'ROLLBACK');
 }
@@ -22,13 +22,13 @@ export function historyAfter(
   query: Query,
   { sessions, open, conflicts }: Pick<NewState, 'sessions' | 'open' | 'conflicts'>,
 ): History | null {
-  const isHidden = [...sessions.values()].some(({ hidden }) => hidden) || conflicts?.transactions.includes(null);
-  const continues = before.history && (conflicts || open.some(({ snapshot }) => snapshot));
-  if (!isHidden && !continues) return null;
+  const hasHiddenState = [...sessions.values()].some(({ hidden }) => hidden) || conflicts?.transactions.includes(null);
+  const continuesHistory = before.history && (conflicts || open.some(({ snapshot }) => snapshot));
+  if (!hasHiddenState && !continuesHistory) return null;
   const history = before.history ?? { start: before, events: [] };
   if (!discardsTransaction(before, query)) return { ...history, events: [...history.events, query] };
-  const own = before.open.find((transaction) => transaction.session === query.session);
-  if (!own || own.isAborted) return history;
+  const ownTransaction = before.open.find((transaction) => transaction.session === query.session);
+  if (!ownTransaction || ownTransaction.isAborted) return history;
   return { ...history, events: [...history.events, abortOf(query)] };
 }
 

@@ -23,9 +23,7 @@ export async function inspectAfter(
   state: ServerState,
   earlier: Inspection | null,
 ): Promise<QueryEffects> {
-  // A COMMIT runs deferred triggers.
-  const runsCode =
-    code !== null && query.kind === 'execute' && [null, 'COMMIT'].includes(transactionCommandOf(query.text));
+  const runsCode = code !== null && query.kind === 'execute' && mayRunFunctions(query.text);
   const effects = [query.kind === 'execute' ? query.text : '', runsCode ? code : ''].map(effectsOf);
   const leavesState =
     observesSessions ||
@@ -52,13 +50,23 @@ export async function inspectAfter(
   };
 }
 
+/** Of the transaction commands, only COMMIT may: it runs deferred triggers. */
+function mayRunFunctions(statement: string): boolean {
+  const command = transactionCommandOf(statement);
+  return command === null || command === 'COMMIT';
+}
+
 function reportConflicts(
   { serializable }: Inspection,
   earlier: Inspection | null,
   sessions: InspectedServer['sessions'],
 ): ConflictReport | null {
   if (!serializable) return null;
-  const keyOf = (session: Session) => present([...sessions].find(([, other]) => other === session)?.[0], session.name);
+  const keyOf = (session: Session) =>
+    present(
+      [...sessions.keys()].find((key) => sessions.get(key) === session),
+      session.name,
+    );
   const earlierIds = earlier?.serializable?.transactions.map(({ id }) => id) ?? [];
   return {
     transactions: serializable.transactions.map(({ id, session }) => ({

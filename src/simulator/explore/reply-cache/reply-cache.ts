@@ -53,7 +53,8 @@ export class ReplyCache {
 
   #findEquivalent(state: ServerState, query: Query): CacheEntry | null {
     const recorded = this.#equivalent.find(state, query);
-    if (!recorded || recorded.holdsNothing) return recorded && this.#createEntry(state, query, recorded);
+    if (!recorded) return null;
+    if (recorded.holdsNothing) return this.#createEntry(state, query, recorded);
     const next = stateAfter(state, query, recorded);
     if (!isAtRest(next)) return this.#createEntry(state, query, { ...recorded, baseline: null });
     // A new state at rest needs a baseline, which only the server can save.
@@ -94,7 +95,8 @@ export class ReplyCache {
   /** Like `find`, but by state id and reduced to the data that the search needs. */
   cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null {
     const found = this.find(this.#stateById(state), query);
-    if (!found || 'refusal' in found) return found?.refusal.reason ?? null;
+    if (!found) return null;
+    if ('refusal' in found) return found.refusal.reason;
     const { reply, to, holdsNothing } = found;
     return {
       fingerprint: `${fingerprintReply(reply)} ${holdsNothing}`,
@@ -149,7 +151,7 @@ export class ReplyCache {
   /** Saves a new baseline if the query leaves no open transaction and no session state. */
   async #saveBaseline(state: ServerState, query: Query, result: QueryResult): Promise<RecordedReply['baseline']> {
     if (result.holdsNothing || !isAtRest(stateAfter(state, query, result))) return null;
-    return { saved: await this.backing.save(), since: [], contended: [] };
+    return { saved: await this.backing.save(), queriesSince: [], contendedQueries: [] };
   }
 }
 

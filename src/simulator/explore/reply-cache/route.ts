@@ -17,14 +17,14 @@ export interface Route {
  */
 export function routeBetween(from: ServerState, to: ServerState): Route | null {
   if (from.baseline.saved !== to.baseline.saved) return null;
-  const current = from.baseline.since;
-  const target = to.baseline.since;
-  let common = 0;
-  while (common < current.length && current[common] === target[common]) common++;
-  const toUndo = current.slice(common);
+  const current = from.baseline.queriesSince;
+  const target = to.baseline.queriesSince;
+  let commonLength = 0;
+  while (commonLength < current.length && current[commonLength] === target[commonLength]) commonLength++;
+  const toUndo = current.slice(commonLength);
   if (toUndo.length > 0 && (from.history || from.conflicts || from.sessions.size > 0)) return null;
   const sessions = [...new Set(toUndo.map(({ session }) => session))];
-  const earlierSessions = new Set(current.slice(0, common).map(({ session }) => session));
+  const earlierSessions = new Set(current.slice(0, commonLength).map(({ session }) => session));
   const canUndo = sessions.every((session) => {
     const first = toUndo.find((query) => query.session === session);
     const transaction = from.open.find((candidate) => candidate.session === session);
@@ -32,7 +32,7 @@ export function routeBetween(from: ServerState, to: ServerState): Route | null {
     return transaction && transaction.firstQuery === first && !transaction.isAborted && !earlierSessions.has(session);
   });
   // Close the newest session first, because closing an older one could unblock a newer one.
-  return canUndo ? { sessionsToClose: sessions.reverse(), queries: target.slice(common) } : null;
+  return canUndo ? { sessionsToClose: sessions.reverse(), queries: target.slice(commonLength) } : null;
 }
 
 interface QueryInState {
@@ -41,7 +41,7 @@ interface QueryInState {
 }
 
 /**
- * Orders queries so that the routes between them are short: by baseline, then lexicographically by `baseline.since`.
+ * Orders queries so that the routes between them are short: by baseline, then lexicographically by `queriesSince`.
  * Within one state, queries that begin a transaction come first, because a rollback undoes them.
  */
 export function compareByRoute(one: QueryInState, other: QueryInState): number {
@@ -49,8 +49,8 @@ export function compareByRoute(one: QueryInState, other: QueryInState): number {
   const right = other.state.baseline;
   if (left.saved !== right.saved) return compareStrings(baselineKey(left.saved), baselineKey(right.saved));
   for (let index = 0; ; index++) {
-    const leftQuery = left.since[index];
-    const rightQuery = right.since[index];
+    const leftQuery = left.queriesSince[index];
+    const rightQuery = right.queriesSince[index];
     if (!leftQuery && !rightQuery) return Number(one.query.begin === null) - Number(other.query.begin === null);
     if (!leftQuery || !rightQuery) return leftQuery ? 1 : -1;
     const order = leftQuery === rightQuery ? 0 : compareStrings(JSON.stringify(leftQuery), JSON.stringify(rightQuery));

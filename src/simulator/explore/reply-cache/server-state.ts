@@ -170,9 +170,9 @@ export interface QueryResult {
 interface Baseline {
   readonly saved: SavedState;
   /** The queries to replay after a restore, in order. */
-  readonly since: readonly Query[];
-  /** The queries in `since` that waited, or that ran while another one was waiting. */
-  readonly contended: readonly Query[];
+  readonly queriesSince: readonly Query[];
+  /** The queries in `queriesSince` that waited, or that ran while another one was waiting. */
+  readonly contendedQueries: readonly Query[];
 }
 
 /** `text` is the JSON of a statement and its reply. */

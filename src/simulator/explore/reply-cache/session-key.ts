@@ -6,14 +6,21 @@ export function sessionKey(database: string, name: string, number: number): stri
   return JSON.stringify([database, name, number]);
 }
 
+function parseKey(key: string): [database: string, name: string, number: number] {
+  return JSON.parse(key);
+}
+
 export function databaseOfKey(key: string): string {
-  return (JSON.parse(key) as [string, string, number])[0];
+  const [database] = parseKey(key);
+  return database;
 }
 
 export function nameOfKey(key: string): string {
-  return (JSON.parse(key) as [string, string, number])[1];
+  const [, name] = parseKey(key);
+  return name;
 }
 
 export function numberOfKey(key: string): number {
-  return (JSON.parse(key) as [string, string, number])[2];
+  const [, , number] = parseKey(key);
+  return number;
 }

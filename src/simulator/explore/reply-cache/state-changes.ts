@@ -33,22 +33,27 @@ export function isAtRest({ open, sessions }: NewState): boolean {
 }
 
 export function stateAfter(before: ServerState, query: Query, result: QueryResult): NewState {
-  const { reply, uncommitted } = result;
+  const { reply } = result;
+  const [senderWrites, ...resumedWrites] = result.uncommitted;
   const change = new StateChange(before, result);
   if (query.kind === 'close') change.close(query.session);
-  else if (query.kind !== 'cancel') change.send(query, uncommitted[0]);
-  for (const [index, resumed] of reply.resumed.entries()) change.resume(resumed, query, uncommitted[index + 1]);
+  else if (query.kind !== 'cancel') change.send(query, senderWrites);
+  for (const [index, resumed] of reply.resumed.entries()) change.resume(resumed, query, resumedWrites[index]);
   const { rows, open, waiting } = change;
-  const described = { open, sessions: change.sessionsAfter(query), conflicts: change.conflictsAfter() };
+  const modeledState = { open, sessions: change.sessionsAfter(query), conflicts: change.conflictsAfter() };
   const counterUse = result.usesCounter ? [JSON.stringify([query.text, query.parameters])] : [];
-  const { saved, since, contended } = before.baseline;
+  const { saved, queriesSince, contendedQueries } = before.baseline;
   const isContended = before.waiting.length > 0 || waiting.length > 0;
   return {
-    ...described,
-    baseline: { saved, since: [...since, query], contended: isContended ? [...contended, query] : contended },
+    ...modeledState,
+    baseline: {
+      saved,
+      queriesSince: [...queriesSince, query],
+      contendedQueries: isContended ? [...contendedQueries, query] : contendedQueries,
+    },
     rows,
     waiting,
-    history: historyAfter(before, query, described),
+    history: historyAfter(before, query, modeledState),
     counterUses: [...before.counterUses, ...counterUse],
   };
 }
@@ -105,13 +110,13 @@ class StateChange {
   }
 
   resume(resumed: Reply['resumed'][number], { clock }: Query, uncommitted: unknown): void {
-    const { blockedQuery, ...waited } = present(this.#transactionOf(resumed.session), 'waiting transaction');
+    const { blockedQuery, ...transaction } = present(this.#transactionOf(resumed.session), 'waiting transaction');
     const query = present(blockedQuery, 'waiting query');
     this.waiting = this.waiting.filter((key) => key !== resumed.session);
     // A finished statement looks the same whether or not it waited, except for locks on rows that it then skipped.
-    const keepsWait = effectsOf(query.text).mayLockRows || waited.snapshot?.isTaken === false;
-    const statements = keepsWait ? waited.statements : waited.statements.slice(0, -1);
-    this.#record({ ...waited, statements }, query, resumed, [clock, uncommitted]);
+    const keepsWait = effectsOf(query.text).mayLockRows || transaction.snapshot?.isTaken === false;
+    const statements = keepsWait ? transaction.statements : transaction.statements.slice(0, -1);
+    this.#record({ ...transaction, statements }, query, resumed, [clock, uncommitted]);
   }
 
   sessionsAfter({ session: sender }: Query): NewState['sessions'] {

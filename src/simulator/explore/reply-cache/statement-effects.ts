@@ -33,6 +33,9 @@ const dataKeywords = ['select', 'with', 'values', 'table', 'insert', 'update', '
 const sessionKeywords = ['declare', 'prepare', 'execute', 'deallocate', 'listen', 'discard', 'load'];
 
 const sessionLockFunction = /^pg_(?:try_)?advisory_(?:un)?lock/;
+const sideEffectFunction = /^(?:set_config|pg_notify)$|advisory/;
+const counterFunction = /^(?:nextval|setval)$|uuid/;
+const hashFunction = /^(?:hashtext|md5|concat)/;
 
 const cache = new Map<string, StatementEffects>();
 const maxCacheEntries = 1000;
@@ -46,33 +49,39 @@ export function effectsOf(text: string): StatementEffects {
 }
 
 function analyze(text: string): StatementEffects {
-  const first = splitStatements(text)[0]?.tokens.find((token) => !isOperator(token, '('));
+  const firstWord = splitStatements(text)[0]?.tokens.find((token) => !isOperator(token, '('));
   const hasWord = (...words: string[]) => someCodeToken(text, (tokens, at) => isWord(tokens[at], ...words));
-  const calls = (name: RegExp) => someCodeToken(text, (tokens, at) => name.test(functionNameAt(tokens, at)));
-  const runsCode = isWord(first, 'do', 'call', 'execute', 'fetch', 'move', 'explain');
-  const localSettings = new Set<string>();
-  someCodeToken(text, (tokens, at) => {
-    const name = localSettingAt(tokens, at);
-    if (name?.includes('.')) localSettings.add(name);
-    return false;
-  });
+  const callsFunction = (name: RegExp) => someCodeToken(text, (tokens, at) => name.test(functionNameAt(tokens, at)));
+  const runsCode = isWord(firstWord, 'do', 'call', 'execute', 'fetch', 'move', 'explain');
   const isLoneLockCall = isLoneSessionLockCall(text);
-  const isControl = isWord(first, 'begin', 'start', 'set', 'commit', 'end', 'rollback', 'abort');
+  const isControl = isWord(firstWord, 'begin', 'start', 'set', 'commit', 'end', 'rollback', 'abort');
   const changesSnapshot = isControl && splitStatements(text).length === 1 && hasWord('chain', 'deferrable');
   const mayLeaveSessionState = changesSnapshot || (!isLoneLockCall && someCodeToken(text, leavesSessionState));
   const computesRows = hasWord('update', 'delete', 'merge') || (hasWord('insert') && hasWord('select', 'table'));
   return {
-    isPlain: isWord(first, ...dataKeywords) && !mayLeaveSessionState && !calls(/^(?:set_config|pg_notify)$|advisory/),
+    isPlain: isWord(firstWord, ...dataKeywords) && !mayLeaveSessionState && !callsFunction(sideEffectFunction),
     mayLeaveSessionState,
     isLoneLockCall,
-    takesSnapshot: isWord(first, ...dataKeywords),
-    localSettings: [...localSettings],
-    mayUseCounter: runsCode || hasWord('insert', 'merge', 'default') || calls(/^(?:nextval|setval)$|uuid/),
+    takesSnapshot: isWord(firstWord, ...dataKeywords),
+    localSettings: listCustomLocalSettings(text),
+    mayUseCounter: runsCode || hasWord('insert', 'merge', 'default') || callsFunction(counterFunction),
     mayLockRows: runsCode || hasWord('update', 'delete', 'merge', 'share') || !isLoneInsertOrLock(text),
-    hasFixedWrites: !runsCode && (!computesRows || isWord(first, 'select')),
-    setsSavepoint: isWord(first, 'savepoint'),
-    maySetModes: isWord(first, 'begin', 'start', 'set', 'reset') || calls(/^set_config$/),
+    hasFixedWrites: !runsCode && (!computesRows || isWord(firstWord, 'select')),
+    setsSavepoint: isWord(firstWord, 'savepoint'),
+    maySetModes: isWord(firstWord, 'begin', 'start', 'set', 'reset') || callsFunction(/^set_config$/),
   };
+}
+
+/** A custom setting has a dot in its name. */
+function listCustomLocalSettings(text: string): string[] {
+  const names = new Set<string>();
+  someCodeToken(text, (tokens, at) => {
+    const name = localSettingAt(tokens, at);
+    if (name?.includes('.')) names.add(name);
+    // Visit every token.
+    return false;
+  });
+  return [...names];
 }
 
 /** Whether the statement reads no rows before its wait: an INSERT without a query, a LOCK or an advisory lock. */
@@ -89,9 +98,7 @@ function isLoneSessionLockCall(text: string): boolean {
   const [call, ...inner] = tokens.flatMap((_, at) => functionNameAt(tokens, at) || []);
   if (second || !isWord(tokens[0], 'select') || call !== tokens[1]?.value) return false;
   const hasQuery = tokens.slice(1).some((token) => isWord(token, 'select', 'from', 'where', 'table', 'case', 'limit'));
-  return (
-    sessionLockFunction.test(call ?? '') && !hasQuery && inner.every((name) => /^(?:hashtext|md5|concat)/.test(name))
-  );
+  return sessionLockFunction.test(call ?? '') && !hasQuery && inner.every((name) => hashFunction.test(name));
 }
 
 function leavesSessionState(tokens: readonly Token[], at: number, isBody: boolean): boolean {
@@ -108,24 +115,38 @@ function leavesSessionState(tokens: readonly Token[], at: number, isBody: boolea
 
 /** The name in `SET LOCAL name` or `set_config('name', ..., true)`, if one starts at `at`. */
 function localSettingAt(tokens: readonly Token[], at: number): string | null {
-  if (settingAt(tokens, at) === at + 2 && isWord(tokens[at + 1], 'local')) {
-    const end = tokens.findIndex((token, index) => index > at && (isWord(token, 'to') || isOperator(token, '=')));
-    const parts = tokens.slice(at + 2, end < 0 ? at + 3 : end);
-    return parts.map(({ value }) => value.toLowerCase()).join('');
+  const isSetLocal = settingAt(tokens, at) === at + 2 && isWord(tokens[at + 1], 'local');
+  if (isSetLocal) {
+    const nameStart = at + 2;
+    const assignment = tokens.findIndex(
+      (token, index) => index > at && (isWord(token, 'to') || isOperator(token, '=')),
+    );
+    const nameParts = tokens.slice(nameStart, assignment < 0 ? nameStart + 1 : assignment);
+    return nameParts.map(({ value }) => value.toLowerCase()).join('');
   }
-  const name = tokens[at + 2];
-  if (functionNameAt(tokens, at) !== 'set_config' || name?.kind !== 'string') return null;
+  if (functionNameAt(tokens, at) !== 'set_config') return null;
+  const [firstArgument, afterFirstArgument] = tokens.slice(at + 2);
+  if (firstArgument?.kind !== 'string' || !isOperator(afterFirstArgument, ',')) return null;
+  const closing = findClosingParenthesis(tokens, at + 1);
+  const endsWithTrue = isOperator(tokens[closing - 2], ',') && isWord(tokens[closing - 1], 'true');
+  return endsWithTrue ? firstArgument.value.toLowerCase() : null;
+}
+
+/** Returns -1 if the parenthesis at `opening` is never closed. */
+function findClosingParenthesis(tokens: readonly Token[], opening: number): number {
   let depth = 0;
-  const closing = tokens.findIndex((token, index) => {
-    if (index > at && isOperator(token, '(')) depth++;
-    return index > at && isOperator(token, ')') && --depth === 0;
-  });
-  const isLocal = isWord(tokens[closing - 1], 'true') && isOperator(tokens[closing - 2], ',');
-  return isLocal && isOperator(tokens[at + 3], ',') ? name.value.toLowerCase() : null;
+  for (let index = opening; index < tokens.length; index++) {
+    if (isOperator(tokens[index], '(')) depth++;
+    if (!isOperator(tokens[index], ')')) continue;
+    depth--;
+    if (depth === 0) return index;
+  }
+  return -1;
 }
 
 /** Whether a definition has functions or rules, which can write or lock without the calling statement showing it. */
 export function definesCode(definition: string): boolean {
+  // The object type is within the three words after CREATE, as in CREATE OR REPLACE FUNCTION.
   return splitStatements(definition).some(
     ({ tokens }) =>
       isWord(tokens[0], 'do') || tokens.slice(1, 4).some((token) => isWord(token, 'function', 'procedure', 'rule')),
@@ -155,5 +176,6 @@ const emptyTransactionCommands = Object.entries({
 /** The command tag of a valid BEGIN, SET TRANSACTION, COMMIT or ROLLBACK; null for any other statement. */
 export function transactionCommandOf(text: string): string | null {
   const keywords = keywordsOf(text);
-  return emptyTransactionCommands.find(([, pattern]) => pattern.test(keywords))?.[0] ?? null;
+  for (const [tag, pattern] of emptyTransactionCommands) if (pattern.test(keywords)) return tag;
+  return null;
 }

@@ -16,6 +16,8 @@ export interface SurrogateKey {
 }
 
 const generatedValue = /\b(?:\w*serial\d?|as identity|default gen_random_uuid)\b/;
+const plainColumnName = /^[a-z_\d]+$/;
+const constraintOrArguments = /check|references|\( \w/;
 /** Any other counter, and the ways to use a column without naming it. */
 const mayObserveKeys =
   /serial\d?\b|identity|sequence|nextval|currval|lastval|uuid|xid|snapshot|to_json|\b(?:natural|like|inherits|partition|alter|view|execute)\b|(?<!count \( )\*/;
@@ -28,8 +30,8 @@ const toText = (tokens: readonly Token[]) => tokens.map(({ value }) => value).jo
  */
 export function findUnusedSurrogateKeys({ databases, processes, branches }: Scenario): SurrogateKey[] {
   const hasActorSql = branches.some(({ steps }) => steps.some(({ action }) => action === 'sql'));
-  const [database, other] = databases;
-  if (database?.schema.kind !== 'custom' || other || hasActorSql || database.rows.length > 0) return [];
+  const [database] = databases;
+  if (database?.schema.kind !== 'custom' || databases.length > 1 || hasActorSql || database.rows.length > 0) return [];
   if (processes.some(({ program }) => program !== 'handler')) return [];
   const { keys, rest } = splitSchema(database.schema.sql);
   // A `send` in a loop passes on every column of the row.
@@ -53,14 +55,14 @@ function splitSchema(sql: string): { keys: SurrogateKey[]; rest: Token[] } {
   const keys: SurrogateKey[] = [];
   const rest: Token[] = [];
   for (const { tokens } of splitStatements(sql)) {
-    const open = tokens.findIndex((token) => isOperator(token, '('));
+    const openingIndex = tokens.findIndex((token) => isOperator(token, '('));
     const isTable = isWord(tokens[0], 'create') && isWord(tokens[1], 'table');
-    const definitions = (isTable ? splitList(tokens, open) : []).filter(([first]) => !isTableConstraint(first));
+    const definitions = (isTable ? splitList(tokens, openingIndex) : []).filter(([first]) => !isTableConstraint(first));
     const hidden = definitions.flatMap((definition, index) => {
       const column = definition[0]?.value ?? '';
-      const table = tokens[open - 1]?.value ?? '';
+      const table = tokens[openingIndex - 1]?.value ?? '';
       const type = toText(definition.slice(1));
-      if (!/^[a-z_\d]+$/.test(column) || !generatedValue.test(type) || /check|references|\( \w/.test(type)) return [];
+      if (!plainColumnName.test(column) || !generatedValue.test(type) || constraintOrArguments.test(type)) return [];
       keys.push({ table, column, index });
       return definition;
     });
@@ -77,21 +79,28 @@ function isTableConstraint(first: Token | undefined): boolean {
 function mayInsertByPosition({ table, index }: SurrogateKey, tokens: readonly Token[]): boolean {
   return tokens.some((token, at) => {
     if (!isWord(token, 'insert')) return false;
-    if (!isWord(tokens[at + 1], 'into')) return isWord(tokens[at + 1], 'values', 'overriding');
-    if (tokens[at + 2]?.value !== table) return isOperator(tokens[at + 3], '.');
-    if (!isWord(tokens[at + 3], 'values')) return !isOperator(tokens[at + 3], '(') || isWord(tokens[at + 4], 'select');
-    const value = splitList(tokens, at + 4)[index];
+    const [afterInsert, target, afterTarget, firstInParentheses] = tokens.slice(at + 1);
+    if (!isWord(afterInsert, 'into')) return isWord(afterInsert, 'values', 'overriding');
+    // A schema-qualified name may refer to the same table.
+    if (target?.value !== table) return isOperator(afterTarget, '.');
+    if (!isWord(afterTarget, 'values')) {
+      const hasColumnList = isOperator(afterTarget, '(') && !isWord(firstInParentheses, 'select');
+      return !hasColumnList;
+    }
+    const valuesStart = at + 4;
+    const value = splitList(tokens, valuesStart)[index];
     return value !== undefined && !isWord(value[0], 'default');
   });
 }
 
-/** Splits the parenthesized list that starts at `open` into its items. */
-function splitList(tokens: readonly Token[], open: number): Token[][] {
+/** Splits the parenthesized list that starts at `openingIndex` into its items. */
+function splitList(tokens: readonly Token[], openingIndex: number): Token[][] {
   const items: Token[][] = [[]];
   let depth = 0;
-  for (const token of tokens.slice(open + 1)) {
+  for (const token of tokens.slice(openingIndex + 1)) {
     if (isOperator(token, '(') || isOperator(token, '[')) depth++;
-    if ((isOperator(token, ')') || isOperator(token, ']')) && --depth < 0) break;
+    if (isOperator(token, ')') || isOperator(token, ']')) depth--;
+    if (depth < 0) break;
     if (depth === 0 && isOperator(token, ',')) items.push([]);
     else items.at(-1)?.push(token);
   }

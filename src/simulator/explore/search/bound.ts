@@ -35,18 +35,18 @@ export function withFaults(
 ): Move[] {
   const operation = site?.operation ?? allOperations.find((name) => name === move.action);
   if (!operation || used.faults >= maxFaults) return [move];
-  const possible = faults.filter((kind) => {
-    return (
-      !(isCrash(kind) && used.crashes >= crashes) && whyImpossible(operation, createFault(kind, operation)) === null
-    );
+  const mayCrash = used.crashes < crashes;
+  const possibleFaults = faults.filter((kind) => {
+    if (isCrash(kind) && !mayCrash) return false;
+    return whyImpossible(operation, createFault(kind, operation)) === null;
   });
-  if (!site) return [move, ...possible.map((fault) => ({ ...move, fault }))];
-  const faulty = Array.from({ length: site.count }, (_, index) => index + 1).flatMap((occurrence) => {
+  if (!site) return [move, ...possibleFaults.map((fault) => ({ ...move, fault }))];
+  const movesWithFault = Array.from({ length: site.count }, (_, index) => index + 1).flatMap((occurrence) => {
     // Within a step, an actor waits only for SQL. Its next request would overtake any other delayed one.
     const canWait = occurrence === site.count || isSqlOperation(operation);
-    return possible
+    return possibleFaults
       .filter((fault) => canWait || !isDelay(fault))
       .map((fault) => ({ ...move, fault, site, occurrence }));
   });
-  return [move, ...faulty];
+  return [move, ...movesWithFault];
 }

@@ -26,14 +26,14 @@ export class EnabledMoves {
   ): Move[] {
     const moves = locals.flatMap(({ state }, index) => {
       const { next, occurrence, sends, fetchPositions, fetchesAnyPartition } = state;
-      const ready = fetchPositions?.filter((position) => !hasNothingToFetch(position, shared.logEnds));
-      if (next === null || ready?.length === 0) return [];
+      const readyPositions = fetchPositions?.filter((position) => !hasNothingToFetch(position, shared.logEnds));
+      if (next === null || readyPositions?.length === 0) return [];
       const options = this.#movesWithFaults(participants[index]?.name ?? '', next, faultsUsed, occurrence, sends);
-      if (!fetchesAnyPartition || !ready || ready.length === 1) return options;
-      const numbers = [...new Set(ready.map(({ partition }) => partition))];
+      if (!fetchesAnyPartition || !readyPositions || readyPositions.length === 1) return options;
+      const partitions = [...new Set(readyPositions.map(({ partition }) => partition))];
       // After a fault the consumer sees no record, so the order of partitions does not matter.
       return options.flatMap((move) =>
-        move.fault ? move : numbers.map((partition) => ({ ...move, firstPartition: partition })),
+        move.fault ? move : partitions.map((partition) => ({ ...move, firstPartition: partition })),
       );
     });
     for (const actor of new Set(shared.senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));
@@ -48,8 +48,8 @@ export class EnabledMoves {
   #withoutLastMovers(moves: Move[]): Move[] {
     const { runsLast = [] } = this.bound;
     if (runsLast.length === 0) return moves;
-    const earlier = moves.filter(({ actor }) => !runsLast.some((process) => isInstanceOf(actor, process)));
-    return earlier.some(({ action }) => action !== 'advance') ? earlier : moves;
+    const preferredMoves = moves.filter(({ actor }) => !runsLast.some((process) => isInstanceOf(actor, process)));
+    return preferredMoves.some(({ action }) => action !== 'advance') ? preferredMoves : moves;
   }
 
   /** Memoizes {@link withFaults}, so that the many states share their move objects. */
@@ -61,15 +61,11 @@ export class EnabledMoves {
     site?: StepFaultPoint,
   ): readonly Move[] {
     const key = `${actor} ${action} ${occurrence} ${site?.step} ${site?.count} ${faultsUsed.faults} ${faultsUsed.crashes}`;
-    const known =
-      this.#moveLists.get(key) ??
-      withFaults(
-        { actor, action, fault: null, ...(occurrence > 1 ? { occurrence } : {}) },
-        faultsUsed,
-        this.bound,
-        site,
-      );
-    this.#moveLists.set(key, known);
-    return known;
+    const cached = this.#moveLists.get(key);
+    if (cached) return cached;
+    const move = { actor, action, fault: null, ...(occurrence > 1 ? { occurrence } : {}) };
+    const moves = withFaults(move, faultsUsed, this.bound, site);
+    this.#moveLists.set(key, moves);
+    return moves;
   }
 }

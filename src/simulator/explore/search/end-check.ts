@@ -18,9 +18,9 @@ export interface FinalCheckResult {
 
 /** Drains the run and checks its invariants. The run cannot continue afterwards. */
 export async function finishAndCheck(run: FreeRun): Promise<FinalCheckResult> {
-  const all = await drainAndFindViolations(run);
-  const unavoidable = all.filter((verdict) => run.losses.explains(verdict, run.world.recorder.monitor.world));
-  const avoidable = all.filter((verdict) => !unavoidable.includes(verdict));
+  const violations = await drainAndFindViolations(run);
+  const unavoidable = violations.filter((verdict) => run.losses.explains(verdict, run.world.recorder.monitor.world));
+  const avoidable = violations.filter((verdict) => !unavoidable.includes(verdict));
   const verdicts = await recheckAfterMoreTime(
     run,
     avoidable.filter((verdict) => !needsMorePolls(run, verdict)),
@@ -55,14 +55,14 @@ async function recheckAfterMoreTime(
 ): Promise<readonly NamedVerdict[]> {
   const undrained = violations.find(({ name }) => name === 'drained');
   if (!undrained) return violations;
-  const lossesBefore = run.losses.count;
+  const lossesBefore = run.losses.lossCount;
   for (const advance of run.clock.advances) {
     await run.advanceAgain(advance);
     // A record deleted by retention does not count as finished work.
-    if (run.losses.count > lossesBefore && concernsRecords(undrained)) break;
+    if (run.losses.lossCount > lossesBefore && concernsRecords(undrained)) break;
     await runUntilQuiescent(run);
-    const later = (await drainAndFindViolations(run)).map(({ name }) => name);
-    if (!later.includes('drained')) return violations.filter(({ name }) => later.includes(name));
+    const stillViolated = (await drainAndFindViolations(run)).map(({ name }) => name);
+    if (!stillViolated.includes('drained')) return violations.filter(({ name }) => stillViolated.includes(name));
   }
   return violations;
 }

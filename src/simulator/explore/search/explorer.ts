@@ -60,7 +60,8 @@ export class Explorer {
     }
     const run = await this.#startRun();
     let state = root;
-    for (let depth = 0; path; ) {
+    let depth = 0;
+    while (path) {
       for (const edge of path) {
         const to = await this.#take(run, state, edge);
         if (!to) return true;
@@ -89,17 +90,22 @@ export class Explorer {
   async runWithChooser(chooser: Chooser): Promise<boolean> {
     const run = await this.#startRun();
     const path = [this.root];
-    for (let state: SearchState | null = this.root; state; ) {
+    let state: SearchState | null = this.root;
+    while (state) {
       const edges: SearchEdge[] = this.space.expandEdges(state).filter(({ pruned }) => !pruned);
+      if (edges.length === 0) {
+        if (!state.done) await this.#checkEndState(run, state);
+        break;
+      }
       const names = edges.map(({ move }) => moveText(move));
-      const edge = names.length === 0 ? undefined : edges[await chooser.choose('move', names)];
-      if (edge && path.length > limits.explore.moves) this.space.markEndless(edge);
-      else if (edge) {
-        state = await this.#take(run, state, edge);
-        if (state) path.push(state);
-        continue;
-      } else if (edges.length === 0 && !state.done) await this.#checkEndState(run, state);
-      break;
+      const edge = edges[await chooser.choose('move', names)];
+      if (!edge) break;
+      if (path.length > limits.explore.moves) {
+        this.space.markEndless(edge);
+        break;
+      }
+      state = await this.#take(run, state, edge);
+      if (state) path.push(state);
     }
     this.space.markDone(path);
     return !this.root.done;

@@ -36,8 +36,8 @@ export class StateInterner {
   readonly #shared = new PartInterner<SharedState>();
   readonly #locals = new PartInterner<LocalState>();
   readonly #invariants = new PartInterner<null>();
-  readonly #kinds = new PartInterner<null>();
-  readonly #kindIds = new Map<string, number>();
+  readonly #symmetryClasses = new PartInterner<null>();
+  readonly #symmetryClassIds = new Map<string, number>();
 
   constructor(readonly server: StateTracker) {}
 
@@ -48,18 +48,21 @@ export class StateInterner {
       serverStateId: this.server.state,
       shared: this.#shared.intern(canonicalJson(shared), shared),
       locals: participants.map(({ name, sessions }) => {
-        const own = openSessions.filter(({ key }) => sessions.includes(nameOfKey(key)));
+        const ownSessions = openSessions.filter(({ key }) => sessions.includes(nameOfKey(key)));
         const state = run.localStateOf(name);
-        const local = { ...state, hasTimer: state.hasTimer || own.some(({ times }) => times.activeAt !== null) };
+        const local = {
+          ...state,
+          hasTimer: state.hasTimer || ownSessions.some(({ times }) => times.activeAt !== null),
+        };
         // Session number 0 outside a transaction behaves like a session not yet opened, so leave it out.
-        const open = own.flatMap(({ key, inTransaction, times, modes }) => {
+        const open = ownSessions.flatMap(({ key, inTransaction, times, modes }) => {
           const isTimed = times.usesTimeouts || (times.beganAt ?? scenarioStart) !== scenarioStart;
-          const place = [databaseOfKey(key), sessions.indexOf(nameOfKey(key)), numberOfKey(key)];
-          return inTransaction || isTimed || modes.length > 0 || numberOfKey(key) > 0
-            ? [[place, inTransaction, times, modes]]
-            : [];
+          const isLikeUnopened = !inTransaction && !isTimed && modes.length === 0 && numberOfKey(key) === 0;
+          if (isLikeUnopened) return [];
+          const anonymousKey = [databaseOfKey(key), sessions.indexOf(nameOfKey(key)), numberOfKey(key)];
+          return [[anonymousKey, inTransaction, times, modes]];
         });
-        return this.#locals.intern(canonicalJson([this.#kindOf(run, name), local, open]), local);
+        return this.#locals.intern(canonicalJson([this.#symmetryClassOf(run, name), local, open]), local);
       }),
       invariants: run.world.recorder.monitor
         .fingerprints()
@@ -71,13 +74,13 @@ export class StateInterner {
    * Returns a participant's symmetry class. Processes whose specs differ only in name and position share a class, and therefore
    * local states. Each actor has a separate class.
    */
-  #kindOf({ world }: FreeRun, actor: string): number {
-    const known = this.#kindIds.get(actor);
+  #symmetryClassOf({ world }: FreeRun, actor: string): number {
+    const known = this.#symmetryClassIds.get(actor);
     if (known !== undefined) return known;
     const spec = world.processes.get(actor)?.spec;
     const kind = spec ? { ...spec, name: null, codeLines: null } : { actor };
-    const { id } = this.#kinds.intern(canonicalJson(kind), null);
-    this.#kindIds.set(actor, id);
+    const { id } = this.#symmetryClasses.intern(canonicalJson(kind), null);
+    this.#symmetryClassIds.set(actor, id);
     return id;
   }
 }

@@ -34,10 +34,10 @@ export class InnerRaceDetector {
 
   #hasInnerSteps(statement: string): boolean {
     const tokens = codeTokens(statement);
-    const writes = tokens.some((token) => isWord(token, 'insert', 'update', 'delete'));
+    const isWrite = tokens.some((token) => isWord(token, 'insert', 'update', 'delete'));
     const runsCode = tokens.some(
       ({ value }, at) =>
-        this.#functions.includes(functionNameAt(tokens, at)) || (writes && this.#triggerTables.includes(value)),
+        this.#functions.includes(functionNameAt(tokens, at)) || (isWrite && this.#triggerTables.includes(value)),
     );
     return runsCode || isWord(tokens[0], 'call', 'do') || readsBeforeNonblockingLock(tokens);
   }
@@ -45,8 +45,11 @@ export class InnerRaceDetector {
 
 function listTriggerTables(schema: string): string[] {
   return splitStatements(schema).flatMap(({ tokens }) => {
+    // The object type is within the three words after CREATE, as in CREATE OR REPLACE TRIGGER.
     if (!tokens.slice(1, 4).some((token) => isWord(token, 'trigger'))) return [];
-    const on = tokens.findIndex((token) => isWord(token, 'on'));
-    return tokens[on + (isOperator(tokens[on + 2], '.') ? 3 : 1)]?.value ?? [];
+    const onIndex = tokens.findIndex((token) => isWord(token, 'on'));
+    const [name, separator, qualifiedName] = tokens.slice(onIndex + 1);
+    const table = isOperator(separator, '.') ? qualifiedName : name;
+    return table?.value ?? [];
   });
 }

@@ -58,7 +58,8 @@ export class LocalTransitionCache {
   /** Walks the move's tree with cached replies, from server state `start`. `sessions` are the mover's session names. */
   lookUp(moveKey: string, sessions: readonly string[], start: number): LookupResult {
     let serverStateId = start;
-    for (let node = this.#roots.get(moveKey); node; ) {
+    let node = this.#roots.get(moveKey);
+    while (node) {
       const { transition, query, replies } = node;
       if (transition) return { kind: 'hit', transition, serverStateId };
       if (!query) break;

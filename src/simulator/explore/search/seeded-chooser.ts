@@ -3,6 +3,6 @@ import type { Chooser } from './chooser.js';
 
 /** Chooses at random. The same seed gives the same choices. */
 export function createSeededChooser(seed: number): Chooser {
-  const next = seededRandom(seed);
-  return { choose: (_, options) => next(options.length) };
+  const randomBelow = seededRandom(seed);
+  return { choose: (_, options) => randomBelow(options.length) };
 }

@@ -35,15 +35,16 @@ export interface ScheduleCount {
 export function postOrder(root: State): State[] {
   const ordered: State[] = [];
   const seen = new Set([root]);
-  const stack: { readonly state: State; next: number }[] = [{ state: root, next: 0 }];
+  const stack: { readonly state: State; nextEdge: number }[] = [{ state: root, nextEdge: 0 }];
   for (let top = stack.at(-1); top; top = stack.at(-1)) {
-    const edge = top.state.edges?.[top.next++];
+    const edge = top.state.edges?.[top.nextEdge];
+    top.nextEdge++;
     if (!edge) {
       ordered.push(top.state);
       stack.pop();
     } else if (edge.to && !seen.has(edge.to)) {
       seen.add(edge.to);
-      stack.push({ state: edge.to, next: 0 });
+      stack.push({ state: edge.to, nextEdge: 0 });
     }
   }
   return ordered;
@@ -54,20 +55,20 @@ export function postOrder(root: State): State[] {
  * {@link postOrder} is the slowest part on 250,000 states, and an interrupted exploration must report quickly.
  */
 export function countSchedules(root: State, states = postOrder(root)): ScheduleCount[] {
-  const ends = new Map<State, ReadonlyMap<string, ScheduleCount>>();
+  const countsByState = new Map<State, ReadonlyMap<string, ScheduleCount>>();
   for (const state of states) {
     const counts = new Map<string, { readonly violated: readonly string[]; count: bigint }>();
     if (state.violated) counts.set(state.violated.join(' '), { violated: state.violated, count: 1n });
     for (const { to } of state.edges ?? []) {
-      for (const [name, { violated, count }] of (to && ends.get(to)) ?? []) {
+      for (const [name, { violated, count }] of (to && countsByState.get(to)) ?? []) {
         const known = counts.get(name);
         if (known) known.count += count;
         else counts.set(name, { violated, count });
       }
     }
-    ends.set(state, counts);
+    countsByState.set(state, counts);
   }
-  return [...present(ends.get(root), 'ends').values()].toSorted(
+  return [...present(countsByState.get(root), 'ends').values()].toSorted(
     (one, other) => one.violated.length - other.violated.length,
   );
 }
@@ -81,13 +82,12 @@ export interface UnavoidableViolations {
 /** Collects the unavoidable violations. `states` must be in post-order. */
 export function collectUnavoidable(root: State, states: readonly State[]): UnavoidableViolations {
   const violated = [...new Set(states.flatMap(({ unavoidable }) => unavoidable ?? []))].sort();
+  if (violated.length === 0) return { schedules: 0n, violated };
   const counts = new Map<State | null, bigint>();
-  for (const state of violated.length > 0 ? states : []) {
-    const own = state.unavoidable?.length ? 1n : 0n;
-    counts.set(
-      state,
-      (state.edges ?? []).reduce((sum, { to }) => sum + (counts.get(to) ?? 0n), own),
-    );
+  for (const state of states) {
+    let count = state.unavoidable?.length ? 1n : 0n;
+    for (const { to } of state.edges ?? []) count += counts.get(to) ?? 0n;
+    counts.set(state, count);
   }
   return { schedules: counts.get(root) ?? 0n, violated };
 }
@@ -133,25 +133,25 @@ export interface CallSite {
 export type CallSiteCell = Cell & CallSite;
 
 /**
- * Builds the fault matrix, in order of first appearance. `programs` maps each process to its program. `known` lists
+ * Builds the fault matrix, in order of first appearance. `programs` maps each process to its program. `knownViolations` lists
  * invariants that are violated without a fault, even if the graph does not show it yet.
  */
 export function buildFaultMatrix(
   root: State,
   programs: ReadonlyMap<string, string>,
-  known: readonly string[] = [],
+  knownViolations: readonly string[] = [],
   states = postOrder(root),
   actorSites: ReadonlyMap<number, CallSite> = new Map(),
 ): { readonly byOperation: Cell[]; readonly byCallSite: CallSiteCell[] } {
   const violated = violatedWithoutFaults(states);
-  const faultFreeViolations = new Set([...present(violated.get(root), 'root'), ...known]);
+  const faultFreeViolations = new Set([...present(violated.get(root), 'root'), ...knownViolations]);
   const byOperation = new Map<string, FaultResults>();
   const byCallSite = new Map<string, FaultResults>();
-  const add = (all: Map<string, FaultResults>, key: string, move: Move, to: State) => {
-    const results = all.get(key) ?? { move, violated: new Set(), isIncomplete: false };
+  const add = (cells: Map<string, FaultResults>, key: string, move: Move, to: State) => {
+    const results = cells.get(key) ?? { move, violated: new Set(), isIncomplete: false };
     for (const invariant of violated.get(to) ?? []) results.violated.add(invariant);
     results.isIncomplete ||= !to.done;
-    all.set(key, results);
+    cells.set(key, results);
   };
   const reached = new Set([root]);
   for (const state of states.toReversed()) {
@@ -162,8 +162,8 @@ export function buildFaultMatrix(
       else {
         const key = `${move.site?.operation ?? move.action} ${move.fault}`;
         add(byOperation, key, move, to);
-        const place = move.site?.step ?? `${programs.get(move.actor)} ${move.occurrence}`;
-        add(byCallSite, `${key} ${place}`, move, to);
+        const callSite = move.site?.step ?? `${programs.get(move.actor)} ${move.occurrence}`;
+        add(byCallSite, `${key} ${callSite}`, move, to);
       }
     }
   }

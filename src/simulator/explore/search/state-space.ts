@@ -34,7 +34,7 @@ export class StateSpace {
   readonly pendingQueries = new Map<string, PendingQuery>();
   foundViolation = false;
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
-  endless = 0;
+  endlessPaths = 0;
   /** The number of refusals by PostgreSQL, by reason. Everything after a refusal stays unexplored. */
   readonly refused = new Map<EngineRefusal['reason'], number>();
 
@@ -112,7 +112,7 @@ export class StateSpace {
 
   markEndless(edge: SearchEdge): void {
     edge.pruned = true;
-    this.endless++;
+    this.endlessPaths++;
   }
 
   /** Walks back along a path and marks each state as done if all its successors are. */

@@ -115,8 +115,9 @@ export class TransitionCache {
     if (!mayBeLocal(from, mover)) return null;
     const succeeded = typeof to === 'object';
     const others = succeeded ? [...from.locals.entries()].filter(([index]) => index !== mover) : [];
-    if (others.some(([index, part]) => succeeded && part !== to.locals[index] && !(wakesIdle && isIdle(part))))
-      return null;
+    const isWoken = (part: LocalPart) => wakesIdle && isIdle(part);
+    const changesOthers = succeeded && others.some(([index, part]) => part !== to.locals[index] && !isWoken(part));
+    if (changesOthers) return null;
     const local = succeeded ? present(to.locals[mover], move.actor) : null;
     const usesShared = !isDatabaseOnly || (succeeded && to.shared !== from.shared);
     const [databaseKey, sharedKey] = localKeys(from, mover, move);
@@ -132,7 +133,7 @@ export class TransitionCache {
     );
     if (!transition || !succeeded) return null;
     for (const [index, part] of others) {
-      if (wakesIdle && isIdle(part)) this.#woken.set(part, present(to.locals[index], 'participant'));
+      if (isWoken(part)) this.#woken.set(part, present(to.locals[index], 'participant'));
     }
     return transition;
   }
@@ -216,7 +217,7 @@ function localKeys(
   { locals, shared }: GlobalState,
   mover: number,
   { actor: name, action, fault, firstPartition, occurrence }: Move,
-): [string, string] {
+): [databaseKey: string, sharedKey: string] {
   const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition} ${occurrence} ${shared.state.clock}`;
   // A request in flight belongs to its sender, so other participants cannot reuse the entry.
   const needsName = shared.state.dependsOnNames || isDelay(fault);

@@ -8,7 +8,7 @@ export interface Observation {
   readonly process: string;
   readonly outcome: string;
   /** The operation, or the statement without its constants. */
-  readonly next: string;
+  readonly nextRequest: string;
   readonly values: readonly SqlValue[];
 }
 
@@ -25,7 +25,7 @@ export function observe({ world }: FreeRun): Observation[] {
   return [...world.processes.values()].map(({ name, nextCall, state }) => ({
     process: name,
     outcome: world.recorder.lastConcluded.get(name)?.outcome ?? '',
-    next: nextCall?.sql ? withoutConstants(nextCall.sql.text) : (nextCall?.name ?? state),
+    nextRequest: nextCall?.sql ? withoutConstants(nextCall.sql.text) : (nextCall?.name ?? state),
     values: nextCall?.sql ? [nextCall.sql.text, ...nextCall.sql.values] : [],
   }));
 }
@@ -39,8 +39,8 @@ function withoutConstants(statement: string): string {
   let end = 0;
   let isSavepointName = false;
   for (const token of tokenize(statement).filter(({ kind }) => kind !== 'comment')) {
-    const varies = isSavepointName || ['string', 'dollar-string', 'number'].includes(token.kind);
-    text += (token.start > end ? ' ' : '') + (varies ? '?' : token.text);
+    const isVariable = isSavepointName || ['string', 'dollar-string', 'number'].includes(token.kind);
+    text += (token.start > end ? ' ' : '') + (isVariable ? '?' : token.text);
     end = token.end;
     isSavepointName = token.value === 'savepoint';
   }
@@ -54,9 +54,9 @@ export function findDivergence(
 ): Divergence | null {
   for (const [index, one] of first.entries()) {
     const other = second[index] ?? one;
-    if (one.outcome === other.outcome && one.next === other.next) continue;
-    const text = ({ outcome, next }: Observation) =>
-      one.outcome === other.outcome || outcome === '' ? next : `${outcome}, ${next}`;
+    if (one.outcome === other.outcome && one.nextRequest === other.nextRequest) continue;
+    const text = ({ outcome, nextRequest }: Observation) =>
+      one.outcome === other.outcome || outcome === '' ? nextRequest : `${outcome}, ${nextRequest}`;
     const after = moves
       .filter(({ actor }) => actor === one.process)
       .map(({ action, fault }) => (fault ? `${action} (${fault})` : action));
@@ -67,7 +67,7 @@ export function findDivergence(
 
 /** The statements that two runs sent with different values, such as timestamps. */
 export function statementsWithOtherValues(first: readonly Observation[], second: readonly Observation[]): string[] {
-  return first.flatMap(({ next, values }, index) =>
-    values.some((value, place) => value !== second[index]?.values[place]) ? next : [],
+  return first.flatMap(({ nextRequest, values }, index) =>
+    values.some((value, valueIndex) => value !== second[index]?.values[valueIndex]) ? nextRequest : [],
   );
 }

@@ -30,14 +30,16 @@ export async function exploreStateless(
   const { tree, violations, divergences, refused, unavoidable } = search;
   // A program that cannot handle a record even without faults would fail in the same way in every schedule.
   const cannotRun = () =>
-    search.played === 1 &&
+    search.executedSchedules === 1 &&
     [...violations.values()].some((violation) => !violation.faults && violation.violated[0] === programFailed);
-  for (let more = true; more && tree.size < limits.explore.states && !cannotRun(); ) {
-    const progress = { played: search.played, states: tree.size, foundViolation: violations.size > 0 };
+  let hasMore = true;
+  while (hasMore && tree.size < limits.explore.states && !cannotRun()) {
+    const progress = { played: search.executedSchedules, states: tree.size, foundViolation: violations.size > 0 };
     if (await shouldStop({ ...progress, queued: chooser ? null : tree.queued })) break;
-    more = await search.runNext();
+    hasMore = await search.runNext();
   }
-  const complete = tree.queued + refused.size + search.endless + divergences.length === 0 && !cannotRun();
+  const uncoveredPaths = tree.queued + refused.size + search.endlessPaths + divergences.length;
+  const complete = uncoveredPaths === 0 && !cannotRun();
   const states = postOrder(tree.root);
   for (const state of states) state.done = complete;
   const candidates = await rankViolations(search, programs);
@@ -56,11 +58,11 @@ export async function exploreStateless(
     complete,
     hitStateLimit: tree.queued > 0 && tree.size >= limits.explore.states,
     states: tree.size,
-    played: search.played,
+    played: search.executedSchedules,
     queries: 0,
     refused,
     skipsInnerRaces: search.innerRaces.found,
-    endless: search.endless,
+    endless: search.endlessPaths,
     stateless: {
       queued: chooser || cannotRun() ? null : tree.queuedByKind(),
       builtInBreaksToo: candidates[0] ? !candidates[0].avoidable : unavoidable.schedules > 0,
@@ -80,13 +82,15 @@ export async function exploreStateless(
  */
 function inProgramOrder(cells: readonly CallSiteCell[], { tree, setup }: StatelessSearch): CallSiteCell[] {
   const moves: Move[] = [];
-  for (let [edge] = tree.root.edges; edge; [edge] = edge.to.edges) moves.push(edge.move);
+  for (let edge = tree.root.edges[0]; edge; edge = edge.to.edges[0]) moves.push(edge.move);
   const rows = setup.scenario.processes.flatMap(({ name, program }) =>
     moves.flatMap(({ actor, action, occurrence = 1 }) => (actor === name ? `${program} ${action} ${occurrence}` : [])),
   );
-  const placeOf = ({ program, operation, occurrence }: CallSiteCell) =>
-    rows.indexOf(`${program} ${operation} ${occurrence}`) + 1 || rows.length + 1;
-  return cells.toSorted((one, other) => placeOf(one) - placeOf(other));
+  const rowIndexOf = ({ program, operation, occurrence }: CallSiteCell) => {
+    const index = rows.indexOf(`${program} ${operation} ${occurrence}`);
+    return index < 0 ? rows.length : index;
+  };
+  return cells.toSorted((one, other) => rowIndexOf(one) - rowIndexOf(other));
 }
 
 interface Candidate extends ViolatingSchedule {
@@ -102,10 +106,10 @@ async function rankViolations(
   const candidates: Candidate[] = [];
   for (const violation of violations.values()) {
     // With external handlers, the search already dropped the unavoidable violations.
-    const shared =
+    const builtInViolations =
       programs.size > 0 ? [] : await violatedByCorrectVariants(setup, { steps: violation.steps, without: {} }, server);
     const violated = groupByImpact(setup, violation.violated).flat();
-    candidates.push({ ...violation, violated, avoidable: violated.find((name) => !shared?.includes(name)) });
+    candidates.push({ ...violation, violated, avoidable: violated.find((name) => !builtInViolations?.includes(name)) });
   }
   const groups = groupByImpact(
     setup,

@@ -12,7 +12,7 @@ interface Resources {
   readonly reads: readonly string[];
   readonly writes: readonly string[];
   /** The resources that the move waits for. Another participant enables the move by writing one of them. */
-  readonly needs?: readonly string[];
+  readonly waitsFor?: readonly string[];
 }
 
 export type Footprint = Resources | 'everything';
@@ -25,7 +25,7 @@ export function areDependent(one: Footprint, other: Footprint): boolean {
 /** Whether `later` cannot go first, because `earlier` ends its lock wait or appends the only record that it can fetch. */
 export function enables(earlier: Footprint, later: Footprint): boolean {
   if (earlier === 'everything' || later === 'everything') return false;
-  return earlier.writes.some((name) => later.needs?.includes(name));
+  return earlier.writes.some((name) => later.waitsFor?.includes(name));
 }
 
 function overwrites({ writes }: Resources, other: Resources): boolean {
@@ -42,23 +42,24 @@ export async function measureFootprint(run: FreeRun, move: Move, take: () => Pro
   const from = recorder.events.length;
   const before = run.participants.map(({ name }) => [name, run.localStateOf(name)] as const);
   const planned = footprintBefore(run, move);
-  const needs = awaitedResources(run, move);
+  const waitsFor = awaitedResources(run, move);
   await take();
   const footprint = union([planned, ...recorder.events.slice(from).map((event) => eventFootprint(event, run))]);
   if (footprint === 'everything' || world.idCount !== idCount || world.inFlight.size > 0) return 'everything';
-  const isUnexplained = ([name, old]: readonly [string, LocalState]) => {
+  const isUnexplained = ([name, stateBefore]: readonly [string, LocalState]) => {
     const { next, changedBy } = run.localStateOf(name);
     // Almost any move wakes an idle participant, so it matters when the participant becomes idle.
     if (footprint.writes.includes(`participant ${name}`)) return changedBy === 'wake-up';
-    return changedBy === 'anything' || next !== old.next;
+    return changedBy === 'anything' || next !== stateBefore.next;
   };
-  return before.some(isUnexplained) ? 'everything' : { ...footprint, needs };
+  return before.some(isUnexplained) ? 'everything' : { ...footprint, waitsFor };
 }
 
 function awaitedResources(run: FreeRun, { actor }: Move): string[] {
   const { fetchPositions } = run.localStateOf(actor);
-  const [only, other] = fetchPositions?.filter((position) => !hasNothingToFetch(position, run.shared.logEnds)) ?? [];
-  return [`participant ${actor}`, ...(only && !other ? [recordAt(only, run)] : [])];
+  const readyPositions = fetchPositions?.filter((position) => !hasNothingToFetch(position, run.shared.logEnds)) ?? [];
+  const awaitedRecords = readyPositions.length === 1 ? readyPositions.map((position) => recordAt(position, run)) : [];
+  return [`participant ${actor}`, ...awaitedRecords];
 }
 
 /**
@@ -83,20 +84,20 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
   // Any operation may read the clock.
   if (world.inFlight.size > 0 || actor === clockName || isOptional(move)) return 'everything';
   const { databases, group, consumer } = world.participant(actor);
-  const itself = writeFootprint(`participant ${actor}`);
+  const ownFootprint = writeFootprint(`participant ${actor}`);
   if (!world.processes.has(actor))
-    return group || databases.size > 0 ? 'everything' : union([itself, writeFootprint('log')]);
+    return group || databases.size > 0 ? 'everything' : union([ownFootprint, writeFootprint('log')]);
   const positions = run.localStateOf(actor).fetchPositions ?? [];
   if (positions.some(({ offset }) => offset === null)) return 'everything';
-  const starts =
+  const looksUpStartOffset =
     action === 'restart' ||
     positions.some(({ topic, partition }) => consumer?.client.position(partition, topic) === null);
-  const start = group?.reset === 'earliest' ? readFootprint('offsets') : readFootprint('offsets', 'log');
+  const startOffsetLookup = group?.reset === 'earliest' ? readFootprint('offsets') : readFootprint('offsets', 'log');
   // With several topics, which record is next also depends on the rotation between topics.
   if (group?.topics) return 'everything';
   // A fetch looks only at the next record of each partition.
   const records = positions.map((position) => readFootprint(recordAt(position, run)));
-  return union([itself, ...records, ...(starts ? [start] : [])]);
+  return union([ownFootprint, ...records, ...(looksUpStartOffset ? [startOffsetLookup] : [])]);
 }
 
 function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
@@ -106,7 +107,7 @@ function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
     [...world.participant(name).databases.values()].map((database) => `database ${database.name}`);
   const { invariants, dataInvariants } = world.options.branch;
   // These invariants compare the order of commits and outcomes with the order of records.
-  const ordered = invariants.includes('key-order') || dataInvariants.length > 0 ? ['log'] : [];
+  const orderResources = invariants.includes('key-order') || dataInvariants.length > 0 ? ['log'] : [];
   switch (event.kind) {
     case 'operation': {
       const { name, actor, client } = event;
@@ -118,9 +119,9 @@ function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
       return isSqlOperation(name) ? writeFootprint(sender, ...databasesOf(actor)) : 'everything';
     }
     case 'rows-committed':
-      return writeFootprint(`database ${event.database}`, ...ordered);
+      return writeFootprint(`database ${event.database}`, ...orderResources);
     case 'concluded':
-      return { reads: databasesOf(event.process), writes: ['outcomes', ...ordered] };
+      return { reads: databasesOf(event.process), writes: ['outcomes', ...orderResources] };
     case 'offset-committed': {
       // A buggy variant may commit past a record that only another process has resolved.
       const isCorrect = world.processes.get(event.process ?? '')?.program.variant.correct;

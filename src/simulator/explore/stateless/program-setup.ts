@@ -6,6 +6,8 @@ import { prepareSetup, type RunSetup } from '../free-run/setup.js';
 
 export type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
 
+const instanceSuffix = /-\d+$/;
+
 /**
  * Like `prepareSetup`, with external handlers. An extra instance of a process, such as `history-2`, runs the same
  * handler as the original.
@@ -13,12 +15,12 @@ export type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
 export function setupWithPrograms(base: BaseScenario, programs: ExternalHandlers): RunSetup {
   const setup = prepareSetup(base);
   const originalOf = (name: string) =>
-    base.scenario.processes.some((process) => process.name === name) ? name : name.replace(/-\d+$/, '');
+    base.scenario.processes.some((process) => process.name === name) ? name : name.replace(instanceSuffix, '');
   const scenario = attachPrograms(setup.scenario, (name) => programs.get(originalOf(name)));
-  const redelivered = [...listExternalHandlers(scenario).keys()];
+  const redeliverableProcesses = [...listExternalHandlers(scenario).keys()];
   // The scenario does not show whether an external handler's SQL reads the clock.
-  const time = { ...setup.time, matters: setup.time.matters || redelivered.length > 0 };
-  return { ...setup, scenario, time, redelivered };
+  const time = { ...setup.time, isClockRead: setup.time.isClockRead || redeliverableProcesses.length > 0 };
+  return { ...setup, scenario, time, redeliverableProcesses };
 }
 
 export function attachPrograms(

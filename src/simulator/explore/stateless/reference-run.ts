@@ -30,8 +30,9 @@ export async function violatedByReference(
   try {
     for (const [index, move] of moves.entries()) {
       const next = moves.slice(index + 1).find(({ actor }) => actor === move.actor);
-      if (isOptional(move)) await reference.takeAtRest(move);
-      else await (programs.has(move.actor) ? reference.follow(move, next) : reference.takeIfEnabled(move));
+      if (isOptional(move)) await reference.takeWhenQuiescent(move);
+      else if (programs.has(move.actor)) await reference.follow(move, next);
+      else await reference.takeIfEnabled(move);
     }
     await reference.takeWhile((move) => !isOptional(move));
     const { violated, unavoidable } = await finishAndCheck(run);
@@ -56,12 +57,14 @@ class ReferenceRun {
   /** Makes the built-in variant mirror an external handler's move. `next` is the same process's following move. */
   async follow(move: Move, next: Move | undefined): Promise<void> {
     const { actor, action } = move;
-    if (action === 'fetch') await this.#advance(actor, (next) => next !== 'fetch');
-    if (action !== IMPLICIT_COMMIT)
-      await (isInHandler(action) ? this.#followStatement(move) : this.takeIfEnabled(move));
+    if (action === 'fetch') await this.#advanceWhile(actor, (next) => next !== 'fetch');
+    if (action !== IMPLICIT_COMMIT) {
+      if (isInHandler(action)) await this.#followStatement(move);
+      else await this.takeIfEnabled(move);
+    }
     if (next && (isInHandler(next.action) || next.action === 'arrival')) return;
     this.#inTransaction.delete(actor);
-    await this.#advance(actor, isInHandler);
+    await this.#advanceWhile(actor, isInHandler);
   }
 
   async #followStatement({ actor, action, fault }: Move): Promise<void> {
@@ -72,7 +75,7 @@ class ReferenceRun {
     else stage = stageOf(action);
     if (stage === stages.begin) this.#inTransaction.add(actor);
     if (stage === stages.end) this.#inTransaction.delete(actor);
-    if (stage !== null) await this.#advance(actor, (next) => isInHandler(next) && stageOf(next) < stage);
+    if (stage !== null) await this.#advanceWhile(actor, (next) => isInHandler(next) && stageOf(next) < stage);
     const { next } = this.run.statusOf(actor);
     if (next === null) return;
     if (isInHandler(next) && stageOf(next) === stage) await this.takeIfEnabled({ actor, action: next, fault });
@@ -85,7 +88,7 @@ class ReferenceRun {
     if (move) await this.run.take(move);
   }
 
-  async takeAtRest(wanted: Move): Promise<void> {
+  async takeWhenQuiescent(wanted: Move): Promise<void> {
     await this.takeWhile((move) => move.actor !== clockName && !isOptional(move));
     await this.takeIfEnabled(wanted);
   }
@@ -99,7 +102,7 @@ class ReferenceRun {
     }
   }
 
-  #advance(process: string, accepts: (action: MoveAction) => boolean): Promise<void> {
+  #advanceWhile(process: string, accepts: (action: MoveAction) => boolean): Promise<void> {
     return this.takeWhile(
       (move) => move.actor === process && move.action !== 'arrival' && !isOptional(move) && accepts(move.action),
     );

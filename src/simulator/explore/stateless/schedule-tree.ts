@@ -17,7 +17,7 @@ export interface TreeNode extends State {
   moves: readonly Move[];
   /** The processes' observed behavior; null until a schedule reaches the node. */
   observed: readonly Observation[] | null;
-  asleep: readonly MeasuredMove[];
+  sleepSet: readonly MeasuredMove[];
 }
 
 export interface TreeEdge extends Edge {
@@ -64,11 +64,13 @@ export class ScheduleTree {
     let best: Plan | null = null;
     for (const plan of this.#queue.values()) {
       const move = plan.node.parent?.move;
-      const fillsCell = move?.fault && !this.#startedCells.has(this.cellOf(move));
-      if (fillsCell || !best || plan.distance < best.distance) best = plan;
-      if (!fillsCell) continue;
-      this.#startedCells.add(this.cellOf(move));
-      break;
+      const coversNewCell = move?.fault && !this.#startedCells.has(this.cellOf(move));
+      if (coversNewCell) {
+        this.#startedCells.add(this.cellOf(move));
+        best = plan;
+        break;
+      }
+      if (!best || plan.distance < best.distance) best = plan;
     }
     if (best) this.#queue.delete(best.node);
     return best;
@@ -85,26 +87,32 @@ export class ScheduleTree {
   }
 
   /**
-   * Chooses the move at a new node, and queues the same move with each fault. `turns` lists the participants by
+   * Chooses the move at a new node, and queues the same move with each fault. `turnOrder` lists the participants by
    * preference. Returns null if every move without a fault sleeps.
    */
-  extend(node: TreeNode, turns: readonly string[], guided: Move | undefined, distance: number): TreeEdge | null {
+  extend(
+    node: TreeNode,
+    turnOrder: readonly string[],
+    guidedMove: Move | undefined,
+    distance: number,
+  ): TreeEdge | null {
     const awake = awakeMoves(node);
-    const plain = turns.flatMap((name) => awake.filter(({ actor, fault }) => actor === name && fault === null));
-    const move = awake.find((candidate) => guided && isSameMove(candidate, guided)) ?? plain[0];
+    const faultFree = turnOrder.flatMap((name) => awake.filter(({ actor, fault }) => actor === name && fault === null));
+    const move = awake.find((candidate) => guidedMove && isSameMove(candidate, guidedMove)) ?? faultFree[0];
     const edge = move ? this.getOrAddEdge(node, move) : null;
     // After a fault, the bound may rule out faults in other participants, so a fault-free move must run here too.
-    const mover = (plain.find(({ actor }) => actor === move?.actor) ?? plain[0])?.actor;
+    const faultFreeMove = faultFree.find(({ actor }) => actor === move?.actor) ?? faultFree[0];
+    const mover = faultFreeMove?.actor;
     // Race detection never finds optional moves or their alternatives, so queue them all.
-    const takesAll = !mover || node.moves.some(isOptional);
-    this.#enqueue(node, ({ actor }) => takesAll || actor === mover || actor === move?.actor, distance);
+    const queuesAll = !mover || node.moves.some(isOptional);
+    this.#enqueue(node, ({ actor }) => queuesAll || actor === mover || actor === move?.actor, distance);
     return edge;
   }
 
   /** Records a move that was run for the first time. Call it once the moves of the next node are known. */
   recordMove(edge: TreeEdge, footprint: Footprint, distance: number): void {
     const { from, to, move } = edge;
-    to.asleep = [...from.asleep, ...measuredMoves(from.edges)].filter(
+    to.sleepSet = [...from.sleepSet, ...measuredMoves(from.edges)].filter(
       (measured) => !areDependent(measured.footprint, footprint),
     );
     edge.footprint = footprint;
@@ -119,10 +127,10 @@ export class ScheduleTree {
   /** Queues the opposite order of each race on the way to `end`. */
   reverseRaces(end: TreeNode, { node: start, distance }: Plan): void {
     const path = pathTo(end);
-    for (const { at, reversal, starts } of findRaces(measuredMoves(path), pathTo(start).length - 1)) {
-      const node = path[at]?.from ?? this.root;
-      const covered = [...node.edges, ...node.asleep];
-      if (starts.some((start) => covered.some(({ move }) => isSameMove(move, start)))) continue;
+    for (const { earlierIndex, reversal, initialMoves } of findRaces(measuredMoves(path), pathTo(start).length - 1)) {
+      const node = path[earlierIndex]?.from ?? this.root;
+      const covered = [...node.edges, ...node.sleepSet];
+      if (initialMoves.some((initial) => covered.some(({ move }) => isSameMove(move, initial)))) continue;
       this.#enqueue(node, ({ actor }) => actor === reversal[0]?.actor, distance, reversal);
     }
   }
@@ -156,15 +164,15 @@ export function pathTo(node: TreeNode): TreeEdge[] {
 }
 
 function newNode(parent: TreeEdge | null): TreeNode {
-  return { parent, edges: [], moves: [], observed: null, asleep: [], violated: null, done: false };
+  return { parent, edges: [], moves: [], observed: null, sleepSet: [], violated: null, done: false };
 }
 
 function measuredMoves(edges: readonly TreeEdge[]): MeasuredMove[] {
   return edges.flatMap(({ move, footprint }) => (footprint ? { move, footprint } : []));
 }
 
-function awakeMoves({ moves, asleep }: TreeNode): Move[] {
-  return moves.filter((move) => !asleep.some((sleeping) => isSameMove(sleeping.move, move)));
+function awakeMoves({ moves, sleepSet }: TreeNode): Move[] {
+  return moves.filter((move) => !sleepSet.some((sleeping) => isSameMove(sleeping.move, move)));
 }
 
 function isSameMove(one: Move, other: Move): boolean {

@@ -61,35 +61,45 @@ class Shortener {
     for (const { name } of this.setup.scenario.processes.toReversed()) {
       const { without } = this.best.schedule;
       const steps = this.#steps.filter((step) => participantOf(step) !== name);
-      await this.#try(steps, { ...without, processes: [...(without.processes ?? []), name] });
+      await this.#tryCandidate(steps, { ...without, processes: [...(without.processes ?? []), name] });
     }
-    for (let count = this.#steps.length >> 1; count > 1; count >>= 1) await this.#try(this.#steps.slice(0, -count));
-    for (let before: Counterexample | null = null; before !== this.best; ) {
-      before = this.best;
-      for (let index = this.#steps.length - 1; index >= 0; index--) {
-        if (await this.#try(withoutStep(this.#steps, index))) continue;
-        const step = present(this.#steps[index], 'step');
-        if (!('run' in step)) continue;
-        const { until, ...unpaused } = step;
-        if (until) await this.#try(this.#steps.with(index, unpaused));
-      }
+    // Try to drop the last half of the steps, then a quarter, and so on.
+    for (let count = Math.floor(this.#steps.length / 2); count > 1; count = Math.floor(count / 2))
+      await this.#tryCandidate(this.#steps.slice(0, -count));
+    let previousBest: Counterexample;
+    do {
+      previousBest = this.best;
+      await this.#simplifyEachStep();
+    } while (this.best !== previousBest);
+  }
+
+  /** Tries to remove each step, last to first, or else its `until`. */
+  async #simplifyEachStep(): Promise<void> {
+    for (let index = this.#steps.length - 1; index >= 0; index--) {
+      if (await this.#tryCandidate(withoutStep(this.#steps, index))) continue;
+      const step = present(this.#steps[index], 'step');
+      if (!('run' in step)) continue;
+      const { until, ...unpaused } = step;
+      if (until) await this.#tryCandidate(this.#steps.with(index, unpaused));
     }
   }
 
   /** Keeps the candidate if it shows the same violation. */
-  async #try(steps: readonly ScheduledStep[], without = this.best.schedule.without): Promise<boolean> {
+  async #tryCandidate(steps: readonly ScheduledStep[], without = this.best.schedule.without): Promise<boolean> {
     const schedule = { steps, without };
     const key = JSON.stringify(schedule);
     if (this.signal?.aborted || this.#tried.has(key) || this.#tried.size >= limits.explore.shorteningRuns) return false;
     // The final drain would handle a redelivered record too, but the example would then seem to need its restart.
-    if (steps.findLastIndex((step) => 'yaml' in step) > steps.findLastIndex((step) => 'run' in step)) return false;
+    const lastRedelivery = steps.findLastIndex((step) => 'yaml' in step);
+    const lastRun = steps.findLastIndex((step) => 'run' in step);
+    if (lastRedelivery > lastRun) return false;
     this.#tried.add(key);
     if (!(await this.#passesWithCorrectVariants(schedule))) return false;
     const executed = await runSchedule(this.setup, schedule, this.#programs, this.server);
     if (!executed?.violated.includes(this.invariant) || !followsSchedule(executed.run)) return false;
     if (executed.unavoidable.includes(this.invariant)) return false;
-    const hasControl = this.#programs.size > 0 || runsBuggyVariant(this.setup);
-    if (!hasControl && omitsNeededAdvance(this.setup, this.#steps, steps, executed.run)) return false;
+    const hasControlRun = this.#programs.size > 0 || runsBuggyVariant(this.setup);
+    if (!hasControlRun && omitsNeededAdvance(this.setup, this.#steps, steps, executed.run)) return false;
     if (this.#reasonOf(executed) !== this.#reasonOf(this.best)) return false;
     this.best = executed;
     return true;
@@ -109,12 +119,13 @@ class Shortener {
       !isAdvance(setup, step) && !setup.scenario.processes.some(({ name }) => name === participantOf(step));
     const script = steps.filter(isScripted);
     if (this.#programs.size === 0) {
-      if (without === this.best.schedule.without && script.length === this.#steps.filter(isScripted).length)
-        return true;
+      const keepsDefinitions = without === this.best.schedule.without;
+      const keepsScript = script.length === this.#steps.filter(isScripted).length;
+      if (keepsDefinitions && keepsScript) return true;
       if (!runsBuggyVariant(setup)) return false;
     } else if ([...this.#programs.keys()].every((name) => without.processes?.includes(name))) return false;
-    const control = await violatedByCorrectVariants(setup, { steps, without }, this.server);
-    return control !== null && !control.includes(this.invariant);
+    const controlViolations = await violatedByCorrectVariants(setup, { steps, without }, this.server);
+    return controlViolations !== null && !controlViolations.includes(this.invariant);
   }
 }
 

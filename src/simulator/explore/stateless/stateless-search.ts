@@ -51,8 +51,8 @@ interface Attempt {
  */
 export class StatelessSearch {
   readonly tree: ScheduleTree;
-  played = 0;
-  endless = 0;
+  executedSchedules = 0;
+  endlessPaths = 0;
   /** Whether any partition read by an external handler contained two different records. */
   sawDifferentRecords = false;
   /** Why some rows of an external handler were not compared with those of the built-in variant. */
@@ -90,7 +90,7 @@ export class StatelessSearch {
     if (!plan) return false;
     const run = await startRun(this.setup, this.server);
     const attempt: Attempt = { plan, recorder: new ScheduleRecorder(run), moves: [], node: tree.root };
-    this.played++;
+    this.executedSchedules++;
     try {
       await this.#runAttempt(attempt);
     } catch (error) {
@@ -107,7 +107,10 @@ export class StatelessSearch {
     const path = pathTo(plan.node);
     this.#visitNode(attempt);
     while (attempt.node.moves.length > 0) {
-      if (moves.length >= limits.explore.moves) return void this.endless++;
+      if (moves.length >= limits.explore.moves) {
+        this.endlessPaths++;
+        return;
+      }
       const edge = path[moves.length] ?? (await this.#choose(attempt, plan.guide[moves.length - path.length]));
       if (!edge || !(await this.#take(attempt, edge))) return;
     }
@@ -130,28 +133,28 @@ export class StatelessSearch {
     node.unavoidable = evaluation.unavoidable;
     if (!setup.scenario.processes.some(({ externalHandler }) => externalHandler)) return evaluation.violated;
     await run.world.close();
-    const compared = await checkExternalHandlers(run.world);
-    this.notCompared ??= compared[0]?.reason;
+    const comparisonVerdicts = await checkExternalHandlers(run.world);
+    this.notCompared ??= comparisonVerdicts[0]?.reason;
     const violated = [
       ...evaluation.violated,
-      ...compared.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : [])),
+      ...comparisonVerdicts.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : [])),
     ];
-    if (evaluation.violated.length === 0 || !canBuiltInRun(compared)) return violated;
+    if (evaluation.violated.length === 0 || !canBuiltInRun(comparisonVerdicts)) return violated;
     const reference = await violatedByReference(setup, moves, this.#enabled, this.server);
-    const shared = violated.filter((name) => reference.includes(name));
+    const violatedByBoth = violated.filter((name) => reference.includes(name));
     // Sampling can reach the same end twice.
-    if (shared.length > 0 && !node.violated) unavoidable.schedules++;
-    for (const name of shared) unavoidable.violated.add(name);
-    return violated.filter((name) => !shared.includes(name));
+    if (violatedByBoth.length > 0 && !node.violated) unavoidable.schedules++;
+    for (const name of violatedByBoth) unavoidable.violated.add(name);
+    return violated.filter((name) => !violatedByBoth.includes(name));
   }
 
-  async #choose({ node, moves, plan, recorder }: Attempt, guided: Move | undefined): Promise<TreeEdge | null> {
+  async #choose({ node, moves, plan, recorder }: Attempt, guidedMove: Move | undefined): Promise<TreeEdge | null> {
     const { chooser } = this.options;
     if (chooser) {
       const move = node.moves[await chooser.choose('move', node.moves.map(moveText))];
       return move ? this.tree.getOrAddEdge(node, move) : null;
     }
-    return this.tree.extend(node, prioritizeParticipants(recorder.run, moves), guided, plan.distance);
+    return this.tree.extend(node, prioritizeParticipants(recorder.run, moves), guidedMove, plan.distance);
   }
 
   /** Runs a move. Returns false if the run diverged from an earlier run of the same moves. */
@@ -210,6 +213,9 @@ function hasDifferentRecords({ world }: FreeRun): boolean {
   const records = world.recorder.events.flatMap((event) =>
     event.kind === 'record-appended' && topics.includes(event.record.topic) ? event.record : [],
   );
-  const distinct = new Set(records.map(({ topic, partition, value }) => JSON.stringify([topic, partition, value])));
-  return distinct.size > new Set(records.map(({ topic, partition }) => `${topic} ${partition}`)).size;
+  const distinctRecords = new Set(
+    records.map(({ topic, partition, value }) => JSON.stringify([topic, partition, value])),
+  );
+  const partitions = new Set(records.map(({ topic, partition }) => `${topic} ${partition}`));
+  return distinctRecords.size > partitions.size;
 }

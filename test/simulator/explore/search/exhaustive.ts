@@ -38,7 +38,7 @@ export async function explored(source: string, bound: FaultBound, on: DatabaseSe
   const world = { source, scenario, branch: branch?.name ?? null, variant: null, processes };
   const explorer = await Explorer.open(prepareSetup(world), on, bound);
   while (await explorer.explore());
-  const { size: states, refused, endless } = explorer.space;
+  const { size: states, refused, endlessPaths } = explorer.space;
   const unavoidable = collectUnavoidable(explorer.root, postOrder(explorer.root));
   return {
     ends: countSchedules(explorer.root),
@@ -46,6 +46,6 @@ export async function explored(source: string, bound: FaultBound, on: DatabaseSe
     played: explorer.played.schedules,
     states,
     refused,
-    endless,
+    endless: endlessPaths,
   };
 }

@@ -74,7 +74,7 @@ test('the reduced search exposes a program to every reply sequence that the exha
   const reduced = new StatelessSearch(setup, server, { bound: boundOf(), onEnd: collect(reducedEnds) });
   while (await reduced.runNext());
   expect(reducedEnds).toEqual(allEnds);
-  expect(reduced.played).toBeLessThan(prefixes.length / 2);
+  expect(reduced.executedSchedules).toBeLessThan(prefixes.length / 2);
 });
 
 test('the first schedule of two processes finds SELECT, then INSERT', { tags: 'slow' }, async () => {

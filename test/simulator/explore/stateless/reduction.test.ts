@@ -65,6 +65,8 @@ withSlowRows(test, { except: ['split-inbox-first'] }).each(cases)(
         .sort(),
     });
     expect(resultsOf(reduced.tree.root)).toEqual(resultsOf(all.root));
-    expect(reduced.played).toBeLessThanOrEqual(countSchedules(all.root).reduce((sum, { count }) => sum + count, 0n));
+    expect(reduced.executedSchedules).toBeLessThanOrEqual(
+      countSchedules(all.root).reduce((sum, { count }) => sum + count, 0n),
+    );
   },
 );
