@@ -6,12 +6,14 @@ import { type AuthoredQuestion, courseQuestions } from './questions.js';
 
 export function toCatalogEntry({ id, title, teaches, processes, actors, branches, challenge }: Scenario): CatalogEntry {
   const defaults = processes.map(({ variant }) => variant);
-  const all = processes.flatMap(({ program }) => programs.find(({ name }) => name === program)?.variants ?? []);
+  const programVariants = processes.flatMap(
+    ({ program }) => programs.find(({ name }) => name === program)?.variants ?? [],
+  );
   return {
     id,
     title,
     teaches: teaches ?? title,
-    variants: [...new Set([...defaults, ...all.map(({ name }) => name)])],
+    variants: [...new Set([...defaults, ...programVariants.map(({ name }) => name)])],
     questions: courseQuestions(id, collectAuthoredQuestions(branches), (text) => withFormerNames(text, { actors })),
     ...(challenge && { challenge: challenge.kind }),
     ...(challenge?.kind === 'mend' && { testedPrograms: listTestedPrograms({ processes, challenge }) }),
@@ -29,13 +31,12 @@ export function listTestedPrograms({
   );
   return tested.map(({ name: process, program, database, consumer }) => {
     const peers = tested.filter(
-      (process) =>
-        process.program === program && process.database === database && process.consumer?.group === consumer?.group,
+      (other) => other.program === program && other.database === database && other.consumer?.group === consumer?.group,
     );
     // `copies` adds no instances of a program that handles requests.
     const takesRequests = programs.some(({ name, request }) => name === program && request);
-    const inBranches = challenge.searches.map(({ instances }) => new Map(instances).get(process) ?? 1);
-    return { program, instances: Math.max(peers.length, takesRequests ? 1 : challenge.copies, ...inBranches) };
+    const instancesPerSearch = challenge.searches.map(({ instances }) => new Map(instances).get(process) ?? 1);
+    return { program, instances: Math.max(peers.length, takesRequests ? 1 : challenge.copies, ...instancesPerSearch) };
   });
 }
 

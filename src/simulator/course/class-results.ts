@@ -43,7 +43,8 @@ function findCountedLessons(course: Course, students: readonly (readonly CourseP
   const chapters = course.chapters.filter(({ lessons }) => {
     const hasBegun = ({ done, answers }: CourseProgress) =>
       lessons.some(({ id, questions }) => done.includes(id) || questions.some(({ key }) => answers?.[key]));
-    return 2 * students.filter((files) => files.some(hasBegun)).length >= students.length;
+    const studentsWhoBegan = students.filter((files) => files.some(hasBegun));
+    return studentsWhoBegan.length >= students.length / 2;
   });
   return courseLessons({ ...course, chapters });
 }
@@ -86,9 +87,9 @@ export function scoreClass(
   const students = groupByStudent(files);
   const counted = findCountedLessons(
     course,
-    students.map((own) => own.map(({ results }) => results)),
+    students.map((submissions) => submissions.map(({ results }) => results)),
   );
-  return students.map((own) => scoreStudent(course, own, challenges, counted));
+  return students.map((submissions) => scoreStudent(course, submissions, challenges, counted));
 }
 
 /** Returns each student's answers, merged across that student's files. */
@@ -115,7 +116,7 @@ function groupByStudent(files: readonly Submission[]): Submission[][] {
     byName.set(key, byName.get(key) ?? []);
     byName.get(key)?.push(file);
   }
-  return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, own]) => own);
+  return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, submissions]) => submissions);
 }
 
 /** Returns the ids of the lessons that have outdated answers, including removed lessons, in alphabetical order. */
@@ -139,15 +140,14 @@ export function supersedes(newer: Results, older: Results): boolean {
   );
 }
 
+const invisibleCharacters = /\p{Cf}/gu;
+
 /**
  * Normalizes a name for comparison. Students type their names inconsistently, and pasted text may contain invisible
  * characters.
  */
 function nameKey(name: string): string {
-  return cleanName(name.replace(/\p{Cf}/gu, ''))
-    .normalize('NFKC')
-    .toLowerCase()
-    .replaceAll('ё', 'е');
+  return cleanName(name.replace(invisibleCharacters, '')).normalize('NFKC').toLowerCase().replaceAll('ё', 'е');
 }
 
 /** Marks conflicting answers. It is never a valid answer number. */
@@ -155,16 +155,19 @@ const conflictingAnswer = -1;
 
 function mergeAnswers(files: readonly Submission[]): Map<string, number> {
   const answers = new Map<string, number>();
-  for (const [key, given] of files.flatMap(({ results }) => Object.entries(results.answers ?? {})))
-    answers.set(key, (answers.get(key) ?? given) === given ? given : conflictingAnswer);
+  for (const [key, given] of files.flatMap(({ results }) => Object.entries(results.answers ?? {}))) {
+    const isConflict = answers.has(key) && answers.get(key) !== given;
+    answers.set(key, isConflict ? conflictingAnswer : given);
+  }
   return answers;
 }
 
 /** Results files have no timestamp, so the best `check` score is assumed to be the latest. */
 function bestCheck(files: readonly Submission[]): CheckScore | undefined {
-  return files
-    .flatMap(({ results }) => results.check ?? [])
-    .sort((one, other) => other.passed / other.total - one.passed / one.total || other.total - one.total)[0];
+  const passRate = ({ passed, total }: CheckScore) => passed / total;
+  const scores = files.flatMap(({ results }) => results.check ?? []);
+  const [best] = scores.sort((one, other) => passRate(other) - passRate(one) || other.total - one.total);
+  return best;
 }
 
 function scoreStudent(

@@ -10,7 +10,7 @@ export interface CatalogEntry {
   readonly variants: readonly string[];
   /** The multiple-choice questions of all branches. */
   readonly questions: readonly CourseQuestion[];
-  /** The challenge type; absent for a lesson. */
+  /** The challenge type, where `mend` is the stored value for a fix challenge. Absent for a lesson. */
   readonly challenge?: 'break' | 'mend';
   /** Present for a fix challenge. */
   readonly testedPrograms?: readonly TestedProgram[];
@@ -78,7 +78,7 @@ export interface Course {
   /** Present only with a learning path. Never empty. */
   readonly recap?: readonly RecapRule[];
   readonly chapters: readonly Chapter[];
-  /** Pairs of lessons that differ in one detail and therefore end differently. */
+  /** Pairs of lessons that differ in one detail and therefore end differently. Named after the YAML key. */
   readonly twins: readonly (readonly string[])[];
   /** All homework tasks, starting with those on the learning path. */
   readonly homework: readonly Homework[];
@@ -116,15 +116,15 @@ export function isChallenge(entry: CatalogEntry): entry is ChallengeEntry {
 
 /** Returns the number of the first later lesson whose challenge runs several instances of the same kind of program. */
 export function findConcurrencyLesson({ path = [] }: Pick<Course, 'path'>, challengeId: string): number | null {
-  const tested = path.flatMap(({ challenges }, at) =>
+  const tested = path.flatMap(({ challenges }, index) =>
     challenges.flatMap(({ id, testedPrograms = [] }) =>
-      testedPrograms.map((program) => ({ ...program, id, lesson: at + 1 })),
+      testedPrograms.map((program) => ({ ...program, id, lesson: index + 1 })),
     ),
   );
-  const own = tested.filter(({ id }) => id === challengeId);
+  const testedByChallenge = tested.filter(({ id }) => id === challengeId);
   const later = tested.find(
     ({ program, instances, lesson }) =>
-      instances > 1 && own.some((process) => process.program === program && process.lesson < lesson),
+      instances > 1 && testedByChallenge.some((process) => process.program === program && process.lesson < lesson),
   );
   return later?.lesson ?? null;
 }

@@ -5,22 +5,27 @@ import { expected } from './texts.js';
 
 // The grammar checks only the shape of a course file. `link.ts` finds the lessons afterwards.
 
-const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
+const optionalKey = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
+
+const singleLine = /^.{1,500}$/;
 
 const id = textMatching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id');
 
-const lesson = textMatching(/^.{1,500}$/, expected.lesson);
+const lesson = textMatching(singleLine, expected.lesson);
 
-const challenge = textMatching(/^.{1,500}$/, expected.challenge);
+const challenge = textMatching(singleLine, expected.challenge);
 
 const chapter = mapping({
-  id: key(
+  id: optionalKey(
     'The chapter id in URLs and in the JSON output of "list". The default is chapter-1, chapter-2 and so on.',
     id,
   ),
   title: requiredKey('The chapter heading.', localText),
-  audience: key('One sentence on who needs the chapter. The contents page shows it under the heading.', localText),
+  audience: optionalKey(
+    'One sentence on who needs the chapter. The contents page shows it under the heading.',
+    localText,
+  ),
   lessons: requiredKey(
     'The lessons in reading order. Each is the id of a bundled lesson, or a scenario path relative to the course file.',
     withSpan(list(lesson)),
@@ -30,9 +35,9 @@ const chapter = mapping({
 const task = mapping({
   title: requiredKey('The task heading.', localText),
   text: requiredKey('What the student should do, and when the task counts as complete.', localText),
-  commands: key(
+  commands: optionalKey(
     'Commands for the student to type. They are only shown, and never run.',
-    oneOrMore(textMatching(/^.{1,500}$/, expected.command)),
+    oneOrMore(textMatching(singleLine, expected.command)),
   ),
 });
 
@@ -45,11 +50,11 @@ const stop = mapping({
     'How long the lesson and its challenges take, without the homework.',
     integer(1, courseLimits.minutes),
   ),
-  challenge: key(
+  challenge: optionalKey(
     'The challenge that follows the lesson, or a list of them. Each is the id of a bundled challenge, or the path of a scenario with the key "challenge".',
     oneOrMore(challenge),
   ),
-  homework: key('Homework that a student can start after this lesson.', withSpan(list(task))),
+  homework: optionalKey('Homework that a student can start after this lesson.', withSpan(list(task))),
 });
 
 const finalStop = mapping({
@@ -62,22 +67,22 @@ const finalStop = mapping({
 
 const recapRule = mapping({
   rule: requiredKey('One rule to remember, in a sentence or two.', localText),
-  lesson: key('The id of the lesson that shows what happens without this rule.', id),
+  lesson: optionalKey('The id of the lesson that shows what happens without this rule.', id),
 });
 
 export const courseFileGrammar = mapping({
-  id: key(
+  id: optionalKey(
     'Identifies the course in stored progress and in results files. The default is derived from the title, so without an id a new title starts a new course.',
     id,
   ),
   title: requiredKey('The name of the course.', localText),
-  about: key('A few sentences under the title in the contents.', localText),
-  path: key(
+  about: optionalKey('A few sentences under the title in the contents.', localText),
+  path: optionalKey(
     'The learning path: a short list of essential lessons with time estimates. Students see it first, and the rest of the course is optional.',
     withSpan(list(stop)),
   ),
-  final: key('A challenge that ends the learning path, and has no lesson of its own.', withSpan(finalStop)),
-  recap: key(
+  final: optionalKey('A challenge that ends the learning path, and has no lesson of its own.', withSpan(finalStop)),
+  recap: optionalKey(
     'The rules that a student takes away from the learning path. They follow its last challenge, and must fit on one screen.',
     withSpan(list(recapRule)),
   ),
@@ -85,11 +90,11 @@ export const courseFileGrammar = mapping({
     'The chapters in reading order. In a course with a path they cover advanced topics, and the list may be empty.',
     withSpan(list(chapter)),
   ),
-  twins: key(
+  twins: optionalKey(
     'Pairs of lessons, by id, that differ in one detail. Each lesson suggests the other when it ends.',
     list(withSpan(list(id))),
   ),
-  homework: key('Tasks that follow the last lesson.', withSpan(list(task))),
+  homework: optionalKey('Tasks that follow the last lesson.', withSpan(list(task))),
 });
 
 export type ParsedCourse = Read<typeof courseFileGrammar>;

@@ -67,7 +67,7 @@ export class CourseLinker {
       ...(final && { final: this.#linkFinal(final) }),
       chapters: chapters.value.map((chapter, index) => this.#linkChapter(chapter, index + 1)),
       ...(recap && { recap: this.#linkRecap(recap) }),
-      twins: twins.map((pair) => this.#linkTwins(pair)),
+      twins: twins.map((pair) => this.#linkLessonPair(pair)),
       homework: tasks.map((task) => ({
         title: toLocalText(task.title),
         text: toLocalText(task.text),
@@ -81,14 +81,16 @@ export class CourseLinker {
     const { reader } = this;
     const stops = path?.value ?? [];
     const lessons = [...stops.map(({ lesson }) => lesson), ...chapters.value.flatMap(({ lessons }) => lessons.value)];
-    const lesson = lessons[courseLimits.lessons];
-    const challenge = stops.flatMap((stop) => stop.challenge ?? [])[courseLimits.challenges];
-    if (lesson) reader.wrongValue(lesson.span, expected.fewerLessons);
-    if (challenge) reader.wrongValue(challenge.span, expected.fewerChallenges);
-    if (lesson || challenge) return false;
-    const lists = [...stops.map((stop) => stop.homework), homework];
-    const tooLong = lists.flatMap((tasks) => tasks?.value.map(() => tasks.span) ?? [])[courseLimits.homework];
-    if (tooLong) reader.wrongValue(tooLong, expected.fewerTasks);
+    const challenges = stops.flatMap((stop) => stop.challenge ?? []);
+    const excessLesson = lessons[courseLimits.lessons];
+    const excessChallenge = challenges[courseLimits.challenges];
+    if (excessLesson) reader.wrongValue(excessLesson.span, expected.fewerLessons);
+    if (excessChallenge) reader.wrongValue(excessChallenge.span, expected.fewerChallenges);
+    if (excessLesson || excessChallenge) return false;
+    const taskLists = [...stops.map((stop) => stop.homework), homework];
+    const listSpanPerTask = taskLists.flatMap((tasks) => tasks?.value.map(() => tasks.span) ?? []);
+    const excessTaskSpan = listSpanPerTask[courseLimits.homework];
+    if (excessTaskSpan) reader.wrongValue(excessTaskSpan, expected.fewerTasks);
     const { value, span } = path ?? chapters;
     if (value.length === 0 && !reader.hasReportedIn(span))
       reader.wrongValue(span, path ? expected.someStop : expected.someChapter);
@@ -137,11 +139,11 @@ export class CourseLinker {
       id: name,
       title: toLocalText(title),
       ...(audience && { audience: toLocalText(audience) }),
-      lessons: lessons.value.flatMap((lesson) => this.#linkLesson(lesson, true) ?? []),
+      lessons: lessons.value.flatMap((lesson) => this.#linkLesson(lesson, { isInChapter: true }) ?? []),
     };
   }
 
-  #linkLesson(name: Located<string>, isInChapter = false): CatalogEntry | undefined {
+  #linkLesson(name: Located<string>, { isInChapter = false } = {}): CatalogEntry | undefined {
     let entry = this.#resolveEntry(name, 'lesson');
     if (entry && isChallenge(entry)) entry = this.reader.wrongValue(name.span, expected.notChallenge, name.value);
     if (!entry) this.#isLessonMissing = true;
@@ -170,7 +172,8 @@ export class CourseLinker {
   }
 
   #resolveEntry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
-    return /[/\\]|\.ya?ml$/i.test(name.value) ? this.#customEntry(name, kind) : this.#bundledEntry(name, kind);
+    const isFilePath = /[/\\]|\.ya?ml$/i.test(name.value);
+    return isFilePath ? this.#customEntry(name, kind) : this.#bundledEntry(name, kind);
   }
 
   #bundledEntry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
@@ -181,8 +184,8 @@ export class CourseLinker {
     const ids = bundled
       .filter((bundledEntry) => isChallenge(bundledEntry) === (kind === 'challenge'))
       .map(({ id }) => id);
-    const known = kind === 'challenge' ? expected.knownChallenge : expected.knownLesson;
-    return this.reader.wrongValue(name.span, known(findSimilarNames(name.value, ids)[0]), name.value);
+    const expectedKnownId = kind === 'challenge' ? expected.knownChallenge : expected.knownLesson;
+    return this.reader.wrongValue(name.span, expectedKnownId(findSimilarNames(name.value, ids)[0]), name.value);
   }
 
   #customEntry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
@@ -190,10 +193,10 @@ export class CourseLinker {
     if (typeof loaded !== 'string' && loaded.id !== 'index') return loaded;
     if (loaded === 'missing' && this.#suggestPath(name, kind)) return undefined;
     const problem = typeof loaded === 'string' ? loaded : 'reserved-id';
-    const own: Partial<Record<string, LocalText>> = lessonProblems;
+    const explanations: Partial<Record<string, LocalText>> = lessonProblems;
     return this.reader.report('unusable-file', name.span, {
       file: name.value,
-      why: own[problem] ?? (problem as FileProblem),
+      why: explanations[problem] ?? (problem as FileProblem),
     });
   }
 
@@ -206,7 +209,7 @@ export class CourseLinker {
     return path !== undefined;
   }
 
-  #linkTwins({ value: pair, span }: Located<readonly Located<string>[]>): string[] {
+  #linkLessonPair({ value: pair, span }: Located<readonly Located<string>[]>): string[] {
     const ids = pair.map(({ value }) => value);
     if ((ids.length !== 2 || ids[0] === ids[1]) && !this.reader.hasReportedIn(span))
       this.reader.wrongValue(span, expected.pair);
@@ -216,7 +219,8 @@ export class CourseLinker {
 
   /** Call after the chapters are linked. */
   #checkLessonIds(names: readonly Located<string>[]): void {
-    for (const name of this.#isLessonMissing ? [] : names)
+    if (this.#isLessonMissing) return;
+    for (const name of names)
       if (!this.#lessonIds.has(name.value)) this.reader.unknownName('lesson', name, [...this.#lessonIds]);
   }
 }

@@ -14,8 +14,8 @@ export function loadCourse(source: string, sources: LessonSources): LoadedCourse
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics') return { ...opened, diagnostics: opened.diagnostics.map(adaptToCourse) };
   const { root, reader, lost } = opened;
-  const read = courseFileGrammar.read(root, reader);
-  const course = read && new CourseLinker(reader, sources).link(read);
+  const parsed = courseFileGrammar.read(root, reader);
+  const course = parsed && new CourseLinker(reader, sources).link(parsed);
   reader.diagnostics.push(...lost);
   if (reader.errorCount > 0) reportOddCharacters(reader.text, reader);
   const diagnostics = sortAndDeduplicate(reader.diagnostics);

@@ -34,16 +34,22 @@ export function findPathPosition<Entry extends EntryRef>(
   { done, wins = [] }: Pick<CourseProgress, 'done' | 'wins'>,
 ): PathPosition<Entry> {
   const isUnread = ({ lesson }: Stop) => lesson !== undefined && !done.includes(lesson.id);
-  const notWon = (stop: Stop<Entry> | undefined) => stop?.challenges.filter(({ id }) => !wins.includes(id)) ?? [];
+  const openChallenges = (stop: Stop<Entry> | undefined) =>
+    stop?.challenges.filter(({ id }) => !wins.includes(id)) ?? [];
   const lessonStops = path.filter(({ lesson }) => lesson);
-  const unread = lessonStops.findIndex(isUnread);
-  const latest = lessonStops[(unread < 0 ? lessonStops.length : unread) - 1];
+  const nextLessonStop = lessonStops.find(isUnread);
+  const finishedCount = nextLessonStop ? lessonStops.indexOf(nextLessonStop) : lessonStops.length;
+  const [currentChallenge] = openChallenges(lessonStops[finishedCount - 1]);
+  const [firstOpenChallenge] = path.flatMap(openChallenges);
   // The lesson and each of its challenges take equal shares of a stop's minutes.
-  const sharesLeft = (stop: Stop<Entry>) =>
-    (Number(isUnread(stop)) + notWon(stop).length) / ((stop.lesson ? 1 : 0) + stop.challenges.length);
+  const fractionLeft = (stop: Stop<Entry>) => {
+    const entryCount = (stop.lesson ? 1 : 0) + stop.challenges.length;
+    const entriesLeft = (isUnread(stop) ? 1 : 0) + openChallenges(stop).length;
+    return entriesLeft / entryCount;
+  };
   return {
-    next: notWon(latest)[0] ?? lessonStops[unread]?.lesson ?? path.flatMap(notWon)[0],
-    hasBegun: path.some((stop) => sharesLeft(stop) < 1),
-    minutesLeft: Math.ceil(path.reduce((sum, stop) => sum + stop.minutes * sharesLeft(stop), 0)),
+    next: currentChallenge ?? nextLessonStop?.lesson ?? firstOpenChallenge,
+    hasBegun: path.some((stop) => fractionLeft(stop) < 1),
+    minutesLeft: Math.ceil(path.reduce((sum, stop) => sum + stop.minutes * fractionLeft(stop), 0)),
   };
 }

@@ -21,22 +21,27 @@ export interface CheckScore {
 export interface Score {
   readonly questions: number;
   readonly answered: number;
+  /** The number of correct answers. */
   readonly right: number;
 }
 
 /** Extracts the valid fields from stored progress, which may have been edited or corrupted. */
 export function toProgress(stored: unknown): CourseProgress {
   const { done, answers, wins, check }: Readonly<Record<string, unknown>> = isObject(stored) ? stored : {};
-  const valid = Object.entries(isObject(answers) ? answers : {}).filter(
-    (entry): entry is [string, number] => entry[0].includes('/') && Number.isInteger(entry[1]) && Number(entry[1]) > 0,
-  );
+  const validAnswers = Object.entries(isObject(answers) ? answers : {}).filter(isAnswerEntry);
   const won = toIds(wins);
   return {
     done: toIds(done),
-    ...(valid.length > 0 && { answers: Object.fromEntries(valid) }),
+    ...(validAnswers.length > 0 && { answers: Object.fromEntries(validAnswers) }),
     ...(won.length > 0 && { wins: won }),
     ...(isCheckScore(check) && { check: { passed: check.passed, total: check.total } }),
   };
+}
+
+/** A question's key is `lesson/hash`, and answers count from 1. */
+function isAnswerEntry(entry: [string, unknown]): entry is [string, number] {
+  const [key, answer] = entry;
+  return key.includes('/') && Number.isInteger(answer) && Number(answer) > 0;
 }
 
 function toIds(stored: unknown): string[] {

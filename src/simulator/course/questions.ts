@@ -31,16 +31,16 @@ export function questionSignature({ text, answers, right, because }: AuthoredQue
  */
 export function courseQuestions(
   lesson: string,
-  written: readonly AuthoredQuestion[],
+  questions: readonly AuthoredQuestion[],
   toKeyText = (text: string) => text,
 ): CourseQuestion[] {
-  const distinct = new Map(written.map((question) => [questionSignature(question), question]));
+  const distinct = new Map(questions.map((question) => [questionSignature(question), question]));
   const timesAsked = new Map<string, number>();
   return [...distinct].map(([signature, { text, answers, right }]) => {
-    const wording = fnv1a(normalizeTexts([text, ...answers]).map(toKeyText));
-    const count = (timesAsked.get(wording) ?? 0) + 1;
-    timesAsked.set(wording, count);
-    return { key: `${lesson}/${wording}${count > 1 ? `-${count}` : ''}`, signature, right };
+    const textHash = fnv1a(normalizeTexts([text, ...answers]).map(toKeyText));
+    const count = (timesAsked.get(textHash) ?? 0) + 1;
+    timesAsked.set(textHash, count);
+    return { key: `${lesson}/${textHash}${count > 1 ? `-${count}` : ''}`, signature, right };
   });
 }
 
@@ -49,9 +49,12 @@ function normalizeTexts(texts: readonly LocalText[]): string[] {
   return texts.flatMap(({ en, ru }) => [en, ru]).map((text) => text.trim().replace(/\s+/g, ' '));
 }
 
+const fnvOffsetBasis = 0x811c9dc5;
+const fnvPrime = 0x01000193;
+
 /** The FNV-1a hash. Students' stored answers are keyed by it, so it must never change. */
 function fnv1a(value: unknown): string {
-  let hash = 0x811c9dc5;
-  for (const byte of new TextEncoder().encode(JSON.stringify(value))) hash = Math.imul(hash ^ byte, 0x01000193);
+  let hash = fnvOffsetBasis;
+  for (const byte of new TextEncoder().encode(JSON.stringify(value))) hash = Math.imul(hash ^ byte, fnvPrime);
   return (hash >>> 0).toString(16).padStart(8, '0');
 }

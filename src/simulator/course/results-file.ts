@@ -5,6 +5,14 @@ import { type CourseProgress, isObject, toProgress } from './progress.js';
 const format = 'inbox-sim/results';
 
 export const maxNameLength = 100;
+const maxNameLengthInFileName = 40;
+const maxCourseIdLength = 64;
+
+const byteOrderMark = /^\ufeff/;
+
+const visibleCharacter = /[\p{L}\p{N}\p{P}\p{S}]/u;
+
+const wordPattern = /[\p{L}\p{M}\p{N}]+/gu;
 
 export interface Results extends CourseProgress {
   /** The course's id. */
@@ -24,7 +32,7 @@ export function renderResultsFile({ course, name, done, answers = {}, wins = [],
 export function parseResultsFile(text: string): Results | ResultsProblem {
   let stored: unknown;
   try {
-    stored = JSON.parse(text.replace(/^\ufeff/, ''));
+    stored = JSON.parse(text.replace(byteOrderMark, ''));
   } catch {
     return 'not-results';
   }
@@ -34,18 +42,20 @@ export function parseResultsFile(text: string): Results | ResultsProblem {
   if (typeof stored.version === 'number' && stored.version > 1) return 'newer';
   if (stored.version !== 1 || typeof stored.course !== 'string') return 'not-results';
   const name = typeof stored.name === 'string' ? cleanName(stored.name) : '';
-  return name === '' ? 'no-name' : { course: stored.course.slice(0, 64), name, ...toProgress(stored) };
+  return name === '' ? 'no-name' : { course: stored.course.slice(0, maxCourseIdLength), name, ...toProgress(stored) };
 }
 
 /** Reduces a name to one line of limited length. Returns an empty string if it has no visible characters. */
 export function cleanName(name: string): string {
   const line = name.normalize('NFC').replace(/\s+/g, ' ').trim();
-  if (!/[\p{L}\p{N}\p{P}\p{S}]/u.test(line)) return '';
-  return [...line.slice(0, 2 * maxNameLength)].slice(0, maxNameLength).join('').trim();
+  if (!visibleCharacter.test(line)) return '';
+  // A code point takes at most two UTF-16 units, so this avoids spreading a huge string.
+  const codePoints = [...line.slice(0, 2 * maxNameLength)];
+  return codePoints.slice(0, maxNameLength).join('').trim();
 }
 
 /** The file name includes the student's name, so that all files from a class fit in one directory. */
 export function resultsFileName({ course, name }: Pick<Results, 'course' | 'name'>): string {
-  const words = cleanName(name).match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['results'];
-  return `${course}-${[...words.join('-')].slice(0, 40).join('')}.json`;
+  const words = cleanName(name).match(wordPattern) ?? ['results'];
+  return `${course}-${[...words.join('-')].slice(0, maxNameLengthInFileName).join('')}.json`;
 }

@@ -22,16 +22,18 @@ export function commonWrongAnswers(
 ): WrongAnswer[] {
   const students = classAnswers(files);
   return courseLessons(course).flatMap(({ id, questions }) => {
-    const missed = questions.filter(({ key, right }) => students.some((own) => (own.get(key) ?? right) !== right));
-    const written = missed.length > 0 ? questionsOf(id) : [];
-    const wrong = missed.flatMap(({ key, signature, right }) => {
-      const question = written.find((candidate) => questionSignature(candidate) === signature);
+    const missedQuestions = questions.filter(({ key, right }) =>
+      students.some((answers) => (answers.get(key) ?? right) !== right),
+    );
+    const authoredQuestions = missedQuestions.length > 0 ? questionsOf(id) : [];
+    const wrongAnswers = missedQuestions.flatMap(({ key, signature, right }) => {
+      const question = authoredQuestions.find((candidate) => questionSignature(candidate) === signature);
       if (!question) return [];
       return question.answers.flatMap((answer, index) => {
-        const chosenBy = students.filter((own) => own.get(key) === index + 1).length;
+        const chosenBy = students.filter((answers) => answers.get(key) === index + 1).length;
         return index + 1 === right || chosenBy === 0 ? [] : { lesson: id, question: question.text, answer, chosenBy };
       });
     });
-    return wrong.sort((one, other) => other.chosenBy - one.chosenBy).slice(0, 1);
+    return wrongAnswers.sort((one, other) => other.chosenBy - one.chosenBy).slice(0, 1);
   });
 }

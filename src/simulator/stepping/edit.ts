@@ -64,23 +64,25 @@ function readEdit(value: unknown): Edit | null {
   if (kind === 'wait') return { kind, at };
   if (kind === 'run' || kind === 'crash' || kind === 'restart') return isName(process) ? { kind, at, process } : null;
   const fault = [...FAULT_KINDS, null].find((kind) => kind === name);
-  return kind === 'fault' && fault !== undefined && at !== 'end' && at.actor && at.operation
-    ? { kind, at, fault }
-    : null;
+  if (kind !== 'fault' || fault === undefined) return null;
+  const isAtOperation = at !== 'end' && at.actor && at.operation;
+  return isAtOperation ? { kind, at, fault } : null;
 }
 
 function readPoint(value: unknown): Point | null {
   const { step, actor, operation, nth }: Record<string, unknown> = Object(value);
-  if (!isCount(step) || !isCount(nth)) return null;
-  return (actor === null || isName(actor)) && (operation === null || isName(operation))
-    ? { step, actor, operation, nth }
-    : null;
+  if (!isPositiveInteger(step) || !isPositiveInteger(nth)) return null;
+  if (actor !== null && !isName(actor)) return null;
+  if (operation !== null && !isName(operation)) return null;
+  return { step, actor, operation, nth };
 }
+
+const namePattern = /^[\p{L}\p{N}_-]{1,100}$/u;
 
 function isName(value: unknown): value is string {
-  return typeof value === 'string' && /^[\p{L}\p{N}_-]{1,100}$/u.test(value);
+  return typeof value === 'string' && namePattern.test(value);
 }
 
-function isCount(value: unknown): value is number {
+function isPositiveInteger(value: unknown): value is number {
   return Number.isSafeInteger(value) && Number(value) > 0;
 }

@@ -61,27 +61,28 @@ export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseSe
   const point = points.find(({ at }) => pointKey(at) === pointKey(edit.at));
   const operation = point?.operation ?? null;
   const fault = edit.kind === 'fault' && edit.fault && operation ? createFault(edit.fault, operation.name) : null;
-  const record = (leftOut: AppliedEdit['leftOut']) => ({
+  const withEditResult = (leftOut: AppliedEdit['leftOut']) => ({
     ...before,
     edits: [...edits, { edit, operation, fault, leftOut }],
   });
-  if (!point) return record('no-point');
-  if (edits.some((earlier) => mayShift(earlier, edit, selectedBranch(base)))) return record('follows-left-out');
+  if (!point) return withEditResult('no-point');
+  if (edits.some((earlier) => mayShiftPoint(earlier, edit, selectedBranch(base))))
+    return withEditResult('follows-left-out');
   const changed = edit.kind === 'fault' ? changeFault(before, point, edit, fault) : insertStep(before, point, edit);
-  if (!changed) return record('impossible');
+  if (!changed) return withEditResult('impossible');
   // Even an early remark may describe the original ending.
-  const steps = withoutNarration(changed, selectedBranch(base), 0);
+  const steps = withoutNarration(changed, selectedBranch(base));
   const result = await runManually(base, steps, server, undefined, true);
-  if ('problems' in result) return record(result);
+  if ('problems' in result) return withEditResult(result);
   const executed = { scenario: result.scenario, steps, run: result.run };
-  return { ...record(null), ...executed, points: findEditPoints(executed) };
+  return { ...withEditResult(null), ...executed, points: findEditPoints(executed) };
 }
 
 /**
  * Whether a skipped insertion may make a later point in the same section refer to a different operation than the user
  * intended.
  */
-function mayShift({ edit, leftOut }: AppliedEdit, later: Edit, branch: BranchSpec): boolean {
+function mayShiftPoint({ edit, leftOut }: AppliedEdit, later: Edit, branch: BranchSpec): boolean {
   return leftOut !== null && edit.kind !== 'fault' && sectionOf(edit, branch) === sectionOf(later, branch);
 }
 
@@ -91,7 +92,7 @@ function sectionOf({ at }: Edit, { steps }: BranchSpec): number {
 
 /** The operations of one step, in order. */
 export function operationsIn({ points }: EditedRun, step: number): OperationDone[] {
-  return points.flatMap((point) => (point.step === step && point.operation) || []);
+  return points.filter((point) => point.step === step).flatMap(({ operation }) => operation ?? []);
 }
 
 function occurrenceOf(operation: OperationDone, all: readonly OperationDone[]) {
@@ -107,7 +108,9 @@ function changeFault(
   { fault: kind }: FaultEdit,
   fault: Fault | null,
 ): EditedStep[] | null {
-  if (!operation || !(kind ? possibleFaults(operation.name).includes(kind) : operation.fault)) return null;
+  if (!operation) return null;
+  const isPossible = kind ? possibleFaults(operation.name).includes(kind) : Boolean(operation.fault);
+  if (!isPossible) return null;
   const sent = operationsIn(edited, step);
   const steps = withFault(
     edited.steps,
@@ -127,23 +130,23 @@ function reportsUnknown({ run }: EditedRun, step: number): boolean {
 function insertStep(edited: EditedRun, point: RunPoint, edit: StepEdit): EditedStep[] | null {
   const { base, steps, run, scenario } = edited;
   const process = 'process' in edit ? edit.process : '';
-  if (
-    !point.actions.some((action) => action.kind === edit.kind && (action.kind === 'wait' || action.process === process))
-  )
-    return null;
-  const moved =
-    edit.kind === 'run' && scenario.actors.some(({ name }) => name === process)
-      ? run.branch.steps.findIndex((step, index) => index > point.step && isActorStep(step) && step.actor === process)
-      : -1;
-  const forms = {
+  const matchesEdit = (action: RunPoint['actions'][number]) =>
+    action.kind === edit.kind && (action.kind === 'wait' || action.process === process);
+  if (!point.actions.some(matchesEdit)) return null;
+  // Running an actor moves its next step here, instead of adding one.
+  const runsActor = edit.kind === 'run' && scenario.actors.some(({ name }) => name === process);
+  const movedIndex = runsActor
+    ? run.branch.steps.findIndex((step, index) => index > point.step && isActorStep(step) && step.actor === process)
+    : -1;
+  const stepsByKind = {
     run: { run: process },
     crash: { crash: process },
     restart: { restart: process },
     wait: { yaml: 'advance: 1m' },
   };
   const section = sectionOf(edit, selectedBranch(base));
-  const inserted = { ...(steps[moved] ?? forms[edit.kind]), section, edit: edited.edits.length };
-  const others = steps.filter((_, index) => index !== moved);
+  const inserted = { ...(steps[movedIndex] ?? stepsByKind[edit.kind]), section, edit: edited.edits.length };
+  const others = steps.filter((_, index) => index !== movedIndex);
   if (!point.operation) return others.toSpliced(point.step, 0, inserted);
   const parts = splitAround(edited, point.step, point.operation, inserted).map((part) => ({ ...part, section }));
   return [...others.slice(0, point.step), ...parts, ...others.slice(point.step + 1)];
@@ -154,21 +157,21 @@ function splitAround(edited: EditedRun, index: number, next: OperationDone, inse
   const branch = selectedBranch(edited.base);
   const step = toEditable(present(edited.steps[index], 'step'), branch) as Extract<EditedStep, { run: string }>;
   const sent = operationsIn(edited, index);
-  const namesIn = (unit: number) =>
+  const operationsBeforeSplit = (unit: number) =>
     sent.filter((operation) => operation.unit === unit && operation.id < next.id).map(({ name }) => name);
   const { until, ...oneUnit } = step;
   const parts: EditedStep[] = [];
   let current = until === 'idle' ? oneUnit : step;
   for (let unit = sent[0]?.unit ?? next.unit; unit < next.unit; unit++) {
-    const [faults, later] = splitFaults(current.faults ?? [], namesIn(unit));
+    const [faults, laterFaults] = splitFaults(current.faults ?? [], operationsBeforeSplit(unit));
     parts.push({ ...current, faults });
     const { label, request, ...repeated } = current;
-    current = { ...repeated, faults: later };
+    current = { ...repeated, faults: laterFaults };
   }
   const resumesUnit = edited.points.some(
     ({ step, operation }) => step < index && operation?.actor === next.actor && operation.unit === next.unit,
   );
-  const stop = { step: 0, next: occurrenceOf(next, sent), done: namesIn(next.unit), resumesUnit };
+  const stop = { step: 0, next: occurrenceOf(next, sent), done: operationsBeforeSplit(next.unit), resumesUnit };
   parts.push(...present(insertBefore([current], branch, stop, inserted), 'split step'));
   return until === 'idle' ? parts.with(-1, { ...present(parts.at(-1), 'step'), until }) : parts;
 }

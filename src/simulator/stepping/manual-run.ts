@@ -30,9 +30,9 @@ export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
 
 /** Expands a reference to an author's `run` step into its fields. Returns any other step unchanged. */
 export function toEditable(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
-  const written = 'step' in step ? steps[step.step] : undefined;
-  if (!('step' in step) || written?.action !== 'run') return step;
-  return { ...toScheduledRun(written), ...(step.faults ? { faults: step.faults } : {}) };
+  const original = 'step' in step ? steps[step.step] : undefined;
+  if (!('step' in step) || original?.action !== 'run') return step;
+  return { ...toScheduledRun(original), ...(step.faults ? { faults: step.faults } : {}) };
 }
 
 function toScheduledRun({ actor, until, request, label, firstPartition, faults }: Step & { readonly action: 'run' }) {
@@ -57,15 +57,15 @@ export function possibleFaults(operation: Operation): FaultKind[] {
 /** Replaces the fault of the next operation at `stop`. Null leaves it without one. */
 export function withFault(
   steps: readonly ScheduledStep[],
-  { steps: written }: BranchSpec,
+  { steps: original }: BranchSpec,
   { step: index, next }: Pick<Stop, 'step' | 'next'>,
   fault: Fault | null,
 ): ScheduledStep[] {
   const target = present(next, 'next operation');
   const step = present(steps[index], 'step');
   if (!('run' in step || 'step' in step)) return [...steps];
-  const writtenFaults = 'step' in step ? (written[step.step]?.faults ?? []).map(withoutLine) : [];
-  const others = (step.faults ?? writtenFaults).filter((scheduled) => !isAt(scheduled, target));
+  const originalFaults = 'step' in step ? (original[step.step]?.faults ?? []).map(withoutLine) : [];
+  const others = (step.faults ?? originalFaults).filter((scheduled) => !isAt(scheduled, target));
   return steps.toSpliced(index, 1, { ...step, faults: fault ? [...others, { ...target, fault }] : others });
 }
 
@@ -87,26 +87,28 @@ export function insertBefore(
   const step = toEditable(present(steps[index], 'step'), branch);
   if (done.length === 0 || !next) return steps.toSpliced(index, 0, other);
   if (!('run' in step) || step.until === 'idle') return null;
-  const count = (operation: Operation) => done.filter((name) => name === operation).length;
+  const timesSent = (operation: Operation) => done.filter((name) => name === operation).length;
   const { run, until, faults = [] } = step;
-  const [earlier, later] = splitFaults(faults, done);
+  const [earlierFaults, laterFaults] = splitFaults(faults, done);
   // When a step resumes a paused unit of work, `until` does not count the step's first operation.
-  const seen = (operation: Operation) => count(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
-  const pause = { operation: next.operation, occurrence: seen(next.operation) + 1 };
-  const remaining = until && until.occurrence - seen(until.operation) - (until.operation === next.operation ? 1 : 0);
+  const countedByUntil = (operation: Operation) =>
+    timesSent(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
+  const pause = { operation: next.operation, occurrence: countedByUntil(next.operation) + 1 };
+  const remaining =
+    until && until.occurrence - countedByUntil(until.operation) - (until.operation === next.operation ? 1 : 0);
   const rest: ScheduledStep = {
     run,
     ...(until && remaining ? { until: { ...until, occurrence: remaining } } : {}),
-    faults: later,
+    faults: laterFaults,
   };
-  return steps.toSpliced(index, 1, { ...step, until: pause, faults: earlier }, other, rest);
+  return steps.toSpliced(index, 1, { ...step, until: pause, faults: earlierFaults }, other, rest);
 }
 
 /** The faults of the operations in `done`, and the others, renumbered for a step that starts after `done`. */
 export function splitFaults(
   faults: readonly ScheduledFault[],
   done: readonly Operation[],
-): [ScheduledFault[], ScheduledFault[]] {
+): [earlier: ScheduledFault[], later: ScheduledFault[]] {
   const remaining = ({ operation, occurrence }: ScheduledFault) =>
     occurrence - done.filter((name) => name === operation).length;
   const renumbered = faults.map((fault) => ({ ...fault, occurrence: remaining(fault) }));
@@ -132,11 +134,11 @@ interface SentStatement extends Statement {
 }
 
 /** Drops the author's remarks, questions and checks from step `from` on: after a change they may be false. */
-export function withoutNarration(steps: readonly ScheduledStep[], branch: BranchSpec, from: number): ScheduledStep[] {
+export function withoutNarration(steps: readonly ScheduledStep[], branch: BranchSpec, from = 0): ScheduledStep[] {
   return steps.flatMap((step, index): ScheduledStep | ScheduledStep[] => {
-    const written = 'step' in step && index >= from ? branch.steps[step.step] : undefined;
-    if (!written) return step;
-    return written.action === 'say' || written.action === 'check' ? labelOnly(written) : { ...step, silent: true };
+    const original = 'step' in step && index >= from ? branch.steps[step.step] : undefined;
+    if (!original) return step;
+    return original.action === 'say' || original.action === 'check' ? labelOnly(original) : { ...step, silent: true };
   });
 }
 
@@ -151,10 +153,11 @@ function labelOnly({ label }: Step): ScheduledStep[] {
  */
 export async function scenarioToSave(
   base: BaseScenario,
-  all: readonly ScheduledStep[],
+  schedule: readonly ScheduledStep[],
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
-  for (let steps = withoutNarration(all, selectedBranch(base), 0); ; ) {
+  let steps = withoutNarration(schedule, selectedBranch(base));
+  for (;;) {
     const executed = await runManually(base, steps, server);
     if ('problems' in executed) return null;
     // A skipped step may set a variable for a later one, which is skipped too and must go first.
@@ -169,11 +172,12 @@ export async function scenarioToSave(
 
 /** Returns one candidate list for each skipped step, unreached pause and unfired fault, with that item removed. */
 function withoutOneUnexecuted(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[][] {
-  let number = 0;
+  let currentStep = 0;
   return trace.flatMap((event) => {
-    if (event.kind === 'step-began') number = event.step;
+    if (event.kind === 'step-began') currentStep = event.step;
     if (event.kind !== 'step-skipped' && event.kind !== 'fault-unfired') return [];
-    const index = (event.kind === 'fault-unfired' ? event.step : (event.of?.step ?? number)) - 1;
+    const stepNumber = event.kind === 'fault-unfired' ? event.step : (event.of?.step ?? currentStep);
+    const index = stepNumber - 1;
     const step = steps[index];
     const executed = branch.steps[index];
     if (!step || !executed) return [];
@@ -214,31 +218,31 @@ export function loadManualRun(base: BaseScenario, steps: readonly ScheduledStep[
   return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
 }
 
-/** Runs an edited schedule. `visit` receives the world after the last step. */
+/** Runs an edited schedule. `onLastStepEnded` receives the world after the last step. */
 export async function runManually(
   base: BaseScenario,
   steps: readonly ScheduledStep[],
   server: DatabaseServer,
-  visit?: (world: World) => void,
+  onLastStepEnded?: (world: World) => void,
   withPicture = false,
 ): Promise<ManualRun | ManualRunFailure> {
   const scenario = loadManualRun(base, steps);
   if ('problems' in scenario) return scenario;
   const statements: SentStatement[] = [];
-  let at = 0;
+  let traceLength = 0;
   const onEvent = ({ kind }: TraceEvent) => {
-    if (kind !== 'expectation') at++;
+    if (kind !== 'expectation') traceLength++;
   };
-  const onStatement = (statement: Statement) => void statements.push({ at, ...statement });
+  const onStatement = (statement: Statement) => void statements.push({ at: traceLength, ...statement });
   const branch = present(scenario.branches[0], 'branch');
   let messages: ManualRun['messages'] = new Map();
-  const atEnd = (executed: World) => {
-    messages = executed.recorder.serverMessages;
-    visit?.(executed);
+  const atEnd = (world: World) => {
+    messages = world.recorder.serverMessages;
+    onLastStepEnded?.(world);
   };
   try {
     const run = await runBranch(scenario, branch, server, {
-      visit: atEnd,
+      onLastStepEnded: atEnd,
       onEvent,
       onStatement,
       withPicture,

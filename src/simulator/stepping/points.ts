@@ -33,38 +33,47 @@ export interface RunPoint {
   readonly actions: readonly Action[];
 }
 
+interface PointSource extends Pick<RunPoint, 'step' | 'operation'> {
+  readonly actor: string | null;
+  readonly canPause: boolean;
+}
+
 /** The start of each step, each operation that a fault can hit, and the end of the steps, in trace order. */
 export function findEditPoints(executed: ScheduledRun): RunPoint[] {
   const { steps, run } = executed;
   const { operationsByStep } = present(run.sessions, 'session history');
-  const owners = new Map(operationsByStep.flatMap((ids, step) => [...ids].map((id) => [id, step] as const)));
+  const stepsByOperationId = new Map(
+    operationsByStep.flatMap((ids, step) => [...ids].map((id) => [id, step] as const)),
+  );
   const participants = new Participants(executed);
-  const counts = new Map<string, number>();
+  const countsByPoint = new Map<string, number>();
   const points: RunPoint[] = [];
-  const add = (step: number, actor: string | null, operation: OperationDone | null, canPause: boolean) => {
+  const addPoint = ({ step, actor, operation, canPause }: PointSource) => {
     const section = steps[step]?.section;
     if (section === undefined) return;
     const first = { step: section, actor, operation: operation?.name ?? null, nth: 1 };
-    const nth = (counts.get(pointKey(first)) ?? 0) + 1;
-    counts.set(pointKey(first), nth);
+    const nth = (countsByPoint.get(pointKey(first)) ?? 0) + 1;
+    countsByPoint.set(pointKey(first), nth);
     points.push({ at: { ...first, nth }, step, operation, actions: canPause ? participants.actions(step, actor) : [] });
   };
-  const started = new Set<number>();
+  const startedSteps = new Set<number>();
   let current: StepBegan | undefined;
-  let atEnd: Action[] | undefined;
+  let actionsAtEnd: Action[] | undefined;
   for (const event of run.trace) {
     if (event.kind === 'step-began') {
       current = event;
-      if (event.line === null) atEnd = participants.actions(steps.length, null);
-      else if (event.action !== 'say' && event.action !== 'check') add(event.step - 1, event.actor, null, true);
+      if (event.line === null) actionsAtEnd = participants.actions(steps.length, null);
+      else if (event.action !== 'say' && event.action !== 'check')
+        addPoint({ step: event.step - 1, actor: event.actor, operation: null, canPause: true });
     } else if (event.kind === 'operation' && !event.arrived && (isRequest(event) || event.fault)) {
-      const step = owners.get(event.id) ?? -1;
-      add(step, event.actor, event, current?.action === 'run' && current.step === step + 1 && started.has(step));
-      started.add(step);
+      const step = stepsByOperationId.get(event.id) ?? -1;
+      const isInOwnRunStep = current?.action === 'run' && current.step === step + 1;
+      addPoint({ step, actor: event.actor, operation: event, canPause: isInOwnRunStep && startedSteps.has(step) });
+      startedSteps.add(step);
     }
     participants.apply(event);
   }
-  const actions = atEnd ?? participants.actions(steps.length, null);
+  const actions = actionsAtEnd ?? participants.actions(steps.length, null);
   return [...points, { at: 'end', step: steps.length, operation: null, actions }];
 }
 
@@ -77,9 +86,9 @@ class Participants {
   /** The index of each actor's last step. */
   readonly #lastSteps: ReadonlyMap<string, number>;
 
-  constructor(readonly played: ScheduledRun) {
+  constructor(readonly executed: ScheduledRun) {
     this.#lastSteps = new Map(
-      played.run.branch.steps.flatMap((step, index) => (isActorStep(step) ? [[step.actor, index]] : [])),
+      executed.run.branch.steps.flatMap((step, index) => (isActorStep(step) ? [[step.actor, index]] : [])),
     );
   }
 
@@ -100,24 +109,27 @@ class Participants {
    * anyway.
    */
   actions(step: number, next: string | null): Action[] {
-    const { scenario, run } = this.played;
+    const { scenario, run } = this.executed;
     const upcoming = run.branch.steps[step];
-    const works = upcoming && (upcoming.action === 'run' || isActorStep(upcoming));
-    const all = [
+    const isWorkStep = upcoming && (upcoming.action === 'run' || isActorStep(upcoming));
+    const processes = scenario.processes.map((spec) => ({
+      name: spec.name,
       // A service has nothing to do without a request.
-      ...scenario.processes.map(
-        (spec) => [spec.name, !programOf(spec).request || this.#paused.has(spec.name)] as const,
-      ),
-      ...scenario.actors
-        .filter(({ name }) => this.#lastSteps.has(name))
-        .map(({ name }) => [name, (this.#lastSteps.get(name) ?? 0) > step && name !== next] as const),
-    ];
-    const actions = all.flatMap(([process, hasWork]): Action[] => {
-      if (this.#dead.has(process)) return [{ kind: 'restart', process }];
-      const canRun =
-        hasWork && !(works && process === next) && !this.#frozen.has(process) && !this.#waiting.has(process);
-      return (['run', 'crash', 'restart'] as const).slice(canRun ? 0 : 1).map((kind) => ({ kind, process }));
-    });
+      hasWork: !programOf(spec).request || this.#paused.has(spec.name),
+    }));
+    const actors = scenario.actors
+      .filter(({ name }) => this.#lastSteps.has(name))
+      .map(({ name }) => ({ name, hasWork: (this.#lastSteps.get(name) ?? 0) > step && name !== next }));
+    const actions: Action[] = [];
+    for (const { name: process, hasWork } of [...processes, ...actors]) {
+      if (!this.#dead.has(process)) {
+        const runsAnyway = isWorkStep && process === next;
+        const isBlocked = this.#frozen.has(process) || this.#waiting.has(process);
+        if (hasWork && !runsAnyway && !isBlocked) actions.push({ kind: 'run', process });
+        actions.push({ kind: 'crash', process });
+      }
+      actions.push({ kind: 'restart', process });
+    }
     return [...actions, { kind: 'wait' }];
   }
 }

@@ -37,33 +37,38 @@ export async function queryAt(
   server: DatabaseServer,
 ): Promise<Answer | ManualRunFailure | null> {
   const { base, scenario, run } = edited;
-  const typed = loadManualRun({ ...base, guest: database }, [guestStep(sql)]);
-  if ('problems' in typed) return typed.problems.some(({ code }) => notOneStatement.includes(code)) ? null : typed;
-  const step = typed.branches[0]?.steps[0];
+  const guestScenario = loadManualRun({ ...base, guest: database }, [guestStep(sql)]);
+  if ('problems' in guestScenario)
+    return guestScenario.problems.some(({ code }) => notOneStatement.includes(code)) ? null : guestScenario;
+  const step = guestScenario.branches[0]?.steps[0];
   if (step?.action !== 'sql') return null;
   const reader = {
     ...present(
-      typed.actors.find(({ name }) => name === guestName),
+      guestScenario.actors.find(({ name }) => name === guestName),
       'guest',
     ),
     name: readerName,
   };
   const executed = run.trace.slice(0, length);
-  let left = executed.slice(executed.findIndex(({ kind }) => kind === 'step-began')).filter(isCounted).length;
-  let started: World | undefined;
-  const reached = new Error('the run has reached the query');
+  let remainingEvents = executed
+    .slice(executed.findIndex(({ kind }) => kind === 'step-began'))
+    .filter(isCounted).length;
+  let startedWorld: World | undefined;
+  const stopSignal = new Error('the run has reached the query');
   await runBranch({ ...scenario, actors: [...scenario.actors, reader] }, branchUpTo(run.branch, executed), server, {
     variant: base.variant ?? undefined,
     onStart: (world) => {
-      started = world;
+      startedWorld = world;
     },
     onEvent: (event) => {
-      if (started && isCounted(event) && --left === 0) throw reached;
+      if (!startedWorld || !isCounted(event)) return;
+      remainingEvents--;
+      if (remainingEvents === 0) throw stopSignal;
     },
   }).catch((error) => {
-    if (error !== reached) throw error;
+    if (error !== stopSignal) throw error;
   });
-  const world = present(started, 'world');
+  const world = present(startedWorld, 'world');
   const actor = world.participant(readerName);
   assert(actor instanceof Actor, 'the reader is not an actor');
   try {

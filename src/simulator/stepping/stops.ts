@@ -33,15 +33,16 @@ export function findStops(trace: readonly TraceEvent[]): Stop[] {
       );
     const names = sent.map(({ name }) => name);
     const resumesUnit = trace.slice(0, index).some((event) => isSentBy(event, actor) && event.unit === sent[0]?.unit);
-    const addStop = (number: number, at: number) => {
-      const operation = names[number];
-      const done = names.slice(0, number);
+    const addStop = (sentCount: number, at: number) => {
+      const operation = names[sentCount];
+      const done = names.slice(0, sentCount);
       const next = operation && { operation, occurrence: done.filter((name) => name === operation).length + 1 };
       stops.push({ at, step: step - 1, actor, next: next ?? null, done, resumesUnit });
     };
     addStop(0, index);
     if (action !== 'run') continue;
-    for (const [number, { at }] of sent.entries()) if (number < sent.length - 1) addStop(number + 1, at + 1);
+    // There is a stop right after each operation except the last.
+    for (const [sentIndex, { at }] of sent.slice(0, -1).entries()) addStop(sentIndex + 1, at + 1);
   }
   return stops;
 }

@@ -41,22 +41,23 @@ export async function executeCase(
   options: CaseOptions,
 ): Promise<ExecutedCase> {
   const { render, snapshotFile, policy, repeat } = options;
-  const play = () => runAllBranches(suiteCase.scenario, server, { variant: suiteCase.variant ?? undefined });
-  const runs = await play();
+  const runCase = () => runAllBranches(suiteCase.scenario, server, { variant: suiteCase.variant ?? undefined });
+  const runs = await runCase();
   const text = await render(suiteCase, runs);
   let mismatch: RepeatMismatch | null = null;
   for (let run = 2; run <= repeat && !mismatch; run++) {
-    const again = await play();
-    const inText = firstDifference(text.split('\n'), (await render(suiteCase, again)).split('\n'));
-    const difference = inText ?? firstDifference(serializeRuns(runs), serializeRuns(again));
-    mismatch = difference && { ...difference, run, line: inText?.line ?? null };
+    const repeatedRuns = await runCase();
+    const textDifference = firstDifference(text.split('\n'), (await render(suiteCase, repeatedRuns)).split('\n'));
+    const difference = textDifference ?? firstDifference(serializeRuns(runs), serializeRuns(repeatedRuns));
+    mismatch = difference && { ...difference, run, line: textDifference?.line ?? null };
   }
   const accepted = runs.map(acceptingInvalidSql);
   const acceptedFailures = runs.filter((run) => !accepted.includes(run));
   if (acceptedFailures.length > 0) {
     // Someone has reviewed the stored snapshot, so its errors may be deliberate.
     const acceptedText = await render(suiteCase, accepted);
-    const snapshot = await compareSnapshot(acceptedText, snapshotFile, policy, false);
+    const mayWrite = false;
+    const snapshot = await compareSnapshot(acceptedText, snapshotFile, policy, mayWrite);
     if (snapshot.kind === 'matched')
       return { runs: accepted, text: acceptedText, mismatch, snapshot, acceptedFailures };
   }
@@ -64,13 +65,15 @@ export async function executeCase(
   return { runs, text, mismatch, snapshot: await compareSnapshot(text, snapshotFile, policy, isAsExpected) };
 }
 
-/** All trace events and verdicts, including details that the snapshot omits. A log may hold timestamps. */
+/**
+ * All trace events and verdicts, including details that the snapshot omits. Program logs are skipped, because they may
+ * hold timestamps.
+ */
 function serializeRuns(runs: readonly Run[]): string[] {
-  return runs.flatMap(({ trace, invariants }) =>
-    [...trace.filter(({ kind }) => kind !== 'program-log' && kind !== 'program-failed'), ...invariants].map(
-      (invariant) => JSON.stringify(invariant),
-    ),
-  );
+  return runs.flatMap(({ trace, invariants }) => {
+    const events = trace.filter(({ kind }) => kind !== 'program-log' && kind !== 'program-failed');
+    return [...events, ...invariants].map((entry) => JSON.stringify(entry));
+  });
 }
 
 function firstDifference(

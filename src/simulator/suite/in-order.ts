@@ -3,7 +3,7 @@
  * delivered.
  * - No new work starts once `deliver` returns false or `signal` is aborted.
  * - Work in flight is not canceled, and is not awaited after an abort.
- * - An item for which `needsAll` is true runs alone, on the first worker.
+ * - An item for which `mustRunAlone` is true runs alone, on the first worker.
  */
 export async function runInOrder<Item, Worker, Result>(
   items: readonly Item[],
@@ -11,10 +11,10 @@ export async function runInOrder<Item, Worker, Result>(
   work: (item: Item, worker: Worker) => Promise<Result>,
   deliver: (result: Result) => boolean,
   signal: AbortSignal,
-  needsAll: (item: Item) => boolean = () => false,
+  mustRunAlone: (item: Item) => boolean = () => false,
 ): Promise<number> {
-  const ready = new Map<number, Result>();
-  let next = 0;
+  const undelivered = new Map<number, Result>();
+  let nextIndex = 0;
   let delivered = 0;
   let isRunning = !signal.aborted;
   const aborted = new Promise<void>((resolve) => {
@@ -24,18 +24,18 @@ export async function runInOrder<Item, Worker, Result>(
     });
   });
   const runUpTo = async (end: number, worker: Worker) => {
-    while (isRunning && next < end) {
-      const index = next++;
-      ready.set(index, await work(items[index] as Item, worker));
-      for (; isRunning && ready.has(delivered); delivered++) {
-        isRunning = deliver(ready.get(delivered) as Result);
-        ready.delete(delivered);
+    while (isRunning && nextIndex < end) {
+      const index = nextIndex++;
+      undelivered.set(index, await work(items[index] as Item, worker));
+      for (; isRunning && undelivered.has(delivered); delivered++) {
+        isRunning = deliver(undelivered.get(delivered) as Result);
+        undelivered.delete(delivered);
       }
     }
   };
   const runAll = async () => {
-    const alone = items.flatMap((item, index) => (needsAll(item) ? [index] : []));
-    for (const end of [...alone, items.length]) {
+    const exclusiveIndexes = items.flatMap((item, index) => (mustRunAlone(item) ? [index] : []));
+    for (const end of [...exclusiveIndexes, items.length]) {
       await Promise.all(workers.map((worker) => runUpTo(end, worker)));
       if (end < items.length) await runUpTo(end + 1, workers[0] as Worker);
     }

@@ -22,8 +22,10 @@ export async function runBranchWithReference(
   if (!reference || isStopped(reference)) return run;
   const invariants = run.invariants.map((invariant) => {
     const { name, verdict } = invariant;
-    const isViolated = reference.invariants.some((checked) => checked.name === name && checked.verdict === 'violated');
-    return verdict === 'violated' && isViolated ? { ...invariant, announced: true } : invariant;
+    const isViolatedByReference = reference.invariants.some(
+      (checked) => checked.name === name && checked.verdict === 'violated',
+    );
+    return verdict === 'violated' && isViolatedByReference ? { ...invariant, announced: true } : invariant;
   });
   return { ...run, invariants, verdict: runVerdict(run.trace, invariants) };
 }

@@ -53,10 +53,14 @@ async function writeSnapshot(text: string, file: SnapshotFile, kind: 'written' |
   return reason === null ? { kind } : { kind: 'unwritable', reason };
 }
 
+const conflictStartMarker = /^<{7}( |$)/;
+
+const conflictEndMarker = /^>{7}( |$)/;
+
 /** The line of the first Git conflict marker, from 1; null if there is no conflict. */
 function conflictLine(text: string): number | null {
   const lines = text.split('\n');
-  const begin = lines.findIndex((line) => /^<{7}( |$)/.test(line));
-  const isConflict = begin >= 0 && lines.slice(begin).some((line) => /^>{7}( |$)/.test(line));
+  const begin = lines.findIndex((line) => conflictStartMarker.test(line));
+  const isConflict = begin >= 0 && lines.slice(begin).some((line) => conflictEndMarker.test(line));
   return isConflict ? begin + 1 : null;
 }

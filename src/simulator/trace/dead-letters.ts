@@ -43,8 +43,8 @@ export class DeadLetters {
     if (!index) return;
     const copy: Copy = { ...stored, group: null };
     for (const key of [contentKey(stored), idKey(stored)]) {
-      const same = index.get(key);
-      if (same) same.push(copy);
+      const copies = index.get(key);
+      if (copies) copies.push(copy);
       else index.set(key, [copy]);
     }
     this.#unclaimed = isInitial ? null : copy;
@@ -84,12 +84,14 @@ export class DeadLetters {
     const index = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);
     if (!index || !original) return undefined;
     const { topic } = original.record;
-    const counts = (copy: Copy) =>
+    const isCommittedForGroup = (copy: Copy) =>
       (copy.group === null || copy.group === name) && this.transactions.outcomeOf(copy) === 'committed';
     const hasId = original.event !== null;
-    const byId = hasId ? index.get(idKey(original))?.findLast(counts) : undefined;
-    const fits = (copy: Copy) => counts(copy) && (!hasId || !this.#ids.has(JSON.stringify([topic, copy.event])));
-    return (byId ?? index.get(contentKey(original))?.findLast(fits))?.record;
+    const byId = hasId ? index.get(idKey(original))?.findLast(isCommittedForGroup) : undefined;
+    const belongsToOtherRecord = (copy: Copy) => hasId && this.#ids.has(JSON.stringify([topic, copy.event]));
+    const matchesByContent = (copy: Copy) => isCommittedForGroup(copy) && !belongsToOtherRecord(copy);
+    const found = byId ?? index.get(contentKey(original))?.findLast(matchesByContent);
+    return found?.record;
   }
 
   /** The part of the state that the logs do not show. */

@@ -161,7 +161,7 @@ export type ClientView = 'ok' | 'error' | 'no-reply' | 'crashed' | 'not-sent' | 
  */
 export type ServerView = 'done' | 'nothing' | 'refused' | 'pending' | 'blocked';
 
-/** The server's reply, whether or not the client received it. */
+/** The server's reply, whether or not the client received it. `obstacle` is the stored key for why a fetch was empty. */
 export type OperationResult =
   | {
       readonly kind: 'sql';

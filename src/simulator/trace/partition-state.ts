@@ -58,7 +58,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   /** The records that retention or compaction removed, by offset. */
   readonly #removed = new Map<number, StoredRecord>();
   readonly #compacted: StoredRecord[] = [];
-  #lastDeleted = -1;
+  #lastDeletedOffset = -1;
 
   constructor(
     readonly topic: string,
@@ -112,8 +112,8 @@ export class PartitionState extends OffsetLog<StoredRecord> {
 
   /** The last `count` of the records and transaction markers, oldest first. `count` is above 0. */
   latest(count: number): (StoredRecord | StoredMarker)[] {
-    const both = [...this.entries.slice(-count), ...this.#markers.slice(-count)];
-    return both.sort((one, other) => offsetOfEntry(one) - offsetOfEntry(other)).slice(-count);
+    const candidates = [...this.entries.slice(-count), ...this.#markers.slice(-count)];
+    return candidates.sort((one, other) => offsetOfEntry(one) - offsetOfEntry(other)).slice(-count);
   }
 
   /** The record at `offset`, even if retention or compaction removed it. */
@@ -147,9 +147,9 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   }
 
   #compact(offsets: readonly number[]): void {
-    const gone = new Set(offsets);
-    this.#markers = this.#markers.filter(({ offset }) => !gone.has(offset));
-    for (const stored of this.removeWhere(({ record }) => gone.has(record.offset))) {
+    const compactedOffsets = new Set(offsets);
+    this.#markers = this.#markers.filter(({ offset }) => !compactedOffsets.has(offset));
+    for (const stored of this.removeWhere(({ record }) => compactedOffsets.has(record.offset))) {
       this.#compacted.push(stored);
       this.#removed.set(stored.record.offset, stored);
     }
@@ -159,16 +159,17 @@ export class PartitionState extends OffsetLog<StoredRecord> {
     const deleted = super.deleteBefore(start);
     for (const stored of deleted) this.#removed.set(stored.record.offset, stored);
     this.#markers = this.#markers.filter(({ offset }) => offset >= start);
-    this.#lastDeleted = deleted.at(-1)?.record.offset ?? this.#lastDeleted;
+    this.#lastDeletedOffset = deleted.at(-1)?.record.offset ?? this.#lastDeletedOffset;
     return deleted;
   }
 
   /** Truncates the log. A transaction that loses its marker but keeps some records becomes open again. */
   override truncate(end: number): StoredRecord[] {
     this.#markers = this.#markers.filter(({ offset }) => offset < end);
-    const unmarked = this.#ended.splice(this.#ended.length - this.#endedAbove(end).length);
+    const keptCount = this.#ended.length - this.#endedAbove(end).length;
+    const withLostMarker = this.#ended.splice(keptCount);
     for (const [id, { firstOffset }] of this.#open) if (firstOffset >= end) this.#open.delete(id);
-    for (const { transaction } of unmarked.filter(({ transaction }) => transaction.firstOffset < end)) {
+    for (const { transaction } of withLostMarker.filter(({ transaction }) => transaction.firstOffset < end)) {
       transaction.state = 'open';
       this.#open.set(transaction.id, transaction);
     }
@@ -178,11 +179,12 @@ export class PartitionState extends OffsetLog<StoredRecord> {
 
   /** Whether a jump from `from` to `to`, which is within the log, passes a record, even a deleted one. */
   skipsRecord(from: number, to: number): boolean {
-    return from < to && (from <= this.#lastDeleted || this.between(from, to).length > 0);
+    return from < to && (from <= this.#lastDeletedOffset || this.between(from, to).length > 0);
   }
 
   /** The transactions whose markers are at or above `offset`. */
   #endedAbove(offset: number): readonly EndedTransaction[] {
-    return this.#ended.slice(this.#ended.findLastIndex(({ markerOffset }) => markerOffset < offset) + 1);
+    const lastBelow = this.#ended.findLastIndex(({ markerOffset }) => markerOffset < offset);
+    return this.#ended.slice(lastBelow + 1);
   }
 }

@@ -19,6 +19,7 @@ export function restartPosition(
       ? log.lastStableOffset
       : log.highWatermark;
   // Assumes a restart right now. A later restart may start at a later offset.
-  const since = world.clock - (parseIsoDuration(group.reset.slice('by_duration:'.length)) ?? 0);
-  return log.records.find(({ record }) => record.timestamp >= since)?.record.offset ?? log.end;
+  const duration = parseIsoDuration(group.reset.slice('by_duration:'.length)) ?? 0;
+  const earliestTimestamp = world.clock - duration;
+  return log.records.find(({ record }) => record.timestamp >= earliestTimestamp)?.record.offset ?? log.end;
 }

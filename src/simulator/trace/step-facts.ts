@@ -63,14 +63,17 @@ type UnitLookup = (event: TraceEvent) => string | null;
  */
 export function createUnitLookup(events: readonly TraceEvent[]): UnitLookup {
   const units = new Map<TraceEvent, string>();
-  const last = new Map<string, string>();
+  const lastUnits = new Map<string, string>();
   for (const event of events) {
     if (event.kind === 'operation') {
-      const unit = `${event.actor} ${event.unit || `#${event.id}`}`;
+      const unit = event.unit > 0 ? `${event.actor} ${event.unit}` : `${event.actor} #${event.id}`;
       units.set(event, unit);
-      last.set(event.actor, unit);
+      lastUnits.set(event.actor, unit);
     } else if (event.kind === 'concluded') {
-      units.set(event, event.unit > 0 ? `${event.process} ${event.unit}` : (last.get(event.process) ?? event.process));
+      units.set(
+        event,
+        event.unit > 0 ? `${event.process} ${event.unit}` : (lastUnits.get(event.process) ?? event.process),
+      );
     }
   }
   return (event) => units.get(event) ?? null;

@@ -47,7 +47,7 @@ export class TableRows {
     const type = commonType(this.eventType, sourceType);
     const indexed = this.#idsByEvent.get(canonicalValue(this.eventType, event));
     if (isSameValue(type, indexed?.event, event)) return true;
-    return type !== this.eventType && this.events().some((own) => isSameValue(type, own, event));
+    return type !== this.eventType && this.events().some((stored) => isSameValue(type, stored, event));
   }
 
   /** Every event that has a row. */
@@ -57,11 +57,12 @@ export class TableRows {
 
   /** Whether the row is still waiting for a relay to publish it. */
   isPending({ values }: Pick<StoredRow, 'values'>): boolean {
-    const waits = (index: number, at: number) =>
-      (this.info.binding?.pendingValues?.[at] ?? [null]).some((value) =>
-        isSameValue(columnType(this.info, this.info.columns[index] ?? ''), value, values[index]),
-      );
-    return this.#pendingIndices.length > 0 && this.#pendingIndices.every(waits);
+    const hasPendingValue = (columnIndex: number, pendingIndex: number) => {
+      const type = columnType(this.info, this.info.columns[columnIndex] ?? '');
+      const pendingValues = this.info.binding?.pendingValues?.[pendingIndex] ?? [null];
+      return pendingValues.some((value) => isSameValue(type, value, values[columnIndex]));
+    };
+    return this.#pendingIndices.length > 0 && this.#pendingIndices.every(hasPendingValue);
   }
 
   apply(change: RowChange, step: number): void {
@@ -91,8 +92,8 @@ export class TableRows {
   #add(id: number, row: StoredRow): void {
     this.#rows.set(id, row);
     const key = JSON.stringify(row.values);
-    const same = this.#idsByRow.get(key);
-    if (same) same.push(id);
+    const equalRowIds = this.#idsByRow.get(key);
+    if (equalRowIds) equalRowIds.push(id);
     else this.#idsByRow.set(key, [id]);
     const event = row.values[this.#eventIndex];
     if (event == null) return;

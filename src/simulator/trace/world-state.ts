@@ -167,13 +167,11 @@ export class WorldState {
 
   /** The tables bound to `role` in `database`, or in all databases. */
   tablesOf(role: TableRole, database?: string): { readonly database: string; readonly table: TableRows }[] {
-    return [...this.databases].flatMap(([name, tables]) =>
-      database !== undefined && database !== name
-        ? []
-        : [...tables.values()]
-            .filter((table) => table.info.binding?.role === role)
-            .map((table) => ({ database: name, table })),
-    );
+    return [...this.databases].flatMap(([name, tables]) => {
+      if (database !== undefined && database !== name) return [];
+      const withRole = [...tables.values()].filter((table) => table.info.binding?.role === role);
+      return withRole.map((table) => ({ database: name, table }));
+    });
   }
 
   /** The tables with the role `effect` in the databases of the group's consumers, unless bound to another group. */
@@ -285,9 +283,9 @@ export class WorldState {
     }
   }
 
-  #truncate(topic: string, number: number, end: number): void {
-    for (const stored of this.partition(topic, number).truncate(end)) this.#recordsByEvent.remove(stored);
-    this.deadLetters.truncate(topic, number, end);
+  #truncate(topic: string, partition: number, end: number): void {
+    for (const stored of this.partition(topic, partition).truncate(end)) this.#recordsByEvent.remove(stored);
+    this.deadLetters.truncate(topic, partition, end);
   }
 
   #append({ record, event, initial, logEnd = 0, transactionalId: id }: RecordAppended): void {

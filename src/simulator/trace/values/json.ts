@@ -8,11 +8,13 @@ const tokenPattern = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|-?\d[\d.eE+-]*/g;
  * undefined for invalid JSON.
  */
 export function parseExactJson(text: string): unknown {
-  const quoteToken = (token: string, string?: string, colon?: string) => {
+  const quoteToken = (token: string, stringLiteral?: string, colon?: string) => {
     if (colon) return token;
-    return JSON.stringify(string ? JSON.stringify(JSON.parse(string)) : (canonicalNumber(token) ?? token));
+    const canonical = stringLiteral ? JSON.stringify(JSON.parse(stringLiteral)) : (canonicalNumber(token) ?? token);
+    return JSON.stringify(canonical);
   };
   try {
+    // Validate first, because `tokenPattern` assumes valid JSON.
     JSON.parse(text);
     return JSON.parse(text.replace(tokenPattern, quoteToken));
   } catch {

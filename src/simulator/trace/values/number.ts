@@ -1,17 +1,25 @@
 /** A number that needs more zeros than this keeps its exponent, so that a short input cannot produce a huge string. */
 const maxZeros = 100;
 
+const canonicalInteger = /^-?[1-9]\d{0,99}$/;
+
+/** Captures the whole part, the fraction and the exponent. */
+const decimalPattern = /^[+-]?(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,9}))?$/;
+
+/** Captures the leading zeros, and then the digits up to the trailing zeros. */
+const significantDigits = /^(0*)(\d*[1-9])?/;
+
 /** Writes a number without redundant zeros, using only its digits. Returns null if the text is not a number. */
 export function canonicalNumber(text: string): string | null {
-  if (/^-?[1-9]\d{0,99}$/.test(text)) return text;
+  if (canonicalInteger.test(text)) return text;
   const input = text.trim().toLowerCase();
   const minus = input.startsWith('-') ? '-' : '';
   if (input === 'nan') return 'NaN';
   if (/^[+-]?inf(inity)?$/.test(input)) return `${minus}Infinity`;
-  const match = /^[+-]?(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,9}))?$/.exec(input);
+  const match = decimalPattern.exec(input);
   if (!match) return null;
   const [, whole = '', fraction = '', exponent = '0'] = match;
-  const [, leadingZeros = '', digits] = /^(0*)(\d*[1-9])?/.exec(whole + fraction) ?? [];
+  const [, leadingZeros = '', digits] = significantDigits.exec(whole + fraction) ?? [];
   if (digits === undefined) return '0';
   return minus + placePoint(digits, whole.length - leadingZeros.length + Number(exponent));
 }

@@ -1,3 +1,4 @@
+/** Captures the date, the hours, minutes, seconds and fraction, and then the UTC offset's sign, hours and minutes. */
 const isoPattern =
   /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d):([0-5]\d)(?::([0-5]\d|60)(?:\.(\d+))?)? ?(?:Z|UTC|GMT|([+-])(\d\d)(?::?(\d\d))?)?)?$/i;
 
@@ -18,6 +19,7 @@ export function canonicalTimestamp(text: string): string | null {
   const microseconds = roundToMicroseconds(fraction);
   const carry = microseconds === 1_000_000 ? 1 : 0;
   const instant = new Date(midnight + (time - offset + carry) * 1000);
+  // The instant is a whole second, so its milliseconds are `000`.
   return instant.toISOString().replace('000Z', String(microseconds % 1_000_000).padStart(6, '0'));
 }
 
@@ -30,5 +32,7 @@ function roundToMicroseconds(fraction: string): number {
   if (fraction.length <= 6) return Number(fraction.padEnd(6, '0'));
   const scaled = Number(`0.${fraction}`) * 1_000_000;
   const rounded = Math.round(scaled);
-  return rounded - scaled === 0.5 ? rounded - (rounded % 2) : rounded;
+  // Math.round rounds a tie up, and `rint` to the even number.
+  const isTie = rounded - scaled === 0.5;
+  return isTie ? rounded - (rounded % 2) : rounded;
 }

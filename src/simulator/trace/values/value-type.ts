@@ -5,13 +5,17 @@ import { canonicalDocument } from './json.js';
 import { canonicalMoney, canonicalNumber } from './number.js';
 import { canonicalTimestamp } from './timestamp.js';
 
+const upToTrailingSpaces = /^.*[^ ]/s;
+
+const withoutLeadingZeroOrPlus = /^-?(0(?!\d)|[1-9])\S*$/;
+
 /** Each function gives equal values the same text, and returns null if its input is invalid for the type. */
 const canonicalForms = {
   text: (text) => text,
-  char: (text) => /^.*[^ ]/s.exec(text)?.[0] ?? '',
+  char: (text) => upToTrailingSpaces.exec(text)?.[0] ?? '',
   number: canonicalNumber,
   /** A number compared with a text column, where `007` and `+7` are codes that a number cannot preserve. */
-  'number-in-text': (text) => (/^-?(0(?!\d)|[1-9])\S*$/.test(text) ? canonicalNumber(text) : null),
+  'number-in-text': (text) => (withoutLeadingZeroOrPlus.test(text) ? canonicalNumber(text) : null),
   money: canonicalMoney,
   boolean: canonicalBoolean,
   timestamp: canonicalTimestamp,
@@ -41,7 +45,9 @@ const typesByOid: Readonly<Record<number, ValueType>> = {
 };
 
 export function columnType({ columns, types }: TableInfo, column: string): ValueType {
-  return typesByOid[types?.[columns.indexOf(column)] ?? 0] ?? 'text';
+  const oid = types?.[columns.indexOf(column)];
+  if (oid === undefined) return 'text';
+  return typesByOid[oid] ?? 'text';
 }
 
 /** The types that can hold a value of another type, most general first. */
@@ -66,12 +72,19 @@ export function isSameValue(type: ValueType, one: SqlValue = null, other: SqlVal
   return one === other || (one !== null && other !== null && canonicalValue(type, one) === canonicalValue(type, other));
 }
 
+const trueSpellings = /^(t|tr|true?|y|yes?|on|1)$/i;
+
+const falseSpellings = /^(f|fa|fal|false?|no?|off?|0)$/i;
+
 function canonicalBoolean(text: string): string | null {
-  if (/^(t|tr|true?|y|yes?|on|1)$/i.test(text.trim())) return 't';
-  return /^(f|fa|fal|false?|no?|off?|0)$/i.test(text.trim()) ? 'f' : null;
+  if (trueSpellings.test(text.trim())) return 't';
+  return falseSpellings.test(text.trim()) ? 'f' : null;
 }
 
+/** PostgreSQL accepts a hyphen after any group of four digits. */
+const uuidPattern = /^([\da-f]{4}-?){7}[\da-f]{4}$/i;
+
 function canonicalUuid(text: string): string | null {
-  const digits = text.replace(/^\{(.*)\}$/, '$1');
-  return /^([\da-f]{4}-?){7}[\da-f]{4}$/i.test(digits) ? digits.replaceAll('-', '').toLowerCase() : null;
+  const withoutBraces = text.replace(/^\{(.*)\}$/, '$1');
+  return uuidPattern.test(withoutBraces) ? withoutBraces.replaceAll('-', '').toLowerCase() : null;
 }
