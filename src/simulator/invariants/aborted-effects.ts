@@ -42,8 +42,9 @@ export function trackDirtyReads(state: DirtyReads, event: CheckedEvent, world: W
     state.reads[`${group.name} ${id}`] ??= { group: group.name, event: id, record, sentTo: [] };
   }
   const sent = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record : null;
-  const sentTo = state.reads[`${group.name} ${sent?.event}`]?.sentTo;
-  if (sent && sent.topic !== group.deadLetter && sentTo && !sentTo.includes(sent.topic)) sentTo.push(sent.topic);
+  if (!sent || sent.topic === group.deadLetter) return;
+  const sentTo = state.reads[`${group.name} ${sent.event}`]?.sentTo;
+  if (sentTo && !sentTo.includes(sent.topic)) sentTo.push(sent.topic);
 }
 
 /**
@@ -53,11 +54,11 @@ export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): G
   for (const { group, event, record: read, sentTo } of Object.values(reads)) {
     const records = world.recordsOf(event);
     const topics = topicsOf(world.groups.get(group) ?? read).filter((topic) => !sentTo.includes(topic));
-    if (
-      !isAbortedOrAbandoned(world, read) ||
-      records.some((record) => topics.includes(record.topic) && !isAbortedOrAbandoned(world, record))
-    )
-      continue;
+    if (!isAbortedOrAbandoned(world, read)) continue;
+    const wasSentAgain = records.some(
+      (record) => topics.includes(record.topic) && !isAbortedOrAbandoned(world, record),
+    );
+    if (wasSentAgain) continue;
     const args = { event, record: recordName(read), group };
     for (const { database, table } of world.effectTablesOf(group)) {
       const [row] = table.ofEvent(event);

@@ -16,28 +16,34 @@ export interface RecordErrors {
    * The records of each actor's latest fetch. Cleared at the first failed operation, because later errors are only its
    * consequences.
    */
-  readonly fetched: Record<string, readonly RecordRef[]>;
+  readonly fetchedByActor: Record<string, readonly RecordRef[]>;
   /** The error of the latest delivery, by group and record. */
-  readonly codes: Record<string, string>;
+  readonly errorCodes: Record<string, string>;
 }
 
 export function newRecordErrors(): RecordErrors {
-  return { fetched: newDictionary(), codes: newDictionary() };
+  return { fetchedByActor: newDictionary(), errorCodes: newDictionary() };
 }
 
-export function trackRecordErrors({ fetched, codes }: RecordErrors, event: CheckedEvent, world: WorldState): void {
+export function trackRecordErrors(
+  { fetchedByActor, errorCodes }: RecordErrors,
+  event: CheckedEvent,
+  world: WorldState,
+): void {
   if (event.kind !== 'operation') return;
   const actor = world.processes.get(event.actor);
   if (actor?.group == null || actor.program !== null) return;
   if (event.name === 'fetch') {
-    fetched[actor.name] = fetchedRecords(event);
-    for (const record of fetchedRecords(event)) delete codes[recordKey(actor.group, record)];
+    fetchedByActor[actor.name] = fetchedRecords(event);
+    for (const record of fetchedRecords(event)) delete errorCodes[recordKey(actor.group, record)];
   } else if (event.error && (isSqlOperation(event.name) || event.name === 'effect')) {
-    const batch = fetched[actor.name] ?? [];
+    const batch = fetchedByActor[actor.name] ?? [];
     const values = event.sql?.values ?? [];
-    const [record, other] = batch.filter(({ event: id }) => batch.length === 1 || (id !== null && values.includes(id)));
-    if (record && !other) codes[recordKey(actor.group, record)] = event.error.code;
-    delete fetched[actor.name];
+    // In a batch of several records, the failed statement's parameters must identify exactly one of them.
+    const suspects = batch.length === 1 ? batch : batch.filter(({ event: id }) => id !== null && values.includes(id));
+    const [record] = suspects;
+    if (record && suspects.length === 1) errorCodes[recordKey(actor.group, record)] = event.error.code;
+    delete fetchedByActor[actor.name];
   }
 }
 
@@ -49,10 +55,11 @@ export function findBlockingRecord(
   world: WorldState,
 ): EvidenceArgs | undefined {
   const effects = world.effectTablesOf(group);
-  const open = records.filter(
+  const recordsWithoutRow = records.filter(
     ({ event }) => event === null || effects.every(({ table }) => table.ofEvent(event).length === 0),
   );
-  const blocking = open.find(({ record }) => errorOf(recordKey(group, record)) !== undefined) ?? open[0];
+  const firstFailed = recordsWithoutRow.find(({ record }) => errorOf(recordKey(group, record)) !== undefined);
+  const blocking = firstFailed ?? recordsWithoutRow[0];
   if (!blocking) return undefined;
   const { record, event } = blocking;
   return { group, record: recordName(record), event: event ?? '-', error: errorOf(recordKey(group, record)) ?? '-' };

@@ -24,22 +24,22 @@ type Code = keyof typeof texts.evidence;
 
 /** One consumer's progress in one partition. */
 interface PartitionProgress {
-  /** All records in [starting offset, `next`) are resolved. */
-  next: number;
+  /** All records in [starting offset, `resolvedUpTo`) are resolved. */
+  resolvedUpTo: number;
   /** Offsets with an `unknown` or `rejected` outcome since the consumer started. A seek past them does not resolve them. */
-  readonly unknown: Record<number, true>;
+  readonly failedOffsets: Record<number, true>;
 }
 
 export interface State {
   readonly findings: Findings<Code>;
   /** Consumer progress, keyed by process and partition. */
-  readonly prefixes: Record<string, PartitionProgress>;
+  readonly progressByPartition: Record<string, PartitionProgress>;
   /**
    * Resolved offsets, keyed by group and partition. A record that one consumer resolves stays resolved for the whole
    * group.
    */
   readonly resolved: Record<string, Record<number, true>>;
-  readonly copied: ForwardingState;
+  readonly forwarding: ForwardingState;
 }
 
 /**
@@ -53,21 +53,21 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   isViolationFinal: true,
   initial: () => ({
     findings: newFindings(),
-    prefixes: newDictionary(),
+    progressByPartition: newDictionary(),
     resolved: newDictionary(),
-    copied: { hasCopiers: false, ranges: newDictionary() },
+    forwarding: { hasStreamProcessors: false, ranges: newDictionary() },
   }),
   step: (state, event, world) => {
-    trackForwarding(state.copied, event, world);
+    trackForwarding(state.forwarding, event, world);
     switch (event.kind) {
       case 'position-moved': {
         if (event.cause === 'skipped' || event.cause === 'truncated') break;
         // A start, an offset reset or a seek restarts progress tracking at the new position.
         const key = partitionKey(event.process, event.topic, event.partition);
-        const unknown = event.cause === 'seek' ? (state.prefixes[key]?.unknown ?? {}) : {};
-        state.prefixes[key] = { next: event.offset, unknown };
-        const copied = state.copied.ranges[key];
-        if (copied) state.copied.ranges[key] = { ...copied, from: 0, abortedAt: null };
+        const failedOffsets = event.cause === 'seek' ? (state.progressByPartition[key]?.failedOffsets ?? {}) : {};
+        state.progressByPartition[key] = { resolvedUpTo: event.offset, failedOffsets };
+        const forwardedRange = state.forwarding.ranges[key];
+        if (forwardedRange) state.forwarding.ranges[key] = { ...forwardedRange, from: 0, abortedAt: null };
         break;
       }
       case 'concluded': {
@@ -75,46 +75,48 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         if (group == null) return;
         const { topic, partition, offset } = event.record;
         const resolved = resolvedOffsets(state, group, topic, partition);
-        const { unknown } = getProgress(state, event.process, topic, partition);
+        const { failedOffsets } = getProgress(state, event.process, topic, partition);
         if (isApplied(event.outcome)) {
           resolved[offset] = true;
-          delete unknown[offset];
-        } else if (!resolved[offset]) unknown[offset] = true;
+          delete failedOffsets[offset];
+        } else if (!resolved[offset]) failedOffsets[offset] = true;
         break;
       }
       case 'log-truncated':
         // New records will reuse these offsets, so forget their outcomes.
         for (const { name, group } of world.processes.values()) {
           if (group == null) continue;
-          const prefix = getProgress(state, name, event.topic, event.partition);
-          prefix.next = Math.min(prefix.next, event.offset);
-          for (const outcomes of [prefix.unknown, resolvedOffsets(state, group, event.topic, event.partition)]) {
+          const progress = getProgress(state, name, event.topic, event.partition);
+          progress.resolvedUpTo = Math.min(progress.resolvedUpTo, event.offset);
+          const resolved = resolvedOffsets(state, group, event.topic, event.partition);
+          for (const outcomes of [progress.failedOffsets, resolved]) {
             for (const offset of Object.keys(outcomes).map(Number)) if (offset >= event.offset) delete outcomes[offset];
           }
         }
         break;
       case 'offset-committed': {
         const { topic, partition } = event;
-        if (event.process === null) return resolveInitial(state, event, world.partition(topic, partition));
+        if (event.process === null) return markInitialRecordsResolved(state, event, world.partition(topic, partition));
         state.findings.exercised = true;
-        const prefix = getProgress(state, event.process, topic, partition);
+        const progress = getProgress(state, event.process, topic, partition);
         const resolved = resolvedOffsets(state, event.group, topic, partition);
         const group = world.groups.get(event.group);
         const log = world.partition(topic, partition);
         // A consume-transform-produce processor commits its output together with its offset, so it cannot report an
         // outcome earlier.
-        const copied = event.transactionalId
-          ? state.copied.ranges[partitionKey(event.process, topic, partition)]
+        const forwardedRange = event.transactionalId
+          ? state.forwarding.ranges[partitionKey(event.process, topic, partition)]
           : undefined;
-        const { from = 0, to = 0 } = copied ?? {};
+        const { from = 0, to = 0 } = forwardedRange ?? {};
+        const isForwarded = (offset: number) => from <= offset && offset < to && !progress.failedOffsets[offset];
         const isResolved = (offset: number) => {
           const stored = log.at(offset);
           if (!stored || resolved[offset] || isAborted(stored)) return true;
-          if (from <= offset && offset < to && !prefix.unknown[offset]) return true;
+          if (isForwarded(offset)) return true;
           if (!group) return false;
           return world.deadLetters.findCopy(group, stored) !== undefined || isSentToRetry(world, group, stored);
         };
-        const unresolved = findFirstUnresolved(prefix, isResolved, log, event.offset);
+        const unresolved = findFirstUnresolved(progress, isResolved, log, event.offset);
         if (unresolved === null) return;
         addEvidence(state.findings, {
           code: 'offset-over-unresolved',
@@ -131,15 +133,19 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
     }
   },
   verdict: ({ findings }) => toVerdict(findings),
-  interest: (event, { copied }) => {
+  interest: (event, { forwarding }) => {
     const { kind } = event;
-    if (kind === 'offset-committed' || affectsForwarding(copied, event)) return 'logs';
+    if (kind === 'offset-committed' || affectsForwarding(forwarding, event)) return 'logs';
     return kind === 'position-moved' || kind === 'concluded' || kind === 'log-truncated' ? 'event' : 'nothing';
   },
 };
 
 /** The initial records below a group's initial offset were handled before the run. */
-function resolveInitial(state: State, committed: { group: string; offset: number }, log: PartitionState): void {
+function markInitialRecordsResolved(
+  state: State,
+  committed: { group: string; offset: number },
+  log: PartitionState,
+): void {
   for (const { record } of log.between(0, committed.offset)) {
     resolvedOffsets(state, committed.group, log.topic, log.partition)[record.offset] = true;
   }
@@ -147,9 +153,9 @@ function resolveInitial(state: State, committed: { group: string; offset: number
 
 function getProgress(state: State, process: string, topic: string, partition: number): PartitionProgress {
   const key = partitionKey(process, topic, partition);
-  const prefix = state.prefixes[key] ?? { next: 0, unknown: {} };
-  state.prefixes[key] = prefix;
-  return prefix;
+  const progress = state.progressByPartition[key] ?? { resolvedUpTo: 0, failedOffsets: {} };
+  state.progressByPartition[key] = progress;
+  return progress;
 }
 
 function resolvedOffsets(state: State, group: string, topic: string, partition: number): Record<number, true> {
@@ -159,22 +165,22 @@ function resolvedOffsets(state: State, group: string, topic: string, partition: 
   return resolved;
 }
 
-/** Returns the offset of the first unresolved record below `limit`, or null. Also advances `prefix.next`. */
+/** Returns the offset of the first unresolved record below `limit`, or null. Also advances `progress.resolvedUpTo`. */
 function findFirstUnresolved(
-  prefix: PartitionProgress,
+  progress: PartitionProgress,
   isResolved: (offset: number) => boolean,
   log: PartitionState,
   limit: number,
 ): number | null {
-  const unknown = Object.keys(prefix.unknown)
+  const failedOffset = Object.keys(progress.failedOffsets)
     .map(Number)
     .find((offset) => offset >= log.start && offset < limit && !isResolved(offset));
-  if (unknown !== undefined) return unknown;
-  prefix.next = Math.max(prefix.next, log.start);
-  for (let stored = log.firstFrom(prefix.next); stored; stored = log.firstFrom(prefix.next)) {
+  if (failedOffset !== undefined) return failedOffset;
+  progress.resolvedUpTo = Math.max(progress.resolvedUpTo, log.start);
+  for (let stored = log.firstFrom(progress.resolvedUpTo); stored; stored = log.firstFrom(progress.resolvedUpTo)) {
     const { offset } = stored.record;
     if (!isResolved(offset)) return offset < limit ? offset : null;
-    prefix.next = offset + 1;
+    progress.resolvedUpTo = offset + 1;
   }
   return null;
 }

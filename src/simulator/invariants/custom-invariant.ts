@@ -23,30 +23,33 @@ export interface CustomInvariantInfo {
 
 interface State {
   /** The query's latest result. */
-  last: QueryAnswered | null;
+  lastResult: QueryAnswered | null;
 }
 
 export function createCustomInvariant({ name, message }: CustomInvariantInfo): Invariant<State, Code> {
   return {
     name,
-    initial: () => ({ last: null }),
+    initial: () => ({ lastResult: null }),
     step: (state, event) => {
-      if (event.kind === 'query-answered' && event.invariant === name) state.last = event;
+      if (event.kind === 'query-answered' && event.invariant === name) state.lastResult = event;
       // The query could not run, so its previous result is out of date.
-      if (event.kind === 'step-skipped' && event.why === 'transaction-open') state.last = null;
+      if (event.kind === 'step-skipped' && event.why === 'transaction-open') state.lastResult = null;
     },
     interest: ({ kind }) => (kind === 'query-answered' || kind === 'step-skipped' ? 'event' : 'nothing'),
-    verdict: ({ last }) => {
+    verdict: ({ lastResult }) => {
       const findings = newFindings<Code>();
-      if (!last) return toVerdict(findings);
+      if (!lastResult) return toVerdict(findings);
       findings.exercised = true;
-      const { columns, rows } = last;
+      const { columns, rows } = lastResult;
       for (const row of rows) {
         const cells = columns.map((column, index) => `${column}=${row[index] ?? 'NULL'}`);
         const args = { ...message, row: cells.join(', ') };
-        // `SELECT 1` returns a value that tells the reader nothing. Stored output keeps it.
-        const shown = cells.filter((cell) => cell !== '?column?=1').map((cell) => cell.replace(/^\?column\?=/, ''));
-        const shownArgs = { ...message, row: shown.join(', ') };
+        // PostgreSQL calls an unnamed column `?column?`. Reports omit that name and the constant of `SELECT 1`, but
+        // stored output keeps both.
+        const shownCells = cells
+          .filter((cell) => cell !== '?column?=1')
+          .map((cell) => cell.replace(/^\?column\?=/, ''));
+        const shownArgs = { ...message, row: shownCells.join(', ') };
         // A query result does not show which step caused the violation.
         addEvidence(findings, {
           code: 'query-found-rows',

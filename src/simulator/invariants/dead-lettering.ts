@@ -31,13 +31,14 @@ export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: Checke
  * whose other records have ids. A tombstone is not expected to have an id.
  */
 export function unreadableRecords(outcomes: OutcomesWithoutId, world: WorldState, group: GroupInfo): StoredRecord[] {
-  const all = world.deadLetters.recordsOf(group);
-  const hasIds = all.some(({ event }) => event !== null);
-  return all.filter((stored) => {
+  const records = world.deadLetters.recordsOf(group);
+  const hasIds = records.some(({ event }) => event !== null);
+  return records.filter((stored) => {
     if (stored.event !== null) return false;
     const wasApplied = outcomes[recordKey(group.name, stored.record)];
     if (wasApplied !== undefined) return !wasApplied;
-    return (hasIds && stored.record.value !== null) || world.deadLetters.findCopy(group, stored) !== undefined;
+    const lacksExpectedId = hasIds && stored.record.value !== null;
+    return lacksExpectedId || world.deadLetters.findCopy(group, stored) !== undefined;
   });
 }
 
@@ -58,5 +59,6 @@ export function findDeadLettered(
   const isStoredBy = (reader: GroupInfo) =>
     topicsOf(reader).includes(copy.topic) &&
     world.effectTablesOf(reader.name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
-  return { copy, isSafe: copies.some((record) => world.holds(record)) || [...world.groups.values()].some(isStoredBy) };
+  const isStillInLog = copies.some((record) => world.holds(record));
+  return { copy, isSafe: isStillInLog || [...world.groups.values()].some(isStoredBy) };
 }

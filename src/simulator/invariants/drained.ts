@@ -56,15 +56,15 @@ interface FailedAttempt {
 
 export interface State {
   /** True once the drain has begun, even if work remains. */
-  drained: boolean;
+  isDrained: boolean;
   /** Records that a group has resolved, by group and record. */
   readonly resolved: Record<string, true>;
   /** The latest attempt with an `unknown` or `rejected` outcome, by group and record. */
-  readonly unknown: Record<string, FailedAttempt>;
+  readonly failedAttempts: Record<string, FailedAttempt>;
   /** The error codes that each process has received since its last outcome, by operation id. */
   readonly errors: Record<string, Record<number, string>>;
-  /** For each process, the key in `unknown` of the last record that it rejected and must dead-letter. */
-  readonly rejected: Record<string, string>;
+  /** For each process, the key in `failedAttempts` of the last record that it rejected and must dead-letter. */
+  readonly lastRejectedKeys: Record<string, string>;
   readonly recordErrors: RecordErrors;
   unfinished: readonly string[];
 }
@@ -79,11 +79,11 @@ export const drained: BuiltInInvariant<State, Code> = {
   // Outcomes only make the evidence more precise.
   needs: [],
   initial: () => ({
-    drained: false,
+    isDrained: false,
     resolved: newDictionary(),
-    unknown: newDictionary(),
+    failedAttempts: newDictionary(),
     errors: newDictionary(),
-    rejected: newDictionary(),
+    lastRejectedKeys: newDictionary(),
     recordErrors: newRecordErrors(),
     unfinished: [],
   }),
@@ -91,14 +91,14 @@ export const drained: BuiltInInvariant<State, Code> = {
     trackRecordErrors(state.recordErrors, event, world);
     switch (event.kind) {
       case 'drain-began':
-        state.drained = true;
+        state.isDrained = true;
         break;
       case 'operation':
         if (event.error) trackError(state, event, event.error.code);
         break;
       case 'log-truncated':
-        for (const byOffset of [state.resolved, state.unknown, state.recordErrors.codes])
-          forgetTruncated(byOffset, event);
+        for (const byRecordKey of [state.resolved, state.failedAttempts, state.recordErrors.errorCodes])
+          forgetTruncated(byRecordKey, event);
         break;
       case 'concluded':
         trackOutcome(state, event, world);
@@ -110,24 +110,23 @@ export const drained: BuiltInInvariant<State, Code> = {
   },
   verdict: (state, world) => {
     const findings = newFindings<Code>();
-    if (!state.drained) return toVerdict(findings);
+    if (!state.isDrained) return toVerdict(findings);
     for (const evidence of findRemainingWork(state, world)) addEvidence(findings, evidence);
-    findings.exercised ||=
-      [...world.partitions.values()].flat().some(({ records }) => records.length > 0) ||
-      world.tablesOf('source').some(({ table }) => table.size > 0);
+    const hasRecords = [...world.partitions.values()].flat().some(({ records }) => records.length > 0);
+    findings.exercised ||= hasRecords || world.tablesOf('source').some(({ table }) => table.size > 0);
     return toVerdict(findings);
   },
   // The rest of the state affects only the evidence, not the verdict.
-  fingerprint: ({ drained: isDrained, unfinished }) => [isDrained, unfinished],
+  fingerprint: ({ isDrained, unfinished }) => [isDrained, unfinished],
   interest: ({ kind }) => (kind === 'drain-began' || kind === 'run-ended' ? 'event' : 'nothing'),
 };
 
 function trackError(state: State, { actor, id, name }: CheckedEvent & { kind: 'operation' }, code: string): void {
   state.errors[actor] = { ...state.errors[actor], [id]: code };
   // A rejected record blocks its group because of the failed send, not because of its content.
-  const key = name === 'produce' ? state.rejected[actor] : undefined;
-  const attempt = key === undefined ? undefined : state.unknown[key];
-  if (key !== undefined && attempt) state.unknown[key] = { ...attempt, code };
+  const key = name === 'produce' ? state.lastRejectedKeys[actor] : undefined;
+  const attempt = key === undefined ? undefined : state.failedAttempts[key];
+  if (key !== undefined && attempt) state.failedAttempts[key] = { ...attempt, code };
 }
 
 function trackOutcome(state: State, event: CheckedEvent & { kind: 'concluded' }, world: WorldState): void {
@@ -136,15 +135,15 @@ function trackOutcome(state: State, event: CheckedEvent & { kind: 'concluded' },
   const key = recordKey(group, event.record);
   const errors = state.errors[event.process] ?? {};
   delete state.errors[event.process];
-  if (event.outcome === 'rejected') state.rejected[event.process] = key;
-  else delete state.rejected[event.process];
+  if (event.outcome === 'rejected') state.lastRejectedKeys[event.process] = key;
+  else delete state.lastRejectedKeys[event.process];
   if (!isApplied(event.outcome)) {
     const code = typeof event.errorFrom === 'number' ? errors[event.errorFrom] : undefined;
-    state.unknown[key] = { step: world.step, code: code ?? event.reason ?? '-' };
+    state.failedAttempts[key] = { step: world.step, code: code ?? event.reason ?? '-' };
     return;
   }
   state.resolved[key] = true;
-  delete state.unknown[key];
+  delete state.failedAttempts[key];
 }
 
 function* findRemainingWork(state: State, world: WorldState): Generator<Evidence<Code>> {
@@ -153,7 +152,8 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
   for (const { database, table } of world.tablesOf('source')) {
     for (const row of table.rows()) {
       if (!table.isPending(row)) continue;
-      const event = row.values[table.info.columns.indexOf(table.info.binding?.eventColumn ?? '')] ?? '';
+      const eventColumnIndex = table.info.columns.indexOf(table.info.binding?.eventColumn ?? '');
+      const event = row.values[eventColumnIndex] ?? '';
       yield { code: 'row-pending', step: row.step, args: { event, table: `${database}.${table.info.name}` } };
     }
   }
@@ -192,17 +192,17 @@ function explainLag(
     .filter((stored) => !state.resolved[recordKey(group, stored.record)] && !world.deadLetters.findCopy(info, stored));
   const [first] = unresolved;
   if (first) {
-    const last = state.unknown[recordKey(group, first.record)];
+    const lastAttempt = state.failedAttempts[recordKey(group, first.record)];
     const evidence: Evidence<Code> = {
       code: 'record-unresolved',
-      step: last?.step ?? world.step,
-      args: { group, record: recordName(first.record), event: first.event ?? '-', error: last?.code ?? '-' },
+      step: lastAttempt?.step ?? world.step,
+      args: { group, record: recordName(first.record), event: first.event ?? '-', error: lastAttempt?.code ?? '-' },
     };
-    if (last) return evidence;
-    const errorOf = (key: string) => state.recordErrors.codes[key] ?? state.unknown[key]?.code;
+    if (lastAttempt) return evidence;
+    const errorOf = (key: string) => state.recordErrors.errorCodes[key] ?? state.failedAttempts[key]?.code;
     const shownArgs = findBlockingRecord(unresolved, group, errorOf, world);
-    const saysMore = shownArgs && (shownArgs.record !== evidence.args.record || shownArgs.error !== '-');
-    return saysMore ? { ...evidence, shownArgs } : evidence;
+    const isMorePrecise = shownArgs && (shownArgs.record !== evidence.args.record || shownArgs.error !== '-');
+    return isMorePrecise ? { ...evidence, shownArgs } : evidence;
   }
   return {
     code: 'offset-behind',

@@ -32,13 +32,13 @@ export const effectOnce: BuiltInInvariant<null, Code> = {
   interest: () => 'nothing',
   verdict: (_, world) => {
     const findings = newFindings<Code>();
-    const first = new Map<string, string>();
+    const firstActors = new Map<string, string>();
     for (const { actor, effect, event, step } of world.ledger) {
       if (event === null) continue;
       findings.exercised = true;
       const key = JSON.stringify([effect, event]);
-      const firstActor = first.get(key);
-      if (firstActor === undefined) first.set(key, actor);
+      const firstActor = firstActors.get(key);
+      if (firstActor === undefined) firstActors.set(key, actor);
       else addEvidence(findings, { code: 'effect-again', step, args: { effect, event, actor, first: firstActor } });
     }
     return toVerdict(findings);

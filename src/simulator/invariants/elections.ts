@@ -16,6 +16,7 @@ interface SentRecord extends PartitionOffset {
 }
 
 export interface Elections {
+  /** The topics that declare replicas. */
   readonly topics: string[];
   /** The latest acknowledged record, by topic and event. */
   readonly acknowledged: Record<string, SentRecord>;
@@ -62,13 +63,18 @@ function trackRecord(state: Elections, { record, event, transactionalId }: Recor
   state.inTransaction[transaction.process ?? '']?.push({ topic, partition, offset, event });
 }
 
-function trackReply(state: Elections, { actor, name, subject, result }: OperationDone, world: WorldState): void {
-  const open = state.inTransaction[actor];
-  if (name === 'commit-transaction') acknowledge(state, open?.splice(0) ?? []);
-  if (name !== 'produce' || subject === null || open) return;
+function trackReply(
+  state: Elections,
+  { actor, name, subject: eventId, result }: OperationDone,
+  world: WorldState,
+): void {
+  const transactionRecords = state.inTransaction[actor];
+  if (name === 'commit-transaction') acknowledge(state, transactionRecords?.splice(0) ?? []);
+  if (name !== 'produce' || eventId === null || transactionRecords) return;
   // With acks=0 the reply has no offset.
-  const record = (result?.kind === 'record' && result.record) || world.recordsOf(subject).at(-1);
-  if (record) acknowledge(state, [{ ...record, event: subject }]);
+  const repliedRecord = result?.kind === 'record' ? result.record : undefined;
+  const record = repliedRecord ?? world.recordsOf(eventId).at(-1);
+  if (record) acknowledge(state, [{ ...record, event: eventId }]);
 }
 
 function acknowledge({ topics, acknowledged, lostAt }: Elections, records: readonly RecordRef[]): void {
@@ -88,22 +94,29 @@ export function checkElections<Code extends string>(
   findings: Findings<Code | 'lost-in-election'>,
   { acknowledged, lostAt }: Elections,
   world: WorldState,
-  pending: ReadonlySet<string>,
+  pendingEvents: ReadonlySet<string>,
 ): void {
   for (const [key, sent] of Object.entries(acknowledged)) {
     const { topic, event } = sent;
     findings.exercised = true;
-    if (
-      pending.has(event) ||
-      world.recordsOf(event).some((record) => record.topic === topic && !isAbortedOrAbandoned(world, record))
-    )
-      continue;
-    const readers = [...world.groups.values()].filter((group) => topicsOf(group).includes(topic));
-    const tables = readers.map(({ name }) => world.effectTablesOf(name)).filter(({ length }) => length > 0);
-    if (tables.length > 0 && tables.every((own) => own.some(({ table }) => table.ofEvent(event).length > 0))) continue;
+    if (pendingEvents.has(event)) continue;
+    const isInLog = world
+      .recordsOf(event)
+      .some((record) => record.topic === topic && !isAbortedOrAbandoned(world, record));
+    if (isInLog || isStoredByEveryGroup(sent, world)) continue;
     const args = { event, record: recordName(sent) };
     addEvidence(findings, { code: 'lost-in-election', step: lostAt[key] ?? world.step, args });
   }
+}
+
+/** Only groups with an `effect` table count, and there must be at least one. */
+function isStoredByEveryGroup({ topic, event }: SentRecord, world: WorldState): boolean {
+  const tablesPerGroup = [...world.groups.values()]
+    .filter((group) => topicsOf(group).includes(topic))
+    .map(({ name }) => world.effectTablesOf(name))
+    .filter((tables) => tables.length > 0);
+  if (tablesPerGroup.length === 0) return false;
+  return tablesPerGroup.every((tables) => tables.some(({ table }) => table.ofEvent(event).length > 0));
 }
 
 function topicEventKey(topic: string, event: string): string {

@@ -32,7 +32,10 @@ export function eventKey(id: string, type: ValueType): string {
 
 /** Looks up a record's event id in a dictionary that stores the ids of `source` rows by {@link eventKey}. */
 export function findBySourceId<T>(entries: Readonly<Record<string, T>>, id: string, world: WorldState): T | undefined {
-  return (
-    entries[id] ?? world.tablesOf('source').flatMap(({ table }) => entries[eventKey(id, table.eventType)] ?? [])[0]
-  );
+  if (entries[id] !== undefined) return entries[id];
+  for (const { table } of world.tablesOf('source')) {
+    const entry = entries[eventKey(id, table.eventType)];
+    if (entry !== undefined) return entry;
+  }
+  return undefined;
 }

@@ -23,13 +23,13 @@ interface ForwardedRange {
 }
 
 export interface ForwardingState {
-  hasCopiers: boolean;
+  hasStreamProcessors: boolean;
   /** The forwarded offset ranges, keyed by process and partition. */
   readonly ranges: Record<string, ForwardedRange>;
 }
 
-export function affectsForwarding({ hasCopiers }: ForwardingState, event: CheckedEvent): boolean {
-  if (!hasCopiers) return false;
+export function affectsForwarding({ hasStreamProcessors }: ForwardingState, event: CheckedEvent): boolean {
+  if (!hasStreamProcessors) return false;
   if (event.kind !== 'operation') return event.kind === 'offset-pending';
   return ['fetch', 'produce', 'abort-transaction'].includes(event.name);
 }
@@ -42,24 +42,26 @@ function isStreamProcessor(process: ParticipantInfo | undefined): boolean {
  * Updates the forwarded ranges. An abort does not rewind the position, so a processor that keeps fetching drops the
  * aborted transaction's records.
  */
-export function trackForwarding(copies: ForwardingState, event: CheckedEvent, world: WorldState): void {
-  if (event.kind === 'world-began') copies.hasCopiers = event.processes.some(isStreamProcessor);
-  if (!affectsForwarding(copies, event) || (event.kind !== 'operation' && event.kind !== 'offset-pending')) return;
+export function trackForwarding(state: ForwardingState, event: CheckedEvent, world: WorldState): void {
+  if (event.kind === 'world-began') state.hasStreamProcessors = event.processes.some(isStreamProcessor);
+  if (event.kind !== 'operation' && event.kind !== 'offset-pending') return;
+  if (!affectsForwarding(state, event)) return;
   const name = (event.kind === 'operation' ? event.actor : event.process) ?? '';
   const group = world.groupOf(name);
   if (!group || !isStreamProcessor(world.processes.get(name))) return;
   for (const { topic, partition } of groupLogs(world, group)) {
     const key = partitionKey(name, topic, partition);
-    const copied = copies.ranges[key] ?? { from: 0, to: 0, abortedAt: null };
+    const range = state.ranges[key] ?? { from: 0, to: 0, abortedAt: null };
     const position = world.position(name, topic, partition) ?? 0;
     if (event.kind === 'offset-pending') {
-      copied.abortedAt = null;
-      if (event.topic === topic && event.partition === partition) copied.to = Math.min(position, event.offset);
-    } else if (event.name === 'abort-transaction') copied.abortedAt = position;
-    else if (event.name === 'produce') copied.abortedAt = null;
-    else if (fetchedRecords(event).length > 0) copied.from = copied.abortedAt ?? copied.from;
-    if (copied.from + copied.to > 0 || copied.abortedAt !== null) copies.ranges[key] = copied;
-    else delete copies.ranges[key];
+      range.abortedAt = null;
+      if (event.topic === topic && event.partition === partition) range.to = Math.min(position, event.offset);
+    } else if (event.name === 'abort-transaction') range.abortedAt = position;
+    else if (event.name === 'produce') range.abortedAt = null;
+    else if (fetchedRecords(event).length > 0) range.from = range.abortedAt ?? range.from;
+    const hasProgress = range.from + range.to > 0;
+    if (hasProgress || range.abortedAt !== null) state.ranges[key] = range;
+    else delete state.ranges[key];
   }
 }
 

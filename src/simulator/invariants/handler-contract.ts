@@ -13,11 +13,12 @@ export type NewRowEvents = Partial<Record<TableRole, { readonly id: string; read
 
 /** What an external handler has done so far in one unit of work. */
 export interface HandlerProgress {
-  /** The commits so far. `isKnown` is true if the program received the reply or has queried the database since. */
   readonly commits: {
     readonly operation: number;
-    readonly gains: NewRowEvents;
+    readonly newRows: NewRowEvents;
+    /** The handler received the reply, or has queried the database since. */
     isKnown: boolean;
+    /** The handler received the reply. */
     isConfirmed: boolean;
   }[];
   /** Set after a failed COMMIT. `checked` means that a later statement may have determined whether it took effect. */
@@ -32,40 +33,41 @@ export function newHandlerProgress(): HandlerProgress {
 
 /** Finds the events that got a new row. An update does not count, nor does a delete followed by an insert. */
 export function findNewRowEvents({ database, changes }: RowsCommitted, world: WorldState): NewRowEvents {
-  const gains: NewRowEvents = {};
+  const newRows: NewRowEvents = {};
   for (const [name, { info, eventType: type }] of world.databases.get(database) ?? []) {
     if (!info.binding) continue;
     const column = info.columns.indexOf(info.binding.eventColumn);
-    const counts = new Map<string, number>();
-    const add = (event: string | null | undefined, change: number) => {
+    const rowDeltas = new Map<string, number>();
+    const addDelta = (event: string | null | undefined, delta: number) => {
       if (event == null) return;
       const id = canonicalValue(type, event);
-      counts.set(id, (counts.get(id) ?? 0) + change);
+      rowDeltas.set(id, (rowDeltas.get(id) ?? 0) + delta);
     };
     for (const { before, after } of changes.filter(({ table }) => table === name)) {
-      add(before?.[column], -1);
-      add(after?.[column], 1);
+      addDelta(before?.[column], -1);
+      addDelta(after?.[column], 1);
     }
-    const gained = [...counts].flatMap(([id, count]) => (count > 0 ? { id, type } : []));
-    gains[info.binding.role] = [...(gains[info.binding.role] ?? []), ...gained];
+    const eventsWithNewRow = [...rowDeltas].flatMap(([id, count]) => (count > 0 ? { id, type } : []));
+    newRows[info.binding.role] = [...(newRows[info.binding.role] ?? []), ...eventsWithNewRow];
   }
-  return gains;
+  return newRows;
 }
 
-/** Updates `progress` for one statement. `gains` is null unless the statement committed rows. */
-export function trackStatement(progress: HandlerProgress, event: OperationDone, gains: NewRowEvents | null): void {
+/** Updates `progress` for one statement. `newRows` is null unless the statement committed rows. */
+export function trackStatement(progress: HandlerProgress, event: OperationDone, newRows: NewRowEvents | null): void {
   const { id, name, client, result } = event;
-  if (gains) progress.commits.push({ operation: id, gains, isKnown: false, isConfirmed: false });
+  if (newRows) progress.commits.push({ operation: id, newRows, isKnown: false, isConfirmed: false });
   if (client === 'waiting') return;
   const tag = client === 'ok' && result?.kind === 'sql' ? result.tag : null;
-  const asks = tag !== null && !['begin', 'commit', 'rollback'].includes(name);
+  const isAnsweredQuery = tag !== null && !['begin', 'commit', 'rollback'].includes(name);
   for (const commit of progress.commits) {
     commit.isConfirmed ||= commit.operation === id && tag !== null;
-    commit.isKnown ||= commit.isConfirmed || asks;
+    commit.isKnown ||= commit.isConfirmed || isAnsweredQuery;
   }
-  if (asks && progress.failedCommit) progress.failedCommit = 'checked';
-  if (name === 'commit' && tag !== 'COMMIT' && !event.ofProgram?.isPassive) progress.failedCommit = 'unchecked';
-  progress.hasErrors ||= tag === null || (name === 'commit' && tag !== 'COMMIT');
+  if (isAnsweredQuery && progress.failedCommit) progress.failedCommit = 'checked';
+  const isFailedCommit = name === 'commit' && tag !== 'COMMIT';
+  if (isFailedCommit && !event.ofProgram?.isPassive) progress.failedCommit = 'unchecked';
+  progress.hasErrors ||= tag === null || isFailedCommit;
   progress.foundMarker ||= name === 'tryInbox' && tag === 'INSERT 0 0';
 }
 
@@ -79,16 +81,22 @@ export function allowsOutcome(
   event: string | null,
   roles: readonly TableRole[],
 ): boolean {
-  const has = (gains: NewRowEvents, role: TableRole) =>
-    gains[role]?.some(({ id, type }) => isSameValue(type, id, event)) === true;
+  const hasNewRow = (newRows: NewRowEvents, role: TableRole) =>
+    newRows[role]?.some(({ id, type }) => isSameValue(type, id, event)) === true;
   const mainRole = roles.includes('effect') ? 'effect' : 'marker';
-  const isStored = commits.some(({ gains, isConfirmed }) => isConfirmed && has(gains, mainRole));
+  const isStored = commits.some(({ newRows, isConfirmed }) => isConfirmed && hasNewRow(newRows, mainRole));
   if (outcome === 'already-applied') return !isStored;
-  if (outcome !== 'applied') return hasErrors || !(isStored || (foundMarker && outcome === 'unknown'));
-  if (isStored || failedCommit) return isStored || failedCommit === 'checked';
+  if (outcome !== 'applied') {
+    if (hasErrors) return true;
+    const isDuplicateReportedAsUnknown = foundMarker && outcome === 'unknown';
+    return !isStored && !isDuplicateReportedAsUnknown;
+  }
+  if (isStored) return true;
+  if (failedCommit) return failedCommit === 'checked';
   if (event === null || !roles.includes(mainRole)) return true;
   // Without an effect table, any write may be the event's effect.
   return commits.some(
-    ({ gains, isKnown }) => isKnown && (mainRole === 'marker' || has(gains, 'effect') || has(gains, 'marker')),
+    ({ newRows, isKnown }) =>
+      isKnown && (mainRole === 'marker' || hasNewRow(newRows, 'effect') || hasNewRow(newRows, 'marker')),
   );
 }

@@ -1,29 +1,33 @@
 import { partitionKey } from '../../common/model/record.js';
 import type { RecordAppended } from '../trace/store-event.js';
 import type { CheckedEvent } from './checked-event.js';
+import { noOwner } from './record-key.js';
 
-/**
- * For each partition, the records from the first record of an open transaction onward. `open` is the transactional id,
- * and is cleared when the transaction ends.
- */
-export type HeldRecords = Record<string, { readonly appended: RecordAppended; readonly open: string | undefined }[]>;
+interface HeldRecord {
+  readonly appended: RecordAppended;
+  /** The transactional id, until the record's transaction ends. */
+  readonly openTransaction: string | undefined;
+}
+
+/** For each partition, the records from the first record of an open transaction onward. */
+export type HeldRecords = Record<string, HeldRecord[]>;
 
 /** Returns the records that the event makes visible to a `read_committed` consumer, in log order. */
 export function releaseRecords(held: HeldRecords, event: CheckedEvent): RecordAppended[] {
   if (event.kind !== 'record-appended' && event.kind !== 'marker-appended' && event.kind !== 'log-truncated') return [];
   const { topic, partition } = event.kind === 'record-appended' ? event.record : event;
-  const key = partitionKey('', topic, partition);
+  const key = partitionKey(noOwner, topic, partition);
   let queue = held[key] ?? [];
-  if (event.kind === 'record-appended') queue.push({ appended: event, open: event.transactionalId });
+  if (event.kind === 'record-appended') queue.push({ appended: event, openTransaction: event.transactionalId });
   else if (event.kind === 'log-truncated')
     queue = queue.filter(({ appended }) => appended.record.offset < event.offset);
   else {
     queue = queue.flatMap((entry) => {
-      if (entry.open !== event.transactionalId) return entry;
-      return event.outcome === 'committed' ? { ...entry, open: undefined } : [];
+      if (entry.openTransaction !== event.transactionalId) return entry;
+      return event.outcome === 'committed' ? { ...entry, openTransaction: undefined } : [];
     });
   }
-  const firstOpen = queue.findIndex(({ open }) => open !== undefined);
+  const firstOpen = queue.findIndex(({ openTransaction }) => openTransaction !== undefined);
   const released = queue.splice(0, firstOpen < 0 ? queue.length : firstOpen);
   if (queue.length > 0) held[key] = queue;
   else delete held[key];

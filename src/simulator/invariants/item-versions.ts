@@ -9,21 +9,21 @@ import { type Interest, newDictionary } from './invariant.js';
 
 /** An item's versions count from 1, in the order in which the server applied the writes. 0 is the initial state. */
 export interface ItemVersions {
-  readonly written: Record<string, ItemWrite[]>;
+  readonly writesByItem: Record<string, ItemWrite[]>;
   /** The version written, by operation id. A delayed operation appears in the trace more than once. */
-  readonly byOperation: Record<string, number>;
+  readonly versionByOperation: Record<string, number>;
   /** Version 0 of each item: the values of all rows that contained the item when it was first written. */
   readonly initialValues: Record<string, readonly SqlValue[]>;
   /** Items that have had a row deleted since their latest version. */
-  readonly removed: Record<string, true>;
+  readonly deletedItems: Record<string, true>;
 }
 
 export function newItemVersions(): ItemVersions {
   return {
-    written: newDictionary(),
-    byOperation: newDictionary(),
+    writesByItem: newDictionary(),
+    versionByOperation: newDictionary(),
     initialValues: newDictionary(),
-    removed: newDictionary(),
+    deletedItems: newDictionary(),
   };
 }
 
@@ -35,22 +35,24 @@ export function withoutOperationIds(state: { readonly versions: ItemVersions }):
 /** Updates `versions`. Returns the version that the event's operation wrote, now or earlier; otherwise null. */
 export function trackWrites(versions: ItemVersions, event: CheckedEvent, world: WorldState): number | null {
   if (event.kind === 'rows-committed') {
-    for (const item of Object.keys(versions.written)) {
+    for (const item of Object.keys(versions.writesByItem)) {
       const isDeleted = event.changes.some(
         ({ kind, before }) => kind === 'truncate' || (kind === 'delete' && before?.includes(item)),
       );
-      if (isDeleted) versions.removed[item] = true;
+      if (isDeleted) versions.deletedItems[item] = true;
     }
   }
   if (event.kind !== 'operation') return null;
   const { id, writes } = event;
-  const known = versions.byOperation[id];
-  if (known !== undefined || !writes) return known ?? null;
-  const itemWrites = versions.written[writes.item] ?? [];
+  const knownVersion = versions.versionByOperation[id];
+  if (knownVersion !== undefined) return knownVersion;
+  if (!writes) return null;
+  const itemWrites = versions.writesByItem[writes.item] ?? [];
   if (itemWrites.length === 0) versions.initialValues[writes.item] = collectRowValues(writes.item, world);
-  versions.written[writes.item] = itemWrites;
-  delete versions.removed[writes.item];
-  versions.byOperation[id] = itemWrites.push(writes);
+  versions.writesByItem[writes.item] = itemWrites;
+  delete versions.deletedItems[writes.item];
+  itemWrites.push(writes);
+  versions.versionByOperation[id] = itemWrites.length;
   return itemWrites.length;
 }
 
@@ -68,7 +70,10 @@ function collectRowValues(item: string, { databases }: WorldState): SqlValue[] {
   const values = new Set<SqlValue>();
   for (const tables of databases.values()) {
     for (const table of tables.values()) {
-      for (const row of table.rows()) if (row.values.includes(item)) for (const value of row.values) values.add(value);
+      for (const row of table.rows()) {
+        if (!row.values.includes(item)) continue;
+        for (const value of row.values) values.add(value);
+      }
     }
   }
   return [...values];
@@ -78,13 +83,16 @@ function collectRowValues(item: string, { databases }: WorldState): SqlValue[] {
  * Returns the latest version that matches the read, so that an ambiguous read never counts as stale. Returns null if
  * the version is unknown because a step changed the item without declaring `writes`.
  */
-export function findVersionRead({ written, initialValues, removed }: ItemVersions, read: ItemRead): number | null {
+export function findVersionRead(
+  { writesByItem, initialValues, deletedItems }: ItemVersions,
+  read: ItemRead,
+): number | null {
   const { item, found, values } = read;
-  const version = (written[item] ?? []).findLastIndex((write) => matchesWrite(read, write)) + 1;
+  const version = (writesByItem[item] ?? []).findLastIndex((write) => matchesWrite(read, write)) + 1;
   if (version > 0) return version;
-  if (!found) return removed[item] ? null : 0;
+  if (!found) return deletedItems[item] ? null : 0;
   const isInitial =
-    values === null || written[item] === undefined || values.some((value) => initialValues[item]?.includes(value));
+    values === null || writesByItem[item] === undefined || values.some((value) => initialValues[item]?.includes(value));
   return isInitial ? 0 : null;
 }
 
@@ -95,8 +103,8 @@ function matchesWrite({ found, values }: ItemRead, { value }: ItemWrite): boolea
 }
 
 /** Formats a version for evidence: its value, `+` if only its presence is known, or `-` if it is deleted. */
-export function versionText({ written }: ItemVersions, item: string, version: number): string {
-  const value = written[item]?.[version - 1]?.value;
+export function versionText({ writesByItem }: ItemVersions, item: string, version: number): string {
+  const value = writesByItem[item]?.[version - 1]?.value;
   return value === null ? '-' : (value ?? '+');
 }
 

@@ -37,12 +37,21 @@ export interface State {
   /** Each event's rank in creation order. An event is created by its source row or by the first attempt to send it. */
   readonly ranks: Record<string, number>;
   /** The highest-ranked event that has arrived, by destination (the log or a group), topic and key. */
-  readonly last: Record<string, { readonly event: string; readonly rank: number }>;
-  readonly seen: Record<string, true>;
+  readonly newestArrivals: Record<string, { readonly event: string; readonly rank: number }>;
+  readonly seenArrivals: Record<string, true>;
   lastRank: number;
-  readonly held: HeldRecords;
+  readonly heldRecords: HeldRecords;
   readonly retries: RetryOrder;
 }
+
+const orderingEventKinds: readonly CheckedEvent['kind'][] = [
+  'rows-committed',
+  'record-queued',
+  'record-appended',
+  'marker-appended',
+  'log-truncated',
+  'effect-done',
+];
 
 /** Ranks events by creation. The ranks of each key must ascend in the log and in each group's `applied` outcomes. */
 export const keyOrder: BuiltInInvariant<State, Code> = {
@@ -52,10 +61,10 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
   initial: () => ({
     findings: newFindings(),
     ranks: newDictionary(),
-    last: newDictionary(),
-    seen: newDictionary(),
+    newestArrivals: newDictionary(),
+    seenArrivals: newDictionary(),
     lastRank: 0,
-    held: newDictionary(),
+    heldRecords: newDictionary(),
     retries: newRetryOrder(),
   }),
   step: (state, event, world) => {
@@ -78,8 +87,9 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
         if (event.outcome === 'applied') checkApplied(state, world, event);
         break;
     }
-    for (const { record, event: id, initial } of releaseRecords(state.held, event)) {
-      if (id !== null && record.key !== null) checkArrival(state, world, id, record.topic, record.key, null);
+    for (const { record, event: id, initial } of releaseRecords(state.heldRecords, event)) {
+      if (id !== null && record.key !== null)
+        checkArrival(state, world, { event: id, topic: record.topic, key: record.key, group: null });
       // The initial records define the order, so they cannot violate it.
       if (initial) state.findings = newFindings();
     }
@@ -91,16 +101,7 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
   interest: (event) => {
     if (event.kind === 'concluded') return 'logs';
     if (event.kind === 'operation') return event.name === 'produce' ? 'event' : 'nothing';
-    return [
-      'rows-committed',
-      'record-queued',
-      'record-appended',
-      'marker-appended',
-      'log-truncated',
-      'effect-done',
-    ].includes(event.kind)
-      ? 'event'
-      : 'nothing';
+    return orderingEventKinds.includes(event.kind) ? 'event' : 'nothing';
   },
 };
 
@@ -119,33 +120,31 @@ function checkApplied(
   const log = world.partitions.get(record.topic)?.[record.partition];
   const key = log?.atIncludingRemoved(record.offset)?.record.key;
   if (group == null || key == null || record.event === null) return;
-  checkArrival(state, world, record.event, record.topic, key, group);
+  checkArrival(state, world, { event: record.event, topic: record.topic, key, group });
 }
 
-/**
- * Checks that an event arrives in key order. Only its first arrival counts, because a redelivery is always late.
- * `group` is null for the log.
- */
-function checkArrival(
-  state: State,
-  world: WorldState,
-  event: string,
-  topic: string,
-  key: string,
-  group: string | null,
-): void {
+interface Arrival {
+  readonly event: string;
+  readonly topic: string;
+  readonly key: string;
+  /** The group that applied the event, or null for its arrival in the log. */
+  readonly group: string | null;
+}
+
+/** Checks that an event arrives in key order. Only its first arrival counts, because a redelivery is always late. */
+function checkArrival(state: State, world: WorldState, { event, topic, key, group }: Arrival): void {
   const streamKey = JSON.stringify([group, topic, key]);
   const rank = assignRank(state, world, event);
   const arrivalKey = JSON.stringify([streamKey, rank]);
-  if (state.seen[arrivalKey]) return;
-  state.seen[arrivalKey] = true;
-  const last = state.last[streamKey];
-  if (last) state.findings.exercised = true;
-  if (!last || last.rank < rank) {
-    state.last[streamKey] = { event, rank };
+  if (state.seenArrivals[arrivalKey]) return;
+  state.seenArrivals[arrivalKey] = true;
+  const newest = state.newestArrivals[streamKey];
+  if (newest) state.findings.exercised = true;
+  if (!newest || newest.rank < rank) {
+    state.newestArrivals[streamKey] = { event, rank };
     return;
   }
-  const args = { event, later: last.event, key, where: group ?? topic };
+  const args = { event, later: newest.event, key, where: group ?? topic };
   const evidence = { code: 'later-before-earlier', step: world.step, args } as const;
   addEvidence(state.findings, withPlaceKind(group === null ? 'topic' : 'group', evidence));
 }

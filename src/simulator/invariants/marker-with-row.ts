@@ -46,19 +46,23 @@ function checkDatabase(findings: Findings<Code>, world: WorldState, database: st
   const markers = world.tablesOf('marker', database).map(({ table }) => table);
   const effects = world.tablesOf('effect', database).map(({ table }) => table);
   const listNames = (tables: TableRows[]) => tables.map(({ info }) => `${database}.${info.name}`).join(', ');
-  const compare = (from: TableRows[], to: TableRows[], code: 'marker-without-row' | 'row-without-marker') => {
-    for (const table of from) {
+  const reportUnmatched = (
+    tables: TableRows[],
+    counterparts: TableRows[],
+    code: 'marker-without-row' | 'row-without-marker',
+  ) => {
+    for (const table of tables) {
       for (const event of table.events()) {
         findings.exercised = true;
-        if (to.some((other) => other.hasEvent(event, table.eventType))) continue;
+        if (counterparts.some((other) => other.hasEvent(event, table.eventType))) continue;
         addEvidence(findings, {
           code,
           step: table.ofEvent(event)[0]?.step ?? 0,
-          args: { table: `${database}.${table.info.name}`, event, others: listNames(to) },
+          args: { table: `${database}.${table.info.name}`, event, others: listNames(counterparts) },
         });
       }
     }
   };
-  compare(markers, effects, 'marker-without-row');
-  compare(effects, markers, 'row-without-marker');
+  reportUnmatched(markers, effects, 'marker-without-row');
+  reportUnmatched(effects, markers, 'row-without-marker');
 }

@@ -85,34 +85,37 @@ export function compareWithBuiltIn(
   const findings = newFindings<MatchEvidenceCode>();
   let reason: Verdict<MatchEvidenceCode>['reason'];
   for (const reference of references) {
-    const all = [...reference.handlings.values()];
-    const [first] = all;
-    if (first?.kind === 'fails' && all.every(({ kind }) => kind === 'fails')) {
+    const results = [...reference.handlings.values()];
+    const [first] = results;
+    if (first?.kind === 'fails' && results.every(({ kind }) => kind === 'fails')) {
       reason = { code: 'built-in-cannot-run', args: { error: first.error } };
       continue;
     }
     const comparison = new Comparison(reference, world, findings);
     for (const event of trace) comparison.observe(event);
     comparison.checkRows();
-    reason ??= comparison.skipped;
+    reason ??= comparison.skipReason;
   }
   if (!findings.exercised) return reason ? notExercisedVerdict(reason) : null;
   return { ...toVerdict(findings), ...(reason && { reason }) };
 }
 
 class Comparison {
-  skipped: Verdict<MatchEvidenceCode>['reason'];
+  /** Set if the built-in variant could not handle a record, which was therefore not compared. */
+  skipReason: Verdict<MatchEvidenceCode>['reason'];
   readonly #records = new Map<string, LogRecord>();
-  readonly #handling = new Map<string, BuiltInResult | undefined>();
+  /** For each process, the built-in variant's result for the record that it fetched last. */
+  readonly #currentResults = new Map<string, BuiltInResult | undefined>();
   /**
    * The expected rows, keyed by table and event. The first record to store an event determines its row, because a
    * duplicate must change nothing.
    */
-  readonly #expected = new Map<string, ReferenceRow>();
-  readonly #delivered = new Map<string, ReferenceRow>();
+  readonly #expectedRows = new Map<string, ReferenceRow>();
+  /** The rows of all fetched records, stored or not, keyed by table and event. */
+  readonly #deliveredRows = new Map<string, ReferenceRow>();
   /** The rows that the program has written, by table and values. */
-  readonly #written = new Set<string>();
-  #committed: readonly RowChange[] = [];
+  readonly #writtenRows = new Set<string>();
+  #lastCommitChanges: readonly RowChange[] = [];
   #step = 0;
 
   constructor(
@@ -125,40 +128,41 @@ class Comparison {
     const { processes, database } = this.reference;
     if (event.kind === 'step-began') {
       this.#step = event.step;
-      this.#committed = [];
+      this.#lastCommitChanges = [];
     } else if (event.kind === 'record-appended') this.#records.set(recordName(event.record), event.record);
-    else if (event.kind === 'rows-committed' && event.database === database) this.#committed = event.changes;
+    else if (event.kind === 'rows-committed' && event.database === database) this.#lastCommitChanges = event.changes;
     else if (event.kind === 'concluded' && processes.includes(event.process)) this.#checkOutcome(event);
     else if (event.kind === 'operation') {
       if (processes.includes(event.actor)) {
-        for (const record of fetchedRecords(event)) this.#deliver(event.actor, recordName(record));
+        for (const record of fetchedRecords(event)) this.#trackDelivery(event.actor, recordName(record));
         // Committed rows precede the event of the statement that committed them.
-        this.#noteWrites(event.actor);
+        this.#trackWrites(event.actor);
       }
-      this.#committed = [];
+      this.#lastCommitChanges = [];
     }
   }
 
-  #deliver(process: string, name: string): void {
+  #trackDelivery(process: string, name: string): void {
     const record = this.#records.get(name);
-    const handling = record && this.reference.handlings.get(recordContentKey(record));
-    this.#handling.set(process, handling);
-    if (handling?.kind === 'fails')
-      this.skipped ??= { code: 'built-in-fails-record', args: { record: name, error: handling.error } };
-    for (const row of handling?.kind === 'valid' ? handling.rows : []) this.#delivered.set(this.#rowKey(row), row);
+    const result = record && this.reference.handlings.get(recordContentKey(record));
+    this.#currentResults.set(process, result);
+    if (result?.kind === 'fails')
+      this.skipReason ??= { code: 'built-in-fails-record', args: { record: name, error: result.error } };
+    for (const row of referenceRows(result)) this.#deliveredRows.set(this.#rowKey(row), row);
   }
 
-  #noteWrites(process: string): void {
-    const handling = this.#handling.get(process);
-    for (const { table, after } of this.#committed) {
-      this.#written.add(JSON.stringify([table, after]));
-      for (const row of handling?.kind === 'valid' ? handling.rows : [])
-        if (row.table === table && !this.#expected.has(this.#rowKey(row))) this.#expected.set(this.#rowKey(row), row);
+  #trackWrites(process: string): void {
+    const result = this.#currentResults.get(process);
+    for (const { table, after } of this.#lastCommitChanges) {
+      this.#writtenRows.add(JSON.stringify([table, after]));
+      for (const row of referenceRows(result))
+        if (row.table === table && !this.#expectedRows.has(this.#rowKey(row)))
+          this.#expectedRows.set(this.#rowKey(row), row);
     }
   }
 
   #checkOutcome({ process, outcome, reason, record: place }: RecordConcluded): void {
-    const { kind } = this.#handling.get(process) ?? {};
+    const { kind } = this.#currentResults.get(process) ?? {};
     const record = recordName(place);
     const step = this.#step;
     this.findings.exercised ||= kind === 'invalid';
@@ -171,18 +175,18 @@ class Comparison {
 
   checkRows(): void {
     const { handlings, database } = this.reference;
-    const rows = [...handlings.values()].flatMap((handling) => (handling.kind === 'valid' ? handling.rows : []));
+    const rows = [...handlings.values()].flatMap(referenceRows);
     for (const name of new Set(rows.map(({ table }) => table))) {
       const table = this.world.table(database, name);
       const { columns, binding } = table.info;
       for (const { values, step } of table.rows()) {
-        if (!this.#written.has(JSON.stringify([name, values]))) continue;
+        if (!this.#writtenRows.has(JSON.stringify([name, values]))) continue;
         const cell = (column: string) => values[columns.indexOf(column)] ?? null;
         const key = this.#rowKey({ table: name, event: cell(binding?.eventColumn ?? '') });
-        const expected = this.#expected.get(key) ?? this.#delivered.get(key);
+        const expected = this.#expectedRows.get(key) ?? this.#deliveredRows.get(key);
         const args = { table: `${database}.${name}`, found: rowText(values) };
         if (expected) this.#compare(expected, expected.columns.map(cell), step, args.table);
-        else if (!this.skipped) addEvidence(this.findings, { code: 'row-without-event', step, args });
+        else if (!this.skipReason) addEvidence(this.findings, { code: 'row-without-event', step, args });
       }
     }
   }
@@ -196,7 +200,11 @@ class Comparison {
     if (differing === '') return;
     const args = { event: event ?? '', table, found: rowText(found), expected: rowText(values), columns: differing };
     const cells = JSON.stringify(
-      columns.map((column, index) => [column, (matches[index] ? found : values)[index], found[index]]),
+      columns.map((column, index) => {
+        // Equal values can be spelled differently, which the diff must not show as a difference.
+        const expectedValue = matches[index] ? found[index] : values[index];
+        return [column, expectedValue, found[index]];
+      }),
     );
     addEvidence(this.findings, { code: 'row-differs', step, args, shownArgs: { ...args, cells } });
   }
@@ -205,6 +213,10 @@ class Comparison {
     const { eventType } = this.world.table(this.reference.database, table);
     return JSON.stringify([table, event && canonicalValue(eventType, event)]);
   }
+}
+
+function referenceRows(result: BuiltInResult | undefined): readonly ReferenceRow[] {
+  return result?.kind === 'valid' ? result.rows : [];
 }
 
 /** Quotes a value, so that stray whitespace is visible. */
@@ -218,9 +230,9 @@ export function rowText(row: Row): string {
 
 /** Formats the two rows of `row-differs` as a diff, column by column. */
 export function rowDifference({ cells = '[]' }: EvidenceArgs): string[] {
-  const all = JSON.parse(cells) as [column: string, expected: SqlValue, found: SqlValue][];
-  const width = Math.max(...all.map(([column]) => column.length));
-  return all.flatMap(([column, expected, found]) => {
+  const parsedCells = JSON.parse(cells) as [column: string, expected: SqlValue, found: SqlValue][];
+  const width = Math.max(...parsedCells.map(([column]) => column.length));
+  return parsedCells.flatMap(([column, expected, found]) => {
     const line = (sign: string, value: SqlValue) => `${sign} ${column.padEnd(width)}  ${valueText(value)}`;
     return expected === found ? line(' ', expected) : [line('-', expected), line('+', found)];
   });

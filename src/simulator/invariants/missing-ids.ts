@@ -51,12 +51,13 @@ export function findMissingIds(
     const invariant = invariants.find((candidate) => idBasedInvariants.includes(candidate)) ?? counter?.name;
     const sample = records.find(({ value }) => value !== null);
     if (hasIds || invariant === undefined || !sample) return [];
-    // A dead-letter topic and the topic of its group may hold only unreadable records. Other topics may be side channels.
+    // A dead-letter topic may contain nothing but unreadable records.
     if (groups.some(({ deadLetter }) => deadLetter === name)) return [];
     const guess = guessEventIdPath(sample);
     const readers = groups.filter((group) => topicsOf(group).includes(name));
-    const matters = readers.length > 0 ? readers.some(({ deadLetter }) => deadLetter === undefined) : !hasAnyIds;
-    if (!matters && guess === null && !eventId) return [];
+    // Ids are optional if every reader can dead-letter a record, or if nobody reads the topic and another one has ids.
+    const areIdsExpected = readers.length > 0 ? readers.some(({ deadLetter }) => deadLetter === undefined) : !hasAnyIds;
+    if (!areIdsExpected && guess === null && !eventId) return [];
     return { topic: name, place: eventId?.[0] ?? defaultEventIdPath, invariant, guess };
   });
 }

@@ -35,7 +35,7 @@ export interface State {
   readonly findings: Findings<Code>;
   readonly versions: ItemVersions;
   /** The latest version read and its text for evidence, by client and item. */
-  readonly seen: Record<string, Record<string, { readonly version: number; readonly text: string }>>;
+  readonly latestReads: Record<string, Record<string, { readonly version: number; readonly text: string }>>;
 }
 
 /**
@@ -46,16 +46,16 @@ export const monotonicReads: BuiltInInvariant<State, Code> = {
   name: 'monotonic-reads',
   texts,
   needs: ['operations'],
-  initial: () => ({ findings: newFindings(), versions: newItemVersions(), seen: newDictionary() }),
-  step: ({ findings, versions, seen }, event, world) => {
-    if (event.kind === 'process' && event.state !== 'started') delete seen[event.name];
+  initial: () => ({ findings: newFindings(), versions: newItemVersions(), latestReads: newDictionary() }),
+  step: ({ findings, versions, latestReads }, event, world) => {
+    if (event.kind === 'process' && event.state !== 'started') delete latestReads[event.name];
     trackWrites(versions, event, world);
     if (event.kind !== 'operation') return;
     const { actor, reads } = event;
     const version = reads ? findVersionRead(versions, reads) : null;
     if (!reads || version === null) return;
-    const items = seen[actor] ?? newDictionary();
-    seen[actor] = items;
+    const items = latestReads[actor] ?? newDictionary();
+    latestReads[actor] = items;
     const current = { version, text: readText(reads) };
     const before = items[reads.item];
     if (before) findings.exercised = true;

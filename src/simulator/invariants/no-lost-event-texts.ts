@@ -39,6 +39,7 @@ export const texts = {
       en: `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
       ru: `Событие ${event} есть в таблице ${table}, но транзакция Kafka, в которой его отправили (${record}), не закоммичена.`,
     }),
+    // In these two codes, to park a record means to send it to the dead-letter topic.
     'lost-unparked': ({ record, group, topic }) => ({
       en: `group ${group} will not read ${record} again, but neither applied it nor sent it to topic ${topic}.`,
       ru: `Группа ${group} пропустила запись (${record}): не обработала её и не отправила в топик ${topic}.`,

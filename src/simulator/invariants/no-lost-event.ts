@@ -28,8 +28,8 @@ import {
   deletionStep,
   isReachable,
   newReadOffsets,
-  passingStep,
   type ReadOffsets,
+  stepMovedPast,
   trackReadOffsets,
   wasReadBeforeRun,
 } from './read-offsets.js';
@@ -87,9 +87,9 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
   },
   verdict: (state, world) => {
     const findings = newFindings<Code>();
-    const pending = checkSources(findings, state, world);
-    for (const group of world.groups.values()) checkGroup(findings, state, world, group, pending);
-    checkElections(findings, state.elections, world, pending);
+    const pendingEvents = checkSources(findings, state, world);
+    for (const group of world.groups.values()) checkGroup(findings, state, world, group, pendingEvents);
+    checkElections(findings, state.elections, world, pendingEvents);
     return toVerdict(findings);
   },
   // The rest of the state is constant or affects only the evidence.
@@ -102,36 +102,41 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
   }),
   interest: (event, { elections }) => {
     if (mayAcknowledge(elections, event)) return 'logs';
-    return ['rows-committed', 'record-appended', 'log-truncated'].includes(event.kind) || isOutcomeWithoutId(event)
-      ? 'event'
-      : 'nothing';
+    const changesData = ['rows-committed', 'record-appended', 'log-truncated'].includes(event.kind);
+    return changesData || isOutcomeWithoutId(event) ? 'event' : 'nothing';
   },
 };
 
 /** Reports source events that are missing from Kafka. Returns the events that a relay will still publish. */
 function checkSources(findings: Findings<Code>, state: State, world: WorldState): Set<string> {
-  const pending = new Set<string>();
+  const pendingEvents = new Set<string>();
   const spellingsOf = createSpellingLookup(world);
   for (const { table } of world.tablesOf('source')) {
     for (const event of table.events()) {
       const rows = table.ofEvent(event);
       if (!rows.some((row) => table.isPending(row))) continue;
-      for (const { values } of rows) pending.add(sourceEventOf(table.info, values) ?? event);
-      for (const id of [event, ...spellingsOf(event, table.eventType)]) pending.add(id);
+      for (const { values } of rows) pendingEvents.add(sourceEventOf(table.info, values) ?? event);
+      for (const id of [event, ...spellingsOf(event, table.eventType)]) pendingEvents.add(id);
     }
   }
   const missingParts = checkRowRecords(state.rowRecords, world);
   for (const [event, { table, eventType, step, canCountAsPublished }] of Object.entries(state.sourceRows)) {
     findings.exercised = true;
-    if (pending.has(event)) continue;
-    const part = missingParts.get(event);
-    if (part) {
-      const args = { event, table, key: part.key ?? 'NULL', number: String(part.number), count: String(part.count) };
-      addEvidence(findings, { code: part.value === null ? 'lost-tombstone' : 'lost-part', step, args });
+    if (pendingEvents.has(event)) continue;
+    const missingPart = missingParts.get(event);
+    if (missingPart) {
+      const args = {
+        event,
+        table,
+        key: missingPart.key ?? 'NULL',
+        number: String(missingPart.number),
+        count: String(missingPart.count),
+      };
+      addEvidence(findings, { code: missingPart.value === null ? 'lost-tombstone' : 'lost-part', step, args });
     }
     const spellings = spellingsOf(event, eventType);
     const records = spellings.flatMap((id) => world.recordsOf(id));
-    if (part !== undefined || records.some((record) => !isAbortedOrAbandoned(world, record))) continue;
+    if (missingPart !== undefined || records.some((record) => !isAbortedOrAbandoned(world, record))) continue;
     const aborted = records.at(-1);
     if (aborted) {
       addEvidence(findings, { code: 'lost-in-transaction', step, args: { event, table, record: recordName(aborted) } });
@@ -145,8 +150,8 @@ function checkSources(findings: Findings<Code>, state: State, world: WorldState)
     });
   }
   // Fan-out records may have their own ids.
-  const parts = [...pending].flatMap((event) => state.rowRecords.versions[event]?.flat() ?? []);
-  return new Set([...pending, ...parts.flatMap(({ id }) => id ?? [])]);
+  const parts = [...pendingEvents].flatMap((event) => state.rowRecords.versions[event]?.flat() ?? []);
+  return new Set([...pendingEvents, ...parts.flatMap(({ id }) => id ?? [])]);
 }
 
 /** Whether the event reached a topic in which its loss is reported, even if the log lost the record since. */
@@ -163,7 +168,7 @@ function checkGroup(
   state: State,
   world: WorldState,
   group: GroupInfo,
-  pending: Set<string>,
+  pendingEvents: Set<string>,
 ): void {
   const effects = world.effectTablesOf(group.name);
   if (effects.length === 0) return;
@@ -174,23 +179,28 @@ function checkGroup(
     const records = allRecords.filter(
       (stored) => topics.includes(stored.topic) && !isAbortedOrAbandoned(world, stored),
     );
-    const record =
-      allRecords.length > 0 ? records.findLast((candidate) => isSettled(world, candidate)) : state.lastRecords[event];
+    const isTruncated = allRecords.length === 0;
+    const record = isTruncated
+      ? state.lastRecords[event]
+      : records.findLast((candidate) => isSettled(world, candidate));
     if (!record || !topics.includes(record.topic)) continue;
-    if (allRecords.length === 0 && state.elections.topics.includes(record.topic)) continue;
+    // `checkElections` reports these losses.
+    if (isTruncated && state.elections.topics.includes(record.topic)) continue;
     findings.exercised = true;
-    if (effects.some(({ table }) => table.ofEvent(event).length > 0) || pending.has(event)) continue;
+    if (effects.some(({ table }) => table.ofEvent(event).length > 0) || pendingEvents.has(event)) continue;
     if (records.some((stored) => isReachable(world, group, stored))) continue;
     if ([...records, record].some(wasRead)) continue;
-    const parked = findDeadLettered(world, group, event, records);
-    if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, event, record, parked?.copy));
+    const deadLettered = findDeadLettered(world, group, event, records);
+    if (!deadLettered?.isSafe)
+      addEvidence(findings, explainLoss(state, world, group, event, record, deadLettered?.copy));
   }
   for (const { record } of unreadableRecords(state.outcomesWithoutId, world, group)) {
     if (!isSettled(world, record)) continue;
     findings.exercised = true;
     if (isReachable(world, group, record) || wasRead(record)) continue;
-    const parked = findDeadLettered(world, group, null, [record]);
-    if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, null, record, parked?.copy));
+    const deadLettered = findDeadLettered(world, group, null, [record]);
+    if (!deadLettered?.isSafe)
+      addEvidence(findings, explainLoss(state, world, group, null, record, deadLettered?.copy));
   }
 }
 
@@ -206,7 +216,7 @@ function explainLoss(
   const { readOffsets } = state;
   const committed = world.committed(group.name, topic, partition);
   // The event was lost when the group last moved past the record or when the record was removed, whichever came first.
-  const passedAt = passingStep(readOffsets, group, record);
+  const passedAt = stepMovedPast(readOffsets, group, record);
   const isTruncated = event !== null && world.recordsOf(event).length === 0;
   const removedAt = isTruncated ? state.truncatedAt[event] : deletionStep(readOffsets, record);
   const args = {
@@ -224,7 +234,8 @@ function explainLoss(
     const step = Math.min(passedAt ?? world.step, removedAt ?? world.step);
     return { code: 'lost-unparked', step, args: { ...args, topic: group.deadLetter ?? '' } };
   }
-  if (removedAt !== undefined && removedAt <= (passedAt ?? removedAt)) {
+  const wasRemovedFirst = removedAt !== undefined && (passedAt === undefined || removedAt <= passedAt);
+  if (wasRemovedFirst) {
     const isCompacted = !isTruncated && compactionStep(readOffsets, record) !== undefined;
     return { code: isCompacted ? 'lost-by-compaction' : 'lost-with-record', step: removedAt, args };
   }

@@ -73,13 +73,14 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
       if (id !== null) state.sourceEvents[eventKey(id, eventType)] = true;
     }
     // Fan-out records may have their own ids.
-    for (const [, parts] of requiredRecordsByRow(event, world)) {
+    for (const { parts } of requiredRecordsByRow(event, world)) {
       for (const { id } of parts) if (id !== null) state.sourceEvents[id] = true;
     }
   },
   interest: (event, { dirtyReads }) => {
     if (mayReadDirty(dirtyReads, event)) return 'logs';
-    return event.kind === 'rows-committed' || (event.kind === 'record-appended' && event.initial) ? 'event' : 'nothing';
+    const isInitialRecord = event.kind === 'record-appended' && event.initial;
+    return event.kind === 'rows-committed' || isInitialRecord ? 'event' : 'nothing';
   },
   verdict: ({ sourceEvents, initialEvents, dirtyReads }, world) => {
     const findings = newFindings<Code>();

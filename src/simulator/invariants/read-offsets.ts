@@ -8,19 +8,19 @@ import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { CheckedEvent } from './checked-event.js';
 import { newDictionary } from './invariant.js';
-import { recordKey } from './record-key.js';
+import { noOwner, recordKey } from './record-key.js';
 
 type PartitionRef = Omit<PartitionOffset, 'offset'>;
 
 /** How an offset changed during the run. Each entry has its value at the end of a step. */
 type OffsetHistory = { readonly step: number; readonly offset: number }[];
 
-/** Offset tracking state. Except for `initial`, it is used only to report the step and cause of a loss. */
+/** Offset tracking state. Except for `initialOffsets`, it is used only to report the step and cause of a loss. */
 export interface ReadOffsets {
   /** The first offset that the group would still read, by group and partition. */
-  readonly next: Record<string, OffsetHistory>;
+  readonly nextOffsetHistories: Record<string, OffsetHistory>;
   /** The committed offsets that the scenario starts with. Records below them count as handled before the run. */
-  readonly initial: Record<string, number>;
+  readonly initialOffsets: Record<string, number>;
   /** The log start offset of each partition, from the first deletion on. */
   readonly logStarts: Record<string, OffsetHistory>;
   /** The step at which compaction removed each record. */
@@ -31,8 +31,8 @@ export interface ReadOffsets {
 
 export function newReadOffsets(): ReadOffsets {
   return {
-    next: newDictionary(),
-    initial: newDictionary(),
+    nextOffsetHistories: newDictionary(),
+    initialOffsets: newDictionary(),
     logStarts: newDictionary(),
     compactedAt: newDictionary(),
     consumerStoppedAt: newDictionary(),
@@ -41,7 +41,7 @@ export function newReadOffsets(): ReadOffsets {
 
 export function trackReadOffsets(state: ReadOffsets, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'offset-committed' && event.process === null)
-    state.initial[partitionKey(event.group, event.topic, event.partition)] = event.offset;
+    state.initialOffsets[partitionKey(event.group, event.topic, event.partition)] = event.offset;
   switch (event.kind) {
     case 'offset-committed':
     case 'offset-expired':
@@ -49,11 +49,11 @@ export function trackReadOffsets(state: ReadOffsets, event: CheckedEvent, world:
       trackGroup(state, world, world.groups.get(event.group), event);
       break;
     case 'log-start-moved':
-      appendOffset(state.logStarts, partitionKey('', event.topic, event.partition), world.step, event.offset);
+      appendOffset(state.logStarts, partitionKey(noOwner, event.topic, event.partition), world.step, event.offset);
       trackAllGroups(state, world, event);
       break;
     case 'log-compacted':
-      for (const offset of event.offsets) state.compactedAt[recordKey('', { ...event, offset })] = world.step;
+      for (const offset of event.offsets) state.compactedAt[recordKey(noOwner, { ...event, offset })] = world.step;
       break;
     case 'log-truncated':
     case 'marker-appended':
@@ -95,43 +95,59 @@ export function groupLogs(world: WorldState, group: GroupInfo) {
 export function nextReadOffset(world: WorldState, group: GroupInfo, { topic, partition }: PartitionRef): number {
   const afterRestart = restartPosition(world, group, partition, topic) ?? Number.POSITIVE_INFINITY;
   if (world.committed(group.name, topic, partition) !== null) return afterRestart;
-  const live = world.consumersOf(group.name).flatMap(({ name }) => world.position(name, topic, partition) ?? []);
-  return Math.min(afterRestart, ...live);
+  const livePositions = world
+    .consumersOf(group.name)
+    .flatMap(({ name }) => world.position(name, topic, partition) ?? []);
+  return Math.min(afterRestart, ...livePositions);
 }
 
 export function isReachable(world: WorldState, group: GroupInfo, record: PartitionOffset): boolean {
   return world.holds(record) && record.offset >= nextReadOffset(world, group, record);
 }
 
-export function wasReadBeforeRun({ initial }: ReadOffsets, { name }: GroupInfo, record: PartitionOffset): boolean {
-  return record.offset < (initial[partitionKey(name, record.topic, record.partition)] ?? 0);
+export function wasReadBeforeRun(
+  { initialOffsets }: ReadOffsets,
+  { name }: GroupInfo,
+  record: PartitionOffset,
+): boolean {
+  return record.offset < (initialOffsets[partitionKey(name, record.topic, record.partition)] ?? 0);
 }
 
 /** The step at which the group last moved past the record, if it has. */
-export function passingStep({ next }: ReadOffsets, { name }: GroupInfo, record: PartitionOffset): number | undefined {
-  const history = next[partitionKey(name, record.topic, record.partition)] ?? [];
-  return history[history.findLastIndex(({ offset }) => offset <= record.offset) + 1]?.step;
+export function stepMovedPast(
+  { nextOffsetHistories }: ReadOffsets,
+  { name }: GroupInfo,
+  record: PartitionOffset,
+): number | undefined {
+  const history = nextOffsetHistories[partitionKey(name, record.topic, record.partition)] ?? [];
+  const lastReachableIndex = history.findLastIndex(({ offset }) => offset <= record.offset);
+  return history[lastReachableIndex + 1]?.step;
 }
 
 export function compactionStep({ compactedAt }: ReadOffsets, record: PartitionOffset): number | undefined {
-  return compactedAt[recordKey('', record)];
+  return compactedAt[recordKey(noOwner, record)];
 }
 
 /** The step at which compaction or retention removed the record. */
 export function deletionStep(state: ReadOffsets, record: PartitionOffset): number | undefined {
-  const starts = state.logStarts[partitionKey('', record.topic, record.partition)];
+  const starts = state.logStarts[partitionKey(noOwner, record.topic, record.partition)];
   return compactionStep(state, record) ?? starts?.find(({ offset }) => offset > record.offset)?.step;
 }
 
-function trackGroup(state: ReadOffsets, world: WorldState, group: GroupInfo | undefined, place: PartitionRef): void {
-  if (!group || !topicsOf(group).includes(place.topic)) return;
-  const key = partitionKey(group.name, place.topic, place.partition);
-  appendOffset(state.next, key, world.step, nextReadOffset(world, group, place));
+function trackGroup(
+  state: ReadOffsets,
+  world: WorldState,
+  group: GroupInfo | undefined,
+  partition: PartitionRef,
+): void {
+  if (!group || !topicsOf(group).includes(partition.topic)) return;
+  const key = partitionKey(group.name, partition.topic, partition.partition);
+  appendOffset(state.nextOffsetHistories, key, world.step, nextReadOffset(world, group, partition));
 }
 
 /** A change to a partition can move the read offset of every group on its topic. */
-function trackAllGroups(state: ReadOffsets, world: WorldState, place: PartitionRef): void {
-  for (const group of world.groups.values()) trackGroup(state, world, group, place);
+function trackAllGroups(state: ReadOffsets, world: WorldState, partition: PartitionRef): void {
+  for (const group of world.groups.values()) trackGroup(state, world, group, partition);
 }
 
 function appendOffset(histories: Record<string, OffsetHistory>, key: string, step: number, offset: number): void {

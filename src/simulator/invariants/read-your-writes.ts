@@ -56,13 +56,13 @@ export const readYourWrites: BuiltInInvariant<State, Code> = {
     const items = acknowledged[actor] ?? newDictionary<number>();
     acknowledged[actor] = items;
     if (version !== null && client === 'ok' && event.writes) items[event.writes.item] = version;
-    const wrote = reads && items[reads.item];
-    const read = reads ? findVersionRead(versions, reads) : null;
-    if (!reads || wrote === undefined || read === null) return;
+    const writtenVersion = reads && items[reads.item];
+    const readVersion = reads ? findVersionRead(versions, reads) : null;
+    if (!reads || writtenVersion === undefined || readVersion === null) return;
     findings.exercised = true;
-    if (read >= wrote) return;
+    if (readVersion >= writtenVersion) return;
     const { item } = reads;
-    const args = { client: actor, item, wrote: versionText(versions, item, wrote), saw: readText(reads) };
+    const args = { client: actor, item, wrote: versionText(versions, item, writtenVersion), saw: readText(reads) };
     addEvidence(findings, { code: 'own-write-unseen', step: world.step, args });
   },
   verdict: ({ findings }) => toVerdict(findings),

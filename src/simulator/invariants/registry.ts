@@ -88,7 +88,10 @@ export interface NamedVerdict extends Verdict<EvidenceCode> {
 /** Feeds trace events to the invariants and collects their verdicts. It never affects the run. */
 export class InvariantMonitor {
   readonly world = new WorldState();
-  readonly #folds: readonly { readonly invariant: Invariant<unknown, EvidenceCode>; readonly state: unknown }[];
+  readonly #invariantStates: readonly {
+    readonly invariant: Invariant<unknown, EvidenceCode>;
+    readonly state: unknown;
+  }[];
   #unobserved: readonly Observation[] = [];
 
   constructor(
@@ -100,49 +103,47 @@ export class InvariantMonitor {
     const listed = Object.entries(builtInInvariants).flatMap(([name, invariant]) =>
       (invariants as readonly string[]).includes(name) ? [invariant as Invariant<unknown, EvidenceCode>] : [],
     );
-    const all = [
+    const active = [
       ...listed,
       ...data.map(createDataInvariant),
       ...custom.map((invariant) => createCustomInvariant(invariant) as Invariant<unknown, EvidenceCode>),
     ];
-    this.#folds = all.map((invariant) => ({ invariant, state: invariant.initial() }));
+    this.#invariantStates = active.map((invariant) => ({ invariant, state: invariant.initial() }));
   }
 
   observe(event: TraceEvent): void {
     if (event.kind === 'world-began') this.#unobserved = event.unobserved ?? [];
     this.world.apply(event);
     if (!isCheckedEvent(event)) return;
-    for (const { invariant, state } of this.#folds) invariant.step(state, event, this.world);
+    for (const { invariant, state } of this.#invariantStates) invariant.step(state, event, this.world);
   }
 
   /** Each invariant's {@link Invariant.fingerprint}, in registry order. */
   fingerprints(): unknown[] {
-    return this.#folds.map(({ invariant, state }) => (invariant.fingerprint ? invariant.fingerprint(state) : state));
+    return this.#invariantStates.map(({ invariant, state }) =>
+      invariant.fingerprint ? invariant.fingerprint(state) : state,
+    );
   }
 
   /** Each invariant's combined {@link Interest} in the events, in registry order. */
   interests(events: readonly TraceEvent[]): Interest[] {
     const checked = events.filter(isCheckedEvent);
-    return this.#folds.map(({ invariant, state }) => {
-      const all = new Set(checked.map((event) => invariant.interest?.(event, state) ?? 'everything'));
-      if (all.has('everything') || (all.has('rows') && all.has('logs'))) return 'everything';
-      return (['rows', 'logs', 'event'] as const).find((interest) => all.has(interest)) ?? 'nothing';
+    return this.#invariantStates.map(({ invariant, state }) => {
+      const active = new Set(checked.map((event) => invariant.interest?.(event, state) ?? 'everything'));
+      if (active.has('everything') || (active.has('rows') && active.has('logs'))) return 'everything';
+      return (['rows', 'logs', 'event'] as const).find((interest) => active.has(interest)) ?? 'nothing';
     });
   }
 
   /** The verdicts on the trace so far, in registry order. */
   verdicts(): readonly NamedVerdict[] {
     const claims: readonly string[] = [...this.world.processes.values()].flatMap((process) => process.claims);
-    return this.#folds.map(({ invariant, state }) => {
+    return this.#invariantStates.map(({ invariant, state }) => {
       const { name, requiresClaim, needs = [] } = invariant;
       const unobserved = needs.filter((need) => this.#unobserved.includes(need));
-      return {
-        name,
-        applies: !requiresClaim || claims.includes(name),
-        ...(unobserved.length > 0
-          ? { ...toVerdict(newFindings<EvidenceCode>()), unobserved }
-          : invariant.verdict(state, this.world)),
-      };
+      const applies = !requiresClaim || claims.includes(name);
+      if (unobserved.length > 0) return { name, applies, ...toVerdict(newFindings<EvidenceCode>()), unobserved };
+      return { name, applies, ...invariant.verdict(state, this.world) };
     });
   }
 }

@@ -30,9 +30,9 @@ const texts = {
       en: `${process} rolled back after a successful commit.`,
       ru: `${process} сделал rollback после успешного commit.`,
     }),
-    'contract-no-clean-up': ({ process, record, isOwn }) => ({
-      en: `${process} finished ${record} ${isOwn ? 'and left its transaction open' : 'and did not roll back after a duplicate or an error'}.`,
-      ru: `${process} закончил обработку записи (${record})${isOwn ? ' и оставил транзакцию открытой' : ' и не вызвал rollback после дубля или ошибки'}.`,
+    'contract-no-clean-up': ({ process, record, isExternalHandler }) => ({
+      en: `${process} finished ${record} ${isExternalHandler ? 'and left its transaction open' : 'and did not roll back after a duplicate or an error'}.`,
+      ru: `${process} закончил обработку записи (${record})${isExternalHandler ? ' и оставил транзакцию открытой' : ' и не вызвал rollback после дубля или ошибки'}.`,
     }),
     'contract-wrong-outcome': ({ process, record, outcome }) => ({
       en: `${process} returned ${outcome} for ${record}, which does not match the database result.`,
@@ -67,7 +67,7 @@ type Phase =
 interface UnitProgress {
   phase: Phase;
   /** Used instead of `phase` for an external handler. */
-  own?: HandlerProgress;
+  handlerProgress?: HandlerProgress;
   /** The operation whose error decides the outcome. */
   failedOperation: number | null;
 }
@@ -80,7 +80,7 @@ export interface State {
    * For external handlers, the new rows of the latest commit. In the trace, committed rows precede the statement that
    * committed them.
    */
-  gains?: NewRowEvents | null;
+  newRows?: NewRowEvents | null;
 }
 
 /**
@@ -102,12 +102,12 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
         code: 'contract-no-clean-up',
         step: world.step,
         args,
-        shownArgs: { ...args, isOwn: 'yes' },
+        shownArgs: { ...args, isExternalHandler: 'yes' },
       });
     }
-    const { gains = null } = state;
-    if (gains && (event.kind === 'operation' || event.kind === 'step-began')) state.gains = null;
-    if (event.kind === 'rows-committed' && hasExternalHandler(world)) state.gains = findNewRowEvents(event, world);
+    const { newRows = null } = state;
+    if (newRows && (event.kind === 'operation' || event.kind === 'step-began')) state.newRows = null;
+    if (event.kind === 'rows-committed' && hasExternalHandler(world)) state.newRows = findNewRowEvents(event, world);
     if (event.kind !== 'operation' && event.kind !== 'concluded') return;
     const process = event.kind === 'operation' ? event.actor : event.process;
     if (!world.processes.get(process)?.claims.includes('repository-contract')) return;
@@ -118,7 +118,7 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
     state.units[process] = { unit: event.unit, progress: current };
     const checker =
       world.processes.get(process)?.variant === externalHandlerVariantName ? checkExternalHandler : checkBuiltIn;
-    const violation = checker(state, current, event, world, gains);
+    const violation = checker(state, current, event, world, newRows);
     if (violation === null) return;
     current.phase = 'violated';
     addEvidence(state.findings, {
@@ -153,46 +153,48 @@ function checkExternalHandler(
   unit: UnitProgress,
   event: UnitEvent,
   world: WorldState,
-  gains: NewRowEvents | null,
+  newRows: NewRowEvents | null,
 ): Code | null {
   if (event.kind === 'operation' && !event.sql) return null;
   state.findings.exercised = true;
-  unit.own ??= newHandlerProgress();
+  unit.handlerProgress ??= newHandlerProgress();
   if (event.kind === 'operation') {
-    trackStatement(unit.own, event, gains);
+    trackStatement(unit.handlerProgress, event, newRows);
     return null;
   }
   const tables = world.databases.get(world.processes.get(event.process)?.database ?? '')?.values() ?? [];
   const roles = [...tables].flatMap(({ info }) => info.binding?.role ?? []);
-  return allowsOutcome(unit.own, event.outcome, event.record.event, roles) ? null : 'contract-wrong-outcome';
+  return allowsOutcome(unit.handlerProgress, event.outcome, event.record.event, roles)
+    ? null
+    : 'contract-wrong-outcome';
 }
 
 /** Advances the unit's phase. Returns the evidence code if the call violates the contract, or null. */
 function checkCall(state: State, unit: UnitProgress, event: CheckedEvent & { kind: 'operation' }): Code | null {
   if (!isSqlOperation(event.name) || event.client === 'waiting' || unit.phase === 'violated') return null;
   state.findings.exercised = true;
-  const failed = event.client !== 'ok';
-  const next = phaseAfter(unit.phase, event, failed);
-  if (next === null) {
+  const hasFailed = event.client !== 'ok';
+  const nextPhase = phaseAfter(unit.phase, event, hasFailed);
+  if (nextPhase === null) {
     return event.name === 'rollback' && unit.phase === 'committed'
       ? 'contract-rollback-after-commit'
       : 'contract-unexpected-call';
   }
-  if (failed && event.name !== 'rollback') unit.failedOperation = event.id;
-  unit.phase = next;
+  if (hasFailed && event.name !== 'rollback') unit.failedOperation = event.id;
+  unit.phase = nextPhase;
   return null;
 }
 
 /** Returns the phase after a call, or null if the call is not allowed in `phase`. */
-function phaseAfter(phase: Phase, event: CheckedEvent & { kind: 'operation' }, failed: boolean): Phase | null {
+function phaseAfter(phase: Phase, event: CheckedEvent & { kind: 'operation' }, hasFailed: boolean): Phase | null {
   const { name, result } = event;
-  if (phase === 'new' && name === 'begin') return failed ? 'begin-failed' : 'begun';
+  if (phase === 'new' && name === 'begin') return hasFailed ? 'begin-failed' : 'begun';
   if (phase === 'begun' && name === 'tryInbox') {
-    if (failed) return 'failed';
+    if (hasFailed) return 'failed';
     return result?.kind === 'sql' && result.rows.length > 0 ? 'marked' : 'duplicate';
   }
-  if (phase === 'marked' && name === 'saveHistory') return failed ? 'failed' : 'saved';
-  if (phase === 'saved' && name === 'commit') return failed ? 'failed' : 'committed';
+  if (phase === 'marked' && name === 'saveHistory') return hasFailed ? 'failed' : 'saved';
+  if (phase === 'saved' && name === 'commit') return hasFailed ? 'failed' : 'committed';
   if (phase === 'duplicate' && name === 'rollback') return 'duplicate-rolled-back';
   if (phase === 'failed' && name === 'rollback') return 'failed-rolled-back';
   return null;
@@ -204,13 +206,13 @@ function checkOutcome(state: State, unit: UnitProgress, event: CheckedEvent & { 
   if (unit.phase === 'new') return isApplied(event.outcome) ? 'contract-wrong-outcome' : null;
   state.findings.exercised = true;
   if (unit.phase === 'duplicate' || unit.phase === 'failed') return 'contract-no-clean-up';
-  const expected = {
+  const outcomeByPhase = {
     committed: 'applied',
     'duplicate-rolled-back': 'already-applied',
     'failed-rolled-back': 'unknown',
     'begin-failed': 'unknown',
   };
-  if (expected[unit.phase as keyof typeof expected] !== event.outcome) return 'contract-wrong-outcome';
+  if (outcomeByPhase[unit.phase as keyof typeof outcomeByPhase] !== event.outcome) return 'contract-wrong-outcome';
   if (event.outcome === 'unknown' && event.errorFrom !== unit.failedOperation) return 'contract-other-error';
   return null;
 }

@@ -12,12 +12,12 @@ export interface RetryOrder {
   /** For each event, the topic and key of its first record, and the last other topic that it was sent to. */
   readonly routes: Record<string, { readonly topic: string; readonly key: string | null; via: string | null }>;
   /** The newest event that was applied, by destination, first topic and key. */
-  readonly newest: Record<string, string>;
+  readonly newestApplied: Record<string, string>;
   readonly applied: Record<string, true>;
 }
 
 export function newRetryOrder(): RetryOrder {
-  return { findings: newFindings(), routes: newDictionary(), newest: newDictionary(), applied: newDictionary() };
+  return { findings: newFindings(), routes: newDictionary(), newestApplied: newDictionary(), applied: newDictionary() };
 }
 
 /**
@@ -38,15 +38,16 @@ export function trackRetryOrder(
     if (topic !== route.topic) route.via = topic;
     state.routes[event.event] = route;
   }
-  for (const [id, destination] of applicationsIn(event, world)) {
+  for (const { id, destination } of findAppliedEvents(event, world)) {
     const route = state.routes[id];
-    const application = JSON.stringify([destination, id]);
-    if (route?.key == null || state.applied[application]) continue;
-    state.applied[application] = true;
+    const appliedKey = JSON.stringify([destination, id]);
+    if (route?.key == null || state.applied[appliedKey]) continue;
+    state.applied[appliedKey] = true;
     const { topic, key, via } = route;
-    const stream = JSON.stringify([destination, topic, key]);
-    const later = state.newest[stream];
-    if (later === undefined || (ranks[later] ?? 0) < (ranks[id] ?? 0)) state.newest[stream] = id;
+    const streamKey = JSON.stringify([destination, topic, key]);
+    const later = state.newestApplied[streamKey];
+    const isInOrder = later === undefined || (ranks[later] ?? 0) < (ranks[id] ?? 0);
+    if (isInOrder) state.newestApplied[streamKey] = id;
     else if (via !== null && via !== state.routes[later]?.via)
       addEvidence(state.findings, {
         code: 'overtaken-in-retry',
@@ -56,20 +57,29 @@ export function trackRetryOrder(
   }
 }
 
-function* applicationsIn(event: CheckedEvent, world: WorldState): Generator<[event: string, destination: string]> {
-  if (event.kind === 'effect-done' && event.event !== null) yield [event.event, `effect ${event.effect}`];
+interface AppliedEvent {
+  readonly id: string;
+  /** The table, external system or database that the event was applied to. */
+  readonly destination: string;
+}
+
+function* findAppliedEvents(event: CheckedEvent, world: WorldState): Generator<AppliedEvent> {
+  if (event.kind === 'effect-done' && event.event !== null)
+    yield { id: event.event, destination: `effect ${event.effect}` };
   if (event.kind === 'rows-committed') {
     const spellingsOf = createSpellingLookup(world);
     for (const { table, after } of event.changes) {
       const { info, eventType } = world.table(event.database, table);
       const { binding, columns } = info;
       const id = binding?.role === 'effect' ? after?.[columns.indexOf(binding.eventColumn)] : null;
-      if (id != null) yield [spellingsOf(id, eventType)[0] ?? id, `table ${event.database}.${table}`];
+      if (id != null)
+        yield { id: spellingsOf(id, eventType)[0] ?? id, destination: `table ${event.database}.${table}` };
     }
   }
   if (event.kind === 'concluded' && event.outcome === 'applied' && event.record.event !== null) {
     const database = world.processes.get(event.process)?.database ?? '';
     // Prefer rows as evidence, because a consumer that only archives a dead letter also reports `applied`.
-    if (world.tablesOf('effect', database).length === 0) yield [event.record.event, `database ${database}`];
+    if (world.tablesOf('effect', database).length === 0)
+      yield { id: event.record.event, destination: `database ${database}` };
   }
 }

@@ -43,7 +43,7 @@ export function trackRowRecords({ versions, logs }: RowRecords, event: CheckedEv
   }
   for (const [topic, history] of Object.entries(logs)) trackTopic(history, topic, event);
   if (event.kind !== 'rows-committed') return;
-  for (const [id, parts] of requiredRecordsByRow(event, world)) {
+  for (const { id, parts } of requiredRecordsByRow(event, world)) {
     const known = versions[id] ?? [];
     if (known.every((knownParts) => JSON.stringify(knownParts) !== JSON.stringify(parts)))
       versions[id] = [...known, parts];
@@ -57,20 +57,23 @@ export function trackRowRecords({ versions, logs }: RowRecords, event: CheckedEv
 export function* requiredRecordsByRow(
   { database, changes }: RowsCommitted,
   world: WorldState,
-): Generator<[string, RequiredRecord[]]> {
-  for (const { publishes, database: read } of world.processes.values()) {
-    if (!publishes || read !== database) continue;
+): Generator<{ id: string; parts: RequiredRecord[] }> {
+  for (const { publishes, database: relayDatabase } of world.processes.values()) {
+    if (!publishes || relayDatabase !== database) continue;
     for (const { table, kind, after } of changes) {
       if (table !== 'outbox' || !after) continue;
       const rows = world.table(database, table);
       const event = sourceEventOf(rows.info, after);
       // A relay never rereads a row that is marked as published.
-      const isMarked = kind === 'update' && rows.info.binding?.pendingColumns && !rows.isPending({ values: after });
+      const isMarkedPublished =
+        kind === 'update' && rows.info.binding?.pendingColumns && !rows.isPending({ values: after });
       const parts = requiredRecords(
-        Object.fromEntries(rows.info.columns.map((name, at) => [name, after[at] ?? null])),
+        Object.fromEntries(rows.info.columns.map((name, index) => [name, after[index] ?? null])),
         publishes,
       );
-      if (event !== null && parts && !isMarked && (parts.length !== 1 || parts[0]?.id !== event)) yield [event, parts];
+      if (event === null || !parts || isMarkedPublished) continue;
+      const isOneToOne = parts.length === 1 && parts[0]?.id === event;
+      if (!isOneToOne) yield { id: event, parts };
     }
   }
 }
@@ -96,20 +99,23 @@ function requiredRecords(row: OutboxRow, publishing: PublishOptions): RequiredRe
 export function checkRowRecords({ versions, logs }: RowRecords, world: WorldState): Map<string, MissingRecord | null> {
   const positions = positionsByContent(logs, world);
   const positionsOf = (part: RequiredRecord) => positions.get(contentKey(part)) ?? [];
-  const firstPosition = (all: readonly RequiredRecord[][]) =>
-    Math.min(...all.map(([first]) => (first && positionsOf(first)[0]) ?? Infinity));
-  const rows = Object.entries(versions).map(([event, all]) => ({ event, all, position: firstPosition(all) }));
-  const results = new Map<string, MissingRecord | null>();
+  const startPosition = ([first]: readonly RequiredRecord[]) => (first && positionsOf(first)[0]) ?? Infinity;
+  const rows = Object.entries(versions).map(([event, rowVersions]) => ({
+    event,
+    rowVersions,
+    position: Math.min(...rowVersions.map(startPosition)),
+  }));
   // Tombstones with the same key are identical, so match each to only one row, starting with the latest row.
-  for (const { event, all } of rows.sort(
-    (one, other) => Number(one.position < other.position) - Number(one.position > other.position),
-  )) {
-    const started = all.filter(
-      (parts) => parts.length === 0 || parts.some((part) => part.value !== null && positionsOf(part).length > 0),
-    );
-    let missing: MissingRecord | null | undefined;
-    for (const parts of started) if (missing !== null) missing = findMissing(parts, positionsOf);
-    if (missing !== undefined) results.set(event, missing);
+  rows.sort((one, other) => (one.position === other.position ? 0 : other.position - one.position));
+  const isPublished = (part: RequiredRecord) => part.value !== null && positionsOf(part).length > 0;
+  const results = new Map<string, MissingRecord | null>();
+  for (const { event, rowVersions } of rows) {
+    const startedVersions = rowVersions.filter((parts) => parts.length === 0 || parts.some(isPublished));
+    for (const parts of startedVersions) {
+      const missing = findMissing(parts, positionsOf);
+      results.set(event, missing);
+      if (missing === null) break;
+    }
   }
   return results;
 }
@@ -119,19 +125,19 @@ function findMissing(
   parts: readonly RequiredRecord[],
   positionsOf: (part: RequiredRecord) => number[],
 ): MissingRecord | null {
-  const used = new Map<string, number>();
-  let previous = -1;
+  const matchCounts = new Map<string, number>();
+  let previousPosition = -1;
   for (const [index, part] of parts.entries()) {
     const positions = positionsOf(part);
-    const at =
-      part.value === null
-        ? positions.findIndex((candidate) => candidate > previous)
-        : (used.get(contentKey(part)) ?? 0);
-    const position = positions[at];
+    const isTombstone = part.value === null;
+    const matchIndex = isTombstone
+      ? positions.findIndex((candidate) => candidate > previousPosition)
+      : (matchCounts.get(contentKey(part)) ?? 0);
+    const position = positions[matchIndex];
     if (position === undefined) return { ...part, number: index + 1, count: parts.length };
-    if (part.value === null) positions.splice(at, 1);
-    else used.set(contentKey(part), at + 1);
-    previous = position;
+    if (isTombstone) positions.splice(matchIndex, 1);
+    else matchCounts.set(contentKey(part), matchIndex + 1);
+    previousPosition = position;
   }
   return null;
 }
@@ -143,8 +149,8 @@ function positionsByContent(logs: RowRecords['logs'], world: WorldState): Map<st
     for (const [position, { id, record }] of appended.entries()) {
       if (isAbortedOrAbandoned(world, record)) continue;
       const key = contentKey({ ...record, id });
-      const same = positions.get(key);
-      if (same) same.push(position);
+      const knownPositions = positions.get(key);
+      if (knownPositions) knownPositions.push(position);
       else positions.set(key, [position]);
     }
   }

@@ -153,8 +153,11 @@ describe('on PGlite', () => {
   test("an external handler's row matches the event and the built-in variant's row by value", async () => {
     const steps = [send('1', '7'), 'fetch', insert('a', '7.0')];
     const { trace, world } = await play(server, scenario(['numeric'], '', steps, role('effect', 'a')));
-    const gains = findNewRowEvents(eventsOf(trace, 'rows-committed').at(-1)!, world);
-    const progress = { ...newHandlerProgress(), commits: [{ operation: 1, gains, isKnown: true, isConfirmed: true }] };
+    const newRows = findNewRowEvents(eventsOf(trace, 'rows-committed').at(-1)!, world);
+    const progress = {
+      ...newHandlerProgress(),
+      commits: [{ operation: 1, newRows, isKnown: true, isConfirmed: true }],
+    };
     const check = (event: string) => {
       const rows = [{ table: 'a', event, columns: ['v'], values: [event] }];
       const handlings = new Map([[recordContentKey(world.recordsOf('7')[0]!), { kind: 'valid', rows } as const]]);

@@ -47,15 +47,17 @@ export function isCopied(
   const json = source.json?.(from);
   // A JSON column may hold the field itself, or the document that a string field contains.
   if (type === 'json' && json !== undefined && isSameValue(type, stored, json)) return true;
-  return isSameValue(type === 'text' ? commonType(type, fieldType(json)) : type, stored, exactValue(source, from));
+  const comparisonType = type === 'text' ? commonType(type, fieldType(json)) : type;
+  return isSameValue(comparisonType, stored, exactValue(source, from));
 }
 
 function fieldType(json: string | undefined): ValueType {
   if (json === undefined || json === 'null' || json.startsWith('"')) return 'text';
   if (json === 'true' || json === 'false') return 'boolean';
-  return /^[[{]/.test(json) ? 'json' : 'number';
+  return json.startsWith('[') || json.startsWith('{') ? 'json' : 'number';
 }
 
+/** Reads a field without losing its type or digits: a string as it is, and any other value as JSON. */
 function exactValue(fields: FieldReader, name: string): ReturnType<FieldReader> {
   const json = fields.json?.(name);
   return fieldType(json) === 'text' ? fields(name) : json;

@@ -83,50 +83,56 @@ export function copyMatchesSource(spec: CopySpec): Invariant<State, Code> {
 
 function checkCopy(spec: CopySpec, state: State, world: WorldState): Verdict<Code> {
   const { source, version } = spec;
-  const names = describeSides(spec);
+  const sideNames = describeSides(spec);
   const keyNames = spec.key.map(({ from }) => from);
-  const all: Version[] = 'topic' in source ? versionsInTopic(state, keyNames, world) : readNamedRows(world, source);
+  const sourceVersions: Version[] =
+    'topic' in source ? versionsInTopic(state, keyNames, world) : readNamedRows(world, source);
   const types = keyTypes(spec, world);
-  const newest = new Map<string, Version>();
-  for (const row of version === null ? all : sortByVersion(all, version)) {
+  const newestByKey = new Map<string, Version>();
+  for (const row of version === null ? sourceVersions : sortByVersion(sourceVersions, version)) {
     const key = fieldsKey(row.fields, keyNames, types);
     if (key === null) continue;
-    const older = newest.get(key);
+    const older = newestByKey.get(key);
     if (older && version === null && 'table' in source)
       return notExercisedVerdict({
         code: 'source-repeats-key',
-        args: { ...names, key: valuesText(row.fields, keyNames) },
+        args: { ...sideNames, key: valuesText(row.fields, keyNames) },
       });
-    newest.set(key, older && !older.isDeleted ? mergeVersions(older, row, fieldNames(spec, world)) : row);
+    const isUpdate = older !== undefined && !older.isDeleted;
+    newestByKey.set(key, isUpdate ? mergeVersions(older, row, fieldNames(spec, world)) : row);
   }
-  const sourceHas = (name: string) => all.length === 0 || all.some(({ fields }) => fields(name) !== undefined);
-  const lacking = [...(spec.columns ?? []).map(({ from }) => from), ...(version === null ? [] : [version])].filter(
-    (name) => !sourceHas(name),
-  );
-  if (lacking.length > 0)
-    return notExercisedVerdict({ code: 'source-lacks-values', args: { ...names, names: lacking.join(', ') } });
+  const isInSource = (name: string) =>
+    sourceVersions.length === 0 || sourceVersions.some(({ fields }) => fields(name) !== undefined);
+  const requiredNames = (spec.columns ?? []).map(({ from }) => from);
+  if (version !== null) requiredNames.push(version);
+  const missingNames = requiredNames.filter((name) => !isInSource(name));
+  if (missingNames.length > 0)
+    return notExercisedVerdict({ code: 'source-lacks-values', args: { ...sideNames, names: missingNames.join(', ') } });
   const candidates = candidateColumns(spec, world);
-  const columns = candidates.filter(({ from }) => sourceHas(from));
+  const columns = candidates.filter(({ from }) => isInSource(from));
 
   const findings = newFindings<Code>();
   // `explore` identifies a violation by its first code, so that must not depend on the order of the rows.
   const codes = Object.keys(copyTexts.evidence);
-  const differences = [...findDifferences(spec, newest, columns, world)];
+  const differences = [...findDifferences(spec, newestByKey, columns, world)];
   differences.sort((one, other) => codes.indexOf(one.code) - codes.indexOf(other.code));
   for (const evidence of differences) addEvidence(findings, evidence);
-  if (findings.exercised) {
+  if (differences.length > 0) {
     const databases = 'table' in source ? [spec.copy.database, source.database] : [spec.copy.database];
     const inTransit = findInTransit(databases, state, world);
     return inTransit ? notExercisedVerdict(inTransit) : toVerdict(findings);
   }
-  if (newest.size === 0 && (all.length > 0 || !state.sourceHadRows))
-    return notExercisedVerdict({ code: 'source-lacks-values', args: { ...names, names: keyNames.join(', ') } });
+  const wasSourceEmptied = sourceVersions.length === 0 && state.sourceHadRows;
+  if (newestByKey.size === 0 && !wasSourceEmptied)
+    return notExercisedVerdict({ code: 'source-lacks-values', args: { ...sideNames, names: keyNames.join(', ') } });
   if (columns.length === 0 && candidates.length > 0)
-    return notExercisedVerdict({ code: 'no-shared-columns', args: names });
+    return notExercisedVerdict({ code: 'no-shared-columns', args: sideNames });
   const compared = [...spec.key, ...columns].map(({ column }) => column);
   const skipped = candidates.map(({ column }) => column).filter((column) => !compared.includes(column));
-  const holds = toVerdict({ ...findings, exercised: true });
-  return spec.columns || all.length === 0 ? holds : { ...holds, columns: { compared, skipped } };
+  const passingVerdict = toVerdict({ ...findings, exercised: true });
+  return spec.columns || sourceVersions.length === 0
+    ? passingVerdict
+    : { ...passingVerdict, columns: { compared, skipped } };
 }
 
 function withSourceKind({ source }: CopySpec, verdict: Verdict<Code>): Verdict<Code> {
@@ -144,10 +150,10 @@ function describeSides({ copy, source }: CopySpec) {
 }
 
 function candidateColumns({ copy, key, columns }: CopySpec, world: WorldState): readonly ColumnPair[] {
-  const all = world.table(copy.database, copy.table).info.columns;
+  const allColumns = world.table(copy.database, copy.table).info.columns;
   return (
     columns ??
-    all.filter((name) => key.every(({ column }) => column !== name)).map((column) => ({ column, from: column }))
+    allColumns.filter((name) => key.every(({ column }) => column !== name)).map((column) => ({ column, from: column }))
   );
 }
 
@@ -158,7 +164,11 @@ function fieldNames(spec: CopySpec, world: WorldState): string[] {
 /** Merges two row versions. A field that the newer event omits keeps its older value. */
 function mergeVersions(older: Version, newer: Version, names: readonly string[]): Version {
   const readerOf = (name: string) => (newer.fields(name) === undefined ? older : newer).fields;
-  const values = new Map(names.map((name) => [name, readerOf(name)(name)]));
+  const readValue = (name: string) => {
+    const read = readerOf(name);
+    return read(name);
+  };
+  const values = new Map(names.map((name) => [name, readValue(name)]));
   const documents = new Map(names.map((name) => [name, readerOf(name).json?.(name)]));
   const fields: FieldReader = (name) => values.get(name);
   fields.json = (name) => documents.get(name);
@@ -185,43 +195,45 @@ function versionsInTopic(history: TopicHistory, keyNames: readonly string[], wor
 }
 
 /** Sorts row states oldest first. States without a version sort before the others. */
-function sortByVersion(all: readonly Version[], name: string): Version[] {
-  return all.toSorted((left, right) => {
+function sortByVersion(versions: readonly Version[], name: string): Version[] {
+  return versions.toSorted((left, right) => {
     const one = left.fields(name);
     const other = right.fields(name);
-    if (one == null || other == null) return Number(one != null) - Number(other != null);
-    return Number(isOlder(other, one)) - Number(isOlder(one, other));
+    if (one == null) return other == null ? 0 : -1;
+    if (other == null) return 1;
+    if (isOlder(one, other)) return -1;
+    return isOlder(other, one) ? 1 : 0;
   });
 }
 
 function* findDifferences(
   spec: CopySpec,
-  newest: ReadonlyMap<string, Version>,
+  newestByKey: ReadonlyMap<string, Version>,
   columns: readonly ColumnPair[],
   world: WorldState,
 ): Generator<Evidence<Code>> {
   const keyColumns = spec.key.map(({ column }) => column);
   const types = keyTypes(spec, world);
-  const copied = new Set<string>();
+  const keysInCopy = new Set<string>();
   for (const { fields, step } of readNamedRows(world, spec.copy)) {
     const key = fieldsKey(fields, keyColumns, types);
     if (key === null) continue;
     const args = { ...describeSides(spec), key: valuesText(fields, keyColumns) };
-    const original = newest.get(key);
+    const original = newestByKey.get(key);
     // A topic gives no information about a row that none of its records mention.
     if (!original && 'topic' in spec.source) continue;
-    if (copied.has(key)) yield { code: 'copy-repeats-row', step, args };
+    if (keysInCopy.has(key)) yield { code: 'copy-repeats-row', step, args };
     else if (!original || original.isDeleted) yield { code: 'copy-has-extra-row', step, args };
     else {
       const difference = compareRow(spec, fields, original.fields, columns, world);
       if (difference)
         yield { code: 'copy-differs', step: Math.max(step, original.step), args: { ...args, ...difference } };
     }
-    copied.add(key);
+    keysInCopy.add(key);
   }
   const keyNames = spec.key.map(({ from }) => from);
-  for (const [key, { fields, step, isDeleted }] of newest) {
-    if (isDeleted || copied.has(key) || spec.allowsMissing) continue;
+  for (const [key, { fields, step, isDeleted }] of newestByKey) {
+    if (isDeleted || keysInCopy.has(key) || spec.allowsMissing) continue;
     yield { code: 'copy-lacks-row', step, args: { ...describeSides(spec), key: valuesText(fields, keyNames) } };
   }
 }

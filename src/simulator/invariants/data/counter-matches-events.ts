@@ -49,8 +49,8 @@ const maxSums = 65_536;
 
 /** The sums for one key of the counter. */
 class Tally {
-  start = 0n;
-  found = 0n;
+  initialValue = 0n;
+  actual = 0n;
   step = 0;
   readonly events: { readonly amount: bigint; readonly inTransit: InTransit | undefined }[] = [];
   /** The amounts of the events in a dead-letter topic, which are not in `events`. */
@@ -59,45 +59,47 @@ class Tally {
   constructor(readonly key: string) {}
 
   get expected(): bigint {
-    return this.events.reduce((sum, { amount }) => sum + amount, this.start);
+    return this.events.reduce((sum, { amount }) => sum + amount, this.initialValue);
   }
 
   /**
    * Whether the counter has an acceptable value. A dead-lettered event may or may not be included: it could have been
    * applied before it was dead-lettered, or after it was replayed.
    */
-  get matches(): boolean {
-    const sums = new Set([this.expected]);
+  get isAcceptable(): boolean {
+    const totalWithAll = this.deadLettered.reduce((sum, amount) => sum + amount, this.expected);
+    if (this.actual === totalWithAll) return true;
+    const possibleTotals = new Set([this.expected]);
     for (const amount of this.deadLettered) {
-      if (sums.size < maxSums) for (const sum of [...sums]) sums.add(sum + amount);
+      if (possibleTotals.size >= maxSums) break;
+      for (const total of [...possibleTotals]) possibleTotals.add(total + amount);
     }
-    return (
-      sums.has(this.found) || this.found === this.deadLettered.reduce((sum, amount) => sum + amount, this.expected)
-    );
+    return possibleTotals.has(this.actual);
   }
 
   /** An event still in transit, if such events can account for the difference. */
   get inTransit(): InTransit | undefined {
-    const missing = this.expected - this.found;
-    const sign = missing < 0n ? -1n : 1n;
-    const helping = this.events.filter(({ amount, inTransit }) => inTransit && amount * sign > 0n);
-    const available = helping.reduce((sum, { amount }) => sum + amount, 0n);
-    return available * sign >= missing * sign ? helping[0]?.inTransit : undefined;
+    const gap = this.expected - this.actual;
+    const sign = gap < 0n ? -1n : 1n;
+    const gapClosingEvents = this.events.filter(({ amount, inTransit }) => inTransit && amount * sign > 0n);
+    const amountInTransit = gapClosingEvents.reduce((sum, { amount }) => sum + amount, 0n);
+    const canCloseGap = amountInTransit * sign >= gap * sign;
+    return canCloseGap ? gapClosingEvents[0]?.inTransit : undefined;
   }
 }
 
 export function counterMatchesEvents(spec: CounterSpec): Invariant<State, Code> {
-  const kinds = ['offset-committed', 'drain-began', 'run-ended'];
+  const trackedKinds = ['offset-committed', 'drain-began', 'run-ended'];
   return {
     name: spec.name,
     initial: () => ({ appended: [], initialRows: null, initialOffsets: {}, isDrained: false, unfinished: [] }),
-    step: (state, event, world) => track(spec, state, event, world),
-    interest: (event) => (changesTopic(event) || kinds.includes(event.kind) ? 'event' : 'nothing'),
+    step: (state, event, world) => trackCounter(spec, state, event, world),
+    interest: (event) => (changesTopic(event) || trackedKinds.includes(event.kind) ? 'event' : 'nothing'),
     verdict: (state, world) => checkCounter(spec, state, world),
   };
 }
 
-function track({ topic, counter }: CounterSpec, state: State, event: CheckedEvent, world: WorldState): void {
+function trackCounter({ topic, counter }: CounterSpec, state: State, event: CheckedEvent, world: WorldState): void {
   trackTopic(state, topic, event);
   if (event.kind === 'drain-began') state.isDrained = true;
   if (event.kind === 'run-ended') state.unfinished = event.unfinished;
@@ -116,32 +118,45 @@ function checkCounter(spec: CounterSpec, state: State, world: WorldState): Verdi
   } = spec;
   const counter = `${tableName(spec.counter)}.${column}`;
   const values = readNamedRows(world, spec.counter).flatMap(({ fields }) => fields(column) ?? []);
-  const text = values.find((value) => parseDecimal(value) === null);
-  if (text !== undefined) return notExercisedVerdict({ code: 'counter-not-a-number', args: { counter, found: text } });
+  const nonNumericValue = values.find((value) => parseDecimal(value) === null);
+  if (nonNumericValue !== undefined)
+    return notExercisedVerdict({ code: 'counter-not-a-number', args: { counter, found: nonNumericValue } });
   const tallies = tallyByKey(spec, state, world);
   if (tallies.every(({ events, deadLettered }) => events.length + deadLettered.length === 0)) {
-    const names = [...spec.key.map(({ from }) => from), spec.add ?? [], spec.subtract ?? []].flat().join(', ');
+    const amountFields = [spec.add, spec.subtract].filter((field) => field !== null);
+    const names = [...spec.key.map(({ from }) => from), ...amountFields].join(', ');
     return notExercisedVerdict({ code: 'no-event-to-count', args: { topic, names } });
   }
+  const delay = findCounterDelay(database, state, world);
+  const findings = newFindings<Code>();
+  let firstInTransit: InTransit | undefined;
+  for (const tally of tallies) {
+    if (tally.isAcceptable) continue;
+    const { key, initialValue, actual, expected, events, step } = tally;
+    const inTransit = tally.inTransit ?? delay;
+    firstInTransit ??= inTransit;
+    if (inTransit) continue;
+    const numbers = {
+      start: formatDecimal(initialValue),
+      found: formatDecimal(actual),
+      expected: formatDecimal(expected),
+    };
+    const args = { counter, topic, key, ...numbers, count: String(events.length) };
+    addEvidence(findings, { code: 'counter-differs', step, args });
+  }
+  if (firstInTransit && !findings.exercised) return notExercisedVerdict(firstInTransit);
+  return toVerdict({ ...findings, exercised: true });
+}
+
+/** Finds unfinished work that may still change the counter, whatever its key. */
+function findCounterDelay(database: string, state: State, world: WorldState): InTransit | undefined {
+  const delay = unfinishedClient(state.unfinished, world) ?? replicaLag(world, database);
+  if (delay) return delay;
   // A service that keeps the counter and publishes the events is ahead of the topic until its outbox is empty.
   const isConsumer = [...world.processes.values()].some(
     (process) => process.database === database && process.group !== null,
   );
-  const delay =
-    unfinishedClient(state.unfinished, world) ??
-    replicaLag(world, database) ??
-    (isConsumer ? undefined : unpublishedEvent(world, database, state.isDrained));
-  const findings = newFindings<Code>();
-  let waiting: InTransit | undefined;
-  for (const { key, start, found, expected, events, step, matches, inTransit = delay } of tallies) {
-    if (matches) continue;
-    waiting ??= inTransit;
-    if (inTransit) continue;
-    const numbers = { start: formatDecimal(start), found: formatDecimal(found), expected: formatDecimal(expected) };
-    const args = { counter, topic, key, ...numbers, count: String(events.length) };
-    addEvidence(findings, { code: 'counter-differs', step, args });
-  }
-  return waiting && !findings.exercised ? notExercisedVerdict(waiting) : toVerdict({ ...findings, exercised: true });
+  return isConsumer ? undefined : unpublishedEvent(world, database, state.isDrained);
 }
 
 /** Rows with the same key are summed, so a sharded counter or a ledger works too. A missing row counts as 0. */
@@ -159,11 +174,11 @@ function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[]
   const { columns } = world.table(database, table).info;
   for (const row of state.initialRows ?? []) {
     const fields: FieldReader = (name) => row[columns.indexOf(name)];
-    tallyOf(fields, 'column').start += parseDecimal(fields(column)) ?? 0n;
+    tallyOf(fields, 'column').initialValue += parseDecimal(fields(column)) ?? 0n;
   }
   for (const { fields, step } of readNamedRows(world, spec.counter)) {
     const tally = tallyOf(fields, 'column');
-    tally.found += parseDecimal(fields(column)) ?? 0n;
+    tally.actual += parseDecimal(fields(column)) ?? 0n;
     tally.step = Math.max(tally.step, step);
   }
   const unread = unreadEvents(world);

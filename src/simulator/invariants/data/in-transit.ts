@@ -36,9 +36,9 @@ export function unreadEvents(world: WorldState): Map<string, InTransit> {
   for (const group of world.groups.values()) {
     if (world.consumersOf(group.name).length === 0) continue;
     for (const log of groupLogs(world, group)) {
-      const next = nextReadOffset(world, group, log);
+      const nextOffset = nextReadOffset(world, group, log);
       for (const { record, event, step } of log.records) {
-        if (record.offset < next || isAbortedOrAbandoned(world, record)) continue;
+        if (record.offset < nextOffset || isAbortedOrAbandoned(world, record)) continue;
         const args = { group: group.name, record: recordName(record) };
         unread.set(event ?? args.record, { code: 'waits-for-offset', step, args });
       }
@@ -50,16 +50,17 @@ export function unreadEvents(world: WorldState): Map<string, InTransit> {
 /** The first event in the database's outbox that a relay may still publish. */
 export function unpublishedEvent(world: WorldState, database: string, isDrained: boolean): InTransit | undefined {
   // A cursor or CDC relay marks no rows, so only the drain shows that it has skipped one.
-  const mayRelay =
+  const mayStillBeRelayed =
     !isDrained &&
     [...world.processes.values()].some((process) => process.program === 'relay' && process.database === database);
   const spellingsOf = createSpellingLookup(world);
   for (const { table } of world.tablesOf('source', database)) {
     for (const event of table.events()) {
-      const waits = table.info.binding?.pendingColumns
+      const isWaiting = table.info.binding?.pendingColumns
         ? table.ofEvent(event).some((row) => table.isPending(row))
-        : mayRelay && spellingsOf(event, table.eventType).every((id) => world.recordsOf(id).length === 0);
-      if (waits) return { code: 'waits-for-relay', step: 0, args: { event, table: `${database}.${table.info.name}` } };
+        : mayStillBeRelayed && spellingsOf(event, table.eventType).every((id) => world.recordsOf(id).length === 0);
+      if (isWaiting)
+        return { code: 'waits-for-relay', step: 0, args: { event, table: `${database}.${table.info.name}` } };
     }
   }
   return undefined;
@@ -79,13 +80,13 @@ export function unfinishedClient(unfinished: readonly string[], world: WorldStat
 /** Finds any work that may still change one of the databases. */
 export function findInTransit(
   databases: readonly string[],
-  end: { readonly unfinished: readonly string[] | null; readonly isDrained: boolean },
+  runEnd: { readonly unfinished: readonly string[] | null; readonly isDrained: boolean },
   world: WorldState,
 ): InTransit | undefined {
   return [
-    unfinishedClient(end.unfinished ?? [], world),
+    unfinishedClient(runEnd.unfinished ?? [], world),
     ...databases.map((database) => replicaLag(world, database)),
-    ...[...world.databases.keys()].map((database) => unpublishedEvent(world, database, end.isDrained)),
+    ...[...world.databases.keys()].map((database) => unpublishedEvent(world, database, runEnd.isDrained)),
     ...unreadEvents(world).values(),
   ].find((work) => work !== undefined);
 }

@@ -16,7 +16,7 @@ export interface FactHistory extends TopicHistory {
   /** The topic that must have one record for each fact, if that is the target. */
   readonly output: TopicHistory;
   /** The facts of the requests that the endpoint has acknowledged, as sorted JSON texts. */
-  acknowledged: readonly string[];
+  acknowledgedFacts: readonly string[];
   isDrained: boolean;
   /** The participants with unfinished work; null until the run ends. */
   unfinished: readonly string[] | null;
@@ -48,11 +48,14 @@ export function trackFacts(spec: FactSpec, state: FactHistory, event: CheckedEve
   if (event.kind === 'drain-began') state.isDrained = true;
   if (event.kind === 'run-ended') state.unfinished = event.unfinished;
   const fact = acknowledgedFact(spec, event);
-  if (fact !== null) state.acknowledged = [...new Set([...state.acknowledged, fact])].sort();
+  if (fact !== null) state.acknowledgedFacts = [...new Set([...state.acknowledgedFacts, fact])].sort();
   if (!source) return;
   trackTopic(state, source.topic, event);
   if (event.kind === 'offset-committed' && event.process === null && event.topic === source.topic) {
-    if (world.consumersOf(event.group).some(({ database }) => !('table' in target) || database === target.database))
+    const writesTarget = world
+      .consumersOf(event.group)
+      .some(({ database }) => !('table' in target) || database === target.database);
+    if (writesTarget)
       state.initialOffsets[event.partition] = Math.max(event.offset, state.initialOffsets[event.partition] ?? 0);
   }
 }
@@ -85,18 +88,19 @@ export function abortedFacts(
   { appended }: FactHistory,
   world: WorldState,
 ): Set<string | null> {
-  const keysOf = (isAborted: boolean) =>
-    appended.flatMap(({ record }) =>
-      isAbortedOrAbandoned(world, record) === isAborted ? [fieldsKey(parseFields(record.value), fields, types)] : [],
-    );
-  const aborted = new Set(keysOf(true));
-  if (aborted.size > 0) for (const key of keysOf(false)) aborted.delete(key);
+  const isAborted = ({ record }: TopicEvent) => isAbortedOrAbandoned(world, record);
+  const factKeyOf = ({ record }: TopicEvent) => fieldsKey(parseFields(record.value), fields, types);
+  const aborted = new Set(appended.filter(isAborted).map(factKeyOf));
+  if (aborted.size === 0) return aborted;
+  for (const event of appended) if (!isAborted(event)) aborted.delete(factKeyOf(event));
   return aborted;
 }
 
-/** Whether a call may have been for this fact. `called` holds the event ids of calls, and null for a call without one. */
-export function mayBeCalled({ events }: TopicFact, called: ReadonlySet<string | null>): boolean {
-  return events.some(({ id, record }) => called.has(id) || (called.has(null) && id === recordName(record)));
+/** Whether a call may have been for this fact. `calledEventIds` contains null for a call without an event id. */
+export function mayHaveBeenCalled({ events }: TopicFact, calledEventIds: ReadonlySet<string | null>): boolean {
+  return events.some(
+    ({ id, record }) => calledEventIds.has(id) || (calledEventIds.has(null) && id === recordName(record)),
+  );
 }
 
 /** Returns a lookup for the unfinished work that may still handle a fact. */
@@ -105,21 +109,32 @@ export function createDelayLookup(
   state: FactHistory,
   world: WorldState,
 ): (fact: TopicFact) => InTransit | undefined {
-  const { target, source } = spec;
+  const { source } = spec;
   const types = keyTypes(spec, world);
-  // A consumer may forward the fact through its own outbox, under a new event id.
-  const inOutboxes = [...world.processes.values()].flatMap(({ group, database }) =>
-    group && database ? (unpublishedEvent(world, database, state.isDrained) ?? []) : [],
-  );
-  const delay =
-    unfinishedClient(state.unfinished ?? [], world) ??
-    ('table' in target ? replicaLag(world, target.database) : undefined) ??
-    inOutboxes[0];
+  const commonDelay = findCommonDelay(spec, state, world);
   const unread = unreadEvents(world);
   const byFact = new Map<string | null, InTransit>();
   for (const [id, reason] of unread) {
     for (const { value } of world.recordsOf(id))
       byFact.set(fieldsKey(parseFields(value), source?.fields ?? [], types), reason);
   }
-  return ({ key, events }) => events.map(({ id }) => unread.get(id)).find(Boolean) ?? byFact.get(key) ?? delay;
+  return ({ key, events }) => {
+    const unreadEvent = events.find(({ id }) => unread.has(id));
+    if (unreadEvent) return unread.get(unreadEvent.id);
+    return byFact.get(key) ?? commonDelay;
+  };
+}
+
+/** Finds unfinished work that may still handle any fact. */
+function findCommonDelay({ target }: FactSpec, state: FactHistory, world: WorldState): InTransit | undefined {
+  const client = unfinishedClient(state.unfinished ?? [], world);
+  if (client) return client;
+  const lag = 'table' in target ? replicaLag(world, target.database) : undefined;
+  if (lag) return lag;
+  // A consumer may forward the fact through its own outbox, under a new event id.
+  for (const { group, database } of world.processes.values()) {
+    const inOutbox = group && database ? unpublishedEvent(world, database, state.isDrained) : undefined;
+    if (inOutbox) return inOutbox;
+  }
+  return undefined;
 }

@@ -12,7 +12,7 @@ import {
   collectFacts,
   createDelayLookup,
   type FactHistory,
-  mayBeCalled,
+  mayHaveBeenCalled,
   trackFacts,
 } from './missing-facts.js';
 import { type FactSource, type FactSpec, type TableRef, tableName } from './spec.js';
@@ -90,16 +90,24 @@ function eventsInRussian(events = ''): string {
 
 type Code = keyof typeof factTexts.evidence | InTransit['code'];
 
-/** The evidence for each kind of target. */
+/** The evidence codes for each kind of target. */
 const codes = {
-  table: { none: 'no-row-with-fact', several: 'rows-of-one-fact', missing: 'fact-without-row' },
-  effect: { none: 'no-call-with-fact', several: 'calls-for-one-fact', missing: 'fact-without-call' },
-  output: { none: 'no-record-with-fact', several: 'records-of-one-fact', missing: 'fact-without-record' },
+  table: { nothingToCheckCode: 'no-row-with-fact', duplicateCode: 'rows-of-one-fact', missingCode: 'fact-without-row' },
+  effect: {
+    nothingToCheckCode: 'no-call-with-fact',
+    duplicateCode: 'calls-for-one-fact',
+    missingCode: 'fact-without-call',
+  },
+  output: {
+    nothingToCheckCode: 'no-record-with-fact',
+    duplicateCode: 'records-of-one-fact',
+    missingCode: 'fact-without-record',
+  },
 } as const;
 
 function describeTarget({ target }: FactSpec) {
-  if ('table' in target) return { where: { table: tableName(target) }, ...codes.table };
-  return { where: target, ...('effect' in target ? codes.effect : codes.output) };
+  if ('table' in target) return { targetArgs: { table: tableName(target) }, ...codes.table };
+  return { targetArgs: target, ...('effect' in target ? codes.effect : codes.output) };
 }
 
 /** A row, an external call or a record. */
@@ -114,14 +122,15 @@ export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
       appended: [],
       output: { appended: [] },
       initialOffsets: {},
-      acknowledged: [],
+      acknowledgedFacts: [],
       isDrained: false,
       unfinished: null,
     }),
     step: (state, event, world) => trackFacts(spec, state, event, world),
     interest: (event) => {
       const hasHistory = spec.source || spec.requests || 'output' in spec.target;
-      return (hasHistory && changesFacts(event)) || acknowledgedFact(spec, event) !== null ? 'event' : 'nothing';
+      if (hasHistory && changesFacts(event)) return 'event';
+      return acknowledgedFact(spec, event) === null ? 'nothing' : 'event';
     },
     verdict: (state, world) => checkFacts(spec, state, world),
   };
@@ -129,7 +138,7 @@ export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
 
 function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<Code> {
   const { fact } = spec;
-  const { where, none, several } = describeTarget(spec);
+  const { targetArgs, nothingToCheckCode, duplicateCode } = describeTarget(spec);
   const types = keyTypes(spec, world);
   const byFact = new Map<string, [Occurrence, ...Occurrence[]]>();
   for (const occurrence of findOccurrences(spec, state, world)) {
@@ -141,36 +150,39 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
   }
   // Before the run ends, the next step may still supply a missing row or call.
   const source = state.unfinished === null ? null : spec.source;
-  const acknowledged = state.unfinished === null ? [] : state.acknowledged;
+  const acknowledged = state.unfinished === null ? [] : state.acknowledgedFacts;
   if (byFact.size === 0 && !source && acknowledged.length === 0)
-    return notExercisedVerdict({ code: none, args: { ...where, names: fact.join(', ') } });
+    return notExercisedVerdict({ code: nothingToCheckCode, args: { ...targetArgs, names: fact.join(', ') } });
   const findings = newFindings<Code>();
   findings.exercised = true;
-  for (const all of byFact.values()) {
-    const [first, second] = all;
+  for (const occurrences of byFact.values()) {
+    const [first, second] = occurrences;
     if (!second) continue;
-    const events = [...new Set(all.flatMap(({ event }) => event ?? []))].join(', ');
+    const events = [...new Set(occurrences.flatMap(({ event }) => event ?? []))].join(', ');
     addEvidence(findings, {
-      code: several,
+      code: duplicateCode,
       step: Math.max(first.step, second.step),
-      args: { ...where, fact: valuesText(first.fields, fact), count: String(all.length), events },
+      args: { ...targetArgs, fact: valuesText(first.fields, fact), count: String(occurrences.length), events },
     });
   }
   for (const key of source ? abortedFacts(source, types, state, world) : []) {
     const [first] = byFact.get(key ?? '') ?? [];
     if (!first) continue;
     const args = {
-      ...where,
+      ...targetArgs,
       topic: source?.topic ?? '',
       fact: valuesText(first.fields, fact),
       events: first.event ?? '',
     };
     addEvidence(findings, { code: 'fact-of-aborted', step: first.step, args });
   }
-  const handled = new Set(byFact.keys());
-  const hasUndecidedEvents = source && addMissing({ ...spec, source }, handled, findings, state, world);
-  const hasUndecidedRequests = acknowledged.length > 0 && addUnstoredRequests(spec, handled, findings, state, world);
-  const undecided = hasUndecidedEvents || hasUndecidedRequests;
+  const handledFactKeys = new Set(byFact.keys());
+  const undecidedForEvents = source
+    ? addUnhandledFacts({ ...spec, source }, handledFactKeys, findings, state, world)
+    : undefined;
+  const undecidedForRequests =
+    acknowledged.length > 0 ? addUnstoredRequests(spec, handledFactKeys, findings, state, world) : undefined;
+  const undecided = undecidedForEvents ?? undecidedForRequests;
   const verdict = toVerdict(findings);
   return undecided && verdict.verdict !== 'violated' ? undecided : verdict;
 }
@@ -178,7 +190,7 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
 /** Adds evidence for each acknowledged request without a row. Returns a verdict only if one cannot be checked. */
 function addUnstoredRequests(
   spec: FactSpec,
-  handled: ReadonlySet<string>,
+  handledFactKeys: ReadonlySet<string>,
   findings: Findings<Code>,
   state: FactHistory,
   world: WorldState,
@@ -186,11 +198,11 @@ function addUnstoredRequests(
   const { requests, target } = spec;
   if (!requests || !('table' in target)) return undefined;
   const { endpoint, fields: names } = requests;
-  for (const fields of state.acknowledged.map(parseFields)) {
+  for (const fields of state.acknowledgedFacts.map(parseFields)) {
     const key = fieldsKey(fields, names, keyTypes(spec, world));
     if (key === null)
       return notExercisedVerdict({ code: 'request-without-fact', args: { endpoint, names: names.join(', ') } });
-    if (handled.has(key)) continue;
+    if (handledFactKeys.has(key)) continue;
     const inTransit = findInTransit([target.database], state, world);
     if (inTransit) return notExercisedVerdict(inTransit);
     const args = { table: tableName(target), fact: valuesText(fields, names), endpoint };
@@ -200,9 +212,9 @@ function addUnstoredRequests(
 }
 
 /** Adds evidence for each fact that was never handled. Returns a verdict only if a fact cannot be checked. */
-function addMissing(
+function addUnhandledFacts(
   spec: FactSpec & { readonly source: FactSource },
-  handled: ReadonlySet<string>,
+  handledFactKeys: ReadonlySet<string>,
   findings: Findings<Code>,
   state: FactHistory,
   world: WorldState,
@@ -213,23 +225,29 @@ function addMissing(
   const facts = collectFacts(source, types, state, world);
   if (facts.length === 0 && abortedFacts(source, types, state, world).size === 0)
     return notExercisedVerdict({ code: 'no-event-with-fact', args: { topic, names: source.fields.join(', ') } });
-  const { where, missing } = describeTarget(spec);
-  const called = new Set(
+  const { targetArgs, missingCode } = describeTarget(spec);
+  const calledEventIds = new Set(
     world.ledger.flatMap(({ effect, event }) => ('effect' in target && effect === target.effect ? [event] : [])),
   );
   const delayOf = createDelayLookup(spec, state, world);
   let undecided: Verdict<Code> | undefined;
-  const parked = deadLetteredEvents(world, 'table' in target ? target.database : undefined);
-  for (const fact of facts.filter(({ key }) => !handled.has(key))) {
-    if (fact.events.some(({ id }) => parked.has(id))) {
+  const deadLetteredIds = deadLetteredEvents(world, 'table' in target ? target.database : undefined);
+  for (const fact of facts.filter(({ key }) => !handledFactKeys.has(key))) {
+    if (fact.events.some(({ id }) => deadLetteredIds.has(id))) {
       findings.exercised = true;
       continue;
     }
-    const args = { ...where, topic, fact: fact.text, events: [...new Set(fact.events.map(({ id }) => id))].join(', ') };
+    const args = {
+      ...targetArgs,
+      topic,
+      fact: fact.text,
+      events: [...new Set(fact.events.map(({ id }) => id))].join(', '),
+    };
     const delay = delayOf(fact);
     if (delay) undecided ??= notExercisedVerdict(delay);
-    else if (mayBeCalled(fact, called)) undecided ??= notExercisedVerdict({ code: 'call-of-unknown-fact', args });
-    else addEvidence(findings, { code: missing, step: 0, args });
+    else if (mayHaveBeenCalled(fact, calledEventIds))
+      undecided ??= notExercisedVerdict({ code: 'call-of-unknown-fact', args });
+    else addEvidence(findings, { code: missingCode, step: 0, args });
   }
   return undecided;
 }
@@ -255,7 +273,8 @@ function callOccurrences(name: string, fact: readonly string[], world: WorldStat
     const records = world.recordsOf(event).map(({ value }) => parseFields(value));
     const [fields, ...others] = records.filter((record) => fieldsKey(record, fact, null) !== null);
     // If one event id was reused for different facts, the call does not show which fact it was for.
-    const isKnown = fields && others.every((other) => fieldsKey(other, fact, null) === fieldsKey(fields, fact, null));
-    return isKnown ? [{ fields, event, step }] : [];
+    const isUnambiguous =
+      fields && others.every((other) => fieldsKey(other, fact, null) === fieldsKey(fields, fact, null));
+    return isUnambiguous ? [{ fields, event, step }] : [];
   });
 }

@@ -36,9 +36,9 @@ export function committedEvents({ appended }: TopicHistory, world: WorldState): 
 
 /** Each committed event with its first record. */
 export function distinctEvents(history: TopicHistory, world: WorldState): TopicEvent[] {
-  const first = new Map<string, TopicEvent>();
-  for (const event of committedEvents(history, world)) if (!first.has(event.id)) first.set(event.id, event);
-  return [...first.values()];
+  const firstById = new Map<string, TopicEvent>();
+  for (const event of committedEvents(history, world)) if (!firstById.has(event.id)) firstById.set(event.id, event);
+  return [...firstById.values()];
 }
 
 /**
@@ -46,11 +46,11 @@ export function distinctEvents(history: TopicHistory, world: WorldState): TopicE
  * omitted.
  */
 export function deadLetteredEvents(world: WorldState, database?: string): Set<string> {
-  const counts = (group: string) =>
+  const isRelevantGroup = (group: string) =>
     database === undefined || world.consumersOf(group).some((consumer) => consumer.database === database);
   return new Set(
     deadLetteredRecords(world).flatMap(({ group, event, record }) =>
-      counts(group) ? (event ?? recordName(record)) : [],
+      isRelevantGroup(group) ? (event ?? recordName(record)) : [],
     ),
   );
 }

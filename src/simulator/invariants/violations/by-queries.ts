@@ -7,11 +7,11 @@ export function lastQueryResult(name: string, trace: readonly TraceEvent[]): Que
   return trace.findLast((event): event is QueryAnswered => event.kind === 'query-answered' && event.invariant === name);
 }
 
-export function namesTable({ sql }: InvariantQuery, table: string): boolean {
-  return sql
-    .toLowerCase()
-    .split(/[^\p{L}\p{N}_$]+/u)
-    .includes(table.toLowerCase());
+const identifierSeparator = /[^\p{L}\p{N}_$]+/u;
+const numberPattern = /^-?[\d.]+$/;
+
+export function mentionsTable({ sql }: InvariantQuery, table: string): boolean {
+  return sql.toLowerCase().split(identifierSeparator).includes(table.toLowerCase());
 }
 
 /**
@@ -28,18 +28,19 @@ export function locateByQueries(
   const firstValues = rows.map(([first]) => first);
   return rows.slice(0, count).map((row) => {
     // A count or sum in the row may change while the violation persists. The first column usually identifies the row.
-    const isKey = firstValues.indexOf(row[0]) === firstValues.lastIndexOf(row[0]);
-    const isSame = (other: Row) => (isKey ? other[0] === row[0] : other.every((value, index) => value === row[index]));
-    const isTotal = rows.length === 1 && row.length === 1 && /^-?[\d.]+$/.test(row[0] ?? '');
-    const lastPassing = answers.findLastIndex(({ rows: then }) => (isTotal ? then.length === 0 : !then.some(isSame)));
+    const [firstValue] = row;
+    const isFirstValueUnique = firstValues.indexOf(firstValue) === firstValues.lastIndexOf(firstValue);
+    const isSameRow = (other: Row) =>
+      isFirstValueUnique ? other[0] === firstValue : other.every((value, index) => value === row[index]);
+    const isSingleNumber = rows.length === 1 && row.length === 1 && numberPattern.test(firstValue ?? '');
+    const hasViolation = (result: QueryAnswered) =>
+      isSingleNumber ? result.rows.length > 0 : result.rows.some(isSameRow);
+    const lastPassing = answers.findLastIndex((result) => !hasViolation(result));
     // A query that returns rows from the start asserts something about the final state, such as the final stock.
     if (lastPassing < 0 && answers.length > 0) return trace.length - 1;
-    return lastChange(
-      query,
-      trace,
-      answers[lastPassing]?.step ?? -1,
-      answers[lastPassing + 1]?.step ?? Number.POSITIVE_INFINITY,
-    );
+    const lastPassingStep = answers[lastPassing]?.step ?? -1;
+    const firstFailingStep = answers[lastPassing + 1]?.step ?? Number.POSITIVE_INFINITY;
+    return findLastChange(query, trace, lastPassingStep, firstFailingStep);
   });
 }
 
@@ -47,16 +48,19 @@ export function locateByQueries(
  * Finds the last change that could affect the query, in steps `after` (exclusive) to `upTo`. The query may also read
  * the clock, or read a table through a view.
  */
-function lastChange(query: InvariantQuery, trace: readonly TraceEvent[], after: number, upTo: number): number {
-  const last: { named?: number; other?: number; began?: number } = {};
+function findLastChange(query: InvariantQuery, trace: readonly TraceEvent[], after: number, upTo: number): number {
+  let lastQueriedTableChange: number | undefined;
+  let lastOtherChange: number | undefined;
+  let lastStepStart = 0;
   let step = 0;
   for (const [index, event] of trace.entries()) {
     if (event.kind === 'step-began') step = event.step;
     if (step <= after || step > upTo) continue;
-    if (event.kind === 'step-began') last.began = index;
-    if (event.kind === 'clock-advanced') last.other = index;
-    if (event.kind === 'rows-committed' && event.database === query.database)
-      last[event.changes.some(({ table }) => namesTable(query, table)) ? 'named' : 'other'] = index;
+    if (event.kind === 'step-began') lastStepStart = index;
+    if (event.kind === 'clock-advanced') lastOtherChange = index;
+    if (event.kind !== 'rows-committed' || event.database !== query.database) continue;
+    if (event.changes.some(({ table }) => mentionsTable(query, table))) lastQueriedTableChange = index;
+    else lastOtherChange = index;
   }
-  return last.named ?? last.other ?? last.began ?? 0;
+  return lastQueriedTableChange ?? lastOtherChange ?? lastStepStart;
 }

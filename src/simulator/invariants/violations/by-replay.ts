@@ -10,6 +10,7 @@ type EvidenceItem = Evidence<EvidenceCode>;
  * square root of this is checked after every event.
  */
 const workPerPass = 400_000;
+const minSamplesPerPass = 8;
 
 /** A search interval: the violation first appears at a trace index in (after, upTo]. */
 interface Interval {
@@ -27,10 +28,13 @@ export function locateByReplay({ trace, branch }: CheckedRun, name: string, piec
   if (name === 'drained') return pieces.map(() => trace.length - 1);
   const builtIn = branch.invariants.filter((invariant) => invariant === name);
   const data = branch.dataInvariants.filter((invariant) => invariant.name === name);
-  if (builtIn.length + data.length === 0) return pieces.map((piece) => causeInStep(piece, trace));
+  if (builtIn.length + data.length === 0) return pieces.map((piece) => findCauseInStep(piece, trace));
   const intervals = pieces.map((piece): Interval => ({ piece, after: -1, upTo: trace.length - 1 }));
-  for (let open = intervals; open.length > 0; open = open.filter(({ after, upTo }) => upTo - after > 1))
-    narrowIntervals(open, new InvariantMonitor(builtIn, [], data), trace);
+  let unresolved = intervals;
+  while (unresolved.length > 0) {
+    narrowIntervals(unresolved, new InvariantMonitor(builtIn, [], data), trace);
+    unresolved = unresolved.filter(({ after, upTo }) => upTo - after > 1);
+  }
   return intervals.map(({ piece, upTo }) =>
     piece.code === 'copy-differs' ? locateStaleCopy(piece, upTo, trace) : upTo,
   );
@@ -42,12 +46,13 @@ export function locateByReplay({ trace, branch }: CheckedRun, name: string, piec
  * uncommitted.
  */
 function locateStaleCopy(piece: EvidenceItem, detectedAt: number, trace: readonly TraceEvent[]): number {
-  const writtenAt = causeInStep(piece, trace);
+  const writtenAt = findCauseInStep(piece, trace);
   const write = trace[writtenAt];
-  const newest = piece.args.newest?.split(', ').map((pair) => pair.slice(pair.indexOf('=') + 1)) ?? [];
+  // `args.newest` looks like `status=paid, total=900`.
+  const newestValues = piece.args.newest?.split(', ').map((pair) => pair.slice(pair.indexOf('=') + 1)) ?? [];
   const replacesNewest =
     write?.kind === 'rows-committed' &&
-    write.changes.some(({ before }) => before && newest.every((value) => before.includes(value)));
+    write.changes.some(({ before }) => before && newestValues.every((value) => before.includes(value)));
   return replacesNewest ? writtenAt : Math.max(writtenAt, detectedAt);
 }
 
@@ -56,8 +61,8 @@ function narrowIntervals(
   monitor: InvariantMonitor,
   trace: readonly TraceEvent[],
 ): void {
-  const samples = Math.max(8, Math.floor(workPerPass / trace.length));
-  const passes = intervals.map((interval) => {
+  const samples = Math.max(minSamplesPerPass, Math.floor(workPerPass / trace.length));
+  const searches = intervals.map((interval) => {
     const { after, upTo } = interval;
     return { interval, from: after, to: upTo, stride: Math.ceil((upTo - after) / samples) };
   });
@@ -65,11 +70,13 @@ function narrowIntervals(
   monitor.observe({ kind: 'run-ended', unfinished: [], blocked: [] });
   for (const [index, event] of trace.entries()) {
     monitor.observe(event);
-    const due = passes.filter(({ from, to, stride }) => index > from && index < to && (index - from) % stride === 0);
-    if (due.length === 0) continue;
-    const found = new Set(monitor.verdicts().flatMap(({ evidence }) => evidence.map(violationKey)));
-    for (const { interval, to } of due) {
-      if (!found.has(violationKey(interval.piece))) Object.assign(interval, { after: index, upTo: to });
+    const dueSearches = searches.filter(
+      ({ from, to, stride }) => index > from && index < to && (index - from) % stride === 0,
+    );
+    if (dueSearches.length === 0) continue;
+    const reportedKeys = new Set(monitor.verdicts().flatMap(({ evidence }) => evidence.map(violationKey)));
+    for (const { interval, to } of dueSearches) {
+      if (!reportedKeys.has(violationKey(interval.piece))) Object.assign(interval, { after: index, upTo: to });
       else interval.upTo = Math.min(interval.upTo, index);
     }
   }
@@ -81,16 +88,18 @@ function violationKey({ code, step, args }: EvidenceItem): string {
     return JSON.stringify([args.group, args.event === '-' ? args.record : args.event]);
   if (code === 'rows-of-one-event' || code === 'marker-without-row' || code === 'row-without-marker')
     return JSON.stringify([code, args.table, args.event]);
-  const subject = args.fact ?? (args.copy === undefined && args.counter === undefined ? undefined : args.key);
-  return JSON.stringify(subject === undefined ? [code, step, args] : [code, subject]);
+  if (args.fact !== undefined) return JSON.stringify([code, args.fact]);
+  const isCopyOrCounter = args.copy !== undefined || args.counter !== undefined;
+  if (isCopyOrCounter && args.key !== undefined) return JSON.stringify([code, args.key]);
+  return JSON.stringify([code, step, args]);
 }
 
 /** Finds the last commit in the evidence's step, or the step's last outcome if the evidence concerns an outcome. */
-function causeInStep({ step, args }: EvidenceItem, trace: readonly TraceEvent[]): number {
+function findCauseInStep({ step, args }: EvidenceItem, trace: readonly TraceEvent[]): number {
   if (step === 0) return 0;
-  const began = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
-  const ended = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);
+  const stepStartIndex = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
+  const stepEndIndex = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);
   const cause = args.process === undefined ? 'rows-committed' : 'concluded';
-  const index = trace.findLastIndex(({ kind }, at) => at < ended && kind === cause);
-  return Math.max(index, began);
+  const index = trace.findLastIndex(({ kind }, at) => at < stepEndIndex && kind === cause);
+  return Math.max(index, stepStartIndex);
 }

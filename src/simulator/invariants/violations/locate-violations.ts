@@ -34,24 +34,25 @@ export function locateViolations(run: CheckedRun): readonly LocatedViolation[] {
 
 function computeLocations(run: CheckedRun): LocatedViolation[] {
   const { trace, branch } = run;
-  const end = trace.findLastIndex(({ kind }) => kind === 'step-ended');
-  const dated = run.invariants.flatMap(({ name, verdict, evidence: all }) => {
+  const lastStepEndIndex = trace.findLastIndex(({ kind }) => kind === 'step-ended');
+  const maxIndex = lastStepEndIndex < 0 ? trace.length - 1 : lastStepEndIndex;
+  const located = run.invariants.flatMap(({ name, verdict, evidence: pieces }) => {
     if (verdict !== 'violated') return [];
     const custom = branch.customInvariants.find((invariant) => invariant.name === name);
-    const indexes = custom ? locateByQueries(run, custom, all.length) : locateByReplay(run, name, all);
-    return all.map((evidence, number) => {
-      const index = Math.min(indexes[number] ?? end, end < 0 ? trace.length - 1 : end);
-      return { invariant: name, evidence, number, at: findSecondWriteFailure(evidence, index, trace) };
+    const indexes = custom ? locateByQueries(run, custom, pieces.length) : locateByReplay(run, name, pieces);
+    return pieces.map((evidence, evidenceIndex) => {
+      const index = Math.min(indexes[evidenceIndex] ?? lastStepEndIndex, maxIndex);
+      return { invariant: name, evidence, evidenceIndex, at: findSecondWriteFailure(evidence, index, trace) };
     });
   });
-  dated.sort((one, other) => one.at - other.at);
-  const subjects = findAffectedData(dated, run);
-  return dated.map(({ invariant, evidence, at }, index) => ({
+  located.sort((one, other) => one.at - other.at);
+  const affectedData = findAffectedData(located, run);
+  return located.map(({ invariant, evidence, at }, index) => ({
     invariant,
     evidence,
     step: stepAt(trace, at),
     at,
-    ...(subjects[index] ?? { rows: [], records: [], calls: [] }),
+    ...(affectedData[index] ?? { rows: [], records: [], calls: [] }),
   }));
 }
 

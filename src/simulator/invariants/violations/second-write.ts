@@ -32,29 +32,29 @@ export function findSecondWriteFailure(
   trace: readonly TraceEvent[],
 ): number {
   if (!partialWriteCodes.includes(code)) return index;
-  const next = trace.findIndex(({ kind }, at) => at >= index && (kind === 'operation' || kind === 'step-began'));
-  const write = trace[next];
+  const writeIndex = trace.findIndex(({ kind }, at) => at >= index && (kind === 'operation' || kind === 'step-began'));
+  const write = trace[writeIndex];
   if (write?.kind !== 'operation') return index;
   // Without a committed offset, only the consumer that just fetched the record can still process it.
   if (code === 'lost-behind-reset' && write.name !== 'fetch') return index;
   if (code === 'event-without-fact' && isRelay(write.actor, trace)) return index;
-  const isOtherWork = (event: TraceEvent) =>
-    event.kind === 'operation' &&
-    event.actor === write.actor &&
-    (event.unit !== write.unit ||
-      event.name === 'fetch' ||
-      (event.name === 'produce' && args.event !== undefined && event.subject !== args.event));
-  const start = trace.findLastIndex((event, at) => at <= next && isOtherWork(event));
-  if (trace.slice(start + 1, next).some((event) => isFailureOf(write, event))) return index;
-  const end = trace.findIndex((event, at) => at > next && (isOtherWork(event) || isFailureOf(write, event)));
-  const last = trace[end];
-  return last && !isOtherWork(last) ? end : index;
+  const isOtherWork = (event: TraceEvent) => {
+    if (event.kind !== 'operation' || event.actor !== write.actor) return false;
+    if (event.unit !== write.unit || event.name === 'fetch') return true;
+    return event.name === 'produce' && args.event !== undefined && event.subject !== args.event;
+  };
+  const previousWorkIndex = trace.findLastIndex((event, at) => at <= writeIndex && isOtherWork(event));
+  if (trace.slice(previousWorkIndex + 1, writeIndex).some((event) => isFailureOf(write, event))) return index;
+  const endIndex = trace.findIndex((event, at) => at > writeIndex && (isOtherWork(event) || isFailureOf(write, event)));
+  const endEvent = trace[endIndex];
+  return endEvent && !isOtherWork(endEvent) ? endIndex : index;
 }
 
 /** Whether the participant is a relay. A relay publishes existing rows, so it has no row left to write. */
-function isRelay(actor: string, [began]: readonly TraceEvent[]): boolean {
+function isRelay(actor: string, [firstEvent]: readonly TraceEvent[]): boolean {
   return (
-    began?.kind === 'world-began' && began.processes.some(({ name, program }) => name === actor && program === 'relay')
+    firstEvent?.kind === 'world-began' &&
+    firstEvent.processes.some(({ name, program }) => name === actor && program === 'relay')
   );
 }
 

@@ -10,7 +10,7 @@ import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.j
 import type { Evidence, EvidenceArgs } from '../invariant.js';
 import { rowText } from '../matches-built-in.js';
 import { isSettled } from '../transactions.js';
-import { lastQueryResult, namesTable } from './by-queries.js';
+import { lastQueryResult, mentionsTable } from './by-queries.js';
 import type { CheckedRun, InvariantQuery } from './checked-run.js';
 
 export interface AffectedData {
@@ -22,12 +22,13 @@ export interface AffectedData {
   readonly calls: readonly number[];
 }
 
-/** `number` is the index of the evidence in its verdict. */
 type LocatedEvidence = {
   readonly invariant: string;
   readonly evidence: Evidence;
+  /** The index of the event in the trace. */
   readonly at: number;
-  readonly number: number;
+  /** The index of the evidence in its verdict. */
+  readonly evidenceIndex: number;
 };
 
 /**
@@ -36,21 +37,24 @@ type LocatedEvidence = {
  */
 export function findAffectedData(located: readonly LocatedEvidence[], run: CheckedRun): AffectedData[] {
   const world = new WorldState();
-  let applied = 0;
+  let appliedCount = 0;
   return located.map((piece) => {
-    for (const event of run.trace.slice(applied, piece.at + 1)) world.apply(event);
-    applied = piece.at + 1;
+    for (const event of run.trace.slice(appliedCount, piece.at + 1)) world.apply(event);
+    appliedCount = piece.at + 1;
     const { args, shownArgs = args } = piece.evidence;
     const query = run.branch.customInvariants.find(({ name }) => name === piece.invariant);
     const spec = run.branch.dataInvariants.find(({ name }) => name === piece.invariant);
-    let found: ReturnType<typeof querySubjects> | null = null;
-    if (query) found = querySubjects(query, piece, run, world);
-    else if (spec) found = dataSubjects(spec, piece.evidence, world);
-    return { rows: [], records: [], calls: [], ...(found ?? eventSubjects(shownArgs, world)) };
+    let found: Partial<AffectedData> | null = null;
+    if (query) found = findDataOfQuery(query, piece, run, world);
+    else if (spec) found = findDataOfDataInvariant(spec, piece.evidence, world);
+    return { rows: [], records: [], calls: [], ...(found ?? findDataOfBuiltInEvidence(shownArgs, world)) };
   });
 }
 
-function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<AffectedData> {
+/** Captures the topic, partition and offset of a record name such as `orders-0@7`. */
+const recordNamePattern = /^(.*)-(\d+)@(\d+)$/;
+
+function findDataOfBuiltInEvidence(args: EvidenceArgs, world: WorldState): Partial<AffectedData> {
   const { event = '', table, record, effect, found, where, via } = args;
   if (effect !== undefined) return { calls: findCalls(effect, [event], world) };
   const rows = listTables(world)
@@ -63,29 +67,33 @@ function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<AffectedD
           : rowText(columns.map((column) => fields(column) ?? null)) === found,
       );
     });
-  const [, topic, partition, offset] = /^(.*)-(\d+)@(\d+)$/.exec(record ?? '') ?? [];
+  const [, topic, partition, offset] = recordNamePattern.exec(record ?? '') ?? [];
   if (topic !== undefined) return { rows, records: [{ topic, partition: Number(partition), offset: Number(offset) }] };
-  // An event that arrived out of order.
-  const isThere = ({ topic: name }: LogRecord) => (where ?? via) === name || world.groups.has(where ?? '');
-  return { rows, records: world.recordsOf(event).filter(isThere).slice(0, 1).map(recordLocation) };
+  // For an event that arrived out of order, `where` names a topic or a group, and `via` names a retry topic.
+  const isInNamedTopic = ({ topic: name }: LogRecord) => (where ?? via) === name || world.groups.has(where ?? '');
+  return { rows, records: world.recordsOf(event).filter(isInNamedTopic).slice(0, 1).map(recordLocation) };
 }
 
-function dataSubjects(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldState): Partial<AffectedData> {
+function findDataOfDataInvariant(
+  spec: DataInvariantSpec,
+  { code, args }: Evidence,
+  world: WorldState,
+): Partial<AffectedData> {
   const types = keyTypes(spec, world);
   // The evidence has one spelling of the key, and other rows or records may spell it differently.
-  const hasKey = (candidates: readonly FieldReader[], names: readonly string[]) => {
-    const printed = candidates.find((fields) => valuesText(fields, names) === (args.fact ?? args.key));
-    const key = printed && fieldsKey(printed, names, types);
+  const createKeyFilter = (candidates: readonly FieldReader[], names: readonly string[]) => {
+    const namedInEvidence = candidates.find((fields) => valuesText(fields, names) === (args.fact ?? args.key));
+    const key = namedInEvidence && fieldsKey(namedInEvidence, names, types);
     return (fields: FieldReader) => fieldsKey(fields, names, types) === key;
   };
   const rowsIn = (table: TableRef, names: readonly string[]) => {
     const candidates = readNamedRows(world, table).map(({ fields }) => fields);
-    return rowsWhere(table, world, hasKey(candidates, names));
+    return rowsWhere(table, world, createKeyFilter(candidates, names));
   };
   const recordsIn = (topic: string, names: readonly string[]) => {
     const all = (world.partitions.get(topic) ?? []).flatMap(({ records }) => records.map(({ record }) => record));
     const candidates = all.map(({ value }) => parseFields(value));
-    const matches = candidates.map(hasKey(candidates, names));
+    const matches = candidates.map(createKeyFilter(candidates, names));
     return all.filter((_, index) => matches[index]).map(recordLocation);
   };
   if (spec.kind === 'once-per-fact') {
@@ -111,31 +119,35 @@ function dataSubjects(spec: DataInvariantSpec, { code, args }: Evidence, world: 
  * Finds the table rows that match the query's result row on same-named columns. Falls back to the rows that the event
  * wrote.
  */
-function querySubjects(
+function findDataOfQuery(
   query: InvariantQuery,
-  { number, at }: LocatedEvidence,
+  { evidenceIndex, at }: LocatedEvidence,
   run: CheckedRun,
   world: WorldState,
 ): Partial<AffectedData> {
   const { columns = [], rows = [] } = lastQueryResult(query.name, run.trace) ?? {};
   const tables = listTables(world).filter(
-    ({ database, table }) => database === query.database && namesTable(query, table),
+    ({ database, table }) => database === query.database && mentionsTable(query, table),
   );
   const event = run.trace[at];
   const changes = event?.kind === 'rows-committed' ? event.changes : [];
-  const written = changes.flatMap(({ table, after }) =>
-    after && namesTable(query, table) ? [{ database: query.database, table, values: after }] : [],
+  const writtenRows = changes.flatMap(({ table, after }) =>
+    after && mentionsTable(query, table) ? [{ database: query.database, table, values: after }] : [],
   );
   const matching = tables.flatMap((ref) => {
-    const shared = columns.flatMap((name, index) => (ref.rows.info.columns.includes(name) ? [{ name, index }] : []));
-    const agrees = (fields: FieldReader) => shared.every(({ name, index }) => fields(name) === rows[number]?.[index]);
-    return shared.length === 0 ? [] : rowsWhere(ref, world, agrees);
+    const sharedColumns = columns.flatMap((name, index) =>
+      ref.rows.info.columns.includes(name) ? [{ name, index }] : [],
+    );
+    const matchesResultRow = (fields: FieldReader) =>
+      sharedColumns.every(({ name, index }) => fields(name) === rows[evidenceIndex]?.[index]);
+    return sharedColumns.length === 0 ? [] : rowsWhere(ref, world, matchesResultRow);
   });
-  const inWritten = matching.filter(({ table }) => written.some((row) => row.table === table));
-  const found = [inWritten, matching].find(({ length }) => length > 0) ?? written;
-  if (found.length > 0) return { rows: found };
+  const matchingInWrittenTables = matching.filter(({ table }) => writtenRows.some((row) => row.table === table));
+  if (matchingInWrittenTables.length > 0) return { rows: matchingInWrittenTables };
+  if (matching.length > 0) return { rows: matching };
+  if (writtenRows.length > 0) return { rows: writtenRows };
   // The query may name an event that has no row yet.
-  const values = (rows[number] ?? []).filter((value) => value !== null);
+  const values = (rows[evidenceIndex] ?? []).filter((value) => value !== null);
   return { records: values.flatMap((value) => world.recordsOf(value).slice(0, 1).map(recordLocation)) };
 }
 
