@@ -10,17 +10,18 @@ import type { Variation } from './variations.js';
  * committed its writes at that point, so these variations pause it inside each write instead.
  */
 export function autocommitVariations(scenario: Scenario, branch: number, run: Run): Variation[] {
-  const inTransaction = new Set<string>();
+  const sessionsInTransaction = new Set<string>();
   return groupBySteps(run.trace).flatMap((events) => {
     const { step, subject } = events.began;
     const variations: Variation[] = [];
     for (const { name, sql, ofProgram } of operationsSentByStep(events)) {
       if (!ofProgram || !sql) continue;
-      if (name === 'begin') inTransaction.add(ofProgram.session);
-      if (name === 'commit' || name === 'rollback') inTransaction.delete(ofProgram.session);
-      if (!inTransaction.has(ofProgram.session) && canDeferCommit(sql.text, scenario))
+      if (name === 'begin') sessionsInTransaction.add(ofProgram.session);
+      if (name === 'commit' || name === 'rollback') sessionsInTransaction.delete(ofProgram.session);
+      if (!sessionsInTransaction.has(ofProgram.session) && canDeferCommit(sql.text, scenario))
         variations.push({ branch, pausedWrite: { step, occurrence: variations.length + 1 } });
     }
-    return subject.until && subject.until !== 'idle' && isSqlOperation(subject.until) ? variations : [];
+    const pausesAtStatement = subject.until && subject.until !== 'idle' && isSqlOperation(subject.until);
+    return pausesAtStatement ? variations : [];
   });
 }

@@ -20,6 +20,16 @@ const bugsByEvidence = {
 /** The invariant used by the trials that allow no restart. */
 const trialInvariant = 'valid-events-stored';
 
+/** Bugs that store incorrect values as a side effect, so `wrong-values` is not reported beside them. */
+const causesOfWrongValues: readonly BugPatternKind[] = [
+  'offset-as-key',
+  'ticket-as-key',
+  'other-key',
+  'exits-on-invalid',
+  'accepts-invalid',
+  'overwrites-duplicate',
+];
+
 export type BugPatternKind = DeliveryBug | (typeof bugsByEvidence)[keyof typeof bugsByEvidence];
 
 export interface BugPattern {
@@ -36,33 +46,40 @@ interface CheckedRun {
 
 /** Returns the first occurrence of each kind of bug, in delivery order. */
 export function findBugPatterns({ trace, invariants = [] }: CheckedRun): BugPattern[] {
-  const mistakes = new Map<BugPatternKind, BugPattern>();
-  const latest = new Map<string, Delivery>();
+  const bugsByKind = new Map<BugPatternKind, BugPattern>();
+  const previousDeliveries = new Map<string, Delivery>();
   const deliveries = extractDeliveries(trace);
   for (const delivery of deliveries) {
-    const kind = detectBug(delivery, latest.get(delivery.process));
-    latest.set(delivery.process, delivery);
-    if (kind && !mistakes.has(kind)) mistakes.set(kind, { kind, process: delivery.process, step: delivery.step });
+    const kind = detectBug(delivery, previousDeliveries.get(delivery.process));
+    previousDeliveries.set(delivery.process, delivery);
+    if (kind && !bugsByKind.has(kind)) bugsByKind.set(kind, { kind, process: delivery.process, step: delivery.step });
   }
   // These are symptoms of most other bugs.
-  for (const kind of ['nothing-stored', 'other-duplicate-test'] as const) if (mistakes.size > 1) mistakes.delete(kind);
-  const found = [...mistakes.values()];
-  const [shown] = bugsFromInvariants(invariants, deliveries);
-  // An incorrect value is a separate bug, unless that value is the key or the record is invalid.
-  const isSeparate = shown?.kind === 'wrong-values' && !found.some(({ kind }) => /key$|invalid|overwrites/.test(kind));
-  return shown && (found.length === 0 || isSeparate) ? [shown, ...found] : found;
+  for (const kind of ['nothing-stored', 'other-duplicate-test'] as const)
+    if (bugsByKind.size > 1) bugsByKind.delete(kind);
+  const fromDeliveries = [...bugsByKind.values()];
+  const [fromInvariants] = bugsFromInvariants(invariants, deliveries);
+  if (!fromInvariants) return fromDeliveries;
+  const isSeparate =
+    fromInvariants.kind === 'wrong-values' && !fromDeliveries.some(({ kind }) => causesOfWrongValues.includes(kind));
+  return fromDeliveries.length === 0 || isSeparate ? [fromInvariants, ...fromDeliveries] : fromDeliveries;
 }
 
 function bugsFromInvariants(invariants: readonly CheckedInvariant[], deliveries: readonly Delivery[]): BugPattern[] {
   const evidence = invariants.flatMap((invariant) =>
     invariant.verdict === 'violated' && !invariant.announced ? invariant.evidence : [],
   );
-  const named = Object.entries(bugsByEvidence).flatMap(([code, kind]) => {
-    const { step, args } = evidence.find((candidate) => candidate.code === code) ?? {};
-    const process = args?.process ?? deliveries.findLast((delivery) => delivery.step <= (step ?? 0))?.process;
-    return step === undefined || process === undefined ? [] : { kind, process, step };
+  const patterns = Object.entries(bugsByEvidence).flatMap(([code, kind]) => {
+    const piece = evidence.find((candidate) => candidate.code === code);
+    if (!piece) return [];
+    const { step, args } = piece;
+    const process = args.process ?? deliveries.findLast((delivery) => delivery.step <= step)?.process;
+    return process === undefined ? [] : { kind, process, step };
   });
-  const stuck = deliveries.findLast(({ outcome, isInvalid }) => outcome === 'unknown' && !isInvalid);
-  const isStuck = stuck && invariants.some(({ name, verdict }) => name === trialInvariant && verdict === 'violated');
-  return isStuck ? [...named, { kind: 'never-stored', process: stuck.process, step: stuck.step }] : named;
+  const stuckDelivery = deliveries.findLast(({ outcome, isInvalid }) => outcome === 'unknown' && !isInvalid);
+  const isStuck =
+    stuckDelivery && invariants.some(({ name, verdict }) => name === trialInvariant && verdict === 'violated');
+  return isStuck
+    ? [...patterns, { kind: 'never-stored', process: stuckDelivery.process, step: stuckDelivery.step }]
+    : patterns;
 }

@@ -19,7 +19,8 @@ export interface Delivery {
   /** The last trace event of each SQL statement, in the order of sending. */
   readonly statements: OperationDone[];
   /** The statements that an external handler sent after reporting its outcome and before its next record. */
-  readonly afterAnswer: OperationDone[];
+  readonly statementsAfterAnswer: OperationDone[];
+  /** The rows that each commit inserted. */
   readonly commits: (readonly StoredRow[])[];
   /** Whether the delivery committed different values for an existing `effect` row. */
   changesRow: boolean;
@@ -73,12 +74,12 @@ type IgnoredKind =
 
 /** Extracts the deliveries to `history` processes from a trace, in fetch order. */
 export function extractDeliveries(trace: readonly TraceEvent[]): Delivery[] {
-  const world = trace.find((event) => event.kind === 'world-began');
+  const worldStart = trace.find((event) => event.kind === 'world-began');
   const consumers = new Map(
-    world?.processes.filter((process) => process.program === 'history').map((process) => [process.name, process]),
+    worldStart?.processes.filter((process) => process.program === 'history').map((process) => [process.name, process]),
   );
   const deliveries: Delivery[] = [];
-  const current = new Map<string, Delivery>();
+  const currentDeliveries = new Map<string, Delivery>();
   const records = new Map<string, LogRecord>();
   const hasTickets = trace.some(
     (event) => event.kind === 'record-appended' && isTicketEvent(event.record.value, event.event),
@@ -88,16 +89,16 @@ export function extractDeliveries(trace: readonly TraceEvent[]): Delivery[] {
     rowCounts.get(`${consumers.get(process)?.database} ${event}`) ?? 0;
   let step = 0;
   // Committed rows precede the event of the statement that committed them.
-  let committed: readonly StoredRow[] = [];
+  let committedRows: readonly StoredRow[] = [];
   for (const event of trace) {
     if (event.kind === 'step-began') {
       step = event.step;
-      committed = [];
+      committedRows = [];
     } else if (event.kind === 'record-appended') {
       records.set(recordName(event.record), event.record);
     } else if (event.kind === 'rows-committed') {
-      committed = changedRows(event, world?.databases ?? []);
-      for (const row of committed.filter(({ role, change }) => role === 'effect' && change === 'insert')) {
+      committedRows = changedRows(event, worldStart?.databases ?? []);
+      for (const row of committedRows.filter(({ role, change }) => role === 'effect' && change === 'insert')) {
         const key = `${row.database} ${row.event}`;
         rowCounts.set(key, (rowCounts.get(key) ?? 0) + 1);
       }
@@ -110,16 +111,16 @@ export function extractDeliveries(trace: readonly TraceEvent[]): Delivery[] {
         const wasStored = rowCount(process, record) > 0;
         const delivery = { process, record, key, isInvalid, wasStored, step, ...emptyDeliveryFields() };
         deliveries.push(delivery);
-        current.set(process, delivery);
+        currentDeliveries.set(process, delivery);
       }
-      const delivery = current.get(process);
-      if (delivery && isSqlOperation(event.name)) addStatement(delivery, event, committed, step);
-      committed = [];
+      const delivery = currentDeliveries.get(process);
+      if (delivery && isSqlOperation(event.name)) addStatement(delivery, event, committedRows, step);
+      committedRows = [];
     } else if (event.kind === 'program-failed' && event.problem.kind === 'exited') {
-      Object.assign(current.get(event.process) ?? {}, { hasExited: true });
+      Object.assign(currentDeliveries.get(event.process) ?? {}, { hasExited: true });
     } else if (event.kind === 'concluded') {
       const storedRows = rowCount(event.process, event.record);
-      Object.assign(current.get(event.process) ?? {}, { step, outcome: event.outcome, storedRows });
+      Object.assign(currentDeliveries.get(event.process) ?? {}, { step, outcome: event.outcome, storedRows });
     } else event.kind satisfies IgnoredKind;
   }
   return deliveries;
@@ -128,7 +129,7 @@ export function extractDeliveries(trace: readonly TraceEvent[]): Delivery[] {
 function emptyDeliveryFields() {
   return {
     statements: [],
-    afterAnswer: [],
+    statementsAfterAnswer: [],
     commits: [],
     changesRow: false,
     deletesRow: false,
@@ -139,24 +140,37 @@ function emptyDeliveryFields() {
 
 function isTicketEvent(value: string | null, event: string | null): boolean {
   try {
-    return /\d/.test(decodeHistoryEvent(value, event ?? undefined).changedAt);
+    const { changedAt } = decodeHistoryEvent(value, event ?? undefined);
+    // The decoder accepts any text as a timestamp, so require at least a digit.
+    return /\d/.test(changedAt);
   } catch {
     return false;
   }
 }
 
-function addStatement(delivery: Delivery, event: OperationDone, committed: readonly StoredRow[], step: number): void {
-  if (delivery.outcome !== null) return void delivery.afterAnswer.push(event);
+function addStatement(
+  delivery: Delivery,
+  event: OperationDone,
+  committedRows: readonly StoredRow[],
+  step: number,
+): void {
+  if (delivery.outcome !== null) {
+    delivery.statementsAfterAnswer.push(event);
+    return;
+  }
   const index = delivery.statements.findIndex(({ id }) => id === event.id);
   // A request from before a crash can arrive during the next delivery.
   if (index < 0 && event.arrived) return;
-  delivery.statements[index < 0 ? delivery.statements.length : index] = event;
+  if (index < 0) delivery.statements.push(event);
+  else delivery.statements[index] = event;
   delivery.step = step;
-  const effects = (wanted: StoredRow['change']) =>
-    committed.filter((row) => row.role === 'effect' && row.change === wanted);
-  delivery.changesRow ||= effects('update').length > 0;
-  delivery.deletesRow ||= effects('delete').some(({ event }) => !effects('insert').some((row) => row.event === event));
-  const inserted = committed.filter(({ change }) => change === 'insert');
+  const effectRows = (changeKind: StoredRow['change']) =>
+    committedRows.filter((row) => row.role === 'effect' && row.change === changeKind);
+  delivery.changesRow ||= effectRows('update').length > 0;
+  delivery.deletesRow ||= effectRows('delete').some(
+    ({ event }) => !effectRows('insert').some((row) => row.event === event),
+  );
+  const inserted = committedRows.filter(({ change }) => change === 'insert');
   if (inserted.length > 0) delivery.commits.push(inserted);
 }
 

@@ -37,8 +37,11 @@ export type DeliveryBug =
 
 type Detection = DeliveryBug | null;
 
+const constraintViolationClass = '23';
 const uniqueViolation = '23505';
 const foreignKeyViolation = '23503';
+
+const stringLiteralPattern = /'([^']*)'/g;
 
 /** Root causes are listed before their symptoms, because only the first match is reported for a delivery. */
 const detectors = [
@@ -69,29 +72,31 @@ function detectMishandledInvalid({ statements, commits, outcome, hasExited }: De
 }
 
 function breaksOtherConstraint({ error }: OperationDone): boolean {
-  return error?.code.startsWith('23') === true && error.code !== uniqueViolation;
+  return error?.code.startsWith(constraintViolationClass) === true && error.code !== uniqueViolation;
 }
 
 function detectWrongKey({ record, key, statements, commits }: Delivery): Detection {
   const markers = commits.flat().filter(({ role }) => role === 'marker');
-  const stored = markers.map(({ event }) => event ?? '');
-  const sent = statements.flatMap((statement) => (statement.name === 'tryInbox' ? statementValues(statement) : []));
+  const storedIds = markers.map(({ event }) => event ?? '');
+  const sentValues = statements.flatMap((statement) =>
+    statement.name === 'tryInbox' ? statementValues(statement) : [],
+  );
   const event = record.event ?? '';
   // A statement may extract the id from a longer value, such as the whole JSON.
-  const isRight =
-    stored.length > 0
+  const usesEventId =
+    storedIds.length > 0
       ? markers.some((row) => isSameValue(row.eventType, row.event ?? '', event))
-      : sent.some((value) => value.includes(event));
-  const used = stored.length > 0 ? stored : sent;
-  if (isRight || used.length === 0) return null;
-  if (key && used.includes(key)) return 'ticket-as-key';
+      : sentValues.some((value) => value.includes(event));
+  const usedKeys = storedIds.length > 0 ? storedIds : sentValues;
+  if (usesEventId || usedKeys.length === 0) return null;
+  if (key && usedKeys.includes(key)) return 'ticket-as-key';
   const endsWithOffset = new RegExp(`(^|[^a-z0-9])${record.offset}$`, 'i');
-  return used.some((value) => endsWithOffset.test(value)) ? 'offset-as-key' : 'other-key';
+  return usedKeys.some((value) => endsWithOffset.test(value)) ? 'offset-as-key' : 'other-key';
 }
 
 /** Returns a statement's parameters and string literals, because some drivers inline the parameters. */
 function statementValues({ sql }: OperationDone): string[] {
-  const literals = [...(sql?.text ?? '').matchAll(/'([^']*)'/g)].map(([, value]) => value);
+  const literals = [...(sql?.text ?? '').matchAll(stringLiteralPattern)].map(([, value]) => value);
   return [...(sql?.values ?? []), ...literals].filter((value) => value != null);
 }
 
@@ -102,51 +107,57 @@ function statementValues({ sql }: OperationDone): string[] {
 function detectWrongConnection({ statements }: Delivery): Detection {
   const sessionsOf = (...names: string[]) =>
     new Set(statements.flatMap(({ name, ofProgram }) => (ofProgram && names.includes(name) ? ofProgram.session : [])));
-  const writers = sessionsOf('tryInbox', 'saveHistory');
-  const started = sessionsOf('begin');
+  const writingSessions = sessionsOf('tryInbox', 'saveHistory');
+  const transactionSessions = sessionsOf('begin');
   // A single statement needs no transaction.
-  const needsBoth = sessionsOf('saveHistory').size > 0 && started.size > 0;
-  return writers.size > 1 || (needsBoth && [...writers].some((writer) => !started.has(writer)))
-    ? 'other-connection'
-    : null;
+  const needsTransaction = sessionsOf('saveHistory').size > 0 && transactionSessions.size > 0;
+  const writesOutsideTransaction =
+    needsTransaction && [...writingSessions].some((writer) => !transactionSessions.has(writer));
+  return writingSessions.size > 1 || writesOutsideTransaction ? 'other-connection' : null;
 }
 
 function detectTransactionBug({ statements, commits, outcome, wasStored }: Delivery): Detection {
-  const [first = []] = commits.filter((rows) => rows.length > 0);
-  const commitsOnly = (role: string) => first.length > 0 && first.every((row) => row.role === role);
+  const [firstCommit = []] = commits.filter((rows) => rows.length > 0);
+  const firstCommitHasOnly = (role: string) => firstCommit.length > 0 && firstCommit.every((row) => row.role === role);
   const save = statements.find(({ name }) => name === 'saveHistory');
   const marker = statements.find(({ name }) => name === 'tryInbox');
   const commit = statements.find(({ name, ofProgram }) => name === 'commit' && !ofProgram?.isPassive);
-  if (commitsOnly('marker') && save && hasFailed(save) && commit && commit.id > save.id) return 'commit-after-error';
-  const isCutShort = outcome === null || outcome === 'unknown';
-  if (commitsOnly('marker') && (save ? commits.length > 1 || hasFailed(save) || isCutShort : isCutShort))
-    return 'two-transactions';
-  if (marker) return commitsOnly('effect') && !wasStored && save && save.id < marker.id ? 'row-before-marker' : null;
-  return commitsOnly('effect') || save?.error?.code === foreignKeyViolation ? 'no-inbox' : null;
+  if (firstCommitHasOnly('marker')) {
+    const hasSaveFailed = save !== undefined && hasFailed(save);
+    if (hasSaveFailed && commit && commit.id > save.id) return 'commit-after-error';
+    const isCutShort = outcome === null || outcome === 'unknown';
+    const isSavedSeparately = save !== undefined && commits.length > 1;
+    if (isCutShort || hasSaveFailed || isSavedSeparately) return 'two-transactions';
+  }
+  if (marker) {
+    const isSavedFirst = save !== undefined && save.id < marker.id;
+    return firstCommitHasOnly('effect') && !wasStored && isSavedFirst ? 'row-before-marker' : null;
+  }
+  return firstCommitHasOnly('effect') || save?.error?.code === foreignKeyViolation ? 'no-inbox' : null;
 }
 
 function detectMishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Detection {
   const marker = statements.findLast(({ name }) => name === 'tryInbox');
   if (!marker) return null;
   const failure = statements.findLast((statement) => hasFailed(statement) && statement.name !== 'rollback');
-  const hitsKey = outcome === 'unknown' && failure?.error?.code === uniqueViolation && failure.fault === null;
+  const hitsUniqueKey = outcome === 'unknown' && failure?.error?.code === uniqueViolation && failure.fault === null;
   const addsSecondRow = storedRows > 1 && commits.length > 0;
   const text = marker.sql?.text ?? '';
-  const looksFirst =
+  const checksBeforeInsert =
     /\bnot\s+exists\b/i.test(text) ||
     statements.some(({ id, name, sql }) => id < marker.id && name === 'sql' && /\bfrom\b/i.test(sql?.text ?? ''));
-  if (looksFirst && (hitsKey || addsSecondRow)) return 'select-then-insert';
-  if (hitsKey) return failure === marker ? 'duplicate-is-error' : 'saves-duplicate';
-  const isEmpty = marker.result?.kind === 'sql' && parseRowCount(marker.result.tag) === 0;
-  return isEmpty && outcome === 'unknown' && !statements.some(hasFailed) ? 'no-rows-is-error' : null;
+  if (checksBeforeInsert && (hitsUniqueKey || addsSecondRow)) return 'select-then-insert';
+  if (hitsUniqueKey) return failure === marker ? 'duplicate-is-error' : 'saves-duplicate';
+  const insertedNoRow = marker.result?.kind === 'sql' && parseRowCount(marker.result.tag) === 0;
+  return insertedNoRow && outcome === 'unknown' && !statements.some(hasFailed) ? 'no-rows-is-error' : null;
 }
 
 function detectIgnoredFailure({ statements, outcome, storedRows }: Delivery): Detection {
   if (outcome === null || !isApplied(outcome)) return null;
   const failures = statements.filter((statement) => hasFailed(statement) && statement.name !== 'rollback');
-  const last = statements.findLast(({ name }) => name !== 'rollback');
+  const lastStatement = statements.findLast(({ name }) => name !== 'rollback');
   if (outcome === 'applied' && failures.length > 0 && failures.every(({ name }) => name === 'commit')) {
-    if (storedRows === 0 || last === failures.at(-1)) return 'applied-after-failed-commit';
+    if (storedRows === 0 || lastStatement === failures.at(-1)) return 'applied-after-failed-commit';
   }
   if (storedRows > 0 || failures.length === 0) return null;
   return outcome === 'already-applied' && failures.some(breaksOtherConstraint) ? 'any-constraint' : 'swallowed-error';
@@ -166,33 +177,36 @@ function detectRepeatedWork({
   // A concurrent consumer may have stored the event during this delivery.
   const isDuplicate = wasStored || (storedRows > 0 && commits.length === 0);
   if (!isDuplicate || outcome !== 'applied') return null;
-  const hasAsked = statements.findLast(({ name }) => name === 'tryInbox')?.client !== 'error';
-  const ignoresFault = statements.some(({ fault }) => fault !== null) && (wasStored || !hasAsked);
+  const hasMarkerInsertFailed = statements.findLast(({ name }) => name === 'tryInbox')?.client === 'error';
+  const ignoresFault = statements.some(({ fault }) => fault !== null) && (wasStored || hasMarkerInsertFailed);
   return ignoresFault ? 'swallowed-error' : 'applied-for-duplicate';
 }
 
-function detectOpenTransaction({ statements, afterAnswer, outcome }: Delivery): Detection {
-  const begin = statements.findLastIndex((statement) => statement.name === 'begin' && !hasFailed(statement));
-  const ends = ({ name, client, error }: OperationDone) =>
-    name === 'commit' || name === 'rollback' || client === 'no-reply' || closesSession(error?.code ?? '');
-  const commitsLater = afterAnswer.some(({ name, ofProgram }) => name === 'commit' && !ofProgram?.isPassive);
+function detectOpenTransaction({ statements, statementsAfterAnswer, outcome }: Delivery): Detection {
+  const beginIndex = statements.findLastIndex((statement) => statement.name === 'begin' && !hasFailed(statement));
+  const endsTransaction = (statement: OperationDone) =>
+    statement.name === 'commit' || statement.name === 'rollback' || losesConnection(statement);
+  const commitsLater = statementsAfterAnswer.some(({ name, ofProgram }) => name === 'commit' && !ofProgram?.isPassive);
   if (outcome === 'applied' && commitsLater) return 'answer-before-commit';
-  const staysOpen = begin >= 0 && ![...statements.slice(begin), ...afterAnswer].some(ends);
+  const staysOpen =
+    beginIndex >= 0 && ![...statements.slice(beginIndex), ...statementsAfterAnswer].some(endsTransaction);
   return outcome !== null && staysOpen ? 'transaction-left-open' : null;
 }
 
 function detectNoRecovery({ statements, outcome, hasExited }: Delivery, previous?: Delivery): Detection {
   if (hasExited && statements.some(hasFailed)) return 'exits-on-error';
-  const followsLoss = previous?.statements.some(
-    ({ client, error }) => client === 'no-reply' || closesSession(error?.code ?? ''),
-  );
-  return followsLoss && outcome === 'unknown' && statements.length === 0 ? 'no-reconnect' : null;
+  const followsConnectionLoss = previous?.statements.some(losesConnection);
+  return followsConnectionLoss && outcome === 'unknown' && statements.length === 0 ? 'no-reconnect' : null;
 }
 
 function detectNothingStored({ outcome, storedRows, statements }: Delivery): Detection {
   if (storedRows > 0 || outcome === null || !isApplied(outcome)) return null;
   if (outcome === 'applied') return 'nothing-stored';
   return statements.length === 0 ? 'memory-decides' : 'other-duplicate-test';
+}
+
+function losesConnection({ client, error }: OperationDone): boolean {
+  return client === 'no-reply' || closesSession(error?.code ?? '');
 }
 
 function hasFailed({ client }: OperationDone): boolean {

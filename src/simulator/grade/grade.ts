@@ -29,7 +29,7 @@ export interface LessonGrade {
   readonly failure: Failure | null;
   /** The bugs found in the failing schedule, or in any schedule if none failed. */
   readonly mistakes: readonly BugPatternKind[];
-  /** For a passed lesson, the variation in which each of `mistakes` first appears. */
+  /** For a passed lesson, the variation in which each of `bugs` first appears. */
   readonly seenIn?: readonly Variation[];
   readonly schedules: number;
   /** Why some rows were not compared with those of the built-in variant. */
@@ -63,7 +63,7 @@ export interface GradeOptions {
   /** Whether the program has already answered in another lesson. */
   readonly hasStarted?: boolean;
   /** Called before each schedule. `planned` grows as the runs reveal which statements the program sends. */
-  readonly onSchedule?: (executed: number, planned: number) => void;
+  readonly onSchedule?: (unchangedRuns: number, planned: number) => void;
 }
 
 /** Runs a lesson with `program` as its consumers, and stops at the first failure. Errors from `runBranch` propagate. */
@@ -74,45 +74,54 @@ export async function gradeLesson(
   options: GradeOptions = {},
 ): Promise<LessonGrade> {
   const { kind = 'lesson', hasStarted, onSchedule } = options;
-  const replaced = lesson.processes.filter((process) => process.program === replacedProgram(lesson.processes));
-  const own = withExternalHandlers(lesson, new Map(replaced.map(({ name }) => [name, program])));
-  const written = lesson.branches.map((_, branch): Variation => ({ branch }));
-  const keyless = written.filter(({ branch }) => kind === 'lesson' && usesKeylessTables(lesson, branch));
-  const queue = written.filter((variation) => !keyless.includes(variation));
-  const seen = new Map<BugPatternKind, Variation>();
-  const executed: Pick<Failure, 'variation' | 'run'>[] = [];
-  const summary = () => ({ schedules, ...notComparedIn(executed) });
+  const replacedProcesses = lesson.processes.filter((process) => process.program === replacedProgram(lesson.processes));
+  const withHandler = withExternalHandlers(lesson, new Map(replacedProcesses.map(({ name }) => [name, program])));
+  const unchangedVariations = lesson.branches.map((_, branch): Variation => ({ branch }));
+  const keylessVariations = unchangedVariations.filter(
+    ({ branch }) => kind === 'lesson' && usesKeylessTables(lesson, branch),
+  );
+  const queue = unchangedVariations.filter((variation) => !keylessVariations.includes(variation));
+  const firstVariationByBug = new Map<BugPatternKind, Variation>();
+  const unchangedRuns: Pick<Failure, 'variation' | 'run'>[] = [];
   let schedules = 0;
+  const summary = () => ({ schedules, ...findNotCompared(unchangedRuns) });
   for (let variation = queue.shift(); variation; variation = queue.shift()) {
     onSchedule?.(schedules, schedules + queue.length + 1);
-    const run = await runVariation(own, variation, server);
+    const run = await runVariation(withHandler, variation, server);
     schedules++;
-    const failure = await findFailure(own, variation, run, server);
-    const mistakes = findBugPatterns({ trace: run.trace, invariants: failure?.violated ?? [] }).map(
+    const failure = await findFailure(withHandler, variation, run, server);
+    const bugs = findBugPatterns({ trace: run.trace, invariants: failure?.violated ?? [] }).map(
       (pattern) => pattern.kind,
     );
-    if (isAsWritten(variation)) executed.push({ variation, run });
-    if (failure?.kind === 'stopped') return { failure, mistakes, ...summary() };
-    if (failure?.kind === 'program' && !hasStarted && schedules === 1 && failsAtOnce(run))
+    if (isAsWritten(variation)) unchangedRuns.push({ variation, run });
+    if (failure?.kind === 'stopped') return { failure, mistakes: bugs, ...summary() };
+    const isFirstRun = !hasStarted && schedules === 1;
+    if (failure?.kind === 'program' && isFirstRun && failsAtOnce(run))
       return { failure: { ...failure, kind: 'no-start' }, mistakes: [], schedules };
     if (failure) {
-      const again = await runVariation(own, variation, server);
-      const divergence = summarizeResult(again) === summarizeResult(run) ? null : findRunDivergence(run, again);
-      return { failure: { ...failure, divergence }, mistakes, ...summary() };
+      const secondRun = await runVariation(withHandler, variation, server);
+      const divergence = summarizeResult(secondRun) === summarizeResult(run) ? null : findRunDivergence(run, secondRun);
+      return { failure: { ...failure, divergence }, mistakes: bugs, ...summary() };
     }
-    for (const bug of mistakes) if (!seen.has(bug)) seen.set(bug, variation);
+    for (const bug of bugs) if (!firstVariationByBug.has(bug)) firstVariationByBug.set(bug, variation);
     if (kind === 'trial') queue.push(...retryVariations(variation, run));
     if (!isAsWritten(variation)) continue;
     // A correct program relies on the unique key, so only one that relies on a SELECT is tested without that key.
-    if (seen.has('select-then-insert')) queue.unshift(...keyless.splice(0));
+    if (firstVariationByBug.has('select-then-insert')) queue.unshift(...keylessVariations.splice(0));
     queue.push(...planVariations(lesson, variation.branch, run, options));
   }
-  const notChecked = kind === 'file' && !executed.some(({ run }) => wasExercised(run)) ? executed[0] : undefined;
+  const notChecked =
+    kind === 'file' && !unchangedRuns.some(({ run }) => wasExercised(run)) ? unchangedRuns[0] : undefined;
   const failure = notChecked ? ({ kind: 'not-judged', ...notChecked, violated: [] } as const) : null;
   // A pool may return a broken connection once. It is a bug only if the program never recovers, and a trial catches
   // that.
-  seen.delete('no-reconnect');
-  return { failure, mistakes: [...seen.keys()], ...(seen.size > 0 && { seenIn: [...seen.values()] }), ...summary() };
+  firstVariationByBug.delete('no-reconnect');
+  return {
+    failure,
+    mistakes: [...firstVariationByBug.keys()],
+    ...(firstVariationByBug.size > 0 && { seenIn: [...firstVariationByBug.values()] }),
+    ...summary(),
+  };
 }
 
 function planVariations(lesson: Scenario, branch: number, run: Run, options: GradeOptions): Variation[] {
@@ -132,7 +141,7 @@ function runVariation(scenario: Scenario, variation: Variation, server: Database
 }
 
 async function findFailure(
-  own: Scenario,
+  withHandler: Scenario,
   variation: Variation,
   run: Run,
   server: DatabaseServer,
@@ -140,11 +149,11 @@ async function findFailure(
   const [stop] = eventsOf(run.trace, 'run-stopped');
   if (stop) return { kind: stop.why === 'program' ? 'program' : 'stopped', variation, run, violated: [] };
   if (violatedInvariants(run).length === 0) return null;
-  const reference = canBuiltInRun(run.invariants) ? await runReference(own, variation, server) : null;
+  const reference = canBuiltInRun(run.invariants) ? await runReference(withHandler, variation, server) : null;
   if (reference?.trace.some(({ kind }) => kind === 'run-stopped'))
     return { kind: 'stopped', variation, run: reference, violated: [] };
-  const unavoidable = reference ? violatedInvariants(reference).map(({ name }) => name) : [];
-  const violated = violatedInvariants(run).filter(({ name }) => !unavoidable.includes(name));
+  const violatedByBuiltIn = reference ? violatedInvariants(reference).map(({ name }) => name) : [];
+  const violated = violatedInvariants(run).filter(({ name }) => !violatedByBuiltIn.includes(name));
   return violated.length > 0 ? { kind: 'violation', variation, run, violated } : null;
 }
 
@@ -152,9 +161,9 @@ async function findFailure(
  * Runs the variation with the built-in consumer. If that consumer never sends the statement with the added fault, the
  * fault moves to its BEGIN. Returns null if the database engine rejects the steps with that consumer.
  */
-async function runReference(own: Scenario, variation: Variation, server: DatabaseServer): Promise<Run | null> {
+async function runReference(withHandler: Scenario, variation: Variation, server: DatabaseServer): Promise<Run | null> {
   const { added } = variation;
-  const scenario = withBuiltInHandlers(own);
+  const scenario = withBuiltInHandlers(withHandler);
   try {
     const run = await runVariation(scenario, variation.pausedWrite ? { branch: variation.branch } : variation, server);
     const isUnfired = eventsOf(run.trace, 'fault-unfired').some(
@@ -176,10 +185,10 @@ function violatedInvariants({ invariants }: Run): CheckedInvariant[] {
   return invariants.filter(({ verdict }) => verdict === 'violated');
 }
 
-function notComparedIn(executed: readonly Pick<Failure, 'run'>[]): Pick<LessonGrade, 'notCompared'> {
-  const notCompared = executed
+function findNotCompared(unchangedRuns: readonly Pick<Failure, 'run'>[]): Pick<LessonGrade, 'notCompared'> {
+  const notCompared = unchangedRuns
     .flatMap(({ run }) => run.invariants)
-    .find((it) => it.name === matchesBuiltIn && it.reason);
+    .find(({ name, reason }) => name === matchesBuiltIn && reason);
   return notCompared ? { notCompared } : {};
 }
 

@@ -15,14 +15,21 @@ export interface RunDivergence {
  * cause.
  */
 export function findRunDivergence(first: Run, second: Run): RunDivergence | null {
-  for (const withValues of [false, true]) {
-    const [one = [], other = []] = [first, second].map(({ trace }) =>
-      groupBySteps(trace).map(({ events }) => events.flatMap((event) => describeAction(event, withValues) ?? [])),
-    );
-    for (const [index, actions] of one.entries()) {
-      const others = other[index] ?? [];
-      const at = [...actions, undefined].findIndex((action, index) => action !== others[index]);
-      if (at >= 0) return { step: index + 1, first: actions[at] ?? null, second: others[at] ?? null };
+  return (
+    findFirstDifference(first, second, { withValues: false }) ??
+    findFirstDifference(first, second, { withValues: true })
+  );
+}
+
+function findFirstDifference(first: Run, second: Run, { withValues }: { withValues: boolean }): RunDivergence | null {
+  const listActionsByStep = ({ trace }: Run) =>
+    groupBySteps(trace).map(({ events }) => events.flatMap((event) => describeAction(event, withValues) ?? []));
+  const secondActionsByStep = listActionsByStep(second);
+  for (const [stepIndex, firstActions] of listActionsByStep(first).entries()) {
+    const secondActions = secondActionsByStep[stepIndex] ?? [];
+    for (let index = 0; index < Math.max(firstActions.length, secondActions.length); index++) {
+      if (firstActions[index] === secondActions[index]) continue;
+      return { step: stepIndex + 1, first: firstActions[index] ?? null, second: secondActions[index] ?? null };
     }
   }
   return null;

@@ -38,13 +38,14 @@ interface FaultPoint extends OperationOccurrence {
 /** Out of memory, which can hit any statement. */
 const serverError: Fault = { kind: 'error', code: '53200' };
 
-/**
- * Errors that a program may confuse with a duplicate or retry incorrectly: a serialization failure and a lock timeout.
- */
+const serializationFailure = '40001';
+const lockTimeout = '55P03';
+
+/** Errors that a program may confuse with a duplicate or retry incorrectly. */
 const specialErrors: Readonly<Partial<Record<Operation, readonly string[]>>> = {
-  tryInbox: ['40001', '55P03'],
-  saveHistory: ['40001'],
-  commit: ['40001'],
+  tryInbox: [serializationFailure, lockTimeout],
+  saveHistory: [serializationFailure],
+  commit: [serializationFailure],
 };
 
 export function runsProcess({ steps }: BranchSpec, name: string): boolean {
@@ -80,22 +81,22 @@ export function variationToSchedule(branch: BranchSpec, variation: Variation): S
 /** Returns variations that catch bugs the unmodified branch would miss. `run` is the program's run of that branch. */
 export function extraVariations(branch: number, run: Run): Variation[] {
   const faultPoints = findFaultPoints(run).filter(({ operation }) => isSqlOperation(operation));
-  // Without COMMIT, the statement that writes is the one that commits.
-  const moved = run.branch.steps.flatMap(({ faults }, index) => {
-    const sent = faultPoints.filter(({ step }) => step === index + 1);
+  // If the program sends no COMMIT, move the lesson's COMMIT fault to the autocommit statement that writes.
+  const movedCommitFaults = run.branch.steps.flatMap(({ faults }, index) => {
+    const stepPoints = faultPoints.filter(({ step }) => step === index + 1);
     const planned = faults.find(({ operation }) => operation === 'commit')?.fault;
-    const last = sent.findLast(({ operation }) => operation !== 'sql') ?? sent.at(-1);
-    if (!planned || !last || sent.some(({ fault }) => fault !== null)) return [];
-    return 'connection' in planned ? [] : [{ ...last, fault: planned }];
+    const lastPoint = stepPoints.findLast(({ operation }) => operation !== 'sql') ?? stepPoints.at(-1);
+    if (!planned || !lastPoint || stepPoints.some(({ fault }) => fault !== null)) return [];
+    return 'connection' in planned ? [] : [{ ...lastPoint, fault: planned }];
   });
   // The database failure lesson injects no error into COMMIT or a query. Add those errors to its timeout branch, which
   // sends both.
   const timeoutStep = run.branch.steps.findIndex(({ faults }) => faults.some(({ fault }) => 'connection' in fault)) + 1;
-  const refused = faultPoints
+  const serverErrorFaults = faultPoints
     .filter(({ step, operation }) => step === timeoutStep && (operation === 'commit' || operation === 'sql'))
-    .map((site) => ({ ...site, fault: serverError }));
+    .map((point) => ({ ...point, fault: serverError }));
   // Only `drained` catches a program that keeps reporting `unknown`.
-  const without = [...run.world.processes.keys()].filter((name) => !runsProcess(run.branch, name));
+  const unusedProcesses = [...run.world.processes.keys()].filter((name) => !runsProcess(run.branch, name));
   const outcomes = new Map(eventsOf(run.trace, 'concluded').map((event) => [recordName(event.record), event.outcome]));
   // Without the built-in variant, a record that stays unknown may be one that no program can handle.
   const needsDrain =
@@ -103,8 +104,11 @@ export function extraVariations(branch: number, run: Run): Variation[] {
     [...outcomes.values()].includes('unknown') &&
     canBuiltInRun(run.invariants);
   return [
-    ...(needsDrain ? [{ branch, withDrain: { without } }] : []),
-    ...[...moved, ...refused, ...lostBeforeDuplicate(run, faultPoints)].map((added) => ({ branch, added })),
+    ...(needsDrain ? [{ branch, withDrain: { without: unusedProcesses } }] : []),
+    ...[...movedCommitFaults, ...serverErrorFaults, ...planLossBeforeDuplicate(run, faultPoints)].map((added) => ({
+      branch,
+      added,
+    })),
   ];
 }
 
@@ -113,15 +117,17 @@ export function extraVariations(branch: number, run: Run): Variation[] {
  * which hides that state. So if a branch only delivers one event twice, the last statement of the first delivery is
  * dropped.
  */
-function lostBeforeDuplicate(
+function planLossBeforeDuplicate(
   { trace, branch }: Run,
   faultPoints: readonly FaultPoint[],
 ): NonNullable<Variation['added']>[] {
   const [first, second, third] = extractDeliveries(trace);
-  if (!first || third || first.process !== second?.process || first.record.event !== second.record.event) return [];
+  if (!first || !second || third) return [];
+  const isRedelivery = first.process === second.process && first.record.event === second.record.event;
+  if (!isRedelivery) return [];
   if (branch.steps.some((step) => step.action === 'restart' && step.actor === first.process)) return [];
-  const last = faultPoints.findLast(({ step, operation }) => step === first.step && operation !== 'rollback');
-  return last ? [{ ...last, fault: { kind: 'lost-request' } }] : [];
+  const lastPoint = faultPoints.findLast(({ step, operation }) => step === first.step && operation !== 'rollback');
+  return lastPoint ? [{ ...lastPoint, fault: { kind: 'lost-request' } }] : [];
 }
 
 /** One variation for each fault at each operation of `run`: the program's statements and its consumer's requests. */
@@ -130,10 +136,10 @@ export function singleFaultVariations(
   run: Run,
   faultsOf: (operation: Operation) => readonly Fault[],
 ): Variation[] {
-  return findFaultPoints(run).flatMap((site) =>
-    faultsOf(site.operation)
-      .filter((fault) => JSON.stringify(fault) !== JSON.stringify(site.fault))
-      .map((fault) => ({ branch, added: { ...site, fault } })),
+  return findFaultPoints(run).flatMap((point) =>
+    faultsOf(point.operation)
+      .filter((fault) => JSON.stringify(fault) !== JSON.stringify(point.fault))
+      .map((fault) => ({ branch, added: { ...point, fault } })),
   );
 }
 
@@ -147,15 +153,15 @@ export function lastStepVariations(
   run: Run,
   faultsOf: (operation: Operation) => readonly Fault[],
 ): Variation[] {
-  const last = run.branch.steps.length;
-  const isDuplicate = extractDeliveries(run.trace).some(({ step, wasStored }) => step === last && wasStored);
+  const lastStep = run.branch.steps.length;
+  const isDuplicate = extractDeliveries(run.trace).some(({ step, wasStored }) => step === lastStep && wasStored);
   const faultsAt = (operation: Operation): readonly Fault[] => {
     if (!isSqlOperation(operation) || (isDuplicate && operation === 'begin')) return [];
     const faults = faultsOf(operation).filter((fault) => !('until' in fault));
     if (isDuplicate) return faults.filter(({ kind }) => !isCrash(kind) && effectOnRequest(kind) !== 'executed');
     return [...faults, ...(specialErrors[operation] ?? []).map((code): Fault => ({ kind: 'error', code }))];
   };
-  return singleFaultVariations(branch, run, faultsAt).filter(({ added }) => added?.step === last);
+  return singleFaultVariations(branch, run, faultsAt).filter(({ added }) => added?.step === lastStep);
 }
 
 /**
@@ -163,19 +169,20 @@ export function lastStepVariations(
  * run. This is done only after the two most commonly retried faults.
  */
 export function retryVariations({ branch, added, earlier }: Variation, run: Run): Variation[] {
-  const isRetried =
-    added?.fault.kind === 'lost-reply' || (added?.fault.kind === 'error' && added.fault.code === '40001');
-  if (!added || earlier || !isRetried || added.operation !== 'commit') return [];
-  const { step, ...first } = added;
-  const faultPoints = findFaultPoints(run).filter((site) => site.step === step && isSqlOperation(site.operation));
-  const retried = faultPoints.slice(faultPoints.findIndex(({ fault }) => fault !== null) + 1);
-  return retried
+  if (added?.operation !== 'commit' || earlier) return [];
+  const isSerializationFailure = added.fault.kind === 'error' && added.fault.code === serializationFailure;
+  if (added.fault.kind !== 'lost-reply' && !isSerializationFailure) return [];
+  const { step, ...firstFault } = added;
+  const faultPoints = findFaultPoints(run).filter((point) => point.step === step && isSqlOperation(point.operation));
+  const firstFaultIndex = faultPoints.findIndex(({ fault }) => fault !== null);
+  const retryPoints = faultPoints.slice(firstFaultIndex + 1);
+  return retryPoints
     .filter(({ operation }) => operation !== 'rollback' && operation !== 'begin')
-    .flatMap((site) =>
+    .flatMap((point) =>
       [serverError, { kind: 'crash-before' } as const].map((fault) => ({
         branch,
-        earlier: first,
-        added: { ...site, fault },
+        earlier: firstFault,
+        added: { ...point, fault },
       })),
     );
 }
@@ -190,12 +197,12 @@ function findFaultPoints({ trace, world }: Run): FaultPoint[] {
   for (const { began, events } of groupBySteps(trace)) {
     if (began.line === null) break;
     const isSkipped = eventsOf(events, 'step-skipped').some(({ why }) => why === 'waiting');
-    const isOwn = world.processes.get(began.actor ?? '')?.variant === externalHandlerVariantName;
-    if (began.action === 'run' && isOwn && !isSkipped) runSteps.set(began.actor, began.step);
+    const isExternalHandler = world.processes.get(began.actor ?? '')?.variant === externalHandlerVariantName;
+    if (began.action === 'run' && isExternalHandler && !isSkipped) runSteps.set(began.actor, began.step);
     for (const { actor, name: operation, arrived, client, fault, ofProgram } of eventsOf(events, 'operation')) {
       const step = runSteps.get(actor);
       if (step === undefined || arrived || client === 'not-sent' || ofProgram?.isPassive) continue;
-      const earlier = faultPoints.filter((site) => site.step === step && site.operation === operation);
+      const earlier = faultPoints.filter((point) => point.step === step && point.operation === operation);
       faultPoints.push({ step, operation, occurrence: earlier.length + 1, fault });
     }
   }
