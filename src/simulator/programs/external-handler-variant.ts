@@ -13,7 +13,7 @@ import { asVariant } from './program.js';
 const commitStrategy: OffsetCommitStrategy = {
   commitOffset: 'after',
   checkpoint: 'contiguous',
-  unknownResolves: false,
+  commitsPastUnknown: false,
 };
 
 /** A variant that runs an external handler inside the correct consumer loop. */
@@ -25,7 +25,7 @@ export const externalHandlerVariant = asVariant<ConsumerMemory>({
   newMemory: newConsumerMemory,
   async unit(ports, memory, programOptions) {
     const handler = present(ports.ownHandler, 'external handler');
-    const end = await consume(
+    const workResult = await consume(
       ports,
       memory,
       commitStrategy,
@@ -35,7 +35,7 @@ export const externalHandlerVariant = asVariant<ConsumerMemory>({
         return isApplied(outcome) ? { outcome } : { outcome, error: new Error(reason ?? '') };
       },
     );
-    if (end === 'handled') await handler.cleanUp();
-    return end;
+    if (workResult === 'handled') await handler.cleanUp();
+    return workResult;
   },
 });

@@ -14,8 +14,9 @@ const statements = new Map(programs.flatMap((program) => Object.entries(program.
 const descriptions = new Map<Operation, OperationDescription>([
   ...Object.entries(builtInOperations),
   [IMPLICIT_COMMIT, builtInOperations.commit],
-  ...[...statements].map(([name, { kind, ...rest }]) => [name, { ...statementKinds[kind], ...rest }] as const),
 ]);
+for (const [name, { kind, ...overrides }] of statements)
+  descriptions.set(name, { ...statementKinds[kind], ...overrides });
 
 /** Inserts the statement `names` into the list of built-in operations, between `begin` and `commit`. */
 function withStatements(names: readonly Operation[]): Operation[] {

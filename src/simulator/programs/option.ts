@@ -36,11 +36,16 @@ export function enumOption(
   return { name, summary, initial: Object.keys(meanings)[0] ?? '', range: { kind: 'words', words: meanings } };
 }
 
-export function rowCountOption(name: string, summary: LocalText, initial: number): ProgramOption {
-  return { name, summary, initial: String(initial), range: { kind: 'whole', least: 1, most: limits.recordsPerFetch } };
+export function rowCountOption(name: string, summary: LocalText, defaultValue: number): ProgramOption {
+  return {
+    name,
+    summary,
+    initial: String(defaultValue),
+    range: { kind: 'whole', least: 1, most: limits.recordsPerFetch },
+  };
 }
 
-/** Defines a duration option. `initial` is in milliseconds of virtual time. */
-export function durationOption(name: string, summary: LocalText, initial: number): ProgramOption {
-  return { name, summary, initial: String(initial), range: { kind: 'duration' } };
+/** Defines a duration option. `defaultValue` is in milliseconds of virtual time. */
+export function durationOption(name: string, summary: LocalText, defaultValue: number): ProgramOption {
+  return { name, summary, initial: String(defaultValue), range: { kind: 'duration' } };
 }

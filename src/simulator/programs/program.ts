@@ -53,9 +53,9 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
 
 /** Two options with incompatible values. */
 export interface OptionConflict {
-  /** The option that the user should change. It conflicts with `other`. */
-  readonly knob: string;
-  readonly other: string;
+  /** The option that the user should change. */
+  readonly option: string;
+  readonly otherOption: string;
   readonly why: LocalText;
 }
 
@@ -71,8 +71,8 @@ export interface Program {
   readonly request?: readonly string[];
   readonly defaultVariant: string;
   readonly variants: readonly ProgramVariant[];
-  /** Finds two conflicting options, or returns null. `given` names the options that the scenario sets explicitly. */
-  conflict?(programOptions: OptionValues, given: readonly string[]): OptionConflict | null;
+  /** Finds two conflicting options, or returns null. `explicitOptions` names those that the scenario sets. */
+  conflict?(programOptions: OptionValues, explicitOptions: readonly string[]): OptionConflict | null;
   /**
    * Returns SQL that stores initial values in the process's database, keyed by the option that sets each value. It runs
    * after the schema.

@@ -2,8 +2,8 @@ import { type EventIdPaths, extractEventId } from '../../common/model/event-id.j
 import type { ConsumedRecord } from './ports.js';
 
 /** @throws Error if the record has no event id. */
-export function requireEventId(record: ConsumedRecord, places: EventIdPaths | undefined): string {
-  const id = extractEventId(record, places);
+export function requireEventId(record: ConsumedRecord, paths: EventIdPaths | undefined): string {
+  const id = extractEventId(record, paths);
   if (id !== null) return id;
-  throw new Error(places ? `the record has no event id in ${places[0]}` : 'the value has no text "event_id"');
+  throw new Error(paths ? `the record has no event id in ${paths[0]}` : 'the value has no text "event_id"');
 }

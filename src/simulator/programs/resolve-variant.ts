@@ -10,42 +10,41 @@ export interface ResolvedVariant {
 }
 
 /**
- * Picks the variant that a process runs: the one called `name`, or the default. If the `given` options contradict that
+ * Picks the variant that a process runs: the one called `name`, or the default. If the explicit options contradict that
  * variant, the options win, and the result is the variant or combination of variants that they select.
  */
-export function resolveVariant(program: Program, name: string | null, given: OptionValues): ResolvedVariant {
+export function resolveVariant(program: Program, name: string | null, explicitValues: OptionValues): ResolvedVariant {
   const requested = program.variants.find((variant) => variant.name === name) ?? defaultVariantOf(program);
-  const selectors = variantOptionNames(program);
-  const programOptions = { ...defaultOptionValues(program), ...requested.programOptions, ...given };
-  if (
-    selectors.every(
-      (option) => !Object.hasOwn(given, option) || given[option] === allOptionValues(program, requested)[option],
-    )
-  ) {
-    return { variant: requested, programOptions };
-  }
-  const exact = program.variants.find((variant) => {
-    const all = allOptionValues(program, variant);
-    return selectors.every((option) => all[option] === programOptions[option]);
+  const selectorNames = variantOptionNames(program);
+  const programOptions = { ...defaultOptionValues(program), ...requested.programOptions, ...explicitValues };
+  const requestedValues = allOptionValues(program, requested);
+  const isContradicted = selectorNames.some(
+    (option) => Object.hasOwn(explicitValues, option) && explicitValues[option] !== requestedValues[option],
+  );
+  if (!isContradicted) return { variant: requested, programOptions };
+  const exactMatch = program.variants.find((variant) => {
+    const variantValues = allOptionValues(program, variant);
+    return selectorNames.every((option) => variantValues[option] === programOptions[option]);
   });
-  return { variant: exact ?? combineVariants(program, programOptions), programOptions };
+  return { variant: exactMatch ?? combineVariants(program, programOptions), programOptions };
 }
 
 /**
- * Switches to the variant `name`, keeping only the `given` options that neither select a variant nor conflict with this
- * one. Returns null if the program has no such variant.
+ * Switches to the variant `name`, keeping only the explicit options that neither select a variant nor conflict with
+ * this one. Returns null if the program has no such variant.
  */
-export function switchVariant(program: Program, name: string, given: OptionValues): ResolvedVariant | null {
+export function switchVariant(program: Program, name: string, explicitValues: OptionValues): ResolvedVariant | null {
   if (program.variants.every((variant) => variant.name !== name)) return null;
-  return resolveVariant(program, name, retainedOptions(program, name, given));
+  return resolveVariant(program, name, retainedOptions(program, name, explicitValues));
 }
 
-/** The `given` options that still apply after a switch to the variant `name`. */
-export function retainedOptions(program: Program, name: string, given: OptionValues): OptionValues {
-  const selectors = variantOptionNames(program);
-  const rest = Object.entries(given).filter(([option]) => !selectors.includes(option));
-  const { programOptions } = resolveVariant(program, name, Object.fromEntries(rest));
-  return Object.fromEntries(rest.filter(([option]) => program.conflict?.(programOptions, [option])?.knob !== option));
+/** The explicit options that still apply after a switch to the variant `name`. */
+export function retainedOptions(program: Program, name: string, explicitValues: OptionValues): OptionValues {
+  const selectorNames = variantOptionNames(program);
+  const otherOptions = Object.entries(explicitValues).filter(([option]) => !selectorNames.includes(option));
+  const { programOptions } = resolveVariant(program, name, Object.fromEntries(otherOptions));
+  const isInConflict = (option: string) => program.conflict?.(programOptions, [option])?.option === option;
+  return Object.fromEntries(otherOptions.filter(([option]) => !isInConflict(option)));
 }
 
 /** The names of the options that select a variant. */
@@ -74,23 +73,24 @@ function defaultVariantOf({ variants, defaultVariant }: Program): ProgramVariant
  */
 function combineVariants(program: Program, programOptions: OptionValues): ProgramVariant {
   const base = defaultVariantOf(program);
-  const parts = program.variants.filter(
+  const selectedVariants = program.variants.filter(
     (variant) =>
       variant !== base &&
       variant.programOptions !== undefined &&
       Object.entries(variant.programOptions).every(([option, value]) => programOptions[option] === value),
   );
-  const joinParts = (text: (variant: ProgramVariant) => string, separator: string) => parts.map(text).join(separator);
+  const joinParts = (text: (variant: ProgramVariant) => string, separator: string) =>
+    selectedVariants.map(text).join(separator);
   const summary: LocalText = {
     en: joinParts((variant) => variant.summary.en, '; '),
     ru: joinParts((variant) => variant.summary.ru, '; '),
   };
   return {
     ...base,
-    ...Object.assign({}, ...parts),
+    ...Object.assign({}, ...selectedVariants),
     name: joinParts((variant) => variant.name, '+'),
-    correct: parts.every(({ correct }) => correct),
+    correct: selectedVariants.every(({ correct }) => correct),
     summary,
-    programOptions: Object.assign({}, ...parts.map((part) => part.programOptions)),
+    programOptions: Object.assign({}, ...selectedVariants.map((part) => part.programOptions)),
   };
 }

@@ -14,21 +14,23 @@ export function blankExpectations(source: string, errors: readonly Span[]): stri
   let text = source;
   const { document, diagnostics: syntaxErrors } = parseYaml(text);
   if (!document || syntaxErrors.length > 0) return text;
-  const blank = ({ start, end }: Span, filling = '') => {
+  const blankOut = ({ start, end }: Span, placeholder = '') => {
     const blanks = text.slice(start, end).replace(/[^\n]/g, ' ');
-    text = text.slice(0, start) + blanks.replace(' '.repeat(filling.length), filling) + text.slice(end);
+    text = text.slice(0, start) + blanks.replace(' '.repeat(placeholder.length), placeholder) + text.slice(end);
   };
   visit(document, {
     Pair(_, pair, path) {
-      if (path.length === 2 && setupKeys.includes(keyOf(pair))) return visit.SKIP;
+      // The ancestors of a top-level pair are the document and its root mapping.
+      const isTopLevel = path.length === 2;
+      if (isTopLevel && setupKeys.includes(keyOf(pair))) return visit.SKIP;
       const { value } = pair;
       if (!expectationKeys.includes(keyOf(pair)) || !isNode(value)) return undefined;
-      const inside = errors.filter((error) => contains(spanOf(value), error));
-      if (inside.length === 0) return undefined;
+      const errorsInValue = errors.filter((error) => contains(spanOf(value), error));
+      if (errorsInValue.length === 0) return undefined;
       const entries = isMap(value) ? value.items.map((entry) => spanOfEntry(entry, text)) : [];
-      const unfit = entries.filter((entry) => inside.some((error) => contains(entry, error)));
-      if (unfit.length === 0 || unfit.length === entries.length) blank(spanOf(value), '{}');
-      else for (const entry of unfit) blank(entry);
+      const invalidEntries = entries.filter((entry) => errorsInValue.some((error) => contains(entry, error)));
+      if (invalidEntries.length === 0 || invalidEntries.length === entries.length) blankOut(spanOf(value), '{}');
+      else for (const entry of invalidEntries) blankOut(entry);
       return visit.SKIP;
     },
   });
@@ -36,13 +38,15 @@ export function blankExpectations(source: string, errors: readonly Span[]): stri
 }
 
 function spanOf({ range }: Node): Span {
-  return { start: range?.[0] ?? 0, end: range?.[1] ?? 0 };
+  const [start = 0, end = 0] = range ?? [];
+  return { start, end };
 }
 
 /** Returns a mapping entry's span, including its trailing comma in a flow mapping. */
 function spanOfEntry({ key, value }: Pair, text: string): Span {
   const [first, last] = [key, value ?? key].map((node) => (isNode(node) ? spanOf(node) : undefined));
   const comma = /\s*,/y;
-  comma.lastIndex = last?.end ?? 0;
-  return { start: first?.start ?? 0, end: comma.test(text) ? comma.lastIndex : (last?.end ?? 0) };
+  const valueEnd = last?.end ?? 0;
+  comma.lastIndex = valueEnd;
+  return { start: first?.start ?? 0, end: comma.test(text) ? comma.lastIndex : valueEnd };
 }

@@ -8,6 +8,7 @@ export interface ChallengePart {
   readonly kind: 'schema' | 'code';
   /** The name of the database or process that the part belongs to. */
   readonly of: string;
+  /** The starter code. */
   readonly start: string;
   /** The reference solution; null if the part is read-only. */
   readonly solution: string | null;
@@ -63,8 +64,10 @@ export type Challenge = {
 } & (
   | { readonly kind: 'break'; readonly invariant: string; readonly solution: readonly ChallengeMove[] }
   | {
+      /** The stored name of a fix challenge. */
       readonly kind: 'mend';
       readonly maxFaults: number;
+      /** The number of instances of each consumer and poller. */
       readonly copies: number;
       readonly runsLast: readonly string[];
       readonly searches: readonly BranchSearch[];

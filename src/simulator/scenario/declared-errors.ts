@@ -8,5 +8,7 @@ export const invalidStatementCodes = /^(?!42P0[35])(?:42|0A|3F)/;
 
 /** The errors that the steps of a participant name under `expect`. */
 export function listDeclaredErrors(participant: string, steps: readonly Step[]): string[] {
-  return steps.flatMap((step) => ('actor' in step && step.actor === participant && step.expect?.error?.value) || []);
+  return steps
+    .filter((step) => 'actor' in step && step.actor === participant)
+    .flatMap((step) => step.expect?.error?.value ?? []);
 }

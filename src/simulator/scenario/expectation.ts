@@ -130,11 +130,9 @@ export function expectedViolationsFor(
   variant: string | undefined,
 ): readonly string[] {
   if (!violations) return [];
-  const { byVariant } = violations;
-  return (
-    (variant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined) ??
-    violations.byDefault
-  );
+  const { byVariant, byDefault } = violations;
+  if (variant === undefined || !Object.hasOwn(byVariant, variant)) return byDefault;
+  return byVariant[variant] ?? byDefault;
 }
 
 export const emptyStateExpectation: StateExpectation = {

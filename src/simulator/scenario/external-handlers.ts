@@ -15,17 +15,17 @@ type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
  * Replaces the handlers of the named processes. Drops the expectations and the narration, which describe the built-in
  * programs, and keeps every step at its number. Check the names with {@link whyNotReplaceable} first.
  */
-export function withExternalHandlers(scenario: Scenario, programs: ExternalHandlers): Scenario {
-  if (programs.size === 0) return scenario;
-  for (const name of programs.keys()) {
+export function withExternalHandlers(scenario: Scenario, handlers: ExternalHandlers): Scenario {
+  if (handlers.size === 0) return scenario;
+  for (const name of handlers.keys()) {
     const why = whyNotReplaceable(scenario, name);
     if (why) throw new Bug(why.en);
   }
   return {
     ...scenario,
     teaches: null,
-    processes: scenario.processes.map((spec) => replaceHandler(spec, programs.get(spec.name))),
-    branches: scenario.branches.map((branch) => adaptBranch(branch, programs)),
+    processes: scenario.processes.map((spec) => replaceHandler(spec, handlers.get(spec.name))),
+    branches: scenario.branches.map((branch) => adaptBranch(branch, handlers)),
   };
 }
 
@@ -75,20 +75,20 @@ function replaceHandler(spec: ProcessSpec, externalHandler: ExternalHandler | un
   return { ...spec, variant: externalHandlerVariantName, programOptions, externalHandler };
 }
 
-function adaptBranch(branch: BranchSpec, programs: ExternalHandlers): BranchSpec {
-  const variants = [...(branch.byVariant ?? [])].map(([name, spec]) => [name, adaptBranch(spec, programs)] as const);
+function adaptBranch(branch: BranchSpec, handlers: ExternalHandlers): BranchSpec {
+  const variants = [...(branch.byVariant ?? [])].map(([name, spec]) => [name, adaptBranch(spec, handlers)] as const);
   return {
     ...branch,
-    steps: branch.steps.map((step) => adaptStep(step, programs)),
+    steps: branch.steps.map((step) => adaptStep(step, handlers)),
     end: emptyStateExpectation,
     ...(branch.byVariant && { byVariant: new Map(variants) }),
   };
 }
 
-function adaptStep(written: Step, programs: ExternalHandlers): Step {
-  const step: Step = { ...written, ask: null, quiz: null, say: null, expect: expectedActorError(written) };
+function adaptStep(original: Step, handlers: ExternalHandlers): Step {
+  const step: Step = { ...original, ask: null, quiz: null, say: null, expect: expectedActorError(original) };
   if (step.action === 'check') return { ...step, state: emptyStateExpectation };
-  if (step.action !== 'run' || !programs.has(step.actor)) return step;
+  if (step.action !== 'run' || !handlers.has(step.actor)) return step;
   const { faults, until } = step;
   return { ...step, faults: faults.map(renameMark), until: until && until !== 'idle' ? renameMark(until) : until };
 }
@@ -100,7 +100,16 @@ function renameMark<Target extends { readonly operation: Operation }>(target: Ta
 
 /** Keeps only the error expectations of an actor's step, because an unexpected error would fail the run. */
 function expectedActorError({ action, expect }: Step): StepExpectation | null {
-  if (action === 'run' || !expect || !(expect.error || expect.client)) return null;
-  const results = { outcome: null, rows: null, count: null, tag: null, blocked: null, resumed: null, records: null };
-  return { ...expect, ...results, state: emptyStateExpectation };
+  if (action === 'run' || !expect) return null;
+  if (!expect.error && !expect.client) return null;
+  const clearedResults = {
+    outcome: null,
+    rows: null,
+    count: null,
+    tag: null,
+    blocked: null,
+    resumed: null,
+    records: null,
+  };
+  return { ...expect, ...clearedResults, state: emptyStateExpectation };
 }

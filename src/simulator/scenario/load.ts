@@ -25,7 +25,7 @@ const noFiles: ReadFile = () => ({ problem: 'not-available' });
 export function loadScenario(source: string, readFile: ReadFile = noFiles): LoadResult {
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics') return opened;
-  const { root, reader, lost } = opened;
+  const { root, reader, lost: lostTextWarnings } = opened;
   const { text } = reader;
   const definitions = readDefinitions(root, reader, readFile);
   const { sharedSetup } = definitions;
@@ -34,7 +34,8 @@ export function loadScenario(source: string, readFile: ReadFile = noFiles): Load
   const scenario = expanded && new Linker(expanded, reader, readFile).link(hashOf);
   const isValid = scenario && reader.diagnostics.every(({ code }) => isWarning(code));
   if (isValid) addWarnings(scenario, expanded, reader);
-  for (const diagnostic of lost) if (!isAlreadyReported(diagnostic, reader)) reader.diagnostics.push(diagnostic);
+  for (const diagnostic of lostTextWarnings)
+    if (!isAlreadyReported(diagnostic, reader)) reader.diagnostics.push(diagnostic);
   if (!isValid) reportOddCharacters(text, reader);
   const sorted = sortAndDeduplicate(reader.diagnostics).map((diagnostic) => locateInFile(diagnostic, reader));
   const includes = reader.files.length > 0 ? { includes: reader.files.map(({ name }) => name.value) } : {};

@@ -8,7 +8,7 @@ import type { EventSpec, InitialRecord } from './setup.js';
 export function recordText(record: RecordTemplate, events: readonly EventSpec[]): string {
   const { event: name, topic, partition, key, value, headers, timestamp } = record;
   const event = events.find((candidate) => candidate.name === name);
-  const written = {
+  const fieldTexts = {
     topic,
     partition: templateOrNull(partition),
     key: templateOrNull(key),
@@ -17,10 +17,10 @@ export function recordText(record: RecordTemplate, events: readonly EventSpec[])
     timestamp: timestamp === null ? null : isoInstant(timestamp),
   };
   const defaults = event ? eventParts(event) : { partition: null, key: null, headers: null, timestamp: null };
-  const parts = Object.entries(written).filter(
+  const differingFields = Object.entries(fieldTexts).filter(
     ([part, text]) => text !== (defaults as Readonly<Record<string, string | null>>)[part],
   );
-  const texts = parts.map(([part, text]) => `${part}: ${text ?? 'NULL'}`);
+  const texts = differingFields.map(([part, text]) => `${part}: ${text ?? 'NULL'}`);
   if (name === null) return `{${texts.join(', ')}}`;
   return texts.length === 0 ? name : `${name} {${texts.join(', ')}}`;
 }

@@ -16,21 +16,25 @@ const beforeTable = { select: 'from', insert: 'into', update: 'update', delete: 
 export function summarizeSql(statement: string): SqlSummary {
   const tokens = outsideParentheses(withoutComments(statement));
   const [first] = tokens;
-  const has = (word: string) => tokens.some((token) => isWord(token, word));
+  const hasWord = (word: string) => tokens.some((token) => isWord(token, word));
   if (isWord(first, 'begin', 'start')) return { verb: 'begin', table: null };
   if (isWord(first, 'commit', 'end')) return { verb: 'commit', table: null };
-  if (isWord(first, 'rollback', 'abort') && !has('to')) return { verb: 'rollback', table: null };
+  if (isWord(first, 'rollback', 'abort') && !hasWord('to')) return { verb: 'rollback', table: null };
   const verb = (['select', 'insert', 'update', 'delete'] as const).find((word) => isWord(first, word));
   if (!verb) return { verb: 'other', table: null };
-  let at =
-    tokens.findIndex((token, index) => isWord(token, beforeTable[verb]) && !isWord(tokens[index - 1], 'distinct')) + 1;
-  if (at === 0) return { verb, table: null };
-  if (isWord(tokens[at], 'only')) at++;
-  if (isOperator(tokens[at + 1], '.')) at += 2;
-  const name = tokens[at];
-  const isCall = verb === 'select' && isOperator(tokens[at + 1], '(');
+  // IS DISTINCT FROM does not introduce a table.
+  const keywordIndex = tokens.findIndex(
+    (token, index) => isWord(token, beforeTable[verb]) && !isWord(tokens[index - 1], 'distinct'),
+  );
+  if (keywordIndex < 0) return { verb, table: null };
+  let nameIndex = keywordIndex + 1;
+  if (isWord(tokens[nameIndex], 'only')) nameIndex++;
+  const hasSchemaName = isOperator(tokens[nameIndex + 1], '.');
+  if (hasSchemaName) nameIndex += 2;
+  const name = tokens[nameIndex];
+  const isCall = verb === 'select' && isOperator(tokens[nameIndex + 1], '(');
   const table = !isCall && (name?.kind === 'word' || name?.kind === 'identifier') ? name.value : null;
-  return { verb: verb === 'select' && has('for') ? 'lock' : verb, table };
+  return { verb: verb === 'select' && hasWord('for') ? 'lock' : verb, table };
 }
 
 export function withoutComments(text: string): Token[] {
@@ -41,6 +45,8 @@ export function outsideParentheses(tokens: readonly Token[]): Token[] {
   let depth = 0;
   return tokens.filter((token) => {
     if (isOperator(token, ')')) depth--;
-    return (isOperator(token, '(') ? depth++ : depth) === 0;
+    const isOutside = depth === 0;
+    if (isOperator(token, '(')) depth++;
+    return isOutside;
   });
 }

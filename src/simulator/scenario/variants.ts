@@ -35,5 +35,7 @@ export function branchInVariant(branch: BranchSpec, variant: string | null | und
  * has two names, and `chosen` selects one.
  */
 export function writtenVariant({ variants, processes }: Scenario, chosen: string | undefined): string | undefined {
-  return variants && (chosen === defaultVariantName || !processes[0]) ? defaultVariantName : processes[0]?.variant;
+  const programVariant = processes[0]?.variant;
+  if (!variants) return programVariant;
+  return chosen === defaultVariantName || programVariant === undefined ? defaultVariantName : programVariant;
 }

@@ -14,25 +14,25 @@ import { consumed, fakePorts, type PortScript, topic } from '../../support/fake-
 const right = present(
   historyVariants.find(({ name }) => name === 'inbox'),
   'inbox',
-).design;
+).strategy;
 
 /** Runs `units` units of work without a restart; by default one for each fetch. */
 async function consume(
   script: PortScript,
-  { design = right, onUnknown = 'continue' as OnUnknown, units = script.fetches.length } = {},
+  { strategy = right, onUnknown = 'continue' as OnUnknown, units = script.fetches.length } = {},
 ) {
   const { ports, calls, conclusions } = fakePorts(script);
   const memory = newConsumerMemory();
   const ends: string[] = [];
-  for (let unit = 0; unit < units; unit++) ends.push(await consumeNextHistoryEvent(ports, memory, design, onUnknown));
+  for (let unit = 0; unit < units; unit++) ends.push(await consumeNextHistoryEvent(ports, memory, strategy, onUnknown));
   return { calls, conclusions, ends };
 }
 
-/** A design whose handler returns the given outcomes in order, without a database. */
-function concluding(outcomes: readonly Outcome[], design: ConsumerStrategy = right): ConsumerStrategy {
+/** A strategy whose handler returns the given outcomes in order, without a database. */
+function concluding(outcomes: readonly Outcome[], strategy: ConsumerStrategy = right): ConsumerStrategy {
   const left = [...outcomes];
   return {
-    ...design,
+    ...strategy,
     handle: async () => {
       const outcome = present(left.shift(), 'outcome');
       return isApplied(outcome) ? { outcome } : { outcome, error: new Error('no reply') };
@@ -92,7 +92,7 @@ describe('a fetch', () => {
     ['gives nothing', null],
     ['fails', new KafkaError('TOPIC_AUTHORIZATION_FAILED', 'injected')],
   ])('that %s leaves the unit idle, and the next unit fetches again', async (_, nothing) => {
-    const { calls, ends } = await consume({ fetches: [nothing, consumed(0)] }, { design: concluding(['applied']) });
+    const { calls, ends } = await consume({ fetches: [nothing, consumed(0)] }, { strategy: concluding(['applied']) });
     expect(ends).toEqual(['idle', 'handled']);
     expect(calls).toEqual(['fetch', 'fetch', 'conclude 0 applied', `commit-offset ${at(1)}`]);
   });
@@ -102,7 +102,7 @@ interface Lesson {
   readonly what: string;
   /** The records in fetch order, each with its outcome. */
   readonly deliveries: readonly (readonly [record: ConsumedRecord, outcome: Outcome])[];
-  readonly design?: Partial<ConsumerStrategy>;
+  readonly strategy?: Partial<ConsumerStrategy>;
   readonly failingCommits?: readonly number[];
   readonly committed: readonly string[];
 }
@@ -200,7 +200,7 @@ const lessons: readonly Lesson[] = [
   },
   {
     what: '(rule `highest`) past the highest resolved record, over an unknown one',
-    design: { checkpoint: 'highest' },
+    strategy: { checkpoint: 'highest' },
     deliveries: [
       [consumed(0), 'unknown'],
       [consumed(1), 'applied'],
@@ -210,7 +210,7 @@ const lessons: readonly Lesson[] = [
   },
   {
     what: '(unknown resolves) past every record, whatever its outcome',
-    design: { unknownResolves: true },
+    strategy: { commitsPastUnknown: true },
     deliveries: [
       [consumed(0), 'unknown'],
       [consumed(1), 'applied'],
@@ -221,13 +221,13 @@ const lessons: readonly Lesson[] = [
 
 test.each(lessons.map((row) => [row.what, row] as const))('the consumer commits %s', async (_, lesson) => {
   const { deliveries, failingCommits = [], committed } = lesson;
-  const design = concluding(
+  const strategy = concluding(
     deliveries.map(([, outcome]) => outcome),
-    { ...right, ...lesson.design },
+    { ...right, ...lesson.strategy },
   );
   const { calls, conclusions, ends } = await consume(
     { fetches: deliveries.map(([record]) => record), failingCommits },
-    { design },
+    { strategy },
   );
   expect(commits(calls)).toEqual(committed);
   expect(conclusions.map(({ offset, outcome }) => [offset, outcome])).toEqual(
@@ -240,7 +240,7 @@ describe('committing before handling', () => {
   const early: ConsumerStrategy = { ...right, commitOffset: 'before' };
 
   test('sends the offset before the database has seen the event, and never again', async () => {
-    const { calls } = await consume({ fetches: [consumed(0)] }, { design: early });
+    const { calls } = await consume({ fetches: [consumed(0)] }, { strategy: early });
     expect(calls).toEqual([
       'fetch',
       `commit-offset ${at(1)}`,
@@ -255,7 +255,7 @@ describe('committing before handling', () => {
   test("continues when that commit fails, and when the record's outcome is unknown", async () => {
     const { calls, ends } = await consume(
       { fetches: [consumed(0), consumed(1)], failingCommits: [1] },
-      { design: concluding(['unknown', 'applied'], early) },
+      { strategy: concluding(['unknown', 'applied'], early) },
     );
     expect(calls).toEqual([
       'fetch',
@@ -285,7 +285,7 @@ describe('after unknown', () => {
   test.each(Object.keys(deliveries) as OnUnknown[])('the consumer follows on-unknown: %s', async (onUnknown) => {
     const { calls, ends } = await consume(
       { fetches: [consumed(0), consumed(1)] },
-      { design: concluding(['unknown', 'applied']), onUnknown },
+      { strategy: concluding(['unknown', 'applied']), onUnknown },
     );
     expect({ calls, ends }).toEqual(deliveries[onUnknown]);
   });
@@ -293,7 +293,7 @@ describe('after unknown', () => {
   test.each(['seek-back', 'stop'] as const)('%s does not affect a resolved record', async (onUnknown) => {
     const { calls } = await consume(
       { fetches: [consumed(0), consumed(1)] },
-      { design: concluding(['applied', 'already-applied']), onUnknown },
+      { strategy: concluding(['applied', 'already-applied']), onUnknown },
     );
     expect(calls).toEqual([
       'fetch',
@@ -306,11 +306,11 @@ describe('after unknown', () => {
   });
 
   test('the consumer reads again after a restart', async () => {
-    const design = concluding(['unknown', 'applied']);
+    const strategy = concluding(['unknown', 'applied']);
     const first = fakePorts({ fetches: [consumed(0)] });
-    await consumeNextHistoryEvent(first.ports, newConsumerMemory(), design, 'stop');
+    await consumeNextHistoryEvent(first.ports, newConsumerMemory(), strategy, 'stop');
     const second = fakePorts({ fetches: [consumed(0)] });
-    expect(await consumeNextHistoryEvent(second.ports, newConsumerMemory(), design, 'stop')).toBe('handled');
+    expect(await consumeNextHistoryEvent(second.ports, newConsumerMemory(), strategy, 'stop')).toBe('handled');
     expect(second.calls).toEqual(['fetch', 'conclude 0 applied', `commit-offset ${at(1)}`]);
   });
 });

@@ -8,11 +8,11 @@ import { builtInSchemas, unprotectedHistory } from '../../../src/simulator/progr
 
 const inbox = historyVariants[0];
 
-/** How a variant's design differs from the correct one. With two differences it would teach two things at once. */
+/** How a variant's strategy differs from the correct one. With two differences it would teach two things at once. */
 function differences(name: string): unknown {
-  const design = historyVariants.find((variant) => variant.name === name)?.design;
+  const strategy = historyVariants.find((variant) => variant.name === name)?.strategy;
   return Object.fromEntries(
-    Object.entries(design ?? {}).filter(([key, value]) => value !== inbox?.design[key as keyof typeof design]),
+    Object.entries(strategy ?? {}).filter(([key, value]) => value !== inbox?.strategy[key as keyof typeof strategy]),
   );
 }
 
@@ -24,13 +24,13 @@ test.each([
   ['check-then-insert', { repository: checkThenInsertRepository }, false],
   ['offset-first', { commitOffset: 'before' }, true],
   ['highest-offset', { checkpoint: 'highest' }, true],
-  ['unknown-advances', { unknownResolves: true }, true],
+  ['unknown-advances', { commitsPastUnknown: true }, true],
   ['no-rows-is-error', { handle: wrong.noRowsIsError }, true],
   ['save-after-false', { handle: wrong.saveAfterFalse }, true],
   ['rollback-after-commit', { handle: wrong.rollbackAfterCommit }, true],
   ['no-rollback', { handle: wrong.noRollback }, true],
   ['wrapped-error', { handle: wrong.wrappedError }, true],
-  ['park-unreadable', { unreadable: 'rejected' }, true],
+  ['park-unreadable', { unreadableOutcome: 'rejected' }, true],
 ])('%s differs from inbox in one thing, and claims the contract or does not', (name, differs, claimsContract) => {
   const variant = historyVariants.find((candidate) => candidate.name === name);
   expect(differences(name)).toEqual(differs);

@@ -18,12 +18,12 @@ RETURNING event_id`;
 export async function chargeOnce(
   { sql, effects, consumer }: Pick<Ports, 'sql' | 'effects' | 'consumer'>,
   record: ConsumedRecord,
-  remembers: Deduplication,
+  deduplication: Deduplication,
 ): Promise<HandlerResult> {
   try {
     const eventId = requireEventId(record, consumer.eventId);
     const charge = () => effects.perform('charge', eventId);
-    if (remembers === 'nothing') {
+    if (deduplication === 'nothing') {
       await charge();
       return { outcome: 'applied' };
     }

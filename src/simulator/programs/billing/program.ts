@@ -5,7 +5,7 @@ import {
   type OffsetCommitStrategy,
   type OnUnknown,
 } from '../history/consumer.js';
-import { onUnknown } from '../history/program.js';
+import { onUnknownOption } from '../history/program.js';
 import { enumOption } from '../option.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import { chargeOnce, type Deduplication } from './charge.js';
@@ -22,7 +22,7 @@ const deduplicationOption = enumOption(
 const commitStrategy: OffsetCommitStrategy = {
   commitOffset: 'after',
   checkpoint: 'contiguous',
-  unknownResolves: false,
+  commitsPastUnknown: false,
 };
 
 type BillingVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'exemptFrom' | 'programOptions' | 'sends'>;
@@ -57,7 +57,7 @@ export const billing: Program = {
     ru: 'читает события о заказах и списывает деньги',
   },
   ports: ['database', 'consumer', 'effects'],
-  programOptions: [onUnknown, deduplicationOption],
+  programOptions: [onUnknownOption, deduplicationOption],
   statements: { tryInbox: { kind: 'marker', isFollowUp: true } },
   sends: { begin: 1, tryInbox: 1, commit: 1, rollback: 1, fetch: 1, 'commit-offset': 1, effect: 1 },
   defaultVariant: 'charge-once',

@@ -1,7 +1,10 @@
 // Decides which offset a consumer may commit. A record is resolved once its outcome is applied or already-applied. A
 // committed offset covers all earlier records, so it must never pass an unresolved one.
 
-/** A consumer's progress in one partition. It is part of the process's memory, so a crash erases it. */
+/**
+ * A consumer's progress in one partition. It is part of the process's memory, so a crash erases it, and `run --step`
+ * prints these keys.
+ */
 export interface Checkpoint {
   /** The offset at which reading began. */
   from: number;
@@ -88,7 +91,9 @@ function advance(checkpoint: Checkpoint): void {
   for (;;) {
     const { next } = checkpoint;
     if (!resolved[next] && leaps[next] === undefined) return;
-    checkpoint.next = Math.max(next + (resolved[next] ? 1 : 0), leaps[next] ?? 0);
+    const afterResolved = resolved[next] ? next + 1 : next;
+    const afterSkippedRange = leaps[next] ?? 0;
+    checkpoint.next = Math.max(afterResolved, afterSkippedRange);
     delete resolved[next];
     delete leaps[next];
   }

@@ -16,13 +16,13 @@ export interface OffsetCommitStrategy {
   readonly commitOffset: 'after' | 'before';
   readonly checkpoint: CheckpointRule;
   /** Deliberate bug: commit past records whose outcome is unknown. */
-  readonly unknownResolves: boolean;
+  readonly commitsPastUnknown: boolean;
 }
 
 /** The behavior that differs between History consumer variants. See `variants.ts`. */
 export interface ConsumerStrategy extends OffsetCommitStrategy {
   /** The outcome of a record that is not a valid event. */
-  readonly unreadable: 'unknown' | 'rejected';
+  readonly unreadableOutcome: 'unknown' | 'rejected';
   handle(repository: HistoryRepository, event: HistoryEvent): Promise<HandlerResult>;
   repository(sql: SqlClient): HistoryRepository;
 }
@@ -43,14 +43,14 @@ export function newConsumerMemory(): ConsumerMemory {
 export function consumeNextHistoryEvent(
   ports: ConsumerPorts,
   memory: ConsumerMemory,
-  design: ConsumerStrategy,
+  strategy: ConsumerStrategy,
   onUnknown: OnUnknown,
 ): Promise<WorkResult> {
-  return consume(ports, memory, design, onUnknown, (record) => decodeAndHandle(ports, record, design));
+  return consume(ports, memory, strategy, onUnknown, (record) => decodeAndHandle(ports, record, strategy));
 }
 
 /**
- * Fetches one record, handles it, and commits its offset according to `design`.
+ * Fetches one record, handles it, and commits its offset according to `strategy`.
  *
  * A failed offset commit is not retried, because the next commit covers it.
  *
@@ -60,7 +60,7 @@ export function consumeNextHistoryEvent(
 export async function consume(
   ports: Pick<Ports, 'consumer' | 'deadLetters' | 'conclude'>,
   memory: ConsumerMemory,
-  design: OffsetCommitStrategy,
+  strategy: OffsetCommitStrategy,
   onUnknown: OnUnknown,
   handleRecord: (record: ConsumedRecord) => Promise<HandlerResult>,
 ): Promise<WorkResult> {
@@ -73,15 +73,15 @@ export async function consume(
   const checkpoint = memory.checkpoints[topicPartition] ?? newCheckpoint(offset);
   memory.checkpoints[topicPartition] = checkpoint;
   markFetched(checkpoint, offset, record.logStart, record.gapStart);
-  if (design.commitOffset === 'before') await tryCommitOffset(ports, record, offset + 1);
+  if (strategy.commitOffset === 'before') await tryCommitOffset(ports, record, offset + 1);
 
   const result = await handleRecord(record);
   const outcome = result.outcome === 'rejected' && !ports.deadLetters ? 'unknown' : result.outcome;
   ports.conclude(record, outcome, 'error' in result ? result.error : undefined);
   const isResolved = outcome === 'rejected' ? await tryDeadLetter(ports, record) : outcome !== 'unknown';
 
-  if (isResolved || design.unknownResolves) markResolved(checkpoint, offset, design.checkpoint);
-  if (design.commitOffset === 'after' && checkpoint.next > checkpoint.sent) {
+  if (isResolved || strategy.commitsPastUnknown) markResolved(checkpoint, offset, strategy.checkpoint);
+  if (strategy.commitOffset === 'after' && checkpoint.next > checkpoint.sent) {
     checkpoint.sent = checkpoint.next;
     await tryCommitOffset(ports, record, checkpoint.next);
   }
@@ -104,16 +104,16 @@ async function fetchNext(ports: Pick<Ports, 'consumer'>): Promise<ConsumedRecord
 async function decodeAndHandle(
   ports: ConsumerPorts,
   record: ConsumedRecord,
-  design: ConsumerStrategy,
+  strategy: ConsumerStrategy,
 ): Promise<HandlerResult> {
   let event: HistoryEvent;
   try {
-    const places = ports.consumer.eventId;
-    event = decodeHistoryEvent(record.value, places && requireEventId(record, places));
+    const eventIdPaths = ports.consumer.eventId;
+    event = decodeHistoryEvent(record.value, eventIdPaths && requireEventId(record, eventIdPaths));
   } catch (error) {
-    return { outcome: design.unreadable, error };
+    return { outcome: strategy.unreadableOutcome, error };
   }
-  return design.handle(design.repository(ports.sql), event);
+  return strategy.handle(strategy.repository(ports.sql), event);
 }
 
 /** Sends a record to the dead-letter topic. Returns whether the broker acknowledged it. */

@@ -3,7 +3,7 @@ import { asVariant, type Program } from '../program.js';
 import { type ConsumerMemory, consumeNextHistoryEvent, newConsumerMemory, type OnUnknown } from './consumer.js';
 import { historyVariants } from './variants.js';
 
-export const onUnknown = enumOption(
+export const onUnknownOption = enumOption(
   'on-unknown',
   { en: 'what the consumer does after an unknown outcome', ru: 'что делает консьюмер, если результат неизвестен' },
   {
@@ -20,7 +20,7 @@ export const history: Program = {
     ru: 'читает смены статусов тикетов и пишет по строке на событие',
   },
   ports: ['database', 'consumer'],
-  programOptions: [onUnknown],
+  programOptions: [onUnknownOption],
   statements: { tryInbox: { kind: 'marker', isFollowUp: true }, saveHistory: { kind: 'insert', isFollowUp: true } },
   sends: {
     begin: 1,
@@ -32,12 +32,12 @@ export const history: Program = {
     'commit-offset': 1,
   },
   defaultVariant: 'inbox',
-  variants: historyVariants.map(({ design, ...variant }) =>
+  variants: historyVariants.map(({ strategy, ...variant }) =>
     asVariant<ConsumerMemory>({
       ...variant,
       newMemory: newConsumerMemory,
       unit: (ports, memory, programOptions) =>
-        consumeNextHistoryEvent(ports, memory, design, programOptions['on-unknown'] as OnUnknown),
+        consumeNextHistoryEvent(ports, memory, strategy, programOptions['on-unknown'] as OnUnknown),
     }),
   ),
 };

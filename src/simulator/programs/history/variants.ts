@@ -1,22 +1,22 @@
 import type { ProgramVariant } from '../program.js';
 import { unprotectedHistory } from '../schemas.js';
-import * as wrong from './buggy-handlers.js';
+import * as buggy from './buggy-handlers.js';
 import { checkThenInsertRepository } from './check-then-insert.js';
 import type { ConsumerStrategy } from './consumer.js';
 import { processHistoryOnce } from './process-once.js';
 import { sqlHistoryRepository } from './repository.js';
 
-type HistoryVariant = Omit<ProgramVariant, 'newMemory' | 'unit'> & { readonly design: ConsumerStrategy };
+type HistoryVariant = Omit<ProgramVariant, 'newMemory' | 'unit'> & { readonly strategy: ConsumerStrategy };
 
 const correctStrategy: ConsumerStrategy = {
   handle: processHistoryOnce,
   repository: sqlHistoryRepository,
-  unreadable: 'unknown',
+  unreadableOutcome: 'unknown',
   commitOffset: 'after',
   checkpoint: 'contiguous',
-  unknownResolves: false,
+  commitsPastUnknown: false,
 };
-const contract = ['repository-contract'] as const;
+const contractClaims = ['repository-contract'] as const;
 
 export const historyVariants: readonly HistoryVariant[] = [
   {
@@ -26,8 +26,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'saves the event id with the row to deduplicate, then commits the offset',
       ru: 'сохраняет строку вместе с id события, чтобы отсеять дубль, потом коммитит offset',
     },
-    design: correctStrategy,
-    claims: contract,
+    strategy: correctStrategy,
+    claims: contractClaims,
   },
   {
     name: 'split-inbox-first',
@@ -36,7 +36,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the inbox row first, then the history row in a second transaction',
       ru: 'сначала коммитит запись в inbox, затем строку истории второй транзакцией',
     },
-    design: { ...correctStrategy, handle: wrong.splitInboxFirst },
+    strategy: { ...correctStrategy, handle: buggy.splitInboxFirst },
     claims: [],
     sends: { begin: 2, commit: 2 },
   },
@@ -47,7 +47,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'writes the history row before the inbox row, in its own transaction; the foreign key rejects it',
       ru: 'пишет историю отдельной транзакцией раньше записи в inbox и получает ошибку внешнего ключа',
     },
-    design: { ...correctStrategy, handle: wrong.splitHistoryFirst },
+    strategy: { ...correctStrategy, handle: buggy.splitHistoryFirst },
     claims: [],
     sends: { begin: 2, commit: 2 },
   },
@@ -58,7 +58,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'has no inbox, so every delivery adds a row',
       ru: 'работает без inbox: каждая доставка добавляет строку',
     },
-    design: { ...correctStrategy, handle: wrong.noInbox },
+    strategy: { ...correctStrategy, handle: buggy.noInbox },
     claims: [],
     sends: { tryInbox: 0 },
     schema: unprotectedHistory,
@@ -70,7 +70,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'checks for the inbox row with a SELECT, then inserts it',
       ru: 'ищет запись в inbox через SELECT, а потом вставляет её',
     },
-    design: { ...correctStrategy, repository: checkThenInsertRepository },
+    strategy: { ...correctStrategy, repository: checkThenInsertRepository },
     claims: [],
     sends: { sql: 1 },
   },
@@ -81,8 +81,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the offset before it stores the event',
       ru: 'коммитит offset до записи в базу',
     },
-    design: { ...correctStrategy, commitOffset: 'before' },
-    claims: contract,
+    strategy: { ...correctStrategy, commitOffset: 'before' },
+    claims: contractClaims,
   },
   {
     name: 'highest-offset',
@@ -91,8 +91,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the offset after the last processed record, even if an earlier outcome is unknown',
       ru: 'коммитит offset по последней обработанной записи, даже если результат более ранней неизвестен',
     },
-    design: { ...correctStrategy, checkpoint: 'highest' },
-    claims: contract,
+    strategy: { ...correctStrategy, checkpoint: 'highest' },
+    claims: contractClaims,
   },
   {
     name: 'unknown-advances',
@@ -101,8 +101,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'treats an unknown outcome as success and commits the offset',
       ru: 'считает неизвестный результат успехом и коммитит offset',
     },
-    design: { ...correctStrategy, unknownResolves: true },
-    claims: contract,
+    strategy: { ...correctStrategy, commitsPastUnknown: true },
+    claims: contractClaims,
   },
   {
     name: 'no-rows-is-error',
@@ -111,8 +111,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'treats "no rows" from tryInbox as an error',
       ru: 'считает пустой ответ tryInbox ошибкой',
     },
-    design: { ...correctStrategy, handle: wrong.noRowsIsError },
-    claims: contract,
+    strategy: { ...correctStrategy, handle: buggy.noRowsIsError },
+    claims: contractClaims,
   },
   {
     name: 'save-after-false',
@@ -121,8 +121,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'saves the history row even if the inbox row already exists',
       ru: 'пишет строку истории, даже если запись в inbox уже есть',
     },
-    design: { ...correctStrategy, handle: wrong.saveAfterFalse },
-    claims: contract,
+    strategy: { ...correctStrategy, handle: buggy.saveAfterFalse },
+    claims: contractClaims,
   },
   {
     name: 'rollback-after-commit',
@@ -131,8 +131,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'always calls rollback, even after a successful commit',
       ru: 'всегда вызывает rollback, даже после успешного commit',
     },
-    design: { ...correctStrategy, handle: wrong.rollbackAfterCommit },
-    claims: contract,
+    strategy: { ...correctStrategy, handle: buggy.rollbackAfterCommit },
+    claims: contractClaims,
   },
   {
     name: 'no-rollback',
@@ -141,8 +141,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'never calls rollback, so a duplicate leaves the transaction open',
       ru: 'не вызывает rollback, и после дубля транзакция остаётся открытой',
     },
-    design: { ...correctStrategy, handle: wrong.noRollback },
-    claims: contract,
+    strategy: { ...correctStrategy, handle: buggy.noRollback },
+    claims: contractClaims,
     sends: { rollback: 0 },
   },
   {
@@ -152,8 +152,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'wraps the repository error instead of returning it unchanged',
       ru: 'оборачивает ошибку репозитория, а не возвращает её как есть',
     },
-    design: { ...correctStrategy, handle: wrong.wrappedError },
-    claims: contract,
+    strategy: { ...correctStrategy, handle: buggy.wrappedError },
+    claims: contractClaims,
   },
   {
     name: 'park-unreadable',
@@ -162,8 +162,8 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: "works like inbox, but sends an unreadable record to the group's dead-letter topic, if there is one",
       ru: 'работает как inbox, а нечитаемую запись отправляет в DLQ, если у группы задан dead-letter',
     },
-    design: { ...correctStrategy, unreadable: 'rejected' },
-    claims: contract,
+    strategy: { ...correctStrategy, unreadableOutcome: 'rejected' },
+    claims: contractClaims,
     sends: { produce: 1 },
   },
 ];

@@ -6,7 +6,7 @@ import {
   type OnUnknown,
 } from '../history/consumer.js';
 import type { HandlerResult } from '../history/process-once.js';
-import { onUnknown } from '../history/program.js';
+import { onUnknownOption } from '../history/program.js';
 import type { ConsumedRecord, ConsumerPorts } from '../ports.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import { requireEventId } from '../require-event-id.js';
@@ -24,7 +24,7 @@ import { decodeOrderPlaced, sqlInventoryRepository } from './repository.js';
 const commitStrategy: OffsetCommitStrategy = {
   commitOffset: 'after',
   checkpoint: 'contiguous',
-  unknownResolves: false,
+  commitsPastUnknown: false,
 };
 
 interface InventoryVariant extends Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'schema' | 'sends'> {
@@ -115,7 +115,7 @@ export const inventory: Program = {
     ru: 'читает события о заказах и резервирует товар',
   },
   ports: ['database', 'consumer'],
-  programOptions: [onUnknown],
+  programOptions: [onUnknownOption],
   statements: {
     tryInbox: { kind: 'marker', isFollowUp: true },
     reserve: { kind: 'update', isFollowUp: true },

@@ -19,11 +19,11 @@ const saveOutboxStatement = `INSERT INTO outbox (id, aggregate_type, aggregate_i
 VALUES (gen_random_uuid(), 'order', $1, 'OrderPlaced', $2)`;
 
 /** Handles the next order request. After a failure, the client may retry with the same order. */
-export async function handleNextOrder(ports: OrderPorts, write: WriteStrategy): Promise<WorkResult> {
+export async function handleNextOrder(ports: OrderPorts, strategy: WriteStrategy): Promise<WorkResult> {
   const request = ports.requests.next();
   if (!request) return 'idle';
   try {
-    await handlers[write](ports, request);
+    await handlers[strategy](ports, request);
   } catch {
     // The client gets an error, even if some of the writes succeeded.
   }

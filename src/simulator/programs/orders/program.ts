@@ -3,7 +3,7 @@ import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import type { SchemaAddition } from '../schemas.js';
 import { handleNextOrder, type WriteStrategy } from './place-order.js';
 
-const write = enumOption(
+const writeOption = enumOption(
   'write',
   { en: 'where the service writes an order and its event', ru: 'куда сервис пишет заказ и событие' },
   {
@@ -66,7 +66,7 @@ export const orderService: Program = {
     ru: 'принимает заказы и сообщает о них другим сервисам',
   },
   ports: ['database', 'producer', 'requests'],
-  programOptions: [write],
+  programOptions: [writeOption],
   statements: { saveOrder: { kind: 'insert' }, saveOutbox: { kind: 'insert', isFollowUp: true } },
   sends: { begin: 1, saveOrder: 1, saveOutbox: 1, commit: 1, rollback: 1, produce: 1 },
   request: ['order_id', 'customer_id'],

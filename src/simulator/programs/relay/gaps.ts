@@ -16,18 +16,19 @@ export function rowsBeforeGap(
   now: Instant,
   timeout: number,
 ): readonly OutboxRow[] {
-  let previous = BigInt(rows[0]?.last_seq ?? 0);
-  if (memory.gap && (rows.length === 0 || previous >= BigInt(memory.gap.before))) delete memory.gap;
+  let previousSeq = BigInt(rows[0]?.last_seq ?? 0);
+  const isPastGap = memory.gap && (rows.length === 0 || previousSeq >= BigInt(memory.gap.before));
+  if (isPastGap) delete memory.gap;
   for (const [index, row] of rows.entries()) {
     const seq = BigInt(row.seq ?? 0);
-    const followsGap = seq > previous + 1n;
-    previous = seq;
+    const followsGap = seq > previousSeq + 1n;
+    previousSeq = seq;
     if (!followsGap) continue;
     const { gap } = memory;
     // A gap that has partly filled keeps its deadline.
-    const isKnown = gap !== undefined && seq <= BigInt(gap.before);
-    if (isKnown && now >= gap.until) continue;
-    if (!isKnown) memory.gap = { before: String(seq), until: now + timeout };
+    const isKnownGap = gap !== undefined && seq <= BigInt(gap.before);
+    if (isKnownGap && now >= gap.until) continue;
+    if (!isKnownGap) memory.gap = { before: String(seq), until: now + timeout };
     return rows.slice(0, index);
   }
   return rows;

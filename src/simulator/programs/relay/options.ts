@@ -14,7 +14,7 @@ const strategies: Readonly<Record<string, PollingStrategy | null>> = {
   cdc: null,
 };
 
-const strategy = enumOption(
+const strategyOption = enumOption(
   'strategy',
   { en: 'how the relay finds unpublished rows', ru: 'как relay ищет неотправленные строки' },
   {
@@ -39,7 +39,7 @@ const strategy = enumOption(
   },
 );
 
-const mark = enumOption(
+const markOption = enumOption(
   'mark',
   { en: 'when the relay marks a row as published', ru: 'когда relay помечает строку как опубликованную' },
   {
@@ -52,20 +52,20 @@ const mark = enumOption(
   } satisfies Record<MarkTiming, unknown>,
 );
 
-const eventId = enumOption('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
+const eventIdOption = enumOption('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
   row: { en: 'stored in the outbox row', ru: 'хранится в строке outbox' },
   publish: { en: 'generated on every publish', ru: 'генерируется при каждой отправке' },
 } satisfies Record<EventIdSource, unknown>);
 
-const batch = rowCountOption(
+const batchOption = rowCountOption(
   'batch',
   { en: 'maximum number of rows per poll', ru: 'размер батча: максимум строк за один опрос' },
   100,
 );
 
-const interval = durationOption('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
+const intervalOption = durationOption('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
 
-const records = enumOption(
+const publishesOption = enumOption(
   'publishes',
   { en: 'the records produced for each row', ru: 'какие записи получаются из одной строки' },
   {
@@ -81,7 +81,7 @@ const records = enumOption(
   } satisfies Record<RecordsPerRow, unknown>,
 );
 
-const markAfter = enumOption(
+const markAfterOption = enumOption(
   'mark-after',
   {
     en: 'which ack marks a row that has several records',
@@ -99,7 +99,7 @@ const markAfter = enumOption(
   } satisfies Record<MarkAfter, unknown>,
 );
 
-const gapTimeout: ProgramOption = {
+const gapTimeoutOption: ProgramOption = {
   name: 'gap-timeout',
   summary: {
     en: 'how long id-cursor waits for a missing seq before it skips it; by default it does not wait',
@@ -109,7 +109,7 @@ const gapTimeout: ProgramOption = {
   range: { kind: 'duration' },
 };
 
-const startAfterSeq: ProgramOption = {
+const startAfterSeqOption: ProgramOption = {
   name: 'start-after-seq',
   summary: {
     en: 'the start value of id-cursor; only rows with a higher seq are sent',
@@ -119,7 +119,7 @@ const startAfterSeq: ProgramOption = {
   range: { kind: 'whole', least: 0, most: 999_999_999_999 },
 };
 
-const startAfterTime: ProgramOption = {
+const startAfterTimeOption: ProgramOption = {
   name: 'start-after-time',
   summary: {
     en: 'the start value of timestamp-cursor; only rows created later are sent',
@@ -130,23 +130,27 @@ const startAfterTime: ProgramOption = {
 };
 
 export const relayOptions = [
-  strategy,
-  batch,
-  interval,
-  mark,
-  eventId,
-  records,
-  markAfter,
-  gapTimeout,
-  startAfterSeq,
-  startAfterTime,
+  strategyOption,
+  batchOption,
+  intervalOption,
+  markOption,
+  eventIdOption,
+  publishesOption,
+  markAfterOption,
+  gapTimeoutOption,
+  startAfterSeqOption,
+  startAfterTimeOption,
 ];
 
-export function toRelayConfig(programOptions: OptionValues): RelayConfig {
+function selectPollingStrategy(programOptions: OptionValues): PollingStrategy | null {
   const timeout = programOptions['gap-timeout'];
+  if (timeout !== undefined) return gapAwareCursor(Number(timeout));
+  return strategies[programOptions.strategy ?? 'flag'] ?? null;
+}
+
+export function toRelayConfig(programOptions: OptionValues): RelayConfig {
   return {
-    polling:
-      timeout === undefined ? (strategies[programOptions.strategy ?? 'flag'] ?? null) : gapAwareCursor(Number(timeout)),
+    polling: selectPollingStrategy(programOptions),
     batch: Number(programOptions.batch),
     interval: Number(programOptions.interval),
     mark: programOptions.mark as MarkTiming,

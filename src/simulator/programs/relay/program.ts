@@ -1,5 +1,5 @@
 import { asVariant, type OperationCounts, type Program, type ProgramVariant } from '../program.js';
-import { conflict } from './conflicts.js';
+import { findOptionConflict } from './conflicts.js';
 import { relayOptions, startSql, toRelayConfig } from './options.js';
 import { newRelayMemory, type RelayMemory, relayNextBatch } from './relay.js';
 import { schemaAdditions } from './strategies.js';
@@ -131,6 +131,6 @@ export const relay: Program = {
       unit: (ports, memory, programOptions) => relayNextBatch(ports, memory, toRelayConfig(programOptions)),
     }),
   ),
-  conflict,
+  conflict: findOptionConflict,
   startSql,
 };

@@ -37,47 +37,49 @@ export function newRelayMemory(): RelayMemory {
 }
 
 /** One unit of work: publishes one batch in order. After a failure, the next unit retries the unmarked rows. */
-export async function relayNextBatch(ports: RelayPorts, memory: RelayMemory, design: RelayConfig): Promise<WorkResult> {
-  if (!design.polling) return streamChanges(ports, design);
+export async function relayNextBatch(ports: RelayPorts, memory: RelayMemory, config: RelayConfig): Promise<WorkResult> {
+  if (!config.polling) return streamChanges(ports, config);
   await ports.clock.sleepUntil(memory.nextPoll);
-  const end = await poll(ports, memory, design, design.polling);
-  memory.nextPoll = ports.clock.now() + design.interval;
-  return end;
+  const workResult = await poll(ports, memory, config, config.polling);
+  memory.nextPoll = ports.clock.now() + config.interval;
+  return workResult;
 }
 
 async function poll(
   ports: RelayPorts,
   memory: RelayMemory,
-  design: RelayConfig,
+  config: RelayConfig,
   polling: PollingStrategy,
 ): Promise<WorkResult> {
   const { sql, clock } = ports;
   const { gapTimeout } = polling;
   const queued: QueuedRecord[] = [];
-  let published = 0;
+  let publishedCount = 0;
   let waitsForGap = false;
   try {
     if (polling.locksRows) await sql.begin();
-    const found = toOutboxRows(await sql.query('poll', polling.poll, [String(design.batch)]));
-    const rows = gapTimeout === undefined ? found : rowsBeforeGap(found, memory, clock.now(), gapTimeout);
-    waitsForGap = rows.length === 0 && found.length > 0;
-    const mark = async (row: OutboxRow) => void (await sql.query('mark', polling.mark, polling.markParameters(row)));
+    const polledRows = toOutboxRows(await sql.query('poll', polling.poll, [String(config.batch)]));
+    const rows = gapTimeout === undefined ? polledRows : rowsBeforeGap(polledRows, memory, clock.now(), gapTimeout);
+    waitsForGap = rows.length === 0 && polledRows.length > 0;
+    const mark = async (row: OutboxRow) => {
+      await sql.query('mark', polling.mark, polling.markParameters(row));
+    };
     for (const row of rows) {
-      if (!(await publishRow(ports, design, row, mark, queued))) break;
-      published++;
+      if (!(await publishRow(ports, config, row, mark, queued))) break;
+      publishedCount++;
     }
-    if (polling.locksRows) await (published > 0 ? sql.commit() : ignoreFailure(() => sql.rollback()));
+    if (polling.locksRows) await (publishedCount > 0 ? sql.commit() : ignoreFailure(() => sql.rollback()));
   } catch {
     // A later poll finds the unmarked rows again. Release the row locks, in case the session is still alive.
     if (polling.locksRows) await ignoreFailure(() => sql.rollback());
   }
   for (const record of queued) await ignoreFailure(() => record.deliver());
   // A relay that waits for a gap is not idle: it will send the rows after the gap without any further change.
-  return published > 0 || waitsForGap ? 'handled' : 'idle';
+  return publishedCount > 0 || waitsForGap ? 'handled' : 'idle';
 }
 
 /**
- * Sends and marks one row, in the order that the design specifies. Returns false if the send failed and the row is
+ * Sends and marks one row, in the order that the config specifies. Returns false if the send failed and the row is
  * unmarked. The caller must then stop, so that later rows do not overtake it.
  */
 async function publishRow(
@@ -112,41 +114,42 @@ async function publishRow(
 }
 
 /** Publishes the next transactions from the replication slot and confirms each as a whole. */
-async function streamChanges(ports: RelayPorts, design: RelayConfig): Promise<WorkResult> {
+async function streamChanges(ports: RelayPorts, config: RelayConfig): Promise<WorkResult> {
   const { changes } = ports;
   const queued: QueuedRecord[] = [];
-  let published = 0;
+  let publishedCount = 0;
   try {
-    for (const transaction of await changes.read(design.batch)) {
-      if (!(await publishTransaction(ports, design, transaction, queued))) {
+    for (const transaction of await changes.read(config.batch)) {
+      if (!(await publishTransaction(ports, config, transaction, queued))) {
         changes.reconnect();
         break;
       }
-      published++;
+      publishedCount++;
     }
   } catch {
     changes.reconnect();
   }
   for (const record of queued) await ignoreFailure(() => record.deliver());
-  return published > 0 ? 'handled' : 'idle';
+  return publishedCount > 0 ? 'handled' : 'idle';
 }
 
 /** Like `publishRow`, but confirms the position instead of marking rows. Returns false if it stays unconfirmed. */
 async function publishTransaction(
   ports: RelayPorts,
-  design: RelayConfig,
+  config: RelayConfig,
   { position, rows }: CommittedTransaction,
   queued: QueuedRecord[],
 ): Promise<boolean> {
   const confirm = () => ports.changes.confirm(position);
-  const confirmsFirst = design.mark === 'before-send' || rows.length === 0;
+  const confirmsFirst = config.mark === 'before-send' || rows.length === 0;
   if (confirmsFirst) await confirm();
   for (const [index, row] of rows.entries()) {
     // The position covers the whole transaction, so it stands in for the mark of the last row only.
-    const confirms = !confirmsFirst && index === rows.length - 1;
-    const isPublished = confirms
-      ? await publishRow(ports, design, row, confirm, queued)
-      : await publishRow(ports, { ...design, markAfter: 'last-record' }, row, async () => {}, queued);
+    const confirmsAfterRow = !confirmsFirst && index === rows.length - 1;
+    const skipMark = async () => {};
+    const isPublished = confirmsAfterRow
+      ? await publishRow(ports, config, row, confirm, queued)
+      : await publishRow(ports, { ...config, markAfter: 'last-record' }, row, skipMark, queued);
     if (!isPublished) return false;
   }
   return true;

@@ -49,14 +49,23 @@ export class CodeProblem extends Error {
 const maxLines = 60;
 /** The start of a line that is not SQL. */
 const commandWords = /^(?:if|for|on|send|respond|else|end)\b|^commit (?!work$|transaction$|and |prepared)/;
+const errorSectionPattern = /^on (duplicate|bad data|any error)$/;
+const blockStartPattern = /^(?:if (?:no )?rows?|for each row)$/;
+const blockEndPattern = /^end(?: if| for)?$/;
+/** Also matches `commit-offset`, which the tokenizer splits into three words. */
+const commitOffsetPattern = /^commit (?:- )?offset$/;
+const sendPattern = /^send(?:\s+to\s+(?<topic>[\w.-]+))?(?:\s+key\s+:(?<key>\w+))?$/i;
+const respondPattern = /^respond(?: (?<status>[2-5]\d\d))?$/;
+/** The words before the transaction modes, such as `BEGIN WORK` or `START TRANSACTION`. */
+const beginKeywordsPattern = /^\w+(?:\s+(?:work|transaction))?\s*/i;
 /** Matches a parameter as the code has it, or as it is sent. */
 export const placeholders = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
 
 interface OpenBlock {
   readonly line: Line;
-  readonly outer: Instruction[];
+  readonly outerBody: Instruction[];
   /** The body of the `else` branch; null for a loop, or once `else` has been read. */
-  other: Instruction[] | null;
+  elseBody: Instruction[] | null;
 }
 
 /** @throws CodeProblem */
@@ -64,39 +73,41 @@ export function parseCode(text: string, role: CodeRole): Code {
   const lines = splitInstructions(text);
   const main: Instruction[] = [];
   const catches: Code['catches'][number][] = [];
-  const open: OpenBlock[] = [];
+  const openBlocks: OpenBlock[] = [];
   let body = main;
   let hasBegun = false;
   const requireEnd = () => {
-    const [first] = open;
+    const [first] = openBlocks;
     if (first) throw new CodeProblem(first.line.number, codeTexts.noEnd(first.line.words));
   };
-  for (const [count, line] of lines.entries()) {
+  for (const [index, line] of lines.entries()) {
     const { number, words } = line;
     const problem = (why: LocalText) => new CodeProblem(number, why);
-    if (count >= maxLines) throw problem(codeTexts.tooLong(maxLines));
-    const error = /^on (duplicate|bad data|any error)$/.exec(words)?.[1] as ErrorKind | undefined;
-    const block = open.at(-1);
-    if (error) {
+    if (index >= maxLines) throw problem(codeTexts.tooLong(maxLines));
+    const errorKind = errorSectionPattern.exec(words)?.[1] as ErrorKind | undefined;
+    const block = openBlocks.at(-1);
+    if (errorKind) {
       requireEnd();
       body = [];
-      catches.push({ error, body });
-    } else if (/^(?:if (?:no )?rows?|for each row)$/.test(words)) {
-      const inner: Instruction[] = [];
-      const other: Instruction[] = [];
-      const [withRow, without] = words.includes('no') ? [other, inner] : [inner, other];
+      catches.push({ error: errorKind, body });
+    } else if (blockStartPattern.test(words)) {
+      const innerBody: Instruction[] = [];
+      const elseBody: Instruction[] = [];
+      const [withRow, without] = words.includes('no') ? [elseBody, innerBody] : [innerBody, elseBody];
       const isLoop = words.startsWith('for');
-      body.push(isLoop ? { line: number, kind: 'each', body: inner } : { line: number, kind: 'if', withRow, without });
-      open.push({ line, outer: body, other: isLoop ? null : other });
-      body = inner;
+      body.push(
+        isLoop ? { line: number, kind: 'each', body: innerBody } : { line: number, kind: 'if', withRow, without },
+      );
+      openBlocks.push({ line, outerBody: body, elseBody: isLoop ? null : elseBody });
+      body = innerBody;
     } else if (words === 'else') {
-      if (!block?.other) throw problem(codeTexts.strayElse);
-      body = block.other;
-      block.other = null;
-    } else if (/^end(?: if| for)?$/.test(words)) {
+      if (!block?.elseBody) throw problem(codeTexts.strayElse);
+      body = block.elseBody;
+      block.elseBody = null;
+    } else if (blockEndPattern.test(words)) {
       // `end` is optional after an `on` section.
       if (!block && catches.length === 0) throw problem(codeTexts.strayEnd);
-      body = open.pop()?.outer ?? body;
+      body = openBlocks.pop()?.outerBody ?? body;
     } else {
       const instruction = parseInstruction(line, role);
       hasBegun ||= instruction.kind === 'begin';
@@ -111,16 +122,16 @@ export function parseCode(text: string, role: CodeRole): Code {
 
 function parseInstruction({ number: line, words, text, tokens }: Line, role: CodeRole): Instruction {
   const problem = (why: LocalText) => new CodeProblem(line, why);
-  if (/^commit (?:- )?offset$/.test(words)) {
+  if (commitOffsetPattern.test(words)) {
     if (role !== 'handler') throw problem(codeTexts.noOffset);
     return { line, kind: 'commit-offset' };
   }
-  const send = /^send(?:\s+to\s+([\w.-]+))?(?:\s+key\s+:(\w+))?$/i.exec(text);
-  if (send) return { line, kind: 'send', topic: send[1] ?? null, key: send[2]?.toLowerCase() ?? null };
-  const respond = /^respond(?: ([2-5]\d\d))?$/.exec(words);
+  const send = sendPattern.exec(text)?.groups;
+  if (send) return { line, kind: 'send', topic: send.topic ?? null, key: send.key?.toLowerCase() ?? null };
+  const respond = respondPattern.exec(words)?.groups;
   if (respond) {
     if (role !== 'endpoint') throw problem(codeTexts.noClient);
-    return { line, kind: 'respond', status: Number(respond[1] ?? 200) };
+    return { line, kind: 'respond', status: Number(respond.status ?? 200) };
   }
   const word = commandWords.exec(words)?.[0].trim();
   if (word !== undefined) throw problem(codeTexts.wrongForm(word));
@@ -131,7 +142,7 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
   if (kind === 'savepoint' || kind === 'release' || kind === 'rollback-to')
     return { line, kind: 'sql', text, tokens, savepoint: kind };
   if (kind !== 'begin') return { line, kind: 'sql', text, tokens };
-  return { line, kind, modes: text.replace(/^\w+(?:\s+(?:work|transaction))?\s*/i, '') || null };
+  return { line, kind, modes: text.replace(beginKeywordsPattern, '') || null };
 }
 
 /** Returns all instructions except `if` and loops, including those nested in blocks. */
@@ -154,14 +165,31 @@ export function findStatement(code: Code, sent: string): (Instruction & { readon
 
 /** Whether any error-free path through the code ends inside a transaction. */
 export function leavesTransactionOpen({ main, catches }: Code): boolean {
-  const after = (instructions: readonly Instruction[], wasOpen: boolean): boolean =>
-    instructions.reduce((isOpen, instruction) => {
-      if (instruction.kind === 'if') return after(instruction.withRow, isOpen) || after(instruction.without, isOpen);
-      if (instruction.kind === 'each') return isOpen || after(instruction.body, isOpen);
-      if (instruction.kind === 'sql') return isOpen || instruction.savepoint === 'rollback-to';
-      return (
-        instruction.kind === 'begin' || (isOpen && instruction.kind !== 'commit' && instruction.kind !== 'rollback')
-      );
-    }, wasOpen);
-  return [main, ...catches.map(({ body }) => body)].some((body) => after(body, false));
+  const sections = [main, ...catches.map(({ body }) => body)];
+  return sections.some((section) => mayBeOpenAfter(section, false));
+}
+
+function mayBeOpenAfter(instructions: readonly Instruction[], wasOpen: boolean): boolean {
+  let isOpen = wasOpen;
+  for (const instruction of instructions) {
+    switch (instruction.kind) {
+      case 'if':
+        isOpen = mayBeOpenAfter(instruction.withRow, isOpen) || mayBeOpenAfter(instruction.without, isOpen);
+        break;
+      case 'each':
+        isOpen ||= mayBeOpenAfter(instruction.body, isOpen);
+        break;
+      case 'sql':
+        isOpen ||= instruction.savepoint === 'rollback-to';
+        break;
+      case 'begin':
+        isOpen = true;
+        break;
+      case 'commit':
+      case 'rollback':
+        isOpen = false;
+        break;
+    }
+  }
+  return isOpen;
 }

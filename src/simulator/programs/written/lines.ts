@@ -15,15 +15,17 @@ export interface Line {
 const keywords = ['if', 'else', 'end', 'for', 'on', 'send', 'respond', 'commit', 'begin', 'rollback'];
 const queries = ['select', 'insert', 'update', 'delete', 'merge'];
 const otherVerbs = ['with', 'lock', 'savepoint', 'release', 'start', 'call', 'create', 'alter', 'drop', 'truncate'];
+/** A query verb after one of these continues the statement, as in DO UPDATE, FOR UPDATE or UNION SELECT. */
+const wordsBeforeNestedQuery = ['do', 'then', 'for', 'union', 'all', 'except', 'intersect'];
 
 export function splitInstructions(text: string): Line[] {
-  const all = tokenize(text).filter(({ kind }) => kind !== 'comment');
+  const tokens = tokenize(text).filter(({ kind }) => kind !== 'comment');
   const groups: Token[][] = [];
   let current: Token[] = [];
-  for (const [at, token] of all.entries()) {
+  for (const [index, token] of tokens.entries()) {
     const last = current.at(-1);
     const beginsLine = last !== undefined && text.slice(last.end, token.start).includes('\n');
-    if (token.text === ';' || (beginsLine && startsInstruction(current, token, all[at + 1]))) {
+    if (token.text === ';' || (beginsLine && startsInstruction(current, token, tokens[index + 1]))) {
       groups.push(current);
       current = [];
     }
@@ -33,12 +35,12 @@ export function splitInstructions(text: string): Line[] {
     const first = group[0];
     const last = group.at(-1);
     if (!first || !last) return [];
-    const own = text.slice(first.start, last.end);
+    const instructionText = text.slice(first.start, last.end);
     const words = group.map(({ value }) => value).join(' ');
     return {
       number: text.slice(0, first.start).split('\n').length,
-      text: own,
-      tokens: tokenize(own).filter(({ kind }) => kind !== 'comment'),
+      text: instructionText,
+      tokens: tokenize(instructionText).filter(({ kind }) => kind !== 'comment'),
       words: words.replace(/ (?::|then)$/, ''),
     };
   });
@@ -55,31 +57,41 @@ function continuesExpression(token: Token | undefined): boolean {
   return token?.kind === 'word' && ['select', 'set', 'where', 'and', 'or', 'by', 'returning'].includes(token.value);
 }
 
-/** Whether `token`, the first token on its line, starts a new instruction. */
-function startsInstruction(before: readonly Token[], token: Token, next: Token | undefined): boolean {
+/** Returns the nesting at the end of `tokens`, and their words outside parentheses. */
+function scanNesting(tokens: readonly Token[]) {
   let depth = 0;
-  let cases = 0;
-  const outside: string[] = [];
-  for (const { kind, value } of before) {
-    if (kind === 'operator') depth += Number(value === '(') - Number(value === ')');
-    if (kind === 'word') cases += Number(value === 'case') - Number(value === 'end');
-    if (kind === 'word' && depth === 0) outside.push(value);
+  let openCases = 0;
+  const topLevelWords: string[] = [];
+  for (const { kind, value } of tokens) {
+    if (kind === 'operator' && value === '(') depth++;
+    if (kind === 'operator' && value === ')') depth--;
+    if (kind !== 'word') continue;
+    if (value === 'case') openCases++;
+    if (value === 'end') openCases--;
+    if (depth === 0) topLevelWords.push(value);
   }
-  const verb = outside[0] ?? '';
+  return { depth, openCases, topLevelWords };
+}
+
+/** Whether `token`, the first token on its line, starts a new instruction. */
+function startsInstruction(precedingTokens: readonly Token[], token: Token, next: Token | undefined): boolean {
+  const { depth, openCases, topLevelWords } = scanNesting(precedingTokens);
+  const verb = topLevelWords[0] ?? '';
   const word = token.kind === 'word' ? token.value : '';
   if (verb === 'do') return !continuesDo(token);
   if (![...queries, ...otherVerbs].includes(verb)) return true;
   // `respond` is also a valid name, such as a column on a line of its own.
-  if (word === 'respond' && (depth > 0 || continuesExpression(before.at(-1)))) return false;
+  if (word === 'respond' && (depth > 0 || continuesExpression(precedingTokens.at(-1)))) return false;
   // An unclosed parenthesis must not swallow the COMMIT, or the error would point at a correct line.
   if (depth > 0) return ['commit', 'begin', 'send'].includes(word);
   if (word === 'on') return ['duplicate', 'bad', 'any', 'error'].includes(next?.value ?? '');
   if (word === 'do') return next !== undefined && continuesDo(next);
   if (word === 'for') return next?.value === 'each';
-  if (word === 'else' || word === 'end') return cases <= 0;
+  if (word === 'else' || word === 'end') return openCases <= 0;
   if (!queries.includes(word)) return [...keywords, ...otherVerbs].includes(word);
   if (!['with', 'create', ...queries].includes(verb)) return true;
-  const main = outside.findLast((word) => queries.includes(word) || word === 'values');
-  if (['do', 'then', 'for', 'union', 'all', 'except', 'intersect'].includes(before.at(-1)?.value ?? '')) return false;
-  return main !== undefined && !(main === 'insert' && word === 'select');
+  if (wordsBeforeNestedQuery.includes(precedingTokens.at(-1)?.value ?? '')) return false;
+  const lastQueryWord = topLevelWords.findLast((earlier) => queries.includes(earlier) || earlier === 'values');
+  const isInsertSelect = lastQueryWord === 'insert' && word === 'select';
+  return lastQueryWord !== undefined && !isInsertSelect;
 }

@@ -13,10 +13,16 @@ import type { Code, ErrorKind, Instruction } from './code.js';
 export type Fields = Readonly<Record<string, SqlValue>>;
 
 const nullValueNotAllowed = '22004';
+const uniqueViolation = '23505';
+const syntaxError = '42601';
+/** Data exceptions, NOT NULL violations and CHECK violations. */
+const badDataCodes = /^(?:22|23502|23514)/;
+
+const nullTestPattern = /^\s+is\s+(?:not\s+)?null\b/i;
 
 const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
-  duplicate: (code) => code === '23505',
-  'bad data': (code) => /^(?:22|23502|23514)/.test(code),
+  duplicate: (code) => code === uniqueViolation,
+  'bad data': (code) => badDataCodes.test(code),
   'any error': () => true,
 };
 
@@ -41,7 +47,7 @@ export class CodeExecution {
   /** Whether the latest statement has a placeholder without a value. */
   #hasMissingValue = false;
   #loopLines = 0;
-  #last: SqlResult | null = null;
+  #lastResult: SqlResult | null = null;
   /** The columns of the most recently returned rows. They shadow fields with the same name. */
   #columns: Fields = {};
 
@@ -68,7 +74,7 @@ export class CodeExecution {
 
   /** A `:name` without a value reaches PostgreSQL as a syntax error, but its cause is the input. */
   #lacksValue({ code }: SqlError | KafkaError): boolean {
-    return code === '42601' && this.#hasMissingValue;
+    return code === syntaxError && this.#hasMissingValue;
   }
 
   #attempt(body: readonly Instruction[]): Promise<SqlError | KafkaError | null> {
@@ -81,35 +87,37 @@ export class CodeExecution {
 
   /** Rolls back any open transaction, as a pool does when a connection is returned. */
   #abandonTransaction(): Promise<void> {
-    return this.#end('rollback').catch(() => {});
+    return this.#endTransaction('rollback').catch(() => {});
+  }
+
+  #selectBranch(instruction: Instruction & { readonly kind: 'if' }): Instruction[] {
+    return rowCount(this.#lastResult) > 0 ? instruction.withRow : instruction.without;
   }
 
   /** Replaces each `if` with the block that it would run now. */
   #resolveConditions(body: readonly Instruction[]): Instruction[] {
     return body.flatMap((instruction) =>
-      instruction.kind === 'if'
-        ? this.#resolveConditions(rowCount(this.#last) > 0 ? instruction.withRow : instruction.without)
-        : instruction,
+      instruction.kind === 'if' ? this.#resolveConditions(this.#selectBranch(instruction)) : instruction,
     );
   }
 
   /** Returns true if the code ends with this block, because the block has responded. */
-  async #runBlock(body: readonly Instruction[], row: Fields | null, last?: Instruction): Promise<boolean> {
+  async #runBlock(body: readonly Instruction[], row: Fields | null, lastInstruction?: Instruction): Promise<boolean> {
     if (row) this.#loopLines += Math.max(1, body.length);
     if (this.#loopLines > limits.loopLines) throw new LimitExceeded('loop-lines', limits.loopLines, 'lines');
     for (const instruction of body) {
       this.onInstruction?.(instruction);
       if (instruction.kind === 'if') {
-        if (await this.#runBlock(rowCount(this.#last) > 0 ? instruction.withRow : instruction.without, row))
-          return true;
+        if (await this.#runBlock(this.#selectBranch(instruction), row)) return true;
       } else if (instruction.kind === 'each') {
-        for (const loopRow of toNamedRows(this.#last)) if (await this.#runBlock(instruction.body, loopRow)) return true;
+        for (const loopRow of toNamedRows(this.#lastResult))
+          if (await this.#runBlock(instruction.body, loopRow)) return true;
       } else if (instruction.kind === 'sql') await this.#query(instruction, row);
       else if (instruction.kind === 'begin') await this.#begin(instruction.modes);
       else if (instruction.kind === 'send') await this.#send(instruction, row);
       else if (instruction.kind === 'respond') await this.#respond(instruction.status);
-      else if (instruction.kind === 'commit-offset') await this.trigger.commitOffset?.(instruction === last);
-      else await this.#end(instruction.kind);
+      else if (instruction.kind === 'commit-offset') await this.trigger.commitOffset?.(instruction === lastInstruction);
+      else await this.#endTransaction(instruction.kind);
     }
     return body.some(({ kind }) => kind === 'respond');
   }
@@ -118,7 +126,7 @@ export class CodeExecution {
   async #respond(status: number): Promise<void> {
     if (this.hasResponded) return;
     this.hasResponded = true;
-    await this.trigger.respond?.(status, toNamedRows(this.#last)[0] ?? null);
+    await this.trigger.respond?.(status, toNamedRows(this.#lastResult)[0] ?? null);
   }
 
   /** As in PostgreSQL, a second BEGIN has no effect, and neither does a COMMIT outside a transaction. */
@@ -129,10 +137,10 @@ export class CodeExecution {
     if (modes !== null) await this.ports.sql.query('sql', `SET TRANSACTION ${modes}`, []);
   }
 
-  async #end(how: 'commit' | 'rollback'): Promise<void> {
+  async #endTransaction(command: 'commit' | 'rollback'): Promise<void> {
     if (!this.#inTransaction) return;
     this.#inTransaction = false;
-    await this.ports.sql[how]();
+    await this.ports.sql[command]();
   }
 
   #knownValues(row: Fields | null): Fields {
@@ -141,29 +149,31 @@ export class CodeExecution {
 
   /** Runs a statement. A placeholder without a value is left in the text, so that PostgreSQL rejects it. */
   async #query({ text, tokens, savepoint }: Instruction & { readonly kind: 'sql' }, row: Fields | null): Promise<void> {
-    const known = this.#knownValues(row);
+    const knownValues = this.#knownValues(row);
     const values: SqlValue[] = [];
     this.#hasMissingValue = false;
-    let sent = '';
-    let from = 0;
-    for (const [at, colon] of tokens.entries()) {
-      const name = tokens[at + 1];
+    let sentText = '';
+    let copiedUpTo = 0;
+    for (const [index, colon] of tokens.entries()) {
+      const name = tokens[index + 1];
       if (colon.text !== ':' || name?.start !== colon.end) continue;
-      if (!Object.hasOwn(known, name.value)) {
+      if (!Object.hasOwn(knownValues, name.value)) {
         this.#hasMissingValue = true;
         continue;
       }
-      sent += `${text.slice(from, colon.start)}$${values.push(known[name.value] ?? null)}`;
+      values.push(knownValues[name.value] ?? null);
+      sentText += `${text.slice(copiedUpTo, colon.start)}$${values.length}`;
       // PostgreSQL cannot infer the type of a value that is only tested for NULL.
-      if (/^\s+is\s+(?:not\s+)?null\b/i.test(text.slice(name.end))) sent += '::text';
-      from = name.end;
+      if (nullTestPattern.test(text.slice(name.end))) sentText += '::text';
+      copiedUpTo = name.end;
     }
-    const result = await this.ports.sql.query('sql', sent + text.slice(from), values);
+    const result = await this.ports.sql.query('sql', sentText + text.slice(copiedUpTo), values);
     // Like BEGIN and COMMIT, a savepoint command does not affect `if row`.
     if (savepoint) return;
-    this.#last = result;
-    this.#columns = { ...this.#columns, ...toNamedRows(this.#last)[0] };
-    if (!this.#last.tag.startsWith('SELECT') && rowCount(this.#last) > 0) this.work.push([sent, values]);
+    this.#lastResult = result;
+    this.#columns = { ...this.#columns, ...toNamedRows(this.#lastResult)[0] };
+    if (!this.#lastResult.tag.startsWith('SELECT') && rowCount(this.#lastResult) > 0)
+      this.work.push([sentText, values]);
   }
 
   /**
@@ -171,13 +181,14 @@ export class CodeExecution {
    * most recently returned row.
    */
   async #send({ topic, key: keyName }: Instruction & { readonly kind: 'send' }, row: Fields | null): Promise<void> {
-    const { fields: own, record: consumed } = this.trigger;
+    const { fields: triggerFields, record: consumed } = this.trigger;
     const producer = this.ports.producerTo(topic);
-    const fields = row ?? (Object.keys(own).length > 0 ? own : this.#columns);
-    const { key, value, headers } = (!row && consumed) || { key: null, value: toJson(fields), headers: [] };
+    const fields = row ?? (Object.keys(triggerFields).length > 0 ? triggerFields : this.#columns);
+    const forwarded = row ? undefined : consumed;
+    const { key, value, headers } = forwarded ?? { key: null, value: toJson(fields), headers: [] };
     const chosenKey = keyName === null ? key : (this.#knownValues(row)[keyName] ?? null);
     const record: NewRecord = { topic: producer.topic, partition: null, key: chosenKey, value, headers };
-    const id = row || !consumed ? fields.event_id : null;
+    const id = forwarded ? null : fields.event_id;
     await producer.send(typeof id === 'string' ? withEventId(record, producer.eventId, id) : record);
     this.sentTo.add(producer.topic);
     this.work.push(value);
@@ -186,11 +197,15 @@ export class CodeExecution {
 
 /** Returns the number of rows that the statement returned or changed. */
 function rowCount(result: SqlResult | null): number {
-  return Number(/\d+$/.exec(result?.tag ?? '')?.[0] ?? result?.rows.length ?? 0);
+  if (!result) return 0;
+  const countInTag = /\d+$/.exec(result.tag)?.[0];
+  return countInTag === undefined ? result.rows.length : Number(countInTag);
 }
 
 function toNamedRows(result: SqlResult | null): Fields[] {
-  return (result?.rows ?? []).map((row) => Object.fromEntries(row.map((value, at) => [result?.columns[at], value])));
+  return (result?.rows ?? []).map((row) =>
+    Object.fromEntries(row.map((value, index) => [result?.columns[index], value])),
+  );
 }
 
 /** Finds the `on` section that handles an error. */

@@ -60,8 +60,8 @@ function recordFields({ value, key, partition, offset }: ConsumedRecord): Fields
     // The value is not JSON, so only its raw text is available.
   }
   const textOf = (value: unknown) => (value === null || typeof value === 'string' ? value : JSON.stringify(value));
-  const own = Object.fromEntries(members.map(([name, value]) => [name.toLowerCase(), textOf(value)]));
-  return { value, key, partition: String(partition), offset: String(offset), ...own };
+  const ownFields = Object.fromEntries(members.map(([name, value]) => [name.toLowerCase(), textOf(value)]));
+  return { value, key, partition: String(partition), offset: String(offset), ...ownFields };
 }
 
 /** Handles one request. If the code uses `respond` at all, an unhandled error gives status 500. */
@@ -78,22 +78,25 @@ async function handleRequest(ports: Ports, code: Code): Promise<WorkResult> {
 
 async function poll(ports: Ports, code: Code, memory: Memory): Promise<WorkResult> {
   if (memory.busyPasses > maxBusyPasses) return 'stopped';
-  const pass = new CodeExecution(ports, { fields: {} });
-  const error = await pass.run(code);
-  const work = pass.work.length === 0 || error ? '' : JSON.stringify(pass.work);
-  const passes = work === memory.lastWork ? maxBusyPasses : memory.busyPasses;
+  const execution = new CodeExecution(ports, { fields: {} });
+  const error = await execution.run(code);
+  const isIdle = execution.work.length === 0 || error !== null;
+  const work = isIdle ? '' : JSON.stringify(execution.work);
+  if (isIdle) memory.busyPasses = 0;
+  else if (work === memory.lastWork) memory.busyPasses = maxBusyPasses + 1;
+  else memory.busyPasses++;
   memory.lastWork = work;
-  memory.busyPasses = work === '' ? 0 : passes + 1;
-  return work === '' ? 'idle' : 'handled';
+  return isIdle ? 'idle' : 'handled';
 }
 
 /** Caches parsed code, because the explorer runs the same code thousands of times. */
-const parsed = new Map<string, Code>();
+const parsedCode = new Map<string, Code>();
+const maxCachedPrograms = 100;
 
 function parseCached(text: string, role: CodeRole): Code {
-  if (parsed.size > 100) parsed.clear();
-  if (!parsed.has(text)) parsed.set(text, parseCode(text, role));
-  return present(parsed.get(text), 'code');
+  if (parsedCode.size > maxCachedPrograms) parsedCode.clear();
+  if (!parsedCode.has(text)) parsedCode.set(text, parseCode(text, role));
+  return present(parsedCode.get(text), 'code');
 }
 
 const codeOption: Program['programOptions'][number] = {
@@ -106,7 +109,7 @@ const codeOption: Program['programOptions'][number] = {
 function defineWrittenProgram(
   role: CodeRole,
   summary: LocalText,
-  own: Pick<Program, 'ports' | 'sends' | 'request'>,
+  declaration: Pick<Program, 'ports' | 'sends' | 'request'>,
   unit: (ports: Ports, code: Code, memory: Memory) => Promise<WorkResult>,
 ): Program {
   const variant = asVariant<Memory>({
@@ -120,12 +123,12 @@ function defineWrittenProgram(
   return {
     name: role,
     summary,
-    ...own,
+    ...declaration,
     statements: {},
     defaultVariant: variant.name,
     variants: [variant],
     programOptions: [codeOption],
-    sends: { begin: null, sql: null, commit: null, rollback: null, ...own.sends },
+    sends: { begin: null, sql: null, commit: null, rollback: null, ...declaration.sends },
   };
 }
 

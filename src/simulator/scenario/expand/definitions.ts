@@ -25,12 +25,12 @@ type ParsedIncluded = Read<typeof includedFileGrammar> & { readonly root: Node }
  * are validated later, at each call.
  */
 export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile): Definitions {
-  const own = <T>(key: string, { rule }: { readonly rule: Rule<T[]> }): T[] => {
+  const readOwnEntries = <T>(key: string, { rule }: { readonly rule: Rule<T[]> }): T[] => {
     const node = childOf(root, key);
     return (node && rule.read(node, reader)) ?? [];
   };
   const included: ParsedIncluded[] = [];
-  for (const name of own('include', definitionFields.include)) {
+  for (const name of readOwnEntries('include', definitionFields.include)) {
     if (reader.files.some((file) => file.name.value === name.value)) continue;
     const found = readFile(name.value);
     if (!('text' in found)) {
@@ -54,19 +54,22 @@ export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile):
   const variants = included.flatMap((file) => file.variants ?? []);
   const roots = included.map((file) => file.root);
   return {
-    define: mergeEntries('definition', define, own('define', definitionFields.define), reader),
-    variants: mergeEntries('variant', variants, own('variants', definitionFields.variants), reader),
+    define: mergeEntries('definition', define, readOwnEntries('define', definitionFields.define), reader),
+    variants: mergeEntries('variant', variants, readOwnEntries('variants', definitionFields.variants), reader),
     sharedSetup: roots.length > 0 ? mergeSetup(root, roots, reader) : undefined,
   };
 }
 
 function readIncluded({ text, offset }: IncludedFile, reader: Reader): ParsedIncluded | undefined {
-  const { document, diagnostics, lost } = parseYaml(text);
-  for (const { code, span, args } of [...diagnostics, ...lost]) reader.report(code, shiftSpan(span, offset), args);
+  const { document, diagnostics, lost: lostTextWarnings } = parseYaml(text);
+  for (const { code, span, args } of [...diagnostics, ...lostTextWarnings])
+    reader.report(code, shiftSpan(span, offset), args);
   if (!document?.contents) return undefined;
   visit(document, {
     Node: (_, node) => {
-      if (node.range) node.range = [node.range[0] + offset, node.range[1] + offset, node.range[2] + offset];
+      if (!node.range) return;
+      const [start, valueEnd, nodeEnd] = node.range;
+      node.range = [start + offset, valueEnd + offset, nodeEnd + offset];
     },
   });
   const read = includedFileGrammar.read(document.contents, reader);
@@ -97,24 +100,28 @@ function shiftSpan({ start, end }: Span, offset: number): Span {
   return { start: start + offset, end: end + offset };
 }
 
+const idLinePattern = /^id:/m;
+const serviceOrCourseLinePattern = /^["']?(?:input|chapters?|lessons)["']? *:/m;
+const topLevelKeyPattern = /^[a-z-]+(?=:)/gm;
+
 /**
  * Detects the kind of YAML file from its top-level keys, even if it has errors. `definitions` means an include file.
  */
 export function detectFileKind(source: string): 'scenario' | 'definitions' | 'service' | 'course' | 'unknown' {
   const text = normalizeSource(source);
   // A fast path that avoids parsing each scenario twice.
-  if (/^id:/m.test(text) && !/^["']?(?:input|chapters?|lessons)["']? *:/m.test(text)) return 'scenario';
+  if (idLinePattern.test(text) && !serviceOrCourseLinePattern.test(text)) return 'scenario';
   const root = parseYaml(text).document?.contents;
   const pairs = root ? pairsOf(root) : [];
-  const keys = root ? pairs.map(({ key }) => textOf(key)) : (text.match(/^[a-z-]+(?=:)/gm) ?? []);
-  const has = (...names: string[]) => names.some((name) => keys.some((key) => key === name));
-  if (has('steps', 'branches')) return 'scenario';
-  if (has('chapters', 'chapter', 'lessons')) return 'course';
-  if (has('id')) return has('input') ? 'unknown' : 'scenario';
+  const keys = root ? pairs.map(({ key }) => textOf(key)) : (text.match(topLevelKeyPattern) ?? []);
+  const hasAnyKey = (...names: string[]) => names.some((name) => keys.some((key) => key === name));
+  if (hasAnyKey('steps', 'branches')) return 'scenario';
+  if (hasAnyKey('chapters', 'chapter', 'lessons')) return 'course';
+  if (hasAnyKey('id')) return hasAnyKey('input') ? 'unknown' : 'scenario';
   const processes = pairs.filter(({ key }) => textOf(key) === 'processes').flatMap((pair) => pairsOf(valueNode(pair)));
   const startsProgram = processes.some((pair) => pairsOf(valueNode(pair)).some(({ key }) => textOf(key) === 'run'));
-  if (startsProgram || has('input')) return 'service';
-  const isIncluded =
+  if (startsProgram || hasAnyKey('input')) return 'service';
+  const isIncludeFile =
     pairs.length > 0 && keys.every((key) => key === 'include' || Object.hasOwn(includedFileGrammar.fields, key));
-  return isIncluded ? 'definitions' : 'unknown';
+  return isIncludeFile ? 'definitions' : 'unknown';
 }

@@ -31,37 +31,37 @@ export interface ExpandedStep {
    */
   readonly names: string[];
   /** The definitions that start here. */
-  readonly starts: string[];
+  readonly startedDefinitions: string[];
 }
 
 interface UseContext {
   /** Names the definition in messages. */
-  readonly of: string;
+  readonly definitionName: string;
   /**
    * Whether a variant is re-expanding a `do` step that is valid in the default scenario. A missing step is then not an
    * error.
    */
-  readonly isRepeated: boolean;
+  readonly isReexpansion: boolean;
 }
 
 /** Applies a `do` step's modifiers to the steps of its definition. */
 export function applyModifiers(
-  all: ExpandedStep[],
+  allSteps: ExpandedStep[],
   modifiers: readonly NodePair[],
   use: UseContext,
   reader: Reader,
 ): void {
   const fault = modifiers.find(({ key }) => textOf(key) === 'fault');
-  const isSingle = all.filter(({ node }) => node).length <= 1;
+  const isSingle = allSteps.filter(({ node }) => node).length <= 1;
   // Faults come first, because a crash changes which step is the last.
-  if (fault) applyFaults(all, fault, use, reader);
-  const steps = all.filter(({ node }) => node);
+  if (fault) applyFaults(allSteps, fault, use, reader);
+  const steps = allSteps.filter(({ node }) => node);
   for (const pair of modifiers.filter((modifier) => modifier !== fault)) {
     const modifier = textOf(pair.key);
     if (modifier === 'params') applyParams(steps, pair, use, reader);
     else if (isSingle || modifier === 'label' || modifier === 'ask') setModifier(steps[0], pair);
     else if (modifier === 'each' || modifier === 'unless' || modifier === 'first-partition') {
-      reader.report('modifier-not-here', spanOf(pair.key), { modifier, action: `do: ${use.of}` });
+      reader.report('modifier-not-here', spanOf(pair.key), { modifier, action: `do: ${use.definitionName}` });
     } else setModifier(steps.at(-1), pair);
   }
 }
@@ -74,7 +74,7 @@ function setModifier(step: ExpandedStep | undefined, pair: NodePair): void {
 function applyParams(
   steps: readonly ExpandedStep[],
   pair: NodePair,
-  { of, isRepeated }: UseContext,
+  { definitionName, isReexpansion }: UseContext,
   reader: Reader,
 ): undefined {
   const values = valueNode(pair);
@@ -82,64 +82,69 @@ function applyParams(
   let isUsed = false;
   for (const step of steps) {
     if (!step.node || (steps.length > 1 && childOf(step.node, 'params'))) continue;
-    const count = tokenize(step.sql)
+    const highestPlaceholder = tokenize(step.sql)
       .filter(({ kind }) => kind === 'parameter')
       .reduce((max, { start, end }) => Math.max(max, Number(step.sql.slice(start + 1, end))), 0);
-    if (count === 0) continue;
-    setModifier(step, new Pair(pair.key, newList(values.items.slice(0, count) as Node[], values)));
+    if (highestPlaceholder === 0) continue;
+    setModifier(step, new Pair(pair.key, newList(values.items.slice(0, highestPlaceholder) as Node[], values)));
     isUsed = true;
   }
-  if (isUsed || isRepeated) return undefined;
-  return reader.report('modifier-not-here', spanOf(pair.key), { modifier: 'params', action: `do: ${of}` });
+  if (isUsed || isReexpansion) return undefined;
+  return reader.report('modifier-not-here', spanOf(pair.key), { modifier: 'params', action: `do: ${definitionName}` });
 }
 
-function applyFaults(all: readonly ExpandedStep[], pair: NodePair, use: UseContext, reader: Reader): undefined {
-  const steps = all.filter(({ node }) => node);
-  const known = all.flatMap(({ names }) => names);
+function applyFaults(allSteps: readonly ExpandedStep[], pair: NodePair, use: UseContext, reader: Reader): undefined {
+  const steps = allSteps.filter(({ node }) => node);
+  const known = allSteps.flatMap(({ names }) => names);
   const faults = pairsOf(valueNode(pair));
   const firstKey = textOf(faults[0]?.key);
-  if (faults.length === 0 || (Object.hasOwn(longForm.fields, firstKey) && !known.includes(firstKey))) {
+  const isLongForm = Object.hasOwn(longForm.fields, firstKey) && !known.includes(firstKey);
+  if (faults.length === 0 || isLongForm) {
     if (steps.length > 1) return reader.wrongValue(spanOf(valueNode(pair)), 'faults-by-operation');
-    const step = steps[0] ?? all[0];
-    if (step && (step.node || use.isRepeated)) setFault(step, pair);
-    else reader.report('modifier-not-here', spanOf(pair.key), { modifier: 'fault', action: `do: ${use.of}` });
+    const step = steps[0] ?? allSteps[0];
+    if (step && (step.node || use.isReexpansion)) setFault(step, pair);
+    else
+      reader.report('modifier-not-here', spanOf(pair.key), { modifier: 'fault', action: `do: ${use.definitionName}` });
     return undefined;
   }
-  const hit = new Set<ExpandedStep>();
+  const faultedSteps = new Set<ExpandedStep>();
   for (const faultPair of faults) {
     const name = { value: textOf(faultPair.key), span: spanOf(faultPair.key) };
     const fault = valueNode(faultPair);
-    const step = (use.isRepeated ? [...steps, ...all] : steps).find(({ names }) => names.includes(name.value));
+    const candidates = use.isReexpansion ? [...steps, ...allSteps] : steps;
+    const step = candidates.find(({ names }) => names.includes(name.value));
     // A name that now stands for several steps is ambiguous rather than removed.
-    if (!step && use.isRepeated && !all.some(({ starts }) => starts.includes(name.value))) continue;
+    const isRemovedByVariant =
+      !step && use.isReexpansion && !allSteps.some(({ startedDefinitions }) => startedDefinitions.includes(name.value));
+    if (isRemovedByVariant) continue;
     if (!step)
       return reportUnknownStep(
         name,
         steps.flatMap(({ names }) => names),
-        use.of,
+        use.definitionName,
         reader,
       );
-    if (hit.has(step)) return reader.wrongValue(name.span, { is: 'one-for-occurrence', occurrence: 1 });
-    hit.add(step);
+    if (faultedSteps.has(step)) return reader.wrongValue(name.span, { is: 'one-for-occurrence', occurrence: 1 });
+    faultedSteps.add(step);
     // A list of faults has no short form, so it needs the name of the operation.
     const value = isSeq(fault)
       ? newMap([new Pair(newScalar(step.names[0] ?? '', faultPair.key), fault)], fault)
       : fault;
     setFault(step, new Pair(pair.key, value));
   }
-  dropStepsAfterCrash(all, hit);
+  dropStepsAfterCrash(allSteps, faultedSteps);
   return undefined;
 }
 
 /** Sets a step's fault. If the step was removed, only a crash fault still applies, because no request is sent. */
 function setFault(step: ExpandedStep, pair: NodePair): void {
   if (step.node) setModifier(step, pair);
-  else if (step.actor !== '' && namesCrash(valueNode(pair))) {
+  else if (step.actor !== '' && isCrashFault(valueNode(pair))) {
     step.crash = newMap([new Pair(newScalar('crash', pair.key), newScalar(step.actor, pair.key))], pair.key);
   }
 }
 
-function namesCrash(fault: Node): boolean {
+function isCrashFault(fault: Node): boolean {
   return isCrash(textOf(childOf(fault, 'kind') ?? fault));
 }
 
@@ -147,25 +152,30 @@ function namesCrash(fault: Node): boolean {
  * Drops an actor's remaining steps after it crashes. A step with a fault is kept, so that the fault is reported as
  * never fired.
  */
-function dropStepsAfterCrash(steps: readonly ExpandedStep[], hit: ReadonlySet<ExpandedStep>): void {
+function dropStepsAfterCrash(steps: readonly ExpandedStep[], faultedSteps: ReadonlySet<ExpandedStep>): void {
   const crashed = new Set<string>();
   for (const step of steps) {
-    if (step.crash && hit.has(step)) crashed.add(step.actor);
+    if (step.crash && faultedSteps.has(step)) crashed.add(step.actor);
     if (!step.node) continue;
     crashed.delete(textOf(childOf(step.node, 'restart')));
     const fault = childOf(step.node, 'fault');
-    if (fault && hit.has(step)) {
-      if (namesCrash(fault)) crashed.add(step.actor);
+    if (fault && faultedSteps.has(step)) {
+      if (isCrashFault(fault)) crashed.add(step.actor);
     } else if (crashed.has(step.actor)) step.node = null;
   }
 }
 
-export function reportUnknownStep(name: Located<string>, names: string[], of: string, reader: Reader): undefined {
+export function reportUnknownStep(
+  name: Located<string>,
+  names: string[],
+  definitionName: string,
+  reader: Reader,
+): undefined {
   const known = [...new Set(names)];
   return reader.report('unknown-name', name.span, {
     what: 'step',
     name: name.value,
-    of,
+    of: definitionName,
     nearest: reader.isAtLimit('unknown-name') ? [] : findSimilarNames(name.value, known),
     known: truncateNames(known),
   });

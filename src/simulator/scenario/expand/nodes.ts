@@ -2,7 +2,7 @@ import { isScalar, type Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 import { type NodePair, pairsOf, sourceOf, valueNode } from '../../../common/yaml/reader.js';
 
 // Several steps share the nodes of a definition, so these functions never change a node. A new node takes the source
-// position of `at`.
+// position of `origin`.
 
 export function textOf(node: Node | undefined): string {
   return isScalar(node) ? sourceOf(node) : '';
@@ -13,16 +13,16 @@ export function childOf(node: Node, key: string): Node | undefined {
   return pair && valueNode(pair);
 }
 
-export function newScalar(value: string, at: Node): Node {
-  return Object.assign(new Scalar(value), { range: at.range ?? null });
+export function newScalar(value: string, origin: Node): Node {
+  return Object.assign(new Scalar(value), { range: origin.range ?? null });
 }
 
-export function newMap(pairs: readonly NodePair[], at: Node): Node {
-  return Object.assign(new YAMLMap(), { items: [...pairs], range: at.range ?? null });
+export function newMap(pairs: readonly NodePair[], origin: Node): Node {
+  return Object.assign(new YAMLMap(), { items: [...pairs], range: origin.range ?? null });
 }
 
-export function newList(items: readonly Node[], at: Node): Node {
-  return Object.assign(new YAMLSeq(), { items: [...items], range: at.range ?? null });
+export function newList(items: readonly Node[], origin: Node): Node {
+  return Object.assign(new YAMLSeq(), { items: [...items], range: origin.range ?? null });
 }
 
 /** A copy of the mapping in which `pair` replaces any pair with the same key. */
@@ -31,8 +31,8 @@ export function withPair(node: Node, pair: NodePair): Node {
 }
 
 /** A copy of the mapping with changed values. Any other node is returned as it is, for the grammar to report. */
-export function mapValues(node: Node, change: (value: Node, key: string) => Node): Node {
+export function mapValues(node: Node, transform: (value: Node, key: string) => Node): Node {
   if (!(node instanceof YAMLMap)) return node;
-  const pairs = pairsOf(node).map(({ key, value }) => new Pair(key, value && change(value, textOf(key))));
+  const pairs = pairsOf(node).map(({ key, value }) => new Pair(key, value && transform(value, textOf(key))));
   return Object.assign(newMap(pairs, node), { flow: node.flow });
 }

@@ -36,7 +36,7 @@ export function readExpanded(
   const defaultUses = new Set<Node>();
   const declared = ['processes', 'actors'].flatMap((key) => pairsOf(childOf(root, key) ?? newMap([], root)));
   const participants = new Set(declared.map(({ key }) => textOf(key)));
-  const readWith = (replacements: readonly Entry<Node[]>[], variant: string | null) => {
+  const readWithReplacements = (replacements: readonly Entry<Node[]>[], variant: string | null) => {
     const definitions = new Map([...define, ...replacements].map(({ name, value }) => [name.value, value]));
     const expander = new StepExpander(definitions, variant, defaultUses, participants, budget, reader);
     const errorsBefore = reader.errorCount;
@@ -45,21 +45,23 @@ export function readExpanded(
     const read = scenarioRule.read(expanded, reader);
     return isComplete ? read : undefined;
   };
-  const read = readWith([], null);
+  const read = readWithReplacements([], null);
   if (!read) return undefined;
   const known = new Set(define.map(({ name }) => name.value));
-  const readVariants: ParsedVariant[] = [];
+  const parsedVariants: ParsedVariant[] = [];
   for (const { name, value } of variants) {
     if (name.value === defaultVariantName) return reader.report('reserved-name', name.span, { name: name.value });
-    if (readVariants.length === limits.variants) return reader.wrongValue(name.span, 'fewer-variants');
+    if (parsedVariants.length === limits.variants) return reader.wrongValue(name.span, 'fewer-variants');
     if (value.length === 0) return reader.wrongValue(name.span, 'some-replacement');
     const unknown = value.find((entry) => !known.has(entry.name.value));
     if (unknown) return reader.unknownName('definition', unknown.name, [...known]);
-    const variant = budget.spend(root, root) && readWith(value, name.value);
+    // Each variant is another copy of the whole scenario.
+    if (!budget.spend(root, root)) return undefined;
+    const variant = readWithReplacements(value, name.value);
     if (!variant) return undefined;
-    readVariants.push({ name, replaces: value.map((entry) => entry.name.value), read: variant });
+    parsedVariants.push({ name, replaces: value.map((entry) => entry.name.value), read: variant });
   }
-  return { read, variants: readVariants, hasDefinitions };
+  return { read, variants: parsedVariants, hasDefinitions };
 }
 
 function expandAll(root: Node, expander: StepExpander): Node {

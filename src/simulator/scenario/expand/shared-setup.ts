@@ -36,30 +36,34 @@ export function mergeSetup(root: Node, included: readonly Node[], reader: Reader
   const places = new Map<string, FileLine>();
   let pairs = pairsOf(root);
   for (const [key, what] of Object.entries(entryKinds)) {
-    const own = childOf(root, key);
+    const ownSection = childOf(root, key);
     const isList = key === 'invariants';
-    const isEmpty = !own || (isScalar(own) && own.value === null);
+    const isEmpty = !ownSection || (isScalar(ownSection) && ownSection.value === null);
     // The grammar reports a section of the wrong type.
-    if (!isEmpty && !(isList ? isSeq(own) : isMap(own))) continue;
+    const hasExpectedType = isList ? isSeq(ownSection) : isMap(ownSection);
+    if (!isEmpty && !hasExpectedType) continue;
     const sections = key === 'actors' || key === 'processes' ? ['actors', 'processes'] : [key];
     const ownNames = new Set(sections.flatMap((section) => listSetupEntries(root, section)).map(({ name }) => name));
-    const shared = new Map<string, SetupEntry>();
+    const sharedEntries = new Map<string, SetupEntry>();
     for (const entry of included.flatMap((file) => listSetupEntries(file, key))) {
       const { name, node } = entry;
       const place = reader.includedLineAt(spanOf(node).start);
       if (!place || ownNames.has(name)) continue;
       // A built-in invariant means the same in every file.
-      if (shared.has(name) && !(isList && isScalar(node)))
-        reader.report('duplicate-name', spanOf(node), { what, name });
-      shared.set(name, entry);
+      const isBuiltInInvariant = isList && isScalar(node);
+      if (sharedEntries.has(name) && !isBuiltInInvariant) reader.report('duplicate-name', spanOf(node), { what, name });
+      sharedEntries.set(name, entry);
       places.set(`${key}: ${name}`, place);
     }
-    if (shared.size === 0) continue;
-    const all = [...shared.values(), ...listSetupEntries(root, key)];
+    if (sharedEntries.size === 0) continue;
+    const all = [...sharedEntries.values(), ...listSetupEntries(root, key)];
     const nodes = all.map(({ node }) => node);
     const entries = all.flatMap(({ pair }) => pair ?? []);
-    const merged = isList ? newList(nodes, own ?? root) : newMap(entries, own ?? root);
-    pairs = [...pairs.filter((pair) => !own || pair.value !== own), new Pair(newScalar(key, root), merged)];
+    const merged = isList ? newList(nodes, ownSection ?? root) : newMap(entries, ownSection ?? root);
+    pairs = [
+      ...pairs.filter((pair) => !ownSection || pair.value !== ownSection),
+      new Pair(newScalar(key, root), merged),
+    ];
   }
   return places.size > 0 ? { root: newMap(pairs, root), places } : undefined;
 }
@@ -73,5 +77,7 @@ function listSetupEntries(file: Node, key: string): SetupEntry[] {
 export function invariantNameOf(item: Node): string {
   if (isScalar(item)) return textOf(item);
   const kind = DATA_INVARIANTS.find((kind) => childOf(item, kind));
-  return textOf(childOf((kind && childOf(item, kind)) ?? item, 'name')) || (kind ?? '');
+  if (!kind) return textOf(childOf(item, 'name'));
+  const settings = childOf(item, kind) ?? item;
+  return textOf(childOf(settings, 'name')) || kind;
 }

@@ -27,25 +27,28 @@ import { childOf, newList, newMap, newScalar, textOf } from './nodes.js';
 
 /** Limits how much text expansion can add, because a few nested definitions can expand to billions of steps. */
 export class ExpansionBudget {
-  #characters: number = limits.scenarioBytes;
+  #remainingCharacters: number = limits.scenarioBytes;
 
   constructor(readonly reader: Reader) {}
 
   get isSpent(): boolean {
-    return this.#characters < 0;
+    return this.#remainingCharacters < 0;
   }
 
   /** Returns false if the copies of `node` exceed the limit, and reports that once, at `cause`. */
   spend(node: Node, cause: Node, copies = 1): boolean {
     if (this.isSpent) return false;
     const { start, end } = spanOf(node);
-    this.#characters -= copies * Math.max(end - start, limits.scenarioBytes / limits.steps);
+    // The minimum cost also bounds the number of steps.
+    const minCost = limits.scenarioBytes / limits.steps;
+    this.#remainingCharacters -= copies * Math.max(end - start, minCost);
     if (this.isSpent) this.reader.wrongValue(spanOf(cause), 'smaller-expansion');
     return !this.isSpent;
   }
 }
 
 const unreservedWords: readonly string[] = [...TRANSACTION_OPERATIONS, ...LOCAL_CALLS];
+const singleWordPattern = /^[\p{L}\p{N}._-]+$/u;
 
 interface Scope {
   /** The scenario's step that is being expanded. */
@@ -78,11 +81,9 @@ export class StepExpander {
     if (!isSeq(list)) return list;
     const steps = (list.items as Node[]).flatMap((origin) => {
       const expanded = this.#expandUse(origin, { origin, actor: null, path: [] });
-      return (
-        expanded?.flatMap(({ node, crash }) => node ?? crash ?? []).map((node) => newMap(pairsOf(node), origin)) ?? [
-          origin,
-        ]
-      );
+      if (!expanded) return [origin];
+      const nodes = expanded.flatMap(({ node, crash }) => node ?? crash ?? []);
+      return nodes.map((node) => newMap(pairsOf(node), origin));
     });
     return newList(steps, list);
   }
@@ -91,29 +92,38 @@ export class StepExpander {
   #expandUse(step: Node, scope: Scope): ExpandedStep[] | null {
     const { reader } = this;
     const pairs = pairsOf(step);
-    const byActor = findActorUse(step);
-    if (!byActor && !isScalar(childOf(step, 'do'))) return null;
-    const own = byActor ? [byActor] : pairs.filter(({ key }) => Object.hasOwn(useRule.fields, textOf(key)));
-    const modifiers = pairs.filter((pair) => !own.includes(pair));
+    const actorUse = findActorUse(step);
+    if (!actorUse && !isScalar(childOf(step, 'do'))) return null;
+    const usePairs = actorUse ? [actorUse] : pairs.filter(({ key }) => Object.hasOwn(useRule.fields, textOf(key)));
+    const modifiers = pairs.filter((pair) => !usePairs.includes(pair));
     const errorsBefore = reader.errorCount;
     for (const pair of modifiers.filter((modifier) => !hasKeyIn(STEP_MODIFIERS, modifier))) {
       const key = { value: textOf(pair.key), span: spanOf(pair.key) };
       if (Object.hasOwn(useRule.fields, key.value)) reader.wrongValue(key.span, 'range-beside-do');
       else reader.unknownKey(key, STEP_MODIFIERS);
     }
-    const use = useRule.read(byActor ? valueNode(byActor) : newMap(own, step), reader);
+    const use = useRule.read(actorUse ? valueNode(actorUse) : newMap(usePairs, step), reader);
     if (!use) return [];
-    const all = this.#expandDefinition(use.do, { ...scope, actor: byActor?.key ?? scope.actor });
-    if (!all || reader.errorCount > errorsBefore || this.budget.isSpent) return [];
-    const of = this.variant === null ? use.do.value : `${use.do.value} (--variant ${this.variant})`;
-    const steps = selectRange(all, use, of, reader);
+    const allSteps = this.#expandDefinition(use.do, { ...scope, actor: actorUse?.key ?? scope.actor });
+    if (!allSteps || reader.errorCount > errorsBefore || this.budget.isSpent) return [];
+    const definitionName = this.variant === null ? use.do.value : `${use.do.value} (--variant ${this.variant})`;
+    const steps = selectRange(allSteps, use, definitionName, reader);
     const params = childOf(step, 'params');
-    if (!steps || (params && !this.budget.spend(params, scope.origin, steps.length))) return [];
-    steps[0]?.starts.push(use.do.value);
-    const [only, second] = steps.filter(({ node }) => node);
-    if (!second) (only ?? steps[0])?.names.push(use.do.value);
+    if (!steps) return [];
+    if (params && !this.budget.spend(params, scope.origin, steps.length)) return [];
+    steps[0]?.startedDefinitions.push(use.do.value);
+    const realSteps = steps.filter(({ node }) => node);
+    if (realSteps.length <= 1) {
+      const onlyStep = realSteps[0] ?? steps[0];
+      onlyStep?.names.push(use.do.value);
+    }
     if (this.variant === null) this.defaultUses.add(step);
-    applyModifiers(steps, modifiers, { of, isRepeated: this.variant !== null && this.defaultUses.has(step) }, reader);
+    applyModifiers(
+      steps,
+      modifiers,
+      { definitionName, isReexpansion: this.variant !== null && this.defaultUses.has(step) },
+      reader,
+    );
     return steps;
   }
 
@@ -129,14 +139,16 @@ export class StepExpander {
     }
     if (items.length === 0) {
       const actor = scope.actor ? parseSessionName(textOf(scope.actor)).actor : '';
-      return [{ node: null, actor, sql: '', names: [], starts: [] }];
+      return [{ node: null, actor, sql: '', names: [], startedDefinitions: [] }];
     }
     const parts: ExpandedStep[][] = [];
     for (const item of items) {
       if (!this.budget.spend(item, scope.origin)) return undefined;
       // A bare name refers to a definition, unless a definition wraps the operation with the same name: `fetch: [fetch,
       // ...]`.
-      const isName = definitions.has(textOf(item)) && !(isOperation(textOf(item)) && scope.path.includes(textOf(item)));
+      const word = textOf(item);
+      const isWrappedOperation = isOperation(word) && scope.path.includes(word);
+      const isName = definitions.has(word) && !isWrappedOperation;
       const step = isName ? newMap([new Pair(newScalar('do', item), item)], item) : item;
       parts.push(this.#expandUse(step, scope) ?? this.#plainStep(step, scope));
     }
@@ -154,18 +166,25 @@ export class StepExpander {
   /** Adds the actor to a step that has none. */
   #plainStep(item: Node, { actor, origin }: Scope): ExpandedStep[] {
     const pairs = pairsOf(item);
-    const cut = pairs.find((pair) => isRestOfText(pair, item));
-    if (cut) return this.reader.report('unquoted-text', spanOf(cut.key), { rest: textOf(cut.key) }) ?? [];
+    const restOfText = pairs.find((pair) => isRestOfText(pair, item));
+    if (restOfText) {
+      this.reader.report('unquoted-text', spanOf(restOfText.key), { rest: textOf(restOfText.key) });
+      return [];
+    }
     const action = pairs.find((pair) => hasKeyIn(ACTOR_STEPS, pair) && !this.#namesParticipant(pair));
     if (isMap(item) && !action) return [describeStep(item)];
-    if (!actor) return this.reader.wrongValue(spanOf(origin), 'actor-before-do') ?? [];
+    if (!actor) {
+      this.reader.wrongValue(spanOf(origin), 'actor-before-do');
+      return [];
+    }
     let value: Node = item;
     if (action) value = textOf(action.key) === 'sql' ? valueNode(action) : newMap([action], item);
     const word = textOf(value);
     // A single word is more likely a misspelled name than SQL.
-    if (!action && /^[\p{L}\p{N}._-]+$/u.test(word) && !isOperation(word)) {
+    if (!action && singleWordPattern.test(word) && !isOperation(word)) {
       const known = [...this.definitions.keys(), ...BARE_STEPS];
-      return this.reader.unknownName('definition', { value: word, span: spanOf(value) }, known) ?? [];
+      this.reader.unknownName('definition', { value: word, span: spanOf(value) }, known);
+      return [];
     }
     // Only SQL runs in a named session.
     const key = sqlOf(value) === '' ? parseSessionName(textOf(actor)).actor : textOf(actor);
@@ -199,25 +218,30 @@ function sqlOf(value: Node): string {
 
 function describeStep(node: Node): ExpandedStep {
   const action = pairsOf(node).find((pair) => !hasKeyIn(RESERVED_WORDS, pair));
-  if (!action) return { node, actor: '', sql: '', names: [], starts: [] };
+  if (!action) return { node, actor: '', sql: '', names: [], startedDefinitions: [] };
   const value = valueNode(action);
   const sql = sqlOf(value);
   const { verb } = summarizeSql(sql);
   const sqlOperation = ['begin', 'commit', 'rollback'].includes(verb) ? verb : 'sql';
   const operation = sql === '' ? textOf(pairsOf(value)[0]?.key ?? value) : sqlOperation;
-  return { node, actor: parseSessionName(textOf(action.key)).actor, sql, names: [operation], starts: [] };
+  return { node, actor: parseSessionName(textOf(action.key)).actor, sql, names: [operation], startedDefinitions: [] };
 }
 
 /** The steps from `from` up to, but not including, `until`. */
-function selectRange(all: ExpandedStep[], { from, until }: Read<typeof useRule>, of: string, reader: Reader) {
-  const namesOf = ({ names, starts }: ExpandedStep) => [...names, ...starts];
+function selectRange(
+  allSteps: ExpandedStep[],
+  { from, until }: Read<typeof useRule>,
+  definitionName: string,
+  reader: Reader,
+) {
+  const namesOf = ({ names, startedDefinitions }: ExpandedStep) => [...names, ...startedDefinitions];
   const find = (name: Located<string>, steps: readonly ExpandedStep[]) => {
     const index = steps.findIndex((step) => namesOf(step).includes(name.value));
-    return index >= 0 ? index : reportUnknownStep(name, steps.flatMap(namesOf), of, reader);
+    return index >= 0 ? index : reportUnknownStep(name, steps.flatMap(namesOf), definitionName, reader);
   };
-  const start = from ? find(from, all) : 0;
+  const start = from ? find(from, allSteps) : 0;
   if (start === undefined) return undefined;
-  const rest = all.slice(start);
+  const rest = allSteps.slice(start);
   const end = until ? find(until, rest) : rest.length;
   if (until && end === 0) return reader.wrongValue(until.span, 'later-step', until.value);
   return end === undefined ? undefined : rest.slice(0, end);

@@ -8,8 +8,8 @@ import { branchInVariant } from '../variants.js';
  * no definitions.
  */
 export function expandedSteps(scenario: Scenario, name: string | null, variant: string | null): Node[] | undefined {
-  const written = scenario.branches.find((branch) => branch.name === name);
-  const branch = written && branchInVariant(written, variant);
+  const defaultBranch = scenario.branches.find((branch) => branch.name === name);
+  const branch = defaultBranch && branchInVariant(defaultBranch, variant);
   return branch?.stepNodes?.map((node, index) => {
     const step = branch.steps[index];
     if (step?.action !== 'check' || !step.state.violates) return node;

@@ -5,7 +5,12 @@ import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { programOf } from '../../programs/registry.js';
-import { resolveVariant, retainedOptions, switchVariant } from '../../programs/resolve-variant.js';
+import {
+  type ResolvedVariant,
+  resolveVariant,
+  retainedOptions,
+  switchVariant,
+} from '../../programs/resolve-variant.js';
 import { invalidStatementCodes, listDeclaredErrors } from '../declared-errors.js';
 import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
@@ -27,7 +32,7 @@ export interface BaseScenario {
   readonly useCorrectVariants?: boolean;
   /**
    * Keeps group subscriptions, intervals, and the faults and texts of steps. If false, they are removed, so that
-   * participants can act in any order while no time passes.
+   * participants can act in any order while no time passes. Replay tokens store this key.
    */
   readonly asWritten?: boolean;
   /** The database of the actor `guest`, if it has one. */
@@ -78,16 +83,16 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
     root.set('actors', actors);
   }
   const expectsDrain = [script.end.violates].flat().includes('drained');
+  const addsDrain = !base.asWritten || expectsDrain;
   for (const key of setupKeys) {
+    const omittedNames = script.without[key] ?? [];
     const node =
-      key === 'invariants'
-        ? mergeInvariants(root, branch, script.without[key] ?? [], document, base.asWritten && !expectsDrain)
-        : root.get(key, true);
-    if (isMap(node)) for (const name of script.without[key] ?? []) node.delete(name);
+      key === 'invariants' ? mergeInvariants(root, branch, omittedNames, document, addsDrain) : root.get(key, true);
+    if (isMap(node)) for (const name of omittedNames) node.delete(name);
     if (key === 'databases' || key === 'groups' || key === 'processes')
       overrideEntries(asMap(node), asMap(branch.get(key)));
     if (key === 'databases') inlineFiles(asMap(node), base);
-    if (key === 'processes') setProcesses(asMap(node), base, script.without.processes ?? [], document);
+    if (key === 'processes') setProcesses(asMap(node), base, omittedNames, document);
     if (isSeq(node) || (isMap(node) && node.items.length > 0)) put(key, node);
   }
   const originalSteps = expandedSteps(base.scenario, base.branch, base.variant) ?? [
@@ -116,23 +121,21 @@ function itemsOf(node: unknown): readonly Node[] {
 }
 
 /**
- * Merges the invariants of the scenario and the branch. Unless `asWritten`, adds `drained`, which makes every process
+ * Merges the invariants of the scenario and the branch. With `addsDrain`, adds `drained`, which makes every process
  * restart at the end and run until idle.
  */
 function mergeInvariants(
   root: YAMLMap,
   branch: YAMLMap,
-  without: readonly string[],
+  omittedNames: readonly string[],
   document: Document<Node>,
-  asWritten = false,
+  addsDrain: boolean,
 ): YAMLSeq {
   const invariants = new YAMLSeq();
   const listed = [...itemsOf(root.get('invariants')), ...itemsOf(branch.get('invariants'))];
-  const all =
-    asWritten || listed.some((item) => invariantNameOf(item) === 'drained')
-      ? listed
-      : [...listed, document.createNode('drained')];
-  invariants.items = all.filter((item) => !without.includes(invariantNameOf(item)));
+  const listsDrain = listed.some((item) => invariantNameOf(item) === 'drained');
+  const all = addsDrain && !listsDrain ? [...listed, document.createNode('drained')] : listed;
+  invariants.items = all.filter((item) => !omittedNames.includes(invariantNameOf(item)));
   return invariants;
 }
 
@@ -156,12 +159,13 @@ function inlineFiles(databases: YAMLMap, { scenario, branch }: BaseScenario): vo
  * value added by an earlier one.
  */
 function readableSql(sql: string, files: readonly SchemaFile[]): string {
-  if (files[0]?.end === sql.length) return sql;
+  const isSingleFile = files[0]?.end === sql.length;
+  if (isSingleFile) return sql;
   const migrations = files.map(({ name, start, end }) => {
     const text = sql.slice(start, end);
     const last = tokenize(text).findLast(({ kind }) => kind !== 'comment');
-    const closed = !last || last.text === ';' ? text : `${text.slice(0, last.end)};${text.slice(last.end)}`;
-    return `-- ${name.replace(/\s/g, ' ')}\n${closed}\nCOMMIT;\n`;
+    const terminatedText = !last || last.text === ';' ? text : `${text.slice(0, last.end)};${text.slice(last.end)}`;
+    return `-- ${name.replace(/\s/g, ' ')}\n${terminatedText}\nCOMMIT;\n`;
   });
   return migrations.join('\n');
 }
@@ -175,7 +179,7 @@ function overrideEntries(entries: YAMLMap, changes: YAMLMap): void {
 function setProcesses(
   processes: YAMLMap,
   base: BaseScenario,
-  without: readonly string[],
+  omittedNames: readonly string[],
   document: Document<Node>,
 ): void {
   const { scenario, variant, useCorrectVariants = false, asWritten = false } = base;
@@ -184,21 +188,20 @@ function setProcesses(
     const node = processes.get(spec.name);
     if (!isMap(node)) continue;
     const program = programOf(spec);
-    const current =
-      (variant !== null && switchVariant(program, variant, spec.programOptions)) ||
-      resolveVariant(program, spec.variant, spec.programOptions);
-    const wanted = useCorrectVariants && !current.variant.correct ? program.defaultVariant : variant;
-    writeVariant(node, spec, wanted, document);
-    if (!asWritten) removeWaits(node, spec, wanted);
+    const current = resolveRunningVariant(spec, variant);
+    const targetVariant = useCorrectVariants && !current.variant.correct ? program.defaultVariant : variant;
+    writeVariant(node, spec, targetVariant, document);
+    if (!asWritten) removeWaits(node, spec, targetVariant);
     // The new steps lose the author's `expect`.
-    const declared = listDeclaredErrors(spec.name, steps).filter((code) => invalidStatementCodes.test(code));
-    if (declared.length > 0) node.set('expected-errors', document.createNode([...spec.expectedErrors, ...declared]));
+    const declaredErrors = listDeclaredErrors(spec.name, steps).filter((code) => invalidStatementCodes.test(code));
+    if (declaredErrors.length > 0)
+      node.set('expected-errors', document.createNode([...spec.expectedErrors, ...declaredErrors]));
   }
   const items = processes.items as Pair<Node, Node>[];
   processes.items = items.flatMap((pair) => {
     const spec = scenario.processes.find(({ name }) => isScalar(pair.key) && pair.key.value === name);
-    const copies = spec ? nameExtraInstances(spec, base).filter((name) => !without.includes(name)) : [];
-    return [pair, ...copies.map((name) => document.createPair(name, (pair.value as Node).clone()))];
+    const extraInstances = spec ? nameExtraInstances(spec, base).filter((name) => !omittedNames.includes(name)) : [];
+    return [pair, ...extraInstances.map((name) => document.createPair(name, (pair.value as Node).clone()))];
   }) as typeof processes.items;
 }
 
@@ -219,21 +222,27 @@ export function nameExtraInstances(spec: ProcessSpec, { scenario, processes, ins
   return names;
 }
 
+/** The variant called `name` if the process's program has it; otherwise the configured one. */
+function resolveRunningVariant(spec: ProcessSpec, name: string | null): ResolvedVariant {
+  const program = programOf(spec);
+  const switched = name === null ? null : switchVariant(program, name, spec.programOptions);
+  return switched ?? resolveVariant(program, spec.variant, spec.programOptions);
+}
+
 function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, document: Document<Node>): void {
   const program = programOf(spec);
-  const other = variant === null ? null : switchVariant(program, variant, spec.programOptions);
-  if (!other) return;
-  const kept = retainedOptions(program, other.variant.name, spec.programOptions);
-  for (const option of Object.keys(spec.programOptions)) if (!(option in kept)) node.delete(option);
-  node.set('variant', document.createNode(other.variant.name));
+  const switched = variant === null ? null : switchVariant(program, variant, spec.programOptions);
+  if (!switched) return;
+  const keptOptions = retainedOptions(program, switched.variant.name, spec.programOptions);
+  for (const option of Object.keys(spec.programOptions)) if (!(option in keptOptions)) node.delete(option);
+  node.set('variant', document.createNode(switched.variant.name));
 }
 
 /** Lets a process work while no time passes: it assigns its partitions instead of subscribing, and never sleeps. */
 function removeWaits(node: YAMLMap, spec: ProcessSpec, variant: string | null): void {
   const program = programOf(spec);
   node.delete('subscribe');
-  const other = variant === null ? null : switchVariant(program, variant, spec.programOptions);
-  const { programOptions } = other ?? resolveVariant(program, spec.variant, spec.programOptions);
+  const { programOptions } = resolveRunningVariant(spec, variant);
   for (const { name, range } of program.programOptions) {
     if (range.kind === 'duration' && name in programOptions && !program.conflict?.(programOptions, [name]))
       node.set(name, new Scalar('0ms'));

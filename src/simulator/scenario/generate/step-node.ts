@@ -10,17 +10,17 @@ const orderDependentKeys = ['expect', 'fault', 'first-partition', 'say', 'ask', 
 /** The modifiers that may no longer hold after an earlier step changes. */
 const stateDependentKeys = ['expect'];
 
-/** Writes a scheduled step as YAML. For `asWritten`, see `BaseScenario`. */
+/** Writes a scheduled step as YAML. `keepsAuthorOrder` is `BaseScenario.asWritten`. */
 export function stepNode(
   step: ScheduledStep,
   originalSteps: readonly Node[],
   document: Document<Node>,
-  asWritten = false,
+  keepsAuthorOrder = false,
 ): Node {
   const label = step.label === undefined ? {} : { label: step.label };
   if ('step' in step) {
     const node = asMap(originalSteps[step.step]?.clone());
-    for (const key of asWritten ? stateDependentKeys : orderDependentKeys) node.delete(key);
+    for (const key of keepsAuthorOrder ? stateDependentKeys : orderDependentKeys) node.delete(key);
     if (step.interrupted) node.delete('concludes');
     if (step.part) convertToPart(node, step.part, document);
     if (step.silent) for (const key of ['say', 'ask']) node.delete(key);
@@ -58,10 +58,10 @@ const implicitTransactionNote = {
 function convertToPart(node: YAMLMap, part: 'begin' | 'statement' | 'commit', document: Document<Node>): void {
   if (part !== 'commit') node.delete('concludes');
   if (part === 'statement') return;
-  const kept = node.has('concludes') ? ['concludes', 'each', 'unless'] : [];
-  for (const key of STEP_MODIFIERS) if (!kept.includes(key)) node.delete(key);
+  const keptKeys = node.has('concludes') ? ['concludes', 'each', 'unless'] : [];
+  for (const key of STEP_MODIFIERS) if (!keptKeys.includes(key)) node.delete(key);
   const session = present(
-    node.items.find(({ key }) => !kept.includes(String(key))),
+    node.items.find(({ key }) => !keptKeys.includes(String(key))),
     'session',
   );
   session.value = document.createNode(part.toUpperCase());

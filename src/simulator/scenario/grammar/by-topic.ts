@@ -10,14 +10,14 @@ export type ByTopic<T> = { readonly plain: T; readonly span: Span } | { readonly
 
 /** Accepts either one value or a mapping from topics to values. `rule` must read a list or a mapping of scalars. */
 export function byTopic<T>(rule: Rule<T>): Rule<ByTopic<T>> {
-  const named = entries(topicName, rule);
-  const namesTopics = (node: Node) =>
+  const valuesByTopic = entries(topicName, rule);
+  const hasTopicKeys = (node: Node) =>
     rule.schema.type === 'array' ? isMap(node) : pairsOf(node).some((pair) => !isScalar(valueNode(pair)));
   return {
     expects: rule.expects,
-    schema: { anyOf: [rule.schema, named.schema] },
+    schema: { anyOf: [rule.schema, valuesByTopic.schema] },
     read: (node, reader) => {
-      if (namesTopics(node)) return { byTopic: named.read(node, reader) ?? [] };
+      if (hasTopicKeys(node)) return { byTopic: valuesByTopic.read(node, reader) ?? [] };
       const plain = rule.read(node, reader);
       return plain === undefined ? undefined : { plain, span: spanOf(node) };
     },

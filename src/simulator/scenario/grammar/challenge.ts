@@ -13,15 +13,17 @@ import {
 } from '../../../common/yaml/collections.js';
 import { described, integer, oneOf, orNothing, type Read, type Rule, text } from '../../../common/yaml/rules.js';
 
-const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
+const optionalKey = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
 
+const instanceCount = integer(1, 3);
+const faultCount = integer(0, 3);
 const faultKind = oneOf('fault', defaultFaults);
 
 const move = mapping({
   step: requiredKey('The number of the step to inject the fault into, starting at 1.', integer(1, limits.steps)),
   operation: requiredKey('The operation to inject the fault into, such as commit.', text),
-  occurrence: key(
+  occurrence: optionalKey(
     'Which occurrence of that operation within the step, starting at 1.',
     integer(1, limits.faultOccurrence),
   ),
@@ -29,74 +31,77 @@ const move = mapping({
 });
 
 export const solution = mapping({
-  moves: key(
+  moves: optionalKey(
     'The faults that violate the invariant in "break". Their count is shown as the minimum needed.',
     withSpan(list(move)),
   ),
-  schema: key(
+  schema: optionalKey(
     'The fixed SQL, by database. The student may edit the listed schemas. An empty value means that the starter SQL is already correct.',
     entries(text, orNothing(text)),
   ),
-  code: key(
+  code: optionalKey(
     'The fixed code, by process. The student may edit the listed processes. An empty value means that the starter code is already correct.',
     entries(text, orNothing(text)),
   ),
 });
 
 const lossMessages = mapping({
-  duplicated: key('An event was applied more than once.', localText),
-  missing: key('An event was never applied.', localText),
-  wrong: key('An event was stored with wrong values.', localText),
-  unexpected: key('A row exists although its source does not.', localText),
-  stuck: key('A consumer or a relay never gets past an event.', localText),
+  duplicated: optionalKey('An event was applied more than once.', localText),
+  missing: optionalKey('An event was never applied.', localText),
+  wrong: optionalKey('An event was stored with wrong values.', localText),
+  unexpected: optionalKey('A row exists although its source does not.', localText),
+  stuck: optionalKey('A consumer or a relay never gets past an event.', localText),
 });
 
 const search = mapping({
-  instances: key(
+  instances: optionalKey(
     'The number of instances of the listed processes: {billing: 2}. The instances of an endpoint get its requests in turn.',
-    entries(text, integer(1, 3)),
+    entries(text, instanceCount),
   ),
-  'max-faults': key('The maximum number of faults in one test run of this branch.', integer(0, 3)),
+  'max-faults': optionalKey('The maximum number of faults in one test run of this branch.', faultCount),
 });
 
 export const challenge = mapping({
   goal: requiredKey('What the student must achieve, in a sentence or two.', localText),
-  break: key(
+  break: optionalKey(
     'The invariant that the student must violate. Without it, the student fixes the code until all invariants hold.',
     text,
   ),
-  faults: key(
+  faults: optionalKey(
     "The faults that the student may inject, or that the student's code is tested with. The default is all faults except delays.",
     oneOrMore(faultKind),
   ),
-  'max-faults': key('The maximum number of faults in one test run. The default is 1.', integer(0, 3)),
+  'max-faults': optionalKey('The maximum number of faults in one test run. The default is 1.', faultCount),
   instances: withAlias(
     'copies',
-    key(
+    optionalKey(
       "How many instances of each consumer and poller run in parallel when the student's code is tested. The default is 1.",
-      integer(1, 3),
+      instanceCount,
     ),
   ),
-  searches: key(
+  searches: optionalKey(
     'Other limits for some branches, by name. Use them to test each race separately, which keeps the searches small.',
     entries(text, search),
   ),
-  'runs-last': key(
+  'runs-last': optionalKey(
     'Processes that the search runs only while all others are idle. This shortens it, and loses nothing for a consumer that shares only a topic with the others.',
     oneOrMore(text),
   ),
-  scripted: key(
+  scripted: optionalKey(
     "Branches that run the student's code only once, as written, without a search. Use them for long inputs.",
     oneOrMore(text),
   ),
-  losses: key('The first sentence of a loss, by invariant and by what went wrong.', entries(text, lossMessages)),
-  hints: key('Hints, shown one at a time before the solution.', list(localText)),
+  losses: optionalKey(
+    'The first sentence of a loss, by invariant and by what went wrong.',
+    entries(text, lossMessages),
+  ),
+  hints: optionalKey('Hints, shown one at a time before the solution.', list(localText)),
   solution: requiredKey('The reference solution.', solution),
-  'must-win': key(
+  'must-win': optionalKey(
     'More solutions, by name. "inbox-sim test" checks that each one wins. Sites and links omit them.',
     entries(text, solution),
   ),
-  'must-lose': key(
+  'must-lose': optionalKey(
     'Incorrect solutions, by name. "inbox-sim test" checks that each one loses. Sites and links omit them.',
     entries(text, solution),
   ),

@@ -11,16 +11,16 @@ const name = optional(
   described('The name in reports and in "violates". Needed to use the invariant twice.', invariantName),
 );
 const table = textMatching(/^[^.]+\.[^.]+$/, 'database-table');
-const sameNames = oneOrMore(text);
-const otherNames = entries(text, text);
+const nameList = oneOrMore(text);
+const nameMapping = entries(text, text);
 
 const columnPairs: Rule<ColumnPair[]> = {
-  expects: { is: 'either', of: [sameNames.expects, otherNames.expects] },
-  schema: { oneOf: [sameNames.schema, otherNames.schema] },
+  expects: { is: 'either', of: [nameList.expects, nameMapping.expects] },
+  schema: { oneOf: [nameList.schema, nameMapping.schema] },
   read: (node, reader) =>
     isMap(node)
-      ? otherNames.read(node, reader)?.map(({ name, value }) => ({ column: name.value, from: value.value }))
-      : sameNames.read(node, reader)?.map(({ value }) => ({ column: value, from: value })),
+      ? nameMapping.read(node, reader)?.map(({ name, value }) => ({ column: name.value, from: value.value }))
+      : nameList.read(node, reader)?.map(({ value }) => ({ column: value, from: value })),
 };
 
 const copy = mapping({
@@ -99,14 +99,15 @@ export function orDataInvariant<T>(other: Rule<T>): Rule<T | ParsedDataInvariant
     expects: other.expects,
     schema: { oneOf: [other.schema, { ...dataInvariant.schema, minProperties: 1, maxProperties: 1 }] },
     read: (node, reader) => {
-      const isBare = DATA_INVARIANTS.some((kind) => isScalar(node) && sourceOf(node) === kind);
-      if (isBare) return reader.wrongValue(spanOf(node), 'invariant-settings');
+      const lacksSettings = DATA_INVARIANTS.some((kind) => isScalar(node) && sourceOf(node) === kind);
+      if (lacksSettings) return reader.wrongValue(spanOf(node), 'invariant-settings');
       const pairs = pairsOf(node);
       const keys = pairs.map(({ key }) => (isScalar(key) ? sourceOf(key) : ''));
-      const isMisspelt = pairs.length === 1 && isMap(pairs[0]?.value) && keys[0] !== 'message';
+      // One key with a mapping under it is the shape of a data invariant, even if the key is misspelled.
+      const hasDataInvariantShape = pairs.length === 1 && isMap(pairs[0]?.value) && keys[0] !== 'message';
       const kinds = DATA_INVARIANTS.filter((kind) => keys.includes(kind));
       if (kinds.length > 1) return reader.wrongValue(spanOf(node), 'one-invariant-per-item');
-      return isMisspelt || kinds.length > 0 ? dataInvariant.read(node, reader) : other.read(node, reader);
+      return hasDataInvariantShape || kinds.length > 0 ? dataInvariant.read(node, reader) : other.read(node, reader);
     },
   };
 }

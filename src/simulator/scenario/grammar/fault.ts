@@ -157,7 +157,7 @@ function wordOf(node: Node): string {
 
 function readOccurrences(value: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault[] {
   const nodes = isSeq(value) ? (value.items as Node[]) : [value];
-  const before = reader.diagnostics.length;
+  const diagnosticsBefore = reader.diagnostics.length;
   const faults = nodes.flatMap((node) => readFault(node, operation, context, reader) ?? []);
   const seen = new Set<number>();
   for (const { occurrence } of faults) {
@@ -166,7 +166,7 @@ function readOccurrences(value: Node, operation: Operation, context: FaultContex
     }
     seen.add(occurrence);
   }
-  if (faults.length === 0 && reader.diagnostics.length === before) {
+  if (faults.length === 0 && reader.diagnostics.length === diagnosticsBefore) {
     reader.wrongValue(spanOf(value), 'faults-by-operation');
   }
   return faults;
@@ -185,7 +185,8 @@ function readFault(node: Node, operation: Operation, context: FaultContext, read
   if (!form || (Object.hasOwn(form, 'kind') && !form.kind)) return undefined;
   const { connection } = form;
   const losesReply = isLoss(form.kind?.value) && effectOnRequest(form.kind.value) === 'executed';
-  if (connection && (connection.value !== 'kept' || operation !== 'commit' || !losesReply || form.noticed)) {
+  const canKeepConnection = operation === 'commit' && losesReply && !form.noticed;
+  if (connection && (connection.value !== 'kept' || !canKeepConnection)) {
     return reader.wrongValue(connection.span, 'connection-kept');
   }
   const fault = readLongForm(form, context, reader);
@@ -195,8 +196,10 @@ function readFault(node: Node, operation: Operation, context: FaultContext, read
 type LongForm = Read<typeof longForm>;
 
 function readLongForm(form: LongForm, context: FaultContext, reader: Reader): Fault | undefined {
-  const given = [form.kind, form.error, ...DELAY_KINDS.map((kind) => form[kind])].filter((part) => part !== undefined);
-  if (given.length !== 1) {
+  const givenKinds = [form.kind, form.error, ...DELAY_KINDS.map((kind) => form[kind])].filter(
+    (part) => part !== undefined,
+  );
+  if (givenKinds.length !== 1) {
     return reader.wrongValue(form.span, 'one-kind-of-fault');
   }
   const noticed = form.noticed && readArrival(form.noticed, context, reader);
@@ -207,8 +210,9 @@ function readLongForm(form: LongForm, context: FaultContext, reader: Reader): Fa
   if (form.error) return { kind: 'error', code: form.error.value };
   for (const kind of DELAY_KINDS) {
     const arrival = form[kind];
-    const until = arrival && readArrival(arrival, context, reader);
-    if (arrival) return until && { kind, until };
+    if (!arrival) continue;
+    const until = readArrival(arrival, context, reader);
+    return until && { kind, until };
   }
   const kind = present(form.kind, 'kind').value;
   if (!isLoss(kind)) return { kind };
@@ -236,6 +240,11 @@ function checkPossible(planned: PlannedFault, span: Span, reader: Reader): Plann
   });
 }
 
+const effectErrorPattern = /^[A-Za-z0-9_]{1,60}$/;
+const sqlStatePattern = /^[0-9A-Z]{5}$/;
+/** The SQLSTATE classes for success, warning and no data. */
+const nonErrorClassPattern = /^0[012]/;
+
 interface Impossibility {
   readonly why: ImpossibleFault;
   readonly detail: string;
@@ -250,7 +259,7 @@ export function whyImpossible(operation: Operation, fault: Fault): Impossibility
   }
   if (operation === 'effect') {
     if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };
-    return fault.kind === 'error' && !/^[A-Za-z0-9_]{1,60}$/.test(fault.code)
+    return fault.kind === 'error' && !effectErrorPattern.test(fault.code)
       ? { why: 'effect-error', detail: fault.code }
       : null;
   }
@@ -280,6 +289,6 @@ function whyImpossibleError(operation: Operation, code: string): Impossibility |
       (injectableErrors as Partial<Record<Operation, readonly string[]>>)[operation] ?? [];
     return known.includes(code) ? null : { why: 'broker-error', detail: known.join(', ') };
   }
-  if (!/^[0-9A-Z]{5}$/.test(code) || /^0[012]/.test(code)) return { why: 'sqlstate', detail: code };
+  if (!sqlStatePattern.test(code) || nonErrorClassPattern.test(code)) return { why: 'sqlstate', detail: code };
   return operation === 'rollback' && !closesSession(code) ? { why: 'rollback-error', detail: code } : null;
 }

@@ -2,6 +2,7 @@ import { RESET_POLICIES } from '../../../common/model/names.js';
 import { entries, list, mapping, optional, withSpan } from '../../../common/yaml/collections.js';
 import type { Located } from '../../../common/yaml/reader.js';
 import { described, type Read, type Rule, textMatching } from '../../../common/yaml/rules.js';
+import { firstCharacterOf } from '../first-character.js';
 import { byTopic } from './by-topic.js';
 import { offset, partitionKey, topicName } from './names.js';
 
@@ -39,15 +40,15 @@ export const group: Rule<ParsedGroup> = {
   expects: groupMapping.expects,
   schema: { ...groupMapping.schema, oneOf: [{ required: ['topic'] }, { required: ['topics'] }] },
   read: (node, reader) => {
-    const errors = reader.errorCount;
+    const errorsBefore = reader.errorCount;
     const read = groupMapping.read(node, reader);
     if (!read) return undefined;
     const { topic, topics, span } = read;
     if (topic && topics) return reader.wrongValue(topics.span, 'topic-or-topics');
-    const all = topic ? [topic] : (topics?.value ?? []);
-    if (all.length > 0) return { ...read, topics: all };
-    if (reader.errorCount > errors) return undefined;
+    const topicList = topic ? [topic] : (topics?.value ?? []);
+    if (topicList.length > 0) return { ...read, topics: topicList };
+    if (reader.errorCount > errorsBefore) return undefined;
     if (topics) return reader.wrongValue(topics.span, 'some-topic');
-    return reader.report('missing-key', { start: span.start, end: span.start + 1 }, { keys: ['topic'] });
+    return reader.report('missing-key', firstCharacterOf(span), { keys: ['topic'] });
   },
 };

@@ -87,8 +87,11 @@ function optionRule({ range, summary }: ProgramOption): Rule<Located<string>> {
 }
 
 function rangeRule(range: ProgramOption['range']): Rule<Located<string> | Located<number>> {
+  // `knob-value` is the stored diagnostic code for the value of an option.
   if (range.kind === 'words') return oneOf('knob-value', Object.keys(range.words));
-  return range.kind === 'whole' ? integer(range.least, range.most) : { duration, instant, code: text }[range.kind];
+  if (range.kind === 'whole') return integer(range.least, range.most);
+  const rulesByKind = { duration, instant, code: text };
+  return rulesByKind[range.kind];
 }
 
 function buildProcessFields(candidates: readonly Program[]) {

@@ -56,10 +56,10 @@ const pending: typeof pendingValues = {
   schema: { oneOf: [pendingColumns.schema, { ...pendingValues.schema, minProperties: 1 }] },
   read: (node, reader) => {
     if (!isMap(node)) return pendingColumns.read(node, reader)?.map((name) => ({ name, value: [{ sql: null }] }));
-    const errors = reader.errorCount;
+    const errorsBefore = reader.errorCount;
     const read = pendingValues.read(node, reader) ?? [];
     const isEmpty = read.length === 0 || read.some(({ value }) => value.length === 0);
-    return isEmpty && reader.errorCount === errors ? reader.wrongValue(spanOf(node), 'pending') : read;
+    return isEmpty && reader.errorCount === errorsBefore ? reader.wrongValue(spanOf(node), 'pending') : read;
   },
 };
 

@@ -52,10 +52,10 @@ type Modifiers = {
   };
 };
 
-/** The action of a step before linking. `written` is the value that the step type's grammar returned. */
+/** The action of a step before linking. `args` is the value that the step type's grammar returned. */
 export type ParsedAction = (
-  | { readonly kind: 'world'; readonly word: WorldStep; readonly written: unknown }
-  | { readonly kind: 'actor'; readonly word: ActorStep; readonly written: unknown }
+  | { readonly kind: 'world'; readonly word: WorldStep; readonly args: unknown }
+  | { readonly kind: 'actor'; readonly word: ActorStep; readonly args: unknown }
   /** Either the key or the operation is wrong. Only the linker knows the participants, so it decides which. */
   | { readonly kind: 'unknown'; readonly value: Node; readonly operation: Located<string> | undefined }
 ) & { readonly key: Located<string>; readonly span: Span };
@@ -136,14 +136,14 @@ interface StepKey {
 /** Reads `run: api` with `request` or `until` beside it as `run: {process: api, request: ...}`. */
 function foldRunKeys(keys: readonly StepKey[]): readonly StepKey[] {
   const run = keys.find(({ key }) => key.value === 'run');
-  const beside = keys.filter(({ key }) => runKeys.includes(key.value));
-  if (!run || beside.length === 0) return keys;
-  const written = valueNode(run.pair);
-  const range = written.range ?? null;
+  const besideRun = keys.filter(({ key }) => runKeys.includes(key.value));
+  if (!run || besideRun.length === 0) return keys;
+  const runValue = valueNode(run.pair);
+  const range = runValue.range ?? null;
   const name = Object.assign(new Scalar('process'), { range, source: 'process' });
-  const own = isMap(written) ? written.items : [new Pair(name, written)];
-  const folded = Object.assign(new YAMLMap(), { range, items: [...own, ...beside.map(({ pair }) => pair)] });
-  const others = keys.filter((key) => key !== run && !beside.includes(key));
+  const runPairs = isMap(runValue) ? runValue.items : [new Pair(name, runValue)];
+  const folded = Object.assign(new YAMLMap(), { range, items: [...runPairs, ...besideRun.map(({ pair }) => pair)] });
+  const others = keys.filter((key) => key !== run && !besideRun.includes(key));
   return [{ key: run.key, pair: new Pair(run.pair.key, folded) as NodePair }, ...others];
 }
 
@@ -151,23 +151,24 @@ function readAction(key: Located<string>, node: Node, reader: Reader): ParsedAct
   const span = spanOf(node);
   const word = WORLD_STEPS.find((candidate) => candidate === key.value);
   if (word !== undefined) {
-    const written = worldStepType(word).grammar.read(node, reader);
-    return written === undefined ? undefined : { kind: 'world', word, key, written, span };
+    const args = worldStepType(word).grammar.read(node, reader);
+    return args === undefined ? undefined : { kind: 'world', word, key, args, span };
   }
   const readActorWord = (word: ActorStep, value: Node): ParsedAction | undefined => {
-    const written = actorStepType(word).grammar.read(value, reader);
-    return written === undefined ? undefined : { kind: 'actor', word, key, written, span };
+    const args = actorStepType(word).grammar.read(value, reader);
+    return args === undefined ? undefined : { kind: 'actor', word, key, args, span };
   };
   if (isScalar(node) && node.value !== null) {
     const source = sourceOf(node).trim();
-    const bare = BARE_STEPS.find((candidate) => candidate === source);
-    return bare ? { kind: 'actor', word: bare, key, written: null, span } : readActorWord('sql', node);
+    const bareStep = BARE_STEPS.find((candidate) => candidate === source);
+    return bareStep ? { kind: 'actor', word: bareStep, key, args: null, span } : readActorWord('sql', node);
   }
   const [pair, ...others] = pairsOf(node);
   const operation = pair && text.read(pair.key, reader);
-  const named = operationWords.find((candidate) => candidate === operation?.value);
-  if (!pair || others.length > 0 || named === undefined) return { kind: 'unknown', value: node, operation, key, span };
-  return readActorWord(named, valueNode(pair));
+  const operationWord = operationWords.find((candidate) => candidate === operation?.value);
+  if (!pair || others.length > 0 || operationWord === undefined)
+    return { kind: 'unknown', value: node, operation, key, span };
+  return readActorWord(operationWord, valueNode(pair));
 }
 
 /** For editors: the step types and modifiers. Any other key is taken as the name of an actor. */

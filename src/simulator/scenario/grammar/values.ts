@@ -76,9 +76,9 @@ export const payload: Rule<ParsedPayload> = {
       const read = value.read(node, reader);
       return read && { payload: read.template, span: read.span };
     }
-    const before = reader.diagnostics.length;
+    const diagnosticsBefore = reader.diagnostics.length;
     const json = jsonParts(node, reader);
-    if (reader.diagnostics.length > before) return undefined;
+    if (reader.diagnostics.length > diagnosticsBefore) return undefined;
     return { payload: { json: mergeLiterals(json) }, span: spanOf(node), oddEventId: findOddEventId(node) };
   },
 };
@@ -124,17 +124,17 @@ function withCommas(items: readonly JsonTemplate['json'][]): JsonTemplate['json'
 
 function mergeLiterals(parts: JsonTemplate['json']): JsonTemplate['json'] {
   const result: JsonTemplate['json'][number][] = [];
-  let plain: string[] = [];
+  let literalRun: string[] = [];
   for (const part of parts) {
     if (typeof part === 'string') {
-      plain.push(part);
+      literalRun.push(part);
       continue;
     }
-    if (plain.length > 0) result.push(plain.join(''));
-    plain = [];
+    if (literalRun.length > 0) result.push(literalRun.join(''));
+    literalRun = [];
     result.push(part);
   }
-  if (plain.length > 0) result.push(plain.join(''));
+  if (literalRun.length > 0) result.push(literalRun.join(''));
   return result;
 }
 

@@ -40,10 +40,16 @@ function linkActor({ name, value }: ParsedActor, symbols: SymbolTable): ActorSpe
   }
   const consumerSpec = value.group ? linkConsumer({ ...value, group: value.group }, symbols) : null;
   if (consumerSpec === undefined) return reader.markBroken(name.value);
-  if (!value.group && (value.subscribe || value['discover-partitions'] || value.partitions || value.consumer)) {
-    const stray =
-      value.subscribe ?? value['discover-partitions'] ?? value.partitions?.[0] ?? value.consumer?.[0]?.name ?? name;
-    reader.report('missing-key', stray.span, { keys: ['group'] });
+  const hasConsumerKeys = value.subscribe || value['discover-partitions'] || value.partitions || value.consumer;
+  if (hasConsumerKeys && !value.group) {
+    const candidates = [
+      value.subscribe,
+      value['discover-partitions'],
+      value.partitions?.[0],
+      value.consumer?.[0]?.name,
+    ];
+    const { span } = candidates.find((located) => located !== undefined) ?? name;
+    reader.report('missing-key', span, { keys: ['group'] });
   }
   for (const entry of value.memory ?? []) {
     if (entry.name.value === eachName) reader.report('reserved-name', entry.name.span, { name: eachName });
@@ -67,16 +73,16 @@ type ParsedConsumer = Pick<ParsedProcess, 'partitions' | 'subscribe' | 'discover
  * topic.
  */
 export function linkConsumer(
-  { group: name, partitions, subscribe, 'discover-partitions': discovers, consumer }: ParsedConsumer,
+  { group: name, partitions, subscribe, 'discover-partitions': discoverPartitions, consumer }: ParsedConsumer,
   symbols: SymbolTable,
 ): ConsumerSpec | undefined {
   const { reader } = symbols;
   const group = symbols.group(name);
   if (!group) return undefined;
-  const largest = symbols.largestTopic(topicsOf(group));
+  const largestTopic = symbols.largestTopic(topicsOf(group));
   const seen = new Set<number>();
   for (const partition of partitions ?? []) {
-    symbols.checkPartition(partition, largest);
+    symbols.checkPartition(partition, largestTopic);
     if (seen.has(partition.value)) {
       reader.report('duplicate-name', partition.span, { what: 'partition', name: String(partition.value) });
     }
@@ -86,12 +92,13 @@ export function linkConsumer(
   if (isSubscriber && partitions) {
     reader.wrongValue(partitions[0]?.span ?? subscribe.span, 'partitions-without-subscribe');
   }
-  if (discovers?.value && (isSubscriber || partitions)) reader.wrongValue(discovers.span, 'discovery-alone');
-  const all = Array.from({ length: symbols.partitionCount(largest) }, (_, index) => index);
+  if (discoverPartitions?.value && (isSubscriber || partitions))
+    reader.wrongValue(discoverPartitions.span, 'discovery-alone');
+  const allPartitions = Array.from({ length: symbols.partitionCount(largestTopic) }, (_, index) => index);
   return {
     group: group.name,
-    partitions: isSubscriber ? null : (partitions?.map((partition) => partition.value) ?? all),
-    ...(discovers?.value ? { discoversPartitions: true } : {}),
+    partitions: isSubscriber ? null : (partitions?.map((partition) => partition.value) ?? allPartitions),
+    ...(discoverPartitions?.value ? { discoversPartitions: true } : {}),
     config: isSubscriber ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
   };
 }
@@ -99,13 +106,13 @@ export function linkConsumer(
 /** Links a subscriber's settings, and reports a session timeout that the broker would reject. */
 function linkSubscriberConfig(
   group: Located<string>,
-  given: ParsedConsumer['consumer'],
+  entries: ParsedConsumer['consumer'],
   symbols: SymbolTable,
 ): ConfigValues {
-  const config = linkConfig('consumer', given, symbols.reader);
+  const config = linkConfig('consumer', entries, symbols.reader);
   if (!allowsSessionTimeout(config, symbols.broker)) {
-    const at = given?.find(({ name }) => name.value === 'session.timeout.ms')?.name ?? group;
-    symbols.reader.report('conflicting-settings', at.span, { conflict: 'session-timeout' });
+    const culprit = entries?.find(({ name }) => name.value === 'session.timeout.ms')?.name ?? group;
+    symbols.reader.report('conflicting-settings', culprit.span, { conflict: 'session-timeout' });
   }
   return config;
 }

@@ -11,11 +11,12 @@ export function splitByTopic<T extends readonly unknown[]>(
   const [first = ''] = topics;
   if ('plain' in parsed) {
     if (topics.length <= 1 || parsed.plain.length === 0) return [{ topic: first, value: parsed.plain }];
-    return reader.wrongValue(parsed.span, { is: 'by-topic', example: `{${first}: ${example}}` }) ?? [];
+    reader.wrongValue(parsed.span, { is: 'by-topic', example: `{${first}: ${example}}` });
+    return [];
   }
-  return parsed.byTopic.flatMap(({ name, value }) =>
-    topics.includes(name.value)
-      ? { topic: name.value, value }
-      : (reader.unknownName('topic-of-group', name, topics) ?? []),
-  );
+  return parsed.byTopic.flatMap(({ name, value }) => {
+    if (topics.includes(name.value)) return { topic: name.value, value };
+    reader.unknownName('topic-of-group', name, topics);
+    return [];
+  });
 }

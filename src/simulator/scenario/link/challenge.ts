@@ -4,6 +4,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { type BranchSearch, type Challenge, type ChallengePart, LOSS_KINDS, type LossMessage } from '../challenge.js';
+import { firstCharacterOf } from '../first-character.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import { readCode } from './code.js';
@@ -12,7 +13,7 @@ import { linkMoves, linkTestSolutions } from './solution.js';
 /** Kept small because `test` tries every shorter list of moves. */
 const maxMoves = 3;
 
-const why = {
+const problemTexts = {
   needsMoves: {
     en: `a challenge with "break" needs 1 to ${maxMoves} "moves" in its solution, and no "schema" or "code"`,
     ru: `в решении задачи с "break" нужно от 1 до ${maxMoves} ходов ("moves") и не должно быть "schema" и "code"`,
@@ -49,8 +50,9 @@ const why = {
 
 export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): Challenge {
   const { solution } = parsed;
-  const wrong = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
-  const heading = (span: Span): Span => ({ start: span.start, end: span.start + 1 });
+  // `mend` is the stored name of a fix challenge.
+  const kind = parsed.break ? 'break' : 'mend';
+  const reportProblem = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
   const faults = parsed.faults?.map(({ value }) => value) ?? defaultFaults;
   const parts = linkParts(parsed, scenario, reader);
   const common = {
@@ -58,23 +60,18 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
     hints: (parsed.hints ?? []).map(toLocalText),
     faults,
     parts,
-    testSolutions: linkTestSolutions(
-      parsed,
-      { kind: parsed.break ? 'break' : 'mend', faults, parts },
-      scenario,
-      reader,
-    ),
+    testSolutions: linkTestSolutions(parsed, { kind, faults, parts }, scenario, reader),
   };
   const steps = scenario.branches.flatMap((branch) => branch.steps);
   const isActor = (name: string) => scenario.actors.some((actor) => actor.name === name);
   if (steps.some((step) => 'actor' in step && isActor(step.actor) && step.action !== 'produce'))
-    wrong(heading(parsed.span), why.noActors);
+    reportProblem(firstCharacterOf(parsed.span), problemTexts.noActors);
   if (scenario.branches.some(({ databases, processes }) => databases || processes))
-    wrong(heading(parsed.span), why.noOverrides);
-  const written = solution.moves?.value ?? [];
+    reportProblem(firstCharacterOf(parsed.span), problemTexts.noOverrides);
+  const moves = solution.moves?.value ?? [];
   const hasTexts = Boolean(solution.schema?.length || solution.code?.length);
   if (!parsed.break) {
-    if (!hasTexts || solution.moves) wrong(heading(solution.span), why.needsCode);
+    if (!hasTexts || solution.moves) reportProblem(firstCharacterOf(solution.span), problemTexts.needsCode);
     return {
       ...common,
       kind: 'mend',
@@ -86,8 +83,9 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       losses: linkLosses(parsed, scenario, reader),
     };
   }
-  if (hasTexts || written.length === 0 || written.length > maxMoves) wrong(heading(solution.span), why.needsMoves);
-  if (parsed.scripted || parsed.losses) wrong(heading(parsed.span), why.onlyForFix);
+  if (hasTexts || moves.length === 0 || moves.length > maxMoves)
+    reportProblem(firstCharacterOf(solution.span), problemTexts.needsMoves);
+  if (parsed.scripted || parsed.losses) reportProblem(firstCharacterOf(parsed.span), problemTexts.onlyForFix);
   const names = scenario.branches.slice(0, 1).flatMap(listInvariants);
   if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);
   return { ...common, kind: 'break', invariant: parsed.break.value, solution: linkMoves(solution, scenario, reader) };
@@ -100,7 +98,8 @@ function listInvariants({ invariants, dataInvariants, customInvariants }: Branch
 function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, reader: Reader): string[] {
   const names = branches.slice(1).map(({ name }) => name);
   return (scripted ?? []).map(({ value, span }) => {
-    if (!names.includes(value)) reader.report('wrong-challenge', span, { why: why.notLaterBranch(names.join(', ')) });
+    if (!names.includes(value))
+      reader.report('wrong-challenge', span, { why: problemTexts.notLaterBranch(names.join(', ')) });
     return value;
   });
 }
@@ -114,10 +113,12 @@ function linkProcessName(name: Located<string>, { processes }: Scenario, reader:
 function linkSearches(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): BranchSearch[] {
   const { searches = [], scripted = [] } = parsed;
   const branches = scenario.branches.flatMap(({ name }) => name ?? []);
-  const searched = branches.filter((name) => scripted.every(({ value }) => value !== name));
-  return searches.map(({ name: branch, value: { instances = [], 'max-faults': maxFaults = parsed['max-faults'] } }) => {
-    if (!searched.includes(branch.value))
-      reader.report('wrong-challenge', branch.span, { why: why.notSearched(searched.join(', ')) });
+  const searchedBranches = branches.filter((name) => scripted.every(({ value }) => value !== name));
+  return searches.map(({ name: branch, value: search }) => {
+    const { instances = [] } = search;
+    const maxFaults = search['max-faults'] ?? parsed['max-faults'];
+    if (!searchedBranches.includes(branch.value))
+      reader.report('wrong-challenge', branch.span, { why: problemTexts.notSearched(searchedBranches.join(', ')) });
     return {
       branch: branch.value,
       maxFaults: maxFaults?.value ?? 1,
@@ -139,7 +140,7 @@ function linkLosses({ losses }: ParsedChallenge, { branches }: Scenario, reader:
 
 /** Lists the challenge's parts, placing each database before the first process that uses it. */
 function linkParts({ solution }: ParsedChallenge, { databases, processes }: Scenario, reader: Reader): ChallengePart[] {
-  const starts = {
+  const starterTexts = {
     schema: new Map(databases.flatMap(({ name, schema }) => (schema.kind === 'custom' ? [[name, schema.sql]] : []))),
     code: new Map(
       processes.flatMap(({ name, programOptions }) =>
@@ -150,17 +151,20 @@ function linkParts({ solution }: ParsedChallenge, { databases, processes }: Scen
   for (const kind of ['schema', 'code'] as const)
     for (const { name, value } of solution[kind] ?? []) {
       const program = processes.find((process) => process.name === name.value)?.program;
-      if (!starts[kind].has(name.value))
+      if (!starterTexts[kind].has(name.value))
         reader.report('wrong-challenge', name.span, {
-          why: why.noPart(name.value, [...starts[kind].keys()].join(', ')),
+          why: problemTexts.noPart(name.value, [...starterTexts[kind].keys()].join(', ')),
         });
       else if (kind === 'code' && value && program) readCode(value, program, reader);
     }
   const partOf = (kind: ChallengePart['kind'], of: string | null): ChallengePart[] => {
-    const start = starts[kind].get(of ?? '')?.trim();
+    const start = starterTexts[kind].get(of ?? '')?.trim();
     const entry = solution[kind]?.find(({ name }) => name.value === of);
     if (of === null || start === undefined) return [];
-    return [{ id: `${kind}:${of}`, kind, of, start, solution: entry ? (entry.value?.value.trim() ?? start) : null }];
+    const part = { id: `${kind}:${of}`, kind, of, start };
+    if (!entry) return [{ ...part, solution: null }];
+    // An empty entry means that the starter code is already correct.
+    return [{ ...part, solution: entry.value?.value.trim() ?? start }];
   };
   const parts = [
     ...processes.flatMap(({ name, database }) => [...partOf('schema', database), ...partOf('code', name)]),

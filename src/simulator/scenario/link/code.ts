@@ -36,11 +36,12 @@ export function linkCode(text: Located<string>, process: ParsedProcess, symbols:
   const sendsTo = new Set<string>();
   for (const instruction of listInstructions(code)) {
     if (instruction.kind !== 'send') continue;
-    const { line, topic: named } = instruction;
-    const topic = named ?? process.topic?.value;
+    const { line, topic: explicitTopic } = instruction;
+    const topic = explicitTopic ?? process.topic?.value;
     if (topic === undefined) reportLine(text, line, codeTexts.noTopic, reader);
-    else if (named === null || topics.includes(named) || reader.isBroken(named)) sendsTo.add(topic);
-    else reportLine(text, line, codeTexts.unknownTopic(named, topics.join(', ') || '-'), reader);
+    else if (explicitTopic === null || topics.includes(explicitTopic) || reader.isBroken(explicitTopic))
+      sendsTo.add(topic);
+    else reportLine(text, line, codeTexts.unknownTopic(explicitTopic, topics.join(', ') || '-'), reader);
   }
   return { sendsTo: [...sendsTo], codeLines: locateLines(text, reader).map(({ start }) => reader.lineAt(start)) };
 }
@@ -51,13 +52,15 @@ export function overrideCode(
   overrides: NonNullable<ParsedBranch['processes']>,
   symbols: SymbolTable,
 ): ProcessSpec[] {
-  const withCode = symbols.processes.filter(({ programOptions }) => 'code' in programOptions).map(({ name }) => name);
+  const processesWithCode = symbols.processes
+    .filter(({ programOptions }) => 'code' in programOptions)
+    .map(({ name }) => name);
   for (const { name } of overrides)
-    if (!withCode.includes(name.value)) symbols.reader.unknownName('process', name, withCode);
+    if (!processesWithCode.includes(name.value)) symbols.reader.unknownName('process', name, processesWithCode);
   return symbols.processes.map((spec) => {
     const code = overrides.find(({ name }) => name.value === spec.name)?.value.code;
     const process = parsed.find(({ name }) => name.value === spec.name)?.value;
-    if (!code || !process || !withCode.includes(spec.name)) return spec;
+    if (!code || !process || !processesWithCode.includes(spec.name)) return spec;
     return {
       ...spec,
       ...linkCode(code, process, symbols),
@@ -69,8 +72,9 @@ export function overrideCode(
 /** Finds each line of a YAML text in the source. A line that YAML has unescaped or folded gets the whole text's span. */
 function locateLines({ value, span }: Located<string>, reader: Reader): Span[] {
   const source = reader.text.slice(span.start, span.end);
-  // The header of a block may have a comment.
-  let from = /^[|>].*/.exec(source)?.[0].length ?? 0;
+  // Skip the header of a block scalar, because it may have a comment.
+  const [blockHeader = ''] = /^[|>].*/.exec(source) ?? [];
+  let from = blockHeader.length;
   return value.split('\n').map((line) => {
     const words = line.trim();
     const at = source.indexOf(words, from);

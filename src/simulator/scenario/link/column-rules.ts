@@ -5,7 +5,7 @@ import { isOperator, isWord, splitStatements } from '../../../servers/postgres/s
 export interface ColumnRules {
   isNotNull: boolean;
   /** The column's default expression; null if the default is NULL. */
-  initial: string | null;
+  defaultExpression: string | null;
 }
 
 const constraintWords = ['not', 'null', 'check', 'unique', 'primary', 'references', 'constraint', 'collate'];
@@ -18,11 +18,13 @@ export function parseColumnRules(definition: string, table: string): Map<string,
   const columns = new Map<string, ColumnRules>();
   for (const statement of splitStatements(definition)) {
     const tokens = statement.tokens.filter((token) => !isOperator(token, ';'));
-    const keyword = tokens.slice(0, 3).findIndex((token) => isWord(token, 'table'));
-    let at = skipModifiers(tokens, keyword + 1);
-    while (isOperator(tokens[at + 1], '.')) at += 2;
-    if (keyword < 0 || tokens[at]?.value !== table) continue;
-    const rest = tokens.slice(at + 1);
+    // TABLE is at most the third word, as in CREATE UNLOGGED TABLE.
+    const keywordIndex = tokens.slice(0, 3).findIndex((token) => isWord(token, 'table'));
+    let nameIndex = skipModifiers(tokens, keywordIndex + 1);
+    // Skip the schema name.
+    while (isOperator(tokens[nameIndex + 1], '.')) nameIndex += 2;
+    if (keywordIndex < 0 || tokens[nameIndex]?.value !== table) continue;
+    const rest = tokens.slice(nameIndex + 1);
     if (isWord(tokens[0], 'alter')) {
       for (const action of splitAtCommas(rest)) applyAlterAction(columns, action);
     } else if (isWord(tokens[0], 'drop')) columns.clear();
@@ -36,28 +38,30 @@ function applyColumnDefinition(columns: Map<string, ColumnRules>, [name, ...rest
   if (!isName(name) || isWord(name, ...constraintWords)) return;
   // `NOT NULL` inside CHECK (...) is not a column constraint.
   const words = outsideParentheses(rest);
-  const follows = (first: string, second: string) =>
+  const hasWordPair = (first: string, second: string) =>
     words.some((token, at) => isWord(token, first) && isWord(words[at + 1], second));
   const at = words.findIndex((token) => isWord(token, 'default'));
   columns.set(name.value, {
-    isNotNull: follows('not', 'null') || follows('primary', 'key'),
-    initial: at < 0 ? null : parseDefault(words.slice(at + 1)),
+    isNotNull: hasWordPair('not', 'null') || hasWordPair('primary', 'key'),
+    defaultExpression: at < 0 ? null : parseDefault(words.slice(at + 1)),
   });
 }
 
 function applyAlterAction(columns: Map<string, ColumnRules>, action: readonly Token[]): void {
   const [verb] = action;
-  const tokens = action.slice(skipModifiers(action, isWord(action[1], 'column') ? 2 : 1));
+  const keywordCount = isWord(action[1], 'column') ? 2 : 1;
+  const tokens = action.slice(skipModifiers(action, keywordCount));
   if (isWord(verb, 'add')) applyColumnDefinition(columns, tokens);
-  const [name, change, subject] = tokens;
+  // For example, `status SET DEFAULT 'new'` or `status TO state`.
+  const [name, setOrDrop, operand, ...defaultTokens] = tokens;
   const rules = columns.get(name?.value ?? '');
   if (!name || !rules) return;
   if (isWord(verb, 'drop', 'rename')) columns.delete(name.value);
-  if (isWord(verb, 'rename') && subject) columns.set(subject.value, rules);
+  if (isWord(verb, 'rename') && operand) columns.set(operand.value, rules);
   if (!isWord(verb, 'alter')) return;
-  const isSet = isWord(change, 'set');
-  if (isWord(subject, 'not')) rules.isNotNull = isSet;
-  if (isWord(subject, 'default')) rules.initial = isSet ? parseDefault(tokens.slice(3)) : null;
+  const isSet = isWord(setOrDrop, 'set');
+  if (isWord(operand, 'not')) rules.isNotNull = isSet;
+  if (isWord(operand, 'default')) rules.defaultExpression = isSet ? parseDefault(defaultTokens) : null;
 }
 
 function parseDefault(tokens: readonly Token[]): string | null {
@@ -76,7 +80,7 @@ function splitAtCommas(tokens: readonly Token[]): Token[][] {
   const parts: Token[][] = [[]];
   let depth = 0;
   for (const token of tokens) {
-    depth += Number(isOperator(token, '(')) - Number(isOperator(token, ')'));
+    depth += depthChange(token);
     if (depth < 0) break;
     if (depth === 0 && isOperator(token, ',')) parts.push([]);
     else parts.at(-1)?.push(token);
@@ -87,7 +91,12 @@ function splitAtCommas(tokens: readonly Token[]): Token[][] {
 function outsideParentheses(tokens: readonly Token[]): Token[] {
   let depth = 0;
   return tokens.filter((token) => {
-    depth += Number(isOperator(token, '(')) - Number(isOperator(token, ')'));
+    depth += depthChange(token);
     return depth === 0;
   });
+}
+
+function depthChange(token: Token): number {
+  if (isOperator(token, '(')) return 1;
+  return isOperator(token, ')') ? -1 : 0;
 }

@@ -30,12 +30,12 @@ export type ConfigOwner = keyof typeof settingsByOwner;
 /** Parses and validates Kafka settings. A duration may have a unit, as in `10s`; a bare number is in Kafka's unit. */
 export function linkConfig(
   owner: ConfigOwner,
-  given: readonly Entry<Located<string>>[] | undefined,
+  entries: readonly Entry<Located<string>>[] | undefined,
   reader: Reader,
 ): ConfigValues {
   const settings: Settings = settingsByOwner[owner];
   const values: Record<string, string | number | boolean> = {};
-  for (const { name, value } of given ?? []) {
+  for (const { name, value } of entries ?? []) {
     const setting = Object.hasOwn(settings.known, name.value) ? settings.known[name.value] : undefined;
     const parsed = setting ? parseSetting(name.value, setting, value.value) : value.value;
     const problem = reclassifyByPrefix(validateSetting(settings, name.value, parsed), name.value);
@@ -43,16 +43,17 @@ export function linkConfig(
     else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.known));
     else if (problem.kind === 'not-simulated') {
       const { reason } = problem;
-      const refused = setting ? value : name;
-      reader.report('not-simulated', refused.span, {
+      const unsupportedPart = setting ? value : name;
+      reader.report('not-simulated', unsupportedPart.span, {
         setting: name.value,
         value: setting ? value.value : null,
         reason,
       });
     } else reportInvalidValue(value, problem.expected, reader);
   }
-  const [first] = given ?? [];
-  if (first && Object.keys(values).length === given?.length) {
+  const [first] = entries ?? [];
+  const areAllValid = Object.keys(values).length === entries?.length;
+  if (first && areAllValid) {
     const conflict = findConflict(owner, values);
     if (conflict) reader.report('conflicting-settings', first.name.span, { conflict });
   }
@@ -107,6 +108,10 @@ export function allowsSessionTimeout(consumer: ConfigValues, broker: ConfigValue
   return timeout >= bounds['group.min.session.timeout.ms'] && timeout <= bounds['group.max.session.timeout.ms'];
 }
 
+const ratioPattern = /^\d(?:\.\d{1,15})?$/;
+const integerPattern = /^-?\d{1,15}$/;
+const millisecondsPerMinute = 60_000;
+
 /** Converts text to the setting's type. Invalid text is returned unchanged, and fails validation later. */
 function parseSetting(name: string, setting: Setting, text: string): string | number | boolean {
   switch (setting.type) {
@@ -114,13 +119,13 @@ function parseSetting(name: string, setting: Setting, text: string): string | nu
       if (text === 'true') return true;
       return text === 'false' ? false : text;
     case 'ratio':
-      return /^\d(?:\.\d{1,15})?$/.test(text) ? Number(text) : text;
+      return ratioPattern.test(text) ? Number(text) : text;
     case 'int':
     case 'duration-ms': {
-      if (/^-?\d{1,15}$/.test(text)) return Number(text);
+      if (integerPattern.test(text)) return Number(text);
       const milliseconds = parseDuration(text);
       if (milliseconds === null) return text;
-      if (name.endsWith('.minutes')) return milliseconds / 60_000;
+      if (name.endsWith('.minutes')) return milliseconds / millisecondsPerMinute;
       return setting.type === 'duration-ms' ? milliseconds : text;
     }
     default:

@@ -97,20 +97,20 @@ function linkReplica(
   primaries: readonly LinkedDatabase[],
   reader: Reader,
 ): LinkedDatabase | undefined {
-  const { 'replica-of': of, lag, schema, roles, rows } = value;
-  if (!of) return undefined;
-  const stray = schema?.span ?? roles?.span ?? rows?.[0]?.name.span;
-  if (stray) reader.wrongValue(stray, 'only-lag-beside-replica');
-  if (!lag && !reader.isBroken(name.value)) reader.report('missing-key', of.span, { keys: ['lag'] });
+  const { 'replica-of': primaryName, lag, schema, roles, rows } = value;
+  if (!primaryName) return undefined;
+  const primaryOnlyKey = [schema, roles, rows?.[0]?.name].find((located) => located !== undefined);
+  if (primaryOnlyKey) reader.wrongValue(primaryOnlyKey.span, 'only-lag-beside-replica');
+  if (!lag && !reader.isBroken(name.value)) reader.report('missing-key', primaryName.span, { keys: ['lag'] });
   if (lag?.value === 0) reader.wrongValue(lag.span, 'some-lag');
-  if (of.value === name.value) return reader.wrongValue(of.span, 'other-primary', of.value);
-  const primary = primaries.find(({ spec }) => spec.name === of.value);
+  if (primaryName.value === name.value) return reader.wrongValue(primaryName.span, 'other-primary', primaryName.value);
+  const primary = primaries.find(({ spec }) => spec.name === primaryName.value);
   if (!primary) {
-    if (entries.some((entry) => entry.name.value === of.value))
-      return reader.wrongValue(of.span, 'no-cascade', of.value);
+    if (entries.some((entry) => entry.name.value === primaryName.value))
+      return reader.wrongValue(primaryName.span, 'no-cascade', primaryName.value);
     return reader.unknownName(
       'database',
-      of,
+      primaryName,
       primaries.map(({ spec }) => spec.name),
     );
   }
@@ -123,7 +123,7 @@ function linkReplica(
       line: reader.lineOf(name),
       bindings: [],
       rows: [],
-      replica: { of: of.value, lagMilliseconds },
+      replica: { of: primaryName.value, lagMilliseconds },
     },
   };
 }
@@ -131,7 +131,11 @@ function linkReplica(
 /**
  * Returns the schema's table names, or null if the schema is invalid or they cannot be determined without running it.
  */
-function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader: Reader): readonly string[] | null {
+function linkTables(
+  schema: SchemaSource | undefined,
+  writtenSchema: WrittenSchema,
+  reader: Reader,
+): readonly string[] | null {
   if (!schema) return null;
   if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];
   const locate = (offset: number) => locateInFiles(schema, offset);
@@ -139,7 +143,7 @@ function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader:
   if (clash) {
     const file = locate(clash.start);
     const words = `CREATE SCHEMA (${clash.first}, ${clash.second})`;
-    reader.report('refused-statement', at.span, {
+    reader.report('refused-statement', writtenSchema.span, {
       why: 'schema',
       words,
       place: 'definition',
@@ -147,7 +151,7 @@ function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader:
     });
     return null;
   }
-  return linkSchemaTables({ value: adaptDefinition(schema.sql), span: at.span }, locate, reader);
+  return linkSchemaTables({ value: adaptDefinition(schema.sql), span: writtenSchema.span }, locate, reader);
 }
 
 function linkRoles(
@@ -163,8 +167,8 @@ function linkRoles(
       if (tables && !tables.includes(table.value)) reader.unknownName('table', table, tables);
       if (group && !groups.includes(group.value)) reader.unknownName('group', group, groups);
       if (group && role === 'source') reader.wrongValue(group.span, 'group-not-in-source');
-      const [stray] = role === 'source' ? [] : (pending ?? []);
-      if (stray) reader.wrongValue(stray.name.span, 'pending-in-source');
+      const [misplacedPending] = role === 'source' ? [] : (pending ?? []);
+      if (misplacedPending) reader.wrongValue(misplacedPending.name.span, 'pending-in-source');
       return {
         table: table.value,
         role,

@@ -66,8 +66,8 @@ export function linkState(parsed: Omit<ParsedState, 'span'>, symbols: SymbolTabl
 
 export function linkStepExpectation(parsed: ParsedStepExpectation, symbols: SymbolTable): StepExpectation {
   const { reader } = symbols;
-  for (const by of parsed.blocked?.value ?? [])
-    if (by.value !== anySession && by.value !== 'false') checkSession(by, symbols);
+  for (const blocker of parsed.blocked?.value ?? [])
+    if (blocker.value !== anySession && blocker.value !== 'false') checkSession(blocker, symbols);
   for (const session of parsed.resumed?.value ?? []) checkSession('name' in session ? session.name : session, symbols);
   return {
     outcome: toExpected(parsed.outcome, reader, identity<string>),
@@ -80,8 +80,8 @@ export function linkStepExpectation(parsed: ParsedStepExpectation, symbols: Symb
     tag: toExpected(parsed.tag, reader, identity),
     error: toExpected(parsed.error, reader, (codes) => codes.map(({ value }) => value)),
     constraint: toExpected(parsed.constraint, reader, identity),
-    blocked: toExpected(parsed.blocked, reader, (by) =>
-      by.map(({ value }) => value).filter((name) => name !== anySession),
+    blocked: toExpected(parsed.blocked, reader, (blocker) =>
+      blocker.map(({ value }) => value).filter((name) => name !== anySession),
     ),
     resumed: toExpected(parsed.resumed, reader, (sessions) =>
       sessions.map((session) =>
@@ -105,8 +105,8 @@ export function checkResultKeys(
   reader: Reader,
 ): void {
   for (const key of RESULT_KEYS) {
-    const given = expect[key];
-    if (given && !allowed.includes(key)) reader.report('expectation-not-here', given.span, { key, action });
+    const expectation = expect[key];
+    if (expectation && !allowed.includes(key)) reader.report('expectation-not-here', expectation.span, { key, action });
   }
 }
 
@@ -137,18 +137,18 @@ function toExpectedRow(row: ParsedRow): ExpectedRow {
 
 function toExpectedRecord(record: ParsedRecord): ExpectedRecord {
   if ('sql' in record) return { event: record.sql };
-  const { event, topic, partition, offset, key, value, timestamp, marker, transaction } = record;
-  return {
-    ...(event ? { event: event.sql } : {}),
-    ...(topic ? { topic: topic.value } : {}),
-    ...(partition ? { partition: partition.value } : {}),
-    ...(offset ? { offset: offset.value } : {}),
-    ...(key ? { key: key.sql } : {}),
-    ...(value ? { value: value.sql } : {}),
-    ...(timestamp ? { timestamp: timestamp.value } : {}),
-    ...(marker ? { marker: marker.value } : {}),
-    ...(transaction ? { transaction: transaction.value } : {}),
+  const fields = {
+    event: record.event?.sql,
+    topic: record.topic?.value,
+    partition: record.partition?.value,
+    offset: record.offset?.value,
+    key: record.key?.sql,
+    value: record.value?.sql,
+    timestamp: record.timestamp?.value,
+    marker: record.marker?.value,
+    transaction: record.transaction?.value,
   };
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
 function linkPartitionValues(groups: ParsedPartitionValues, symbols: SymbolTable): ExpectedPartitionValue[] {
@@ -178,14 +178,13 @@ function linkViolations(parsed: NonNullable<ParsedState['violates']>, symbols: S
     symbols.checkVariant(name);
     byVariant.set(name.value, linkNames(value));
   }
-  const scenarioVariant = [symbols.scenarioVariants[0], symbols.processes[0]?.variant].find(
-    (name) => name !== undefined && byVariant.has(name),
-  );
+  const [defaultScenarioVariant] = symbols.scenarioVariants;
+  const configuredVariant = symbols.processes[0]?.variant;
+  const violationsOf = (variant: string | undefined) => (variant === undefined ? undefined : byVariant.get(variant));
+  const ofUnchangedScenario = violationsOf(defaultScenarioVariant) ?? violationsOf(configuredVariant);
   return {
     line: symbols.reader.lineAt(parsed.span.start),
-    byDefault: parsed.forAllVariants
-      ? linkNames(parsed.forAllVariants)
-      : ((scenarioVariant === undefined ? undefined : byVariant.get(scenarioVariant)) ?? []),
+    byDefault: parsed.forAllVariants ? linkNames(parsed.forAllVariants) : (ofUnchangedScenario ?? []),
     byVariant: Object.fromEntries(byVariant),
   };
 }

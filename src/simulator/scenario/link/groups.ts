@@ -13,7 +13,10 @@ export function linkGroups(parsed: ParsedScenario, symbols: SymbolTable): GroupS
     const { reset, committed, 'dead-letter': deadLetter } = value;
     const topics = linkGroupTopics(value, symbols);
     const [topic] = topics;
-    if (topic === undefined) return symbols.reader.markBroken(name.value) ?? [];
+    if (topic === undefined) {
+      symbols.reader.markBroken(name.value);
+      return [];
+    }
     if (deadLetter && topics.includes(deadLetter.value))
       symbols.reader.wrongValue(deadLetter.span, 'other-topic', deadLetter.value);
     else if (deadLetter) symbols.topic(deadLetter);

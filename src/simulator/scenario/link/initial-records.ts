@@ -28,7 +28,7 @@ export function withInitialRecords(parsed: ParsedScenario, symbols: SymbolTable)
   return symbols.topics.map((topic) => {
     const records = recordsByTopic
       .get(topic.name)
-      ?.flatMap((written) => linkInitialRecord(written, topic, symbols) ?? []);
+      ?.flatMap((parsed) => linkInitialRecord(parsed, topic, symbols) ?? []);
     return records ? { ...topic, records } : topic;
   });
 }
@@ -37,19 +37,20 @@ function checkTotal(records: readonly ParsedRecord[], { reader }: SymbolTable): 
   let total = 0;
   for (const { count, span } of records) {
     total += count?.value ?? 1;
-    if (total > limits.initialRecords)
-      return void reader.wrongValue(span, { is: 'at-most-records', count: limits.initialRecords });
+    if (total <= limits.initialRecords) continue;
+    reader.wrongValue(span, { is: 'at-most-records', count: limits.initialRecords });
+    return;
   }
 }
 
-function linkInitialRecord(written: ParsedRecord, topic: TopicSpec, symbols: SymbolTable): InitialRecord | undefined {
+function linkInitialRecord(parsed: ParsedRecord, topic: TopicSpec, symbols: SymbolTable): InitialRecord | undefined {
   const { reader } = symbols;
-  const { span } = written;
+  const { span } = parsed;
   const checkReferences = (template: ValueTemplate, at: Span) => {
     if (referencesOf(template).length > 0) reader.report('wrong-expression', at, { found: '${...}', why: 'records' });
   };
   const linked = linkRecord(
-    { ...written, topic: { value: topic.name, span } },
+    { ...parsed, topic: { value: topic.name, span } },
     { symbols, reader, span, checkReferences },
   );
   if (!linked) return undefined;
@@ -57,7 +58,7 @@ function linkInitialRecord(written: ParsedRecord, topic: TopicSpec, symbols: Sym
   const partition = textOf(linked.partition);
   const record: InitialRecord = {
     ...linked,
-    count: written.count?.value ?? 1,
+    count: parsed.count?.value ?? 1,
     partition: partition === null ? null : Number(partition),
     key: textOf(linked.key),
     value: textOf(linked.value),
@@ -68,9 +69,9 @@ function linkInitialRecord(written: ParsedRecord, topic: TopicSpec, symbols: Sym
   // An event of another topic may name a partition that this topic lacks.
   if (record.partition !== null) symbols.checkPartition({ value: record.partition, span }, topic.name);
   if (record.key === null && isCompacted(topic)) return reader.wrongValue(span, 'key-for-compaction');
-  const refusal = findRejectionCode(record, topic);
-  if (refusal === null) return record;
-  return reader.wrongValue(span, refusal === 'INVALID_TIMESTAMP' ? 'earlier-timestamp' : 'smaller-record');
+  const rejectionCode = findRejectionCode(record, topic);
+  if (rejectionCode === null) return record;
+  return reader.wrongValue(span, rejectionCode === 'INVALID_TIMESTAMP' ? 'earlier-timestamp' : 'smaller-record');
 }
 
 /**

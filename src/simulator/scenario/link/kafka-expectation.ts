@@ -47,7 +47,10 @@ function linkPaused(consumers: ParsedState['paused'] = [], symbols: SymbolTable)
     const participant = symbols.participant(name);
     if (!participant) return [];
     const { consumer } = participant;
-    if (!consumer) return reader.actorLacks(name.span, { actor: name.value, lack: 'group', action: 'pause' }) ?? [];
+    if (!consumer) {
+      reader.actorLacks(name.span, { actor: name.value, lack: 'group', action: 'pause' });
+      return [];
+    }
     return {
       line: reader.lineOf(name),
       consumer: name.value,
@@ -62,14 +65,14 @@ function linkReplicas(topics: ParsedState['replicas'] = [], symbols: SymbolTable
     const spec = symbols.topic(topic);
     if (!spec) return [];
     const { replicas } = spec;
-    if (replicas === undefined) return reader.wrongValue(topic.span, 'topic-with-replicas', topic.value) ?? [];
+    if (replicas === undefined) {
+      reader.wrongValue(topic.span, 'topic-with-replicas', topic.value);
+      return [];
+    }
     return partitions.map(({ name, value: { leader, 'in-sync': inSync, 'log-end': logEnds = [] } }) => {
       symbols.checkPartitionName(name, topic.value);
-      const brokers = [
-        ...(leader?.value === '-' || !leader ? [] : [leader]),
-        ...(inSync ?? []),
-        ...logEnds.map((end) => end.name),
-      ];
+      const onlineLeader = leader && leader.value !== '-' ? [leader] : [];
+      const brokers = [...onlineLeader, ...(inSync ?? []), ...logEnds.map((end) => end.name)];
       for (const { value, span } of brokers) symbols.checkBroker({ value: Number(value), span }, replicas);
       return {
         line: reader.lineOf(name),
@@ -88,12 +91,13 @@ function linkTransactions(
   symbols: SymbolTable,
 ): KafkaExpectation['transactions'] {
   const { reader, actors } = symbols;
-  const known =
-    ids.length === 0
-      ? []
-      : [...new Set(actors.flatMap(({ producer }) => producer['transactional.id'] ?? []).map(String))];
+  if (ids.length === 0) return [];
+  const known = [...new Set(actors.flatMap(({ producer }) => producer['transactional.id'] ?? []).map(String))];
   return ids.flatMap(({ name, value }) => {
-    if (!known.includes(name.value)) return reader.unknownName('transactional-id', name, known) ?? [];
+    if (!known.includes(name.value)) {
+      reader.unknownName('transactional-id', name, known);
+      return [];
+    }
     return { line: reader.lineOf(name), id: name.value, state: value.value };
   });
 }

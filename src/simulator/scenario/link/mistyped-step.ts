@@ -32,6 +32,18 @@ const transactionCommands: ReadonlyMap<string, ActorStep> = new Map([
   ['rollback', 'abort-transaction'],
 ]);
 
+/** Captures up to four words, which may be followed by `()` or a semicolon. */
+const shortPhrasePattern = /^([\p{L}_-]+(?: \p{L}+){0,3})(?:\(\))?;?$/u;
+const maxPhraseLength = 40;
+const transactionPhrasePattern = /^(?:begin|start|commit|abort|rollback) transaction$/i;
+const oneWordSqlPattern = /^(?:end|analy[sz]e|checkpoint|vacuum|select)$/i;
+/** A camelCase boundary, a space or an underscore. */
+const wordBoundaryPattern = /(?<=[a-z])(?=[A-Z])|[ _]/g;
+
+/** A short word such as END is within a small edit distance of many others, so it gets no suggestion. */
+const minTypoLength = 4;
+const maxMissingLetters = 2;
+
 /** The operation for a name such as `commitSync` or `begin_transaction`. */
 export function findOperationByName(name: string): ActorStep | undefined {
   const word = toStepSpelling(name);
@@ -43,27 +55,29 @@ export function findOperationByName(name: string): ActorStep | undefined {
  * word that PostgreSQL would reject.
  */
 export function reportMistypedStep({ value, span }: Located<string>, spec: ActorSpec, reader: Reader): boolean {
-  const [, found] = /^([\p{L}_-]+(?: \p{L}+){0,3})(?:\(\))?;?$/u.exec(value.trim()) ?? [];
+  const [, phrase] = shortPhrasePattern.exec(value.trim()) ?? [];
   const hasDatabase = Object.keys(spec.sessions).length > 0;
-  if (found === undefined || found.length > 40 || reader.isBroken(spec.name)) return false;
+  if (phrase === undefined || phrase.length > maxPhraseLength || reader.isBroken(spec.name)) return false;
   const actor = spec.name;
-  const word = toStepSpelling(found);
-  const isSql = transactionCommands.has(word) || /^(?:begin|start|commit|abort|rollback) transaction$/i.test(found);
-  if (hasDatabase && (isSql || found.includes(' '))) return false;
-  const spelled = (meant: ActorStep) => (canStandAlone(meant) ? meant : `{${meant}: ...}`);
+  const word = toStepSpelling(phrase);
+  const isSql = transactionCommands.has(word) || transactionPhrasePattern.test(phrase);
+  if (hasDatabase && (isSql || phrase.includes(' '))) return false;
+  const toYamlForm = (intendedStep: ActorStep) =>
+    canStandAlone(intendedStep) ? intendedStep : `{${intendedStep}: ...}`;
   const why = participantSteps.includes(word) ? 'world-step' : whyNotAStep(word);
-  const meant = findOperationByName(found);
+  const intendedStep = findOperationByName(phrase);
   if (why) reader.report('not-a-step', span, { word, why, actor });
   else if (isSql) {
-    const forKafka =
-      word === 'commit' && !isTransactional(spec) ? 'commit-offset' : (meant ?? transactionCommands.get(word));
+    const kafkaStep =
+      word === 'commit' && !isTransactional(spec) ? 'commit-offset' : (intendedStep ?? transactionCommands.get(word));
     // Treat the text as SQL if it is uppercase and the actor has no matching Kafka operation.
-    const fitsKafka = isTransactional(spec) || (forKafka === 'commit-offset' && spec.consumer !== null);
-    if (!forKafka || (!fitsKafka && found === found.toUpperCase())) return false;
-    reader.report('not-a-step', span, { word: found, why: 'sql-word', actor, right: spelled(forKafka) });
-  } else if (meant) reader.report('operation-as-sql', span, { actor, found, right: spelled(meant) });
-  else if (isUnknownOperation(found, hasDatabase))
-    reader.unknownName('operation', { value: found, span }, operationWords);
+    const fitsKafka = isTransactional(spec) || (kafkaStep === 'commit-offset' && spec.consumer !== null);
+    if (!kafkaStep || (!fitsKafka && phrase === phrase.toUpperCase())) return false;
+    reader.report('not-a-step', span, { word: phrase, why: 'sql-word', actor, right: toYamlForm(kafkaStep) });
+  } else if (intendedStep)
+    reader.report('operation-as-sql', span, { actor, found: phrase, right: toYamlForm(intendedStep) });
+  else if (isUnknownOperation(phrase, hasDatabase))
+    reader.unknownName('operation', { value: phrase, span }, operationWords);
   else return false;
   return true;
 }
@@ -72,12 +86,15 @@ export function reportMistypedStep({ value, span }: Located<string>, spec: Actor
  * Whether the text is an unknown operation rather than SQL. Without a database, a single word is; otherwise it must
  * resemble a step type.
  */
-function isUnknownOperation(found: string, hasDatabase: boolean): boolean {
-  const isSingle = !found.includes(' ');
-  if (isSingle && !hasDatabase && !/^(?:end|analy[sz]e|checkpoint|vacuum|select)$/i.test(found)) return true;
-  const [near] = findSimilarNames(toStepSpelling(found), operationWords);
-  // A short word such as END is within a small edit distance of many others.
-  return near !== undefined && found.length >= 4 && near.length - found.length <= 2;
+function isUnknownOperation(phrase: string, hasDatabase: boolean): boolean {
+  const isSingleWord = !phrase.includes(' ');
+  if (isSingleWord && !hasDatabase && !oneWordSqlPattern.test(phrase)) return true;
+  const [nearestStep] = findSimilarNames(toStepSpelling(phrase), operationWords);
+  return (
+    nearestStep !== undefined &&
+    phrase.length >= minTypoLength &&
+    nearestStep.length - phrase.length <= maxMissingLetters
+  );
 }
 
 function isTransactional({ producer }: ActorSpec): boolean {
@@ -85,5 +102,5 @@ function isTransactional({ producer }: ActorSpec): boolean {
 }
 
 function toStepSpelling(name: string): string {
-  return name.replace(/(?<=[a-z])(?=[A-Z])|[ _]/g, '-').toLowerCase();
+  return name.replace(wordBoundaryPattern, '-').toLowerCase();
 }

@@ -10,7 +10,15 @@ interface Correction {
   readonly right: string;
 }
 
-const takesNumber = ['fetch', 'pause', 'resume'];
+const stepsWithNumber = ['fetch', 'pause', 'resume'];
+
+/** Captures a first word, such as `commit-offset`, and the rest without a leading colon or a trailing semicolon. */
+const commandPattern = /^([a-z]+(?:-[a-z]+)?)(?![\w-])[\s:]*([\s\S]*?)[\s;]*$/i;
+const offsetArgumentPattern = /^offsets?\s*(\S*)$/i;
+const firstWordPattern = /^[a-z_]\w*/i;
+const maxShownArgumentLength = 40;
+/** How far after a scalar to look for a comment. */
+const maxCommentDistance = 1000;
 
 /** The keywords that may follow each transaction command. For example, `begin tx` is not valid SQL. */
 const keywordsAfter: Readonly<Record<string, readonly string[]>> = {
@@ -27,21 +35,21 @@ export function reportOperationAsSql(actor: string, text: Located<string>, reade
 }
 
 function findCorrection(text: string): Correction | null {
-  const [, found = '', rest = ''] = /^([a-z]+(?:-[a-z]+)?)(?![\w-])[\s:]*([\s\S]*?)[\s;]*$/i.exec(text) ?? [];
+  const [, found = '', rest = ''] = commandPattern.exec(text) ?? [];
   const word = found.toLowerCase();
-  const committed = /^offsets?\s*(\S*)$/i.exec(rest);
-  if (word === 'commit' && committed) return { found: text, right: `{commit-offset: ${committed[1] || '...'}}` };
-  const next = /^[a-z_]\w*/i.exec(rest)?.[0];
+  const [, offset] = offsetArgumentPattern.exec(rest) ?? [];
+  if (word === 'commit' && offset !== undefined) return { found: text, right: `{commit-offset: ${offset || '...'}}` };
+  const nextWord = firstWordPattern.exec(rest)?.[0];
   if (Object.hasOwn(keywordsAfter, word)) {
-    return next === undefined || keywordsAfter[word]?.includes(next.toLowerCase())
+    return nextWord === undefined || keywordsAfter[word]?.includes(nextWord.toLowerCase())
       ? null
       : { found: text, right: word.toUpperCase() };
   }
   if (word === 'sql' || !(ACTOR_STEPS as readonly string[]).includes(word)) return null;
   // FETCH with a cursor name is real SQL.
   if (word === 'fetch' && !/^\d*$/.test(rest)) return null;
-  if (canStandAlone(word) && (rest === '' || !takesNumber.includes(word))) return { found, right: word };
-  return { found, right: `{${word}: ${rest === '' || rest.length > 40 ? '...' : rest}}` };
+  if (canStandAlone(word) && (rest === '' || !stepsWithNumber.includes(word))) return { found, right: word };
+  return { found, right: `{${word}: ${rest === '' || rest.length > maxShownArgumentLength ? '...' : rest}}` };
 }
 
 /** Reports a ` #` inside an SQL string that YAML took as a comment, cutting the statement short. */
@@ -54,7 +62,8 @@ export function reportCutByComment({ value, span }: Located<string>, reader: Rea
 
 /** The offset of a comment that directly follows an unquoted scalar. */
 function findTrailingComment(text: string, { start, end }: Span): number | null {
-  if (/["'|>]/.test(text.charAt(start))) return null;
-  const [blanks] = /^[ \t]+(?=#)/.exec(text.slice(end, end + 1000)) ?? [];
+  const isQuotedOrBlock = /["'|>]/.test(text.charAt(start));
+  if (isQuotedOrBlock) return null;
+  const [blanks] = /^[ \t]+(?=#)/.exec(text.slice(end, end + maxCommentDistance)) ?? [];
   return blanks === undefined ? null : end + blanks.length;
 }

@@ -1,4 +1,7 @@
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { LocalText } from '../../../common/model/text.js';
 import type { Entry } from '../../../common/yaml/collections.js';
+import type { Reader } from '../../../common/yaml/reader.js';
 import { formatOptionValue, type OptionValues } from '../../programs/option.js';
 import type { Program } from '../../programs/program.js';
 import { programOf, programs } from '../../programs/registry.js';
@@ -27,17 +30,17 @@ function checkStartValues(
   { reader }: SymbolTable,
 ): void {
   for (const spec of processes) {
-    const stored = programOf(spec).startSql?.(spec.programOptions) ?? {};
-    const written = entries.find(({ name }) => name.value === spec.name)?.value.programOptions ?? [];
-    for (const { name, value } of written.filter((option) => option.name.value in stored)) {
+    const startSqlByOption = programOf(spec).startSql?.(spec.programOptions) ?? {};
+    const explicitOptions = entries.find(({ name }) => name.value === spec.name)?.value.programOptions ?? [];
+    for (const { name, value } of explicitOptions.filter((option) => option.name.value in startSqlByOption)) {
       const first = processes.find(
         ({ database, programOptions }) => database === spec.database && name.value in programOptions,
       );
       if (!first || first.programOptions[name.value] === value.value) continue;
-      reader.report('knobs-conflict', value.span, {
+      reportConflict(value.span, reader, {
         program: spec.program,
-        knob: `${name.value}: ${value.value}`,
-        other: `${name.value}: ${first.programOptions[name.value]}`,
+        setting: `${name.value}: ${value.value}`,
+        otherSetting: `${name.value}: ${first.programOptions[name.value]}`,
         why: {
           en: `${first.name} and ${spec.name} share this value in their database; set it once`,
           ru: `у ${first.name} и ${spec.name} это значение общее, оно хранится в базе; задайте его один раз`,
@@ -93,7 +96,8 @@ function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: SymbolTable
 function requireCode(process: ParsedProcess, symbols: SymbolTable): LinkedCode {
   const code = process.programOptions.find(({ name }) => name.value === 'code')?.value;
   if (code) return linkCode(code, process, symbols);
-  return symbols.reader.report('missing-key', process.program.span, { keys: ['code'] }) ?? noCode;
+  symbols.reader.report('missing-key', process.program.span, { keys: ['code'] });
+  return noCode;
 }
 
 function checkVariant(
@@ -116,31 +120,51 @@ function checkOptions(
   { variant, programOptions }: ResolvedVariant,
   { reader }: SymbolTable,
 ): void {
-  const given = value.programOptions.map(({ name }) => name.value);
-  const conflict = program.conflict?.(programOptions, given);
-  const setting = (name: string) => {
+  const explicitNames = value.programOptions.map(({ name }) => name.value);
+  const conflict = program.conflict?.(programOptions, explicitNames);
+  const formatSetting = (name: string) => {
     const option = program.programOptions.find((candidate) => candidate.name === name);
     return `${name}: ${option ? formatOptionValue(option, programOptions[name] ?? '') : ''}`;
   };
   if (conflict) {
-    const at =
-      value.programOptions.find(({ name }) => name.value === conflict.knob)?.value ?? value.variant ?? value.program;
-    const option = setting(conflict.knob);
-    const other = setting(conflict.other);
-    reader.report('knobs-conflict', at.span, { program: program.name, knob: option, other, why: conflict.why });
+    const explicitValue = value.programOptions.find(({ name }) => name.value === conflict.option)?.value;
+    const { span } = explicitValue ?? value.variant ?? value.program;
+    reportConflict(span, reader, {
+      program: program.name,
+      setting: formatSetting(conflict.option),
+      otherSetting: formatSetting(conflict.otherOption),
+      why: conflict.why,
+    });
     return;
   }
   // A named variant fixes some options, and the scenario must not contradict them.
   if (!value.variant || value.variant.value === variant.name) return;
   const fixedOptions = variantOptionNames(program);
-  const stray = value.programOptions.find(({ name }) => fixedOptions.includes(name.value));
-  if (!stray) return;
-  reader.report('knobs-conflict', stray.value.span, {
+  const contradictingOption = value.programOptions.find(({ name }) => fixedOptions.includes(name.value));
+  if (!contradictingOption) return;
+  reportConflict(contradictingOption.value.span, reader, {
     program: program.name,
-    knob: setting(stray.name.value),
-    other: `variant: ${value.variant.value}`,
+    setting: formatSetting(contradictingOption.name.value),
+    otherSetting: `variant: ${value.variant.value}`,
     why: { en: 'this variant needs a different value', ru: 'этому варианту нужно другое значение' },
   });
+}
+
+interface ConflictingSettings {
+  readonly program: string;
+  /** Both settings have the form `name: value`. */
+  readonly setting: string;
+  readonly otherSetting: string;
+  readonly why: LocalText;
+}
+
+function reportConflict(
+  span: Span,
+  reader: Reader,
+  { program, setting, otherSetting, why }: ConflictingSettings,
+): void {
+  // The stored diagnostic calls an option a `knob`.
+  reader.report('knobs-conflict', span, { program, knob: setting, other: otherSetting, why });
 }
 
 /** Adds the tables that the processes' variants create in this database. */
@@ -148,8 +172,8 @@ export function withAddedTables(database: DatabaseSymbol, processes: readonly Pr
   const { name, tables } = database;
   if (tables === null) return database;
   const users = processes.filter((process) => process.database === name);
-  const added = users.flatMap(
+  const addedTables = users.flatMap(
     (spec) => resolveVariant(programOf(spec), spec.variant, spec.programOptions).variant.addition?.tables ?? [],
   );
-  return { ...database, tables: [...tables, ...new Set(added)] };
+  return { ...database, tables: [...tables, ...new Set(addedTables)] };
 }

@@ -2,6 +2,7 @@ import type { Instant } from '../../../common/base/time.js';
 import type { Span } from '../../../common/model/diagnostic.js';
 import { type Read, unsignedInteger } from '../../../common/yaml/rules.js';
 import { type Template, templateText, type ValueTemplate } from '../../../common/yaml/template.js';
+import { firstCharacterOf } from '../first-character.js';
 import type { sentRecord } from '../grammar/record.js';
 import { isJson, type ParsedPayload, type Payload } from '../grammar/values.js';
 import type { ActorContext } from '../steps/step-type.js';
@@ -23,36 +24,32 @@ export interface RecordTemplate {
 type RecordContext = Pick<ActorContext, 'symbols' | 'reader' | 'span' | 'checkReferences'>;
 
 /** Builds a record template. Fields set in the step override those of the named event. */
-export function linkRecord(written: Read<typeof sentRecord>, context: RecordContext): RecordTemplate | undefined {
+export function linkRecord(parsed: Read<typeof sentRecord>, context: RecordContext): RecordTemplate | undefined {
   const { symbols, reader, span } = context;
-  const event = written.event ? symbols.event(written.event) : undefined;
-  if (written.event && !event) return undefined;
-  if (written.topic && !symbols.topic(written.topic)) return undefined;
-  const topic = written.topic?.value ?? event?.topic;
-  if (topic === undefined)
-    return reader.report('missing-key', { start: span.start, end: span.start + 1 }, { keys: ['event', 'topic'] });
-  for (const part of [
-    written.partition,
-    written.key,
-    ...(written.headers ?? []).flatMap((header) => header.map(({ value }) => value)),
-  ]) {
+  const event = parsed.event ? symbols.event(parsed.event) : undefined;
+  if (parsed.event && !event) return undefined;
+  if (parsed.topic && !symbols.topic(parsed.topic)) return undefined;
+  const topic = parsed.topic?.value ?? event?.topic;
+  if (topic === undefined) return reader.report('missing-key', firstCharacterOf(span), { keys: ['event', 'topic'] });
+  const headerValues = (parsed.headers ?? []).flatMap((header) => header.map(({ value }) => value));
+  for (const part of [parsed.partition, parsed.key, ...headerValues]) {
     if (part) context.checkReferences(part.template, part.span);
   }
-  const { partition } = written;
+  const { partition } = parsed;
   if (partition?.template && !checkPartition(partition.template, topic, partition.span, symbols)) return undefined;
-  if (written.value) checkPayload(written.value.payload, written.value.span, context);
-  if (written.value) warnOfOddEventId(written.value, topic, symbols);
+  if (parsed.value) checkPayload(parsed.value.payload, parsed.value.span, context);
+  if (parsed.value) warnOfOddEventId(parsed.value, topic, symbols);
   const literal = (value: string | null): ValueTemplate => (value === null ? null : [value]);
   return {
     event: event?.name ?? null,
     topic,
     partition: partition ? partition.template : literal(event?.partition?.toString() ?? null),
-    key: written.key ? written.key.template : literal(event?.key ?? null),
-    value: written.value ? written.value.payload : literal(event?.value ?? null),
-    headers: written.headers
-      ? written.headers.flatMap((header) => header.map((entry) => [entry.name.value, entry.value.template] as const))
+    key: parsed.key ? parsed.key.template : literal(event?.key ?? null),
+    value: parsed.value ? parsed.value.payload : literal(event?.value ?? null),
+    headers: parsed.headers
+      ? parsed.headers.flatMap((header) => header.map((entry) => [entry.name.value, entry.value.template] as const))
       : (event?.headers ?? []).map(([header, value]) => [header, literal(value)] as const),
-    timestamp: written.timestamp ? Date.parse(written.timestamp.value) : (event?.timestamp ?? null),
+    timestamp: parsed.timestamp ? Date.parse(parsed.timestamp.value) : (event?.timestamp ?? null),
   };
 }
 
@@ -69,10 +66,10 @@ function checkPayload(payload: Payload, span: Span, context: RecordContext): voi
   for (const part of parts) if (typeof part !== 'string') context.checkReferences(part.template, span);
 }
 
-/** Whether the template can evaluate to a number. A literal must match `form`; expressions are checked at run time. */
-export function canBeNumber(template: Template, form = unsignedInteger): boolean {
+/** Whether the template can be a number. A literal must match `pattern`; expressions are checked at run time. */
+export function canBeNumber(template: Template, pattern = unsignedInteger): boolean {
   const [only, ...others] = template;
-  return others.length > 0 || typeof only !== 'string' || form.test(only);
+  return others.length > 0 || typeof only !== 'string' || pattern.test(only);
 }
 
 /** Reports a literal that is not a partition of the topic. */

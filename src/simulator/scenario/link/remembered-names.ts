@@ -36,10 +36,13 @@ export class ActorVariables {
 
   check(actor: string, reference: Reference, span: Span, each: Located<string> | null): void {
     const { name } = reference;
-    if (name === eachName && each === null && !this.has(actor, name))
-      return void this.symbols.reader.report('each-missing', span, {});
-    if (name === eachName ? each !== null : this.has(actor, name)) return;
-    this.reportMissing(actor, name, span, each ? [eachName] : []);
+    if (name !== eachName) {
+      if (!this.has(actor, name)) this.reportMissing(actor, name, span, each ? [eachName] : []);
+      return;
+    }
+    if (each !== null) return;
+    if (this.has(actor, name)) this.reportMissing(actor, name, span);
+    else this.symbols.reader.report('each-missing', span, {});
   }
 
   /** Reports an undefined variable. `others` are additional names in scope, used for suggestions. */

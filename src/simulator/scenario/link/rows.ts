@@ -26,19 +26,22 @@ export function linkRows(
     const columns = columnsByTable.get(table) ?? [];
     return value.map((row): SeedRow => {
       // Cells have names only if the row was written as a mapping.
-      const named = row.flatMap((cell) => ('name' in cell ? [cell] : []));
+      const namedCells = row.flatMap((cell) => ('name' in cell ? [cell] : []));
       const values = row.map((cell) => ('name' in cell ? cell.value : cell));
-      const span = spanFrom(named[0]?.name.span ?? values[0]?.span ?? name.span, values.at(-1)?.span);
-      if (named.length === 0 && allValuesRead) checkMissing(columns.slice(row.length), span, reader);
-      for (const [at, { sql, span: place }] of values.entries()) {
+      const firstCell = namedCells[0]?.name ?? values[0];
+      const span = spanFrom(firstCell?.span ?? name.span, values.at(-1)?.span);
+      if (namedCells.length === 0 && allValuesRead) checkMissing(columns.slice(row.length), span, reader);
+      for (const [index, { sql, span: place }] of values.entries()) {
         const column =
-          named.length === 0 ? columns[at] : columns.find((candidate) => candidate.name === named[at]?.name.value);
+          namedCells.length === 0
+            ? columns[index]
+            : columns.find((candidate) => candidate.name === namedCells[index]?.name.value);
         if (sql !== null && column?.isDate) checkDate({ value: sql, span: place }, reader);
       }
       return {
         line: reader.lineOf({ span }),
         table,
-        columns: named.length === 0 ? null : named.map((cell) => cell.name.value),
+        columns: namedCells.length === 0 ? null : namedCells.map((cell) => cell.name.value),
         row: values.map(({ sql }) => sql),
       };
     });
@@ -51,10 +54,15 @@ function checkMissing(omitted: readonly Column[], span: Span, reader: Reader): v
   if (missing.length > 0) reader.wrongValue(span, { is: 'value-for-columns', columns: missing });
 }
 
+const yearLastDatePattern = /^(?<first>\d\d?)(?<separator>[./-])(?<second>\d\d?)\k<separator>(?<year>\d{4})\b/;
+
 /** Warns about a date such as `02.01.2026`, in which either number could be the month. */
 function checkDate({ value, span }: Located<string>, reader: Reader): void {
-  const [, first = '', , second = '', year = ''] = /^(\d\d?)([./-])(\d\d?)\2(\d{4})\b/.exec(value) ?? [];
-  if (first === '' || Number(first) === Number(second) || Number(first) > 12 || Number(second) > 12) return;
+  const parts = yearLastDatePattern.exec(value)?.groups;
+  if (!parts) return;
+  const { first = '', second = '', year = '' } = parts;
+  const canBeMonth = (number: string) => Number(number) <= 12;
+  if (Number(first) === Number(second) || !canBeMonth(first) || !canBeMonth(second)) return;
   const iso = (month: string, day: string) => `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
   reader.report('ambiguous-date', span, { found: value, read: iso(first, second), other: iso(second, first) });
 }
@@ -67,26 +75,27 @@ interface Column {
 
 /** The columns of each table. Skips tables that an ALTER mentions, and all tables if the schema mentions DateStyle. */
 function parseColumns(definition: string): Map<string, Column[]> {
-  const found = new Map<string, Column[]>();
+  const columnsByTable = new Map<string, Column[]>();
   const statements = splitStatements(definition);
-  if (statements.some(({ tokens }) => tokens.some(({ value }) => value === 'datestyle'))) return found;
-  const altered = new Set(
+  if (statements.some(({ tokens }) => tokens.some(({ value }) => value === 'datestyle'))) return columnsByTable;
+  const wordsInAlters = new Set(
     statements.flatMap(({ tokens }) => (isWord(tokens[0], 'alter') ? tokens.map(({ value }) => value) : [])),
   );
   for (const { name, start, columns } of findDefinedTables(definition).tables) {
     const statement = statements.find((candidate) => candidate.start <= start && start < candidate.end);
-    if (!columns || !statement || altered.has(name)) continue;
+    if (!columns || !statement || wordsInAlters.has(name)) continue;
     const parts = splitColumnList(statement.tokens);
-    found.set(
+    columnsByTable.set(
       name,
       columns.map((column) => parseColumn(column, parts.find(([first]) => first?.value === column) ?? [])),
     );
   }
-  return found;
+  return columnsByTable;
 }
 
 function parseColumn(name: string, part: readonly Token[]): Column {
-  const type = part[1]?.value ?? '';
+  const [, typeToken] = part;
+  const type = typeToken?.value ?? '';
   return {
     name,
     isDate: ['date', 'timestamp', 'timestamptz'].includes(type),

@@ -11,6 +11,7 @@ import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/s
 import { programOf } from '../../programs/registry.js';
 import type { ExpandedScenario } from '../expand/scenario.js';
 import { emptyStateExpectation } from '../expectation.js';
+import { firstCharacterOf } from '../first-character.js';
 import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
 import type { ParsedStep } from '../grammar/step.js';
 import { constantPayload, type Payload } from '../grammar/values.js';
@@ -87,15 +88,17 @@ export class Linker {
   #linkVariants(): Pick<Scenario, 'branches' | 'variants'> {
     const { variants } = this.expanded;
     if (variants.length === 0) return { branches: this.#linkBranches(this.read) };
-    const taken = this.symbols.processes.flatMap((process) => programOf(process).variants.map(({ name }) => name));
-    for (const { name } of variants.filter((variant) => taken.includes(variant.name.value))) {
+    const programVariantNames = this.symbols.processes.flatMap((process) =>
+      programOf(process).variants.map(({ name }) => name),
+    );
+    for (const { name } of variants.filter((variant) => programVariantNames.includes(variant.name.value))) {
       this.reader.report('duplicate-name', name.span, { what: 'variant', name: name.value });
     }
     this.symbols.scenarioVariants = [defaultVariantName, ...variants.map(({ name }) => name.value)];
-    const written = this.#linkBranches(this.read);
+    const defaultBranches = this.#linkBranches(this.read);
     const linked = variants.map(({ name, read }) => [name.value, this.#linkBranches(read)] as const);
     return {
-      branches: written.map((branch, index) => ({
+      branches: defaultBranches.map((branch, index) => ({
         ...branch,
         byVariant: new Map(linked.map(([name, branches]) => [name, branches[index] ?? branch])),
       })),
@@ -125,8 +128,8 @@ export class Linker {
     const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])]);
     // Partitions added in one branch must not carry over to the next.
     symbols.forgetAddedPartitions();
-    const written = [...(parsed.steps ?? []), ...(branch.steps ?? [])];
-    const steps = new StepLinker(symbols).link(written);
+    const parsedSteps = [...(parsed.steps ?? []), ...(branch.steps ?? [])];
+    const steps = new StepLinker(symbols).link(parsedSteps);
     const linkedEnd = end ? linkState(end, symbols) : emptyStateExpectation;
     symbols.databases = sharedDatabases;
     symbols.processes = sharedProcesses;
@@ -139,7 +142,7 @@ export class Linker {
       groups,
       ...invariants,
       steps,
-      ...(this.expanded.hasDefinitions ? { stepNodes: written.map(({ node }) => node) } : {}),
+      ...(this.expanded.hasDefinitions ? { stepNodes: parsedSteps.map(({ node }) => node) } : {}),
       end: linkedEnd,
     };
   }
@@ -170,18 +173,17 @@ export class Linker {
       return constant ?? null;
     };
     const partition = value.partition ? requireConstant(value.partition.template, value.partition.span) : null;
-    const number = partition === null ? null : Number(partition);
-    if (number !== null && value.partition) {
-      if (!unsignedInteger.test(partition ?? ''))
-        reader.wrongValue(value.partition.span, 'partition-number', partition ?? '');
-      else symbols.checkPartition({ value: number, span: value.partition.span }, topic.name);
+    if (partition !== null && value.partition) {
+      const { span } = value.partition;
+      if (unsignedInteger.test(partition)) symbols.checkPartition({ value: Number(partition), span }, topic.name);
+      else reader.wrongValue(span, 'partition-number', partition);
     }
     warnOfOddEventId(value.value, topic.name, symbols);
     const text = requireConstant(value.value.payload, value.value.span);
     return {
       name: name.value,
       topic: topic.name,
-      partition: number,
+      partition: partition === null ? null : Number(partition),
       key: value.key ? requireConstant(value.key.template, value.key.span) : null,
       value: text,
       headers: (value.headers ?? []).flatMap(
@@ -215,19 +217,20 @@ export class Linker {
     parsed: readonly ParsedInvariant[],
   ): Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'> {
     const { symbols, reader } = this;
-    const before = reader.diagnostics.length;
+    const diagnosticsBefore = reader.diagnostics.length;
     const invariants: InvariantName[] = [];
     const customInvariants: CustomInvariantSpec[] = [];
     const dataInvariants: DataInvariantSpec[] = [];
-    const names = () => [...invariants, ...[...dataInvariants, ...customInvariants].map(({ name }) => name)];
+    const linkedNames = () => [...invariants, ...[...dataInvariants, ...customInvariants].map(({ name }) => name)];
     for (const item of parsed) {
-      if (!('sql' in item || 'value' in item)) {
-        const spec = linkDataInvariant(item, names(), symbols);
+      const isDataInvariant = !('sql' in item) && !('value' in item);
+      if (isDataInvariant) {
+        const spec = linkDataInvariant(item, linkedNames(), symbols);
         if (spec) dataInvariants.push(spec);
         continue;
       }
       const name = 'sql' in item ? item.name : item;
-      if (names().includes(name.value)) {
+      if (linkedNames().includes(name.value)) {
         reader.report('duplicate-name', name.span, { what: 'invariant', name: name.value });
         continue;
       }
@@ -240,8 +243,9 @@ export class Linker {
       if (builtIn) invariants.push(builtIn);
       else reader.unknownName('invariant', item, [...INVARIANTS, ...DATA_INVARIANTS]);
     }
-    symbols.invariants = names();
-    symbols.invariantsAreValid = reader.diagnostics.length === before && names().length >= parsed.length;
+    symbols.invariants = linkedNames();
+    symbols.invariantsAreValid =
+      reader.diagnostics.length === diagnosticsBefore && linkedNames().length >= parsed.length;
     return { invariants, dataInvariants, customInvariants };
   }
 
@@ -256,12 +260,10 @@ export class Linker {
       sql.value,
       symbols.databases.map((known) => known.name),
     );
-    const implied = others.length === 0 ? only : findByName(symbols.databases, qualifier?.token.value ?? '');
-    const found = database ? symbols.database(database) : implied;
+    const impliedDatabase = others.length === 0 ? only : findByName(symbols.databases, qualifier?.token.value ?? '');
+    const found = database ? symbols.database(database) : impliedDatabase;
     if (!found) {
-      return database
-        ? undefined
-        : reader.report('missing-key', { start: item.span.start, end: item.span.start + 1 }, { keys: ['database'] });
+      return database ? undefined : reader.report('missing-key', firstCharacterOf(item.span), { keys: ['database'] });
     }
     const statement = linkStatement(sql, [], reader, 'invariant');
     if (!statement) return undefined;

@@ -37,10 +37,12 @@ export function linkSchema(
   const folder = readFile.list?.(path);
   if (folder && (kind === 'path' || 'names' in folder)) return joinFiles([{ value: path, span }], readFile, reader);
   const file = readFile(path);
-  if ('problem' in file && kind === 'either') return inline;
-  if ('problem' in file && isWord && ['missing', 'not-available'].includes(file.problem))
-    return reader.unknownName('schema', { value, span }, Object.keys(builtInSchemas));
-  if ('problem' in file) return reader.report('schema-file', span, { file: path, problem: file.problem });
+  if ('problem' in file) {
+    if (kind === 'either') return inline;
+    const isMisspelledBuiltIn = isWord && ['missing', 'not-available'].includes(file.problem);
+    if (isMisspelledBuiltIn) return reader.unknownName('schema', { value, span }, Object.keys(builtInSchemas));
+    return reader.report('schema-file', span, { file: path, problem: file.problem });
+  }
   const sql = withoutDownSections(file.text);
   return { kind: 'custom', sql, from: path, files: [{ name: path, start: 0, end: sql.length }] };
 }
@@ -58,15 +60,20 @@ function relativeToScenario({ value, span }: Located<string>, reader: Reader): L
 const statementStart =
   /^(?:--|\/\*|\\|(?:abort|alter|analy[sz]e|begin|call|checkpoint|cluster|comment|commit|copy|create|declare|delete|discard|do|drop|end|explain|grant|import|insert|listen|load|lock|merge|notify|prepare|reassign|refresh|reindex|reset|revoke|rollback|savepoint|security|select|set|show|start|table|truncate|update|vacuum|with)[\s'"$*])/i;
 
+const dotRelativePathPattern = /^\.{1,2}[/\\][^\n]*$/;
+/** A line break, a semicolon or leading whitespace. */
+const neverInPathPattern = /[\n;]|^\s/;
+const sqlCommentPattern = /\s--|^--\s|\/\*/;
+
 /**
  * Classifies a value as a path or SQL. An ambiguous value (`either`), such as `create tables`, is a path only if that
  * file or directory exists.
  */
 function classifySource(value: string): 'path' | 'sql' | 'either' {
   // No SQL statement starts with `./` or `../`, so such a path may contain anything.
-  if (/^\.{1,2}[/\\][^\n]*$/.test(value)) return 'path';
-  if (/[\n;]|^\s/.test(value)) return 'sql';
-  if (/\.sql$/i.test(value)) return /\s--|^--\s|\/\*/.test(value) ? 'either' : 'path';
+  if (dotRelativePathPattern.test(value)) return 'path';
+  if (neverInPathPattern.test(value)) return 'sql';
+  if (/\.sql$/i.test(value)) return sqlCommentPattern.test(value) ? 'either' : 'path';
   if (value.includes('(')) return statementStart.test(value) ? 'sql' : 'either';
   return statementStart.test(value) ? 'either' : 'path';
 }

@@ -10,12 +10,12 @@ export function checkSharedDatabases(
   entries: readonly Entry<unknown>[],
   reader: Reader,
 ): void {
-  const first = new Map<string, ProcessSpec>();
+  const firstByDatabase = new Map<string, ProcessSpec>();
   for (const spec of processes) {
     const { database } = spec;
     if (database === null) continue;
-    const other = first.get(database);
-    if (!other) first.set(database, spec);
+    const other = firstByDatabase.get(database);
+    if (!other) firstByDatabase.set(database, spec);
     else if (schemaOf(other) !== schemaOf(spec)) {
       const span = entries.find(({ name }) => name.value === spec.name)?.name.span ?? { start: 0, end: 0 };
       reader.wrongValue(

@@ -4,12 +4,13 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { Reader } from '../../../common/yaml/reader.js';
 import type { Challenge, ChallengeMove, Solution, TestSolution } from '../challenge.js';
+import { firstCharacterOf } from '../first-character.js';
 import type { ParsedChallenge, ParsedSolution } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';
 
 type ChallengeRules = Pick<Challenge, 'kind' | 'faults' | 'parts'>;
 
-const why = {
+const problemTexts = {
   needsMoves: {
     en: 'this challenge is solved by injecting faults, so the solution needs "moves", and no "schema" or "code"',
     ru: 'в этой задаче нужно вносить сбои, поэтому в решении должен быть "moves" и не должно быть "schema" и "code"',
@@ -31,10 +32,17 @@ const why = {
 
 export function linkMoves({ moves }: ParsedSolution, { branches }: Scenario, reader: Reader): ChallengeMove[] {
   return (moves?.value ?? []).flatMap(({ step, operation, occurrence, fault }): ChallengeMove[] => {
-    const at = branches[0]?.steps[step.value - 1];
-    if (at?.action !== 'run')
-      return reader.report('wrong-challenge', step.span, { why: why.noProcess(step.value) }) ?? [];
-    const place = { step: step.value, actor: at.actor, operation: operation.value, occurrence: occurrence?.value ?? 1 };
+    const targetStep = branches[0]?.steps[step.value - 1];
+    if (targetStep?.action !== 'run') {
+      reader.report('wrong-challenge', step.span, { why: problemTexts.noProcess(step.value) });
+      return [];
+    }
+    const place = {
+      step: step.value,
+      actor: targetStep.actor,
+      operation: operation.value,
+      occurrence: occurrence?.value ?? 1,
+    };
     return [{ ...place, fault: fault.value }];
   });
 }
@@ -47,23 +55,23 @@ export function linkSolution(
   reader: Reader,
 ): Solution {
   const report = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
-  const heading = { start: parsed.span.start, end: parsed.span.start + 1 };
+  const solutionStart = firstCharacterOf(parsed.span);
   const hasTexts = Boolean(parsed.schema?.length || parsed.code?.length);
   if (rules.kind === 'break') {
-    if (hasTexts || !parsed.moves) report(heading, why.needsMoves);
+    if (hasTexts || !parsed.moves) report(solutionStart, problemTexts.needsMoves);
     for (const { fault } of parsed.moves?.value ?? [])
       if (!rules.faults.includes(fault.value))
-        report(fault.span, why.faultNotAllowed(fault.value, rules.faults.join(', ')));
+        report(fault.span, problemTexts.faultNotAllowed(fault.value, rules.faults.join(', ')));
     return { texts: {}, moves: linkMoves(parsed, scenario, reader) };
   }
-  if (!hasTexts || parsed.moves) report(heading, why.needsCode);
+  if (!hasTexts || parsed.moves) report(solutionStart, problemTexts.needsCode);
   const editable = rules.parts.filter(({ solution }) => solution !== null);
   const editablePaths = editable.map(({ kind, of }) => `${kind}.${of}`).join(', ');
   const texts: Record<string, string> = {};
   for (const kind of ['schema', 'code'] as const)
     for (const { name, value } of parsed[kind] ?? []) {
       const part = editable.find((candidate) => candidate.kind === kind && candidate.of === name.value);
-      if (!part) report(name.span, why.notEditable(`${kind}.${name.value}`, editablePaths || '-'));
+      if (!part) report(name.span, problemTexts.notEditable(`${kind}.${name.value}`, editablePaths || '-'));
       else if (value) texts[part.id] = value.value.trimEnd();
     }
   return { texts, moves: [] };

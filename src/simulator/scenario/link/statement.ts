@@ -47,7 +47,7 @@ export function linkStatement(
   place: 'step' | 'invariant' = 'step',
   repeatable: readonly string[] = [],
 ): { readonly statement: Statement; readonly operation: SqlOperation } | undefined {
-  const bound = bindExpressions(source, params, reader);
+  const boundStatement = bindExpressions(source, params, reader);
   const { kind, second, refusal, unrepeatable } = describeStatement(source.value, place);
   if (kind === 'empty') return reader.wrongValue(source.span, 'sql-statement');
   if (refusal) return reportRefusal(source, refusal, 'step', reader);
@@ -62,8 +62,11 @@ export function linkStatement(
       column: source.value.slice(span.start, span.end),
     });
   }
-  if (!bound || !checkParameters(source, params, place, reader)) return undefined;
-  return { statement: bound, operation: kind === 'begin' || kind === 'commit' || kind === 'rollback' ? kind : 'sql' };
+  if (!boundStatement || !checkParameters(source, params, place, reader)) return undefined;
+  return {
+    statement: boundStatement,
+    operation: kind === 'begin' || kind === 'commit' || kind === 'rollback' ? kind : 'sql',
+  };
 }
 
 /** Removes qualifiers such as `public.`: at run time the tables are in another schema. */
@@ -82,14 +85,19 @@ function checkParameters(
   const tokens = tokenize(source.value).filter(({ kind }) => kind !== 'comment');
   // The parameters of a prepared statement get their values from EXECUTE.
   if (isWord(tokens[0], 'prepare') && !tokens.some(({ kind }) => kind === 'expression')) return true;
-  const missing = tokens.filter(
-    ({ kind, text }) => kind === 'parameter' && !(Number(text.slice(1)) >= 1 && Number(text.slice(1)) <= length),
-  );
+  const hasValue = (parameter: string) => {
+    const number = Number(parameter.slice('$'.length));
+    return number >= 1 && number <= length;
+  };
+  const missing = tokens.filter(({ kind, text }) => kind === 'parameter' && !hasValue(text));
   for (const token of missing) {
     reader.report('missing-parameter', reader.spanWithin(source, token), { parameter: token.text, given });
   }
   return missing.length === 0;
 }
+
+const quotedKinds = ['string', 'dollar-string', 'identifier'];
+const expressionPattern = /\$\{[^}]*\}/;
 
 /** Replaces each `${...}` with the next parameter. Reports one inside quotes, which would stay literal text. */
 function bindExpressions(
@@ -99,21 +107,21 @@ function bindExpressions(
 ): Statement | undefined {
   const parameters: ValueTemplate[] = [...params];
   let text = '';
-  let copied = 0;
+  let copiedUpTo = 0;
   let isValid = true;
-  for (const { kind, start, end, text: piece } of tokenize(source.value)) {
+  for (const { kind, start, end, text: tokenText } of tokenize(source.value)) {
     if (kind === 'expression') {
-      const parsed = parseTemplate(piece);
+      const parsed = parseTemplate(tokenText);
       if (parsed.kind === 'template') parameters.push(parsed.template);
       else {
         reader.report('wrong-expression', reader.spanWithin(source, { start, end }), {
-          found: piece,
+          found: tokenText,
           why: 'syntax',
         });
         isValid = false;
       }
-      text += `${source.value.slice(copied, start)}$${parameters.length}`;
-      copied = end;
+      text += `${source.value.slice(copiedUpTo, start)}$${parameters.length}`;
+      copiedUpTo = end;
     } else if (kind === 'other' && source.value.startsWith('${', start)) {
       // An unclosed `${` would reach PostgreSQL unchanged.
       const found = source.value.slice(start).split(/\s/, 1)[0] ?? '';
@@ -122,12 +130,12 @@ function bindExpressions(
         why: 'syntax',
       });
       isValid = false;
-    } else if ((kind === 'string' || kind === 'dollar-string' || kind === 'identifier') && /\$\{[^}]*\}/.test(piece)) {
-      reader.report('quoted-expression', reader.spanWithin(source, { start, end }), { found: piece });
+    } else if (quotedKinds.includes(kind) && expressionPattern.test(tokenText)) {
+      reader.report('quoted-expression', reader.spanWithin(source, { start, end }), { found: tokenText });
       isValid = false;
     }
   }
-  text += source.value.slice(copied);
+  text += source.value.slice(copiedUpTo);
   return isValid ? { source: source.value, text, parameters } : undefined;
 }
 

@@ -29,6 +29,7 @@ import { ActorVariables } from './remembered-names.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
 const millisecondsPerDay = 86_400_000;
+const maxListedLabels = 10;
 
 interface LinkedAction {
   readonly action: StepAction;
@@ -92,7 +93,7 @@ export class StepLinker {
     }
     if (!first && !modifiers.say) return this.#reader.report('not-one-action', step.span, { actions: [] });
     const linked = first ? this.#linkAction(step) : this.#toLinkedAction('say', {});
-    const rest = this.#linkModifiers(step, linked, index);
+    const modifierFields = this.#linkModifiers(step, linked, index);
     if (!linked) return undefined;
     if (linked.action.action === 'advance') this.#checkClock(linked.action.milliseconds, step);
     const includedLine =
@@ -100,7 +101,7 @@ export class StepLinker {
     return {
       line: this.#reader.lineAt(step.span.start),
       ...(includedLine && { included: includedLine }),
-      ...rest,
+      ...modifierFields,
       ...linked.action,
     };
   }
@@ -113,7 +114,7 @@ export class StepLinker {
     if (!action) return undefined;
     const context = { symbols: this.symbols, reader: this.#reader, span: action.span };
     if (action.kind === 'world') {
-      const fields = worldStepType(action.word).link(action.written, context);
+      const fields = worldStepType(action.word).link(action.args, context);
       return fields && this.#toLinkedAction(action.word, fields);
     }
     if ((RESERVED_WORDS as readonly string[]).includes(action.key.value)) {
@@ -124,7 +125,7 @@ export class StepLinker {
   }
 
   #linkActorAction(
-    { word, key, written: rawArgs }: ParsedAction & { readonly kind: 'actor' },
+    { word, key, args: rawArgs }: ParsedAction & { readonly kind: 'actor' },
     { each, params, expect }: ParsedStep['modifiers'],
     context: LinkContext,
   ): LinkedAction | undefined {
@@ -142,7 +143,7 @@ export class StepLinker {
       key,
       actor,
       word,
-      remembered: variables,
+      variables,
       expectsError: Boolean(expect?.read.error ?? expect?.read.client),
       params: (params?.read ?? []).map(({ template }) => template),
       checkReferences: (template, span) => variables.checkAll(actor, template, span, each?.read ?? null),
@@ -153,12 +154,12 @@ export class StepLinker {
   }
 
   #toLinkedAction(name: WorldStep | ActorStep, fields: object): LinkedAction {
-    const word = stepType(name);
+    const definition = stepType(name);
     return {
       action: { action: name, ...fields } as StepAction,
       name: displayName(name),
-      operations: word.operations?.(fields, this.symbols) ?? [],
-      forbiddenModifiers: RESTRICTED_MODIFIERS.filter((modifier) => !word.modifiers?.includes(modifier)),
+      operations: definition.operations?.(fields, this.symbols) ?? [],
+      forbiddenModifiers: RESTRICTED_MODIFIERS.filter((modifier) => !definition.modifiers?.includes(modifier)),
     };
   }
 
@@ -181,11 +182,14 @@ export class StepLinker {
     if (operation) {
       const why = whyNotAStep(operation.value);
       if (why) return this.#reader.report('not-a-step', operation.span, { word: operation.value, why });
-      const meant = findOperationByName(operation.value);
+      const intendedStep = findOperationByName(operation.value);
       return this.#reader.report('unknown-name', operation.span, {
         what: 'operation',
         name: operation.value,
-        nearest: meant && operations.includes(meant) ? [meant] : findSimilarNames(operation.value, operations),
+        nearest:
+          intendedStep && operations.includes(intendedStep)
+            ? [intendedStep]
+            : findSimilarNames(operation.value, operations),
         known: operations,
       });
     }
@@ -230,17 +234,20 @@ export class StepLinker {
     };
   }
 
-  #linkFirstPartition(given: ParsedStep['modifiers']['first-partition'], { action, name, operations }: LinkedAction) {
-    if (!given) return null;
+  #linkFirstPartition(
+    modifier: ParsedStep['modifiers']['first-partition'],
+    { action, name, operations }: LinkedAction,
+  ) {
+    if (!modifier) return null;
     const { symbols } = this;
     if (!('actor' in action) || !operations.includes('fetch')) {
-      this.#reader.report('modifier-not-here', given.key.span, { modifier: 'first-partition', action: name });
+      this.#reader.report('modifier-not-here', modifier.key.span, { modifier: 'first-partition', action: name });
       return null;
     }
     const participant = findByName(symbols.processes, action.actor) ?? symbols.actor(action.actor);
     const group = findByName(symbols.groups, participant?.consumer?.group ?? '');
-    if (group) symbols.checkPartition(given.read, symbols.largestTopic(topicsOf(group)));
-    return given.read.value;
+    if (group) symbols.checkPartition(modifier.read, symbols.largestTopic(topicsOf(group)));
+    return modifier.read.value;
   }
 
   #linkOutcome(
@@ -281,7 +288,7 @@ export class StepLinker {
       operations,
       defaultOperation: operations.length === 1 ? (operations[0] ?? null) : null,
       isLaterLabel: (name) => (labels.get(name) ?? -1) > index,
-      laterLabels: () => [...labels].flatMap(([label, at]) => (at > index ? [label] : [])).slice(0, 10),
+      laterLabels: () => [...labels].flatMap(([label, at]) => (at > index ? [label] : [])).slice(0, maxListedLabels),
     };
   }
 

@@ -5,6 +5,8 @@ import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { programs } from '../../programs/registry.js';
 import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicSpec } from '../setup.js';
 
+const maxListedPartitions = 8;
+
 /** The facts about a database that are known without running PostgreSQL. */
 export interface DatabaseSymbol {
   readonly name: string;
@@ -144,7 +146,8 @@ export class SymbolTable {
       of: topic,
       name: String(value),
       nearest: [],
-      known: count > 8 ? [`0..${count - 1}`] : Array.from({ length: count }, (_, index) => String(index)),
+      known:
+        count > maxListedPartitions ? [`0..${count - 1}`] : Array.from({ length: count }, (_, index) => String(index)),
     });
     return false;
   }

@@ -8,15 +8,15 @@ const replicaSettings = ['min.insync.replicas', 'unclean.leader.election.enable'
 
 /** The topics without their `records`. */
 export function linkTopics(parsed: ParsedScenario, reader: Reader): TopicSpec[] {
-  const places = eventIdPlaces(parsed);
+  const pathsByTopic = resolveEventIdPaths(parsed);
   return (parsed.topics ?? []).map(({ name, value }) => {
-    const eventId = places.get(name.value);
-    const stray = value.replicas
+    const eventId = pathsByTopic.get(name.value);
+    const replicaSetting = value.replicas
       ? undefined
       : value.config?.find((entry) => replicaSettings.includes(entry.name.value));
     // An invalid `replicas` is reported, and marks the topic as broken.
-    if (stray && !reader.isBroken(name.value))
-      reader.report('conflicting-settings', stray.name.span, { conflict: 'without-replicas' });
+    if (replicaSetting && !reader.isBroken(name.value))
+      reader.report('conflicting-settings', replicaSetting.name.span, { conflict: 'without-replicas' });
     return {
       name: name.value,
       partitions: value.partitions.value,
@@ -32,27 +32,28 @@ export function linkTopics(parsed: ParsedScenario, reader: Reader): TopicSpec[] 
  * groups' topics, because it receives their records. The default location is tried last, in case the consumer wrapped
  * the record.
  */
-function eventIdPlaces({ topics = [], groups = [] }: ParsedScenario): Map<string, EventIdPaths> {
-  const written = new Map(
+function resolveEventIdPaths({ topics = [], groups = [] }: ParsedScenario): Map<string, EventIdPaths> {
+  const explicitPaths = new Map(
     topics.flatMap(({ name, value }) => (value['event-id'] ? [[name.value, value['event-id'].value]] : [])),
   );
   const deadLetterTopics = new Map<string, string[]>();
   for (const { value } of groups) {
     const target = value['dead-letter']?.value;
-    if (target === undefined || written.has(target)) continue;
+    if (target === undefined || explicitPaths.has(target)) continue;
     for (const { value: topic } of value.topics)
       deadLetterTopics.set(topic, [...(deadLetterTopics.get(topic) ?? []), target]);
   }
-  const places = new Map<string, EventIdPaths>();
-  for (const [topic, place] of written) {
-    places.set(topic, [place]);
+  const pathsByTopic = new Map<string, EventIdPaths>();
+  for (const [topic, path] of explicitPaths) {
+    pathsByTopic.set(topic, [path]);
     // A retry topic may have a dead-letter topic too. The loop also visits the topics that it adds.
     const inheritingTopics = new Set(deadLetterTopics.get(topic));
-    for (const heir of inheritingTopics) {
-      const inherited = (places.get(heir) ?? []).slice(0, -1);
-      places.set(heir, [...new Set([...inherited, place]), defaultEventIdPath]);
-      for (const next of deadLetterTopics.get(heir) ?? []) inheritingTopics.add(next);
+    for (const inheritingTopic of inheritingTopics) {
+      // Drop the default location, so that it stays last.
+      const inherited = (pathsByTopic.get(inheritingTopic) ?? []).slice(0, -1);
+      pathsByTopic.set(inheritingTopic, [...new Set([...inherited, path]), defaultEventIdPath]);
+      for (const next of deadLetterTopics.get(inheritingTopic) ?? []) inheritingTopics.add(next);
     }
   }
-  return places;
+  return pathsByTopic;
 }

@@ -26,13 +26,13 @@ export interface Offsets {
   readonly metadata: string;
 }
 
-export function linkOffsets(written: FieldValues<typeof offsetFields>, context: ActorContext): Offsets | undefined {
+export function linkOffsets(parsed: FieldValues<typeof offsetFields>, context: ActorContext): Offsets | undefined {
   const { actor, symbols, reader, span } = context;
   const consumer = findConsumer(context);
-  const offsets = consumer && listOffsets(written, consumer, context);
+  const offsets = consumer && listOffsets(parsed, consumer, context);
   if (!offsets) return undefined;
   if (offsets.length === 0) return reader.report('missing-key', context.key.span, { keys: ['offset'] });
-  const topic = topicToCheck(written.topic, consumer, context);
+  const topic = topicToCheck(parsed.topic, consumer, context);
   if (topic === undefined) return undefined;
   for (const { partition, offset } of offsets) {
     context.checkReferences(partition.template, span);
@@ -45,9 +45,9 @@ export function linkOffsets(written: FieldValues<typeof offsetFields>, context: 
   }
   return {
     actor,
-    topic: written.topic?.template ?? null,
+    topic: parsed.topic?.template ?? null,
     offsets: offsets.map(({ partition, offset }) => ({ partition: partition.template, offset: offset.template })),
-    metadata: written.metadata?.value ?? '',
+    metadata: parsed.metadata?.value ?? '',
   };
 }
 
@@ -58,10 +58,10 @@ export function offsetsScript({ topic, offsets, metadata }: Offsets): string {
 }
 
 export function offsetsSubject({ topic, offsets }: Offsets): { readonly text: string } {
-  const of = topic ? ` of ${templateText(topic)}` : '';
+  const topicSuffix = topic ? ` of ${templateText(topic)}` : '';
   return {
     text: offsets
-      .map(({ partition, offset }) => `${templateText(offset)} (partition ${templateText(partition)}${of})`)
+      .map(({ partition, offset }) => `${templateText(offset)} (partition ${templateText(partition)}${topicSuffix})`)
       .join(', '),
   };
 }
@@ -71,19 +71,21 @@ export function offsetsSubject({ topic, offsets }: Offsets): { readonly text: st
  * value.
  */
 export function offsetsText(received: readonly number[], { began: { subject } }: StepEvents): string | null {
-  return received.join(', ') || withValues((subject.text ?? '').replace(/ \(partition [^)]*\)/g, ''), subject.values);
+  if (received.length > 0) return received.join(', ');
+  const withoutPartitions = (subject.text ?? '').replace(/ \(partition [^)]*\)/g, '');
+  return withValues(withoutPartitions, subject.values);
 }
 
 /** The topic that a literal partition must be in. For an expression, that is the topic with the most partitions. */
 function topicToCheck(
-  written: Read<typeof template> | undefined,
+  parsed: Read<typeof template> | undefined,
   consumer: ConsumerSpec,
   context: ActorContext,
 ): string | undefined {
   const { symbols } = context;
-  if (!written || written.template.every((part) => typeof part === 'string'))
-    return linkTopic(written && { value: written.template.join(''), span: written.span }, consumer, context);
-  context.checkReferences(written.template, written.span);
+  if (!parsed || parsed.template.every((part) => typeof part === 'string'))
+    return linkTopic(parsed && { value: parsed.template.join(''), span: parsed.span }, consumer, context);
+  context.checkReferences(parsed.template, parsed.span);
   return symbols.largestTopic(topicsReadBy(consumer, symbols));
 }
 

@@ -49,14 +49,13 @@ export function topicsReadBy({ group }: ConsumerSpec, symbols: SymbolTable): rea
 
 /** The topic that a step names. It may be left out if the consumer's group reads only one. */
 export function linkTopic(
-  written: Located<string> | undefined,
+  topic: Located<string> | undefined,
   consumer: ConsumerSpec,
   { symbols, reader, span }: ActorContext,
 ): string | undefined {
   const topics = topicsReadBy(consumer, symbols);
-  if (!written)
-    return topics.length > 1 ? reader.wrongValue(span, { is: 'topic-of-group', topics }) : (topics[0] ?? '');
-  return topics.includes(written.value) ? written.value : reader.unknownName('topic-of-group', written, topics);
+  if (!topic) return topics.length > 1 ? reader.wrongValue(span, { is: 'topic-of-group', topics }) : (topics[0] ?? '');
+  return topics.includes(topic.value) ? topic.value : reader.unknownName('topic-of-group', topic, topics);
 }
 
 /** The keys with which a step picks some of a consumer's partitions. */

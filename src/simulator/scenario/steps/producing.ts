@@ -15,15 +15,15 @@ export interface SendAction {
   readonly count: number;
 }
 
-export function linkSend(written: Read<typeof sentRecord>, context: ActorContext): SendAction | undefined {
-  const record = linkRecord(written, context);
-  return record && { actor: context.actor, record, count: written.count?.value ?? 1 };
+export function linkSend(parsed: Read<typeof sentRecord>, context: ActorContext): SendAction | undefined {
+  const record = linkRecord(parsed, context);
+  return record && { actor: context.actor, record, count: parsed.count?.value ?? 1 };
 }
 
 /** Resolves a name of queued records. After `as: batch`, `batch` means all; `batch.last` or `batch.0` means one. */
-export function linkQueued(name: Located<string>, { actor, remembered }: ActorContext) {
+export function linkQueued(name: Located<string>, { actor, variables }: ActorContext) {
   const [queue = ''] = name.value.split('.', 1);
-  return remembered.has(actor, queue) ? { actor, name: name.value } : remembered.reportMissing(actor, queue, name.span);
+  return variables.has(actor, queue) ? { actor, name: name.value } : variables.reportMissing(actor, queue, name.span);
 }
 
 export function sendText({ record, count }: SendAction, events: readonly EventSpec[]): string {
@@ -35,11 +35,17 @@ export function sendSubject({ record: { event, topic, key }, count }: SendAction
   return { event: event ?? (key === null ? topic : `${topic} ${templateText(key)}`), ...(count > 1 ? { count } : {}) };
 }
 
+const maxListedIds = 3;
+
 /** The event ids that a step sent or queued. They come from the trace, because the step may contain expressions. */
 export function sentEventsText(step: StepEvents): string {
   const { event = '', count, values } = step.began.subject;
   const queued = eventsOf(step.events, 'record-queued').map((record) => record.event);
   const ids = [...queued, ...operationsSentByStep(step).map(({ subject }) => subject)].filter((id) => id !== null);
-  if (count !== undefined || ids.length === 0) return withValues(event, values) ?? event.replace(/ .*/s, '');
-  return ids.length > 3 ? `${ids[0]} … ${ids.at(-1)}` : ids.join(', ');
+  if (count !== undefined || ids.length === 0) {
+    // If the key's expression has no value, only the topic before it is shown.
+    const [firstWord = ''] = event.split(' ');
+    return withValues(event, values) ?? firstWord;
+  }
+  return ids.length > maxListedIds ? `${ids[0]} … ${ids.at(-1)}` : ids.join(', ');
 }

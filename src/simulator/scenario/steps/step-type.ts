@@ -47,13 +47,13 @@ export const REQUEST_KEYS: readonly ResultKey[] = ['outcome', 'error', 'client',
  * A step type in the scenario language, such as `crash` or `fetch`: how it is written, checked and printed.
  * `src/simulator/engine/steps` has the function that executes it.
  *
- * A step goes from `Written` (the YAML value) to `Action` (what the engine gets) to `Subject` (what the trace keeps).
+ * A step goes from `Parsed` (the YAML value) to `Action` (what the engine gets) to `Subject` (what the trace keeps).
  */
-export interface StepType<Written, Action, Subject extends StepSubject, Context> {
+export interface StepType<Parsed, Action, Subject extends StepSubject, Context> {
   /** Reads the value after the step's keyword. Editors get its JSON Schema and description. */
-  readonly grammar: Rule<Written>;
+  readonly grammar: Rule<Parsed>;
   /** Resolves the names in the value. Returns undefined after reporting an error. */
-  link(written: Written, context: Context): Action | undefined;
+  link(parsed: Parsed, context: Context): Action | undefined;
   /** The restricted modifiers that this step type accepts; none by default. */
   readonly modifiers?: readonly RestrictedModifier[];
   /** The result keys allowed in `expect`. Any step can release a lock, so every step type lists `resumed`. */
@@ -82,7 +82,7 @@ export interface ActorContext extends LinkContext {
   readonly word: ActorStep;
   /** The values of the `params` modifier. */
   readonly params: readonly ValueTemplate[];
-  readonly remembered: ActorVariables;
+  readonly variables: ActorVariables;
   /** Whether the step's `expect` has `error` or `client`. */
   readonly expectsError: boolean;
   /** Reports each `${name}` in the template that the actor has not defined by this step. */
@@ -90,31 +90,26 @@ export interface ActorContext extends LinkContext {
 }
 
 /** A step type whose keyword is the step's key: `crash: history`. */
-export type WorldStepType<Written, Action, Subject extends StepSubject> = StepType<
-  Written,
-  Action,
-  Subject,
-  LinkContext
->;
+export type WorldStepType<Parsed, Action, Subject extends StepSubject> = StepType<Parsed, Action, Subject, LinkContext>;
 
 /** A step type whose keyword follows an actor's name: `C1: {fetch: 2}`. */
-export type ActorStepType<Written, Action, Subject extends StepSubject> = StepType<
-  Written,
+export type ActorStepType<Parsed, Action, Subject extends StepSubject> = StepType<
+  Parsed,
   Action,
   Subject,
   ActorContext
 >;
 
 /** Returns its argument; the call lets TypeScript infer the three types. */
-export function defineWorldStep<Written, Action extends object, Subject extends StepSubject>(
-  word: WorldStepType<Written, Action, Subject>,
-): typeof word {
-  return word;
+export function defineWorldStep<Parsed, Action extends object, Subject extends StepSubject>(
+  definition: WorldStepType<Parsed, Action, Subject>,
+): typeof definition {
+  return definition;
 }
 
 /** Like {@link defineWorldStep}. */
-export function defineActorStep<Written, Action extends { readonly actor: string }, Subject extends StepSubject>(
-  word: ActorStepType<Written, Action, Subject>,
-): typeof word {
-  return word;
+export function defineActorStep<Parsed, Action extends { readonly actor: string }, Subject extends StepSubject>(
+  definition: ActorStepType<Parsed, Action, Subject>,
+): typeof definition {
+  return definition;
 }

@@ -10,14 +10,14 @@ import type { StepPair } from './step-warnings.js';
 type State = 'new' | 'ready' | 'open';
 
 /** The transactional producer state that each step requires, and the resulting state. */
-const transitions: Partial<Record<Step['action'], readonly [needs: State, gives: State]>> = {
-  'init-transactions': ['new', 'ready'],
-  'begin-transaction': ['ready', 'open'],
-  produce: ['open', 'open'],
-  enqueue: ['open', 'open'],
-  'send-offsets': ['open', 'open'],
-  'commit-transaction': ['open', 'ready'],
-  'abort-transaction': ['open', 'ready'],
+const transitions: Partial<Record<Step['action'], { readonly from: State; readonly to: State }>> = {
+  'init-transactions': { from: 'new', to: 'ready' },
+  'begin-transaction': { from: 'ready', to: 'open' },
+  produce: { from: 'open', to: 'open' },
+  enqueue: { from: 'open', to: 'open' },
+  'send-offsets': { from: 'open', to: 'open' },
+  'commit-transaction': { from: 'open', to: 'ready' },
+  'abort-transaction': { from: 'open', to: 'ready' },
 };
 
 /** Warns about a step that a transactional producer will reject. After a fault or an error, its state is not known. */
@@ -27,24 +27,26 @@ export function warnOfTransactionOrder(steps: readonly StepPair[], { actors }: S
     if (!('actor' in step) || findByName(actors, step.actor)?.producer['transactional.id'] === undefined) continue;
     const { actor, action, expect } = step;
     const state = states.get(actor) ?? 'new';
-    const [needs, gives] = transitions[action] ?? [];
+    const transition = transitions[action];
     if (action === 'restart') states.delete(actor);
     else if (action === 'crash') states.set(actor, 'unknown');
-    if (!needs || !gives || state === 'unknown') continue;
+    if (!transition || state === 'unknown') continue;
     const expectsError = Boolean(expect?.error || expect?.client);
-    if (state !== needs && !expectsError)
+    const isOutOfOrder = state !== transition.from;
+    if (isOutOfOrder && !expectsError)
       reader.report('transaction-order', read.action?.span ?? read.span, {
         actor,
         action,
-        why: whyRejected(state, needs),
+        why: whyRejected(state, transition.from),
       });
-    states.set(actor, state !== needs || expectsError || step.faults.length > 0 ? 'unknown' : gives);
+    const mayFail = isOutOfOrder || expectsError || step.faults.length > 0;
+    states.set(actor, mayFail ? 'unknown' : transition.to);
   }
 }
 
-function whyRejected(state: State, needs: State): TransactionPhase {
+function whyRejected(state: State, requiredState: State): TransactionPhase {
   if (state === 'new') return 'not-initialized';
-  if (needs === 'new') return 'initialized';
+  if (requiredState === 'new') return 'initialized';
   return state === 'open' ? 'open' : 'not-open';
 }
 
@@ -54,16 +56,16 @@ const rollSettings = ['segment.ms', 'segment.bytes', 'max.compaction.lag.ms'];
 export function warnOfIdleCleaner({ topics, branches }: Scenario, read: ParsedScenario, reader: Reader): void {
   for (const { name, config, records = [] } of topics.filter(isCompacted)) {
     const steps = branches.flatMap((branch) => branch.steps);
-    const sent = steps.flatMap((step) => ('record' in step && step.record.topic === name ? step.record : []));
-    const longest = branches.reduce((max, branch) => Math.max(max, elapsedIn(branch.steps)), 0);
+    const sentRecords = steps.flatMap((step) => ('record' in step && step.record.topic === name ? step.record : []));
+    const longestBranchMs = branches.reduce((max, branch) => Math.max(max, elapsedIn(branch.steps)), 0);
     // A segment's age is based on its record timestamps.
     const mayRoll =
       rollSettings.some((setting) => setting in config) ||
-      longest >= topicSettings.known['segment.ms'].default ||
-      [...records, ...sent].some(({ timestamp }) => timestamp !== null);
+      longestBranchMs >= topicSettings.known['segment.ms'].default ||
+      [...records, ...sentRecords].some(({ timestamp }) => timestamp !== null);
     const settings = read.topics?.find((topic) => topic.name.value === name)?.value.config;
     const policy = settings?.find((setting) => setting.name.value === 'cleanup.policy');
-    if (longest > 0 && !mayRoll && policy) reader.report('never-compacted', policy.value.span, { topic: name });
+    if (longestBranchMs > 0 && !mayRoll && policy) reader.report('never-compacted', policy.value.span, { topic: name });
   }
 }
 

@@ -15,17 +15,21 @@ export function warnOfPendingColumns({ databases }: Scenario, read: ParsedScenar
       const sql = schema.kind === 'custom' ? adaptDefinition(schema.sql) : (builtInSchemas[schema.name]?.sql ?? '');
       const rules = parseColumnRules(sql, table.value);
       for (const { name: column } of columns) {
-        const found = rules.get(column.value);
-        if (!found || !(found.isNotNull || found.initial !== null)) continue;
-        const why = found.isNotNull ? 'not-null' : 'default';
-        reader.report('never-pending', column.span, { column: column.value, why, value: exampleValue(found) });
+        const columnRules = rules.get(column.value);
+        if (!columnRules || (!columnRules.isNotNull && columnRules.defaultExpression === null)) continue;
+        const why = columnRules.isNotNull ? 'not-null' : 'default';
+        reader.report('never-pending', column.span, { column: column.value, why, value: exampleValue(columnRules) });
       }
     }
   }
 }
 
+/** A quoted word with an optional cast, or an integer or a boolean. */
+const simpleConstantPattern = /^(?:'(?<word>[\w-]+)'(?:::.*)?|(?<literal>-?\d+|true|false))$/i;
+
 /** The default as YAML, if it is a simple constant. */
-function exampleValue({ initial }: ColumnRules): string {
-  const [, text, other] = /^(?:'([\w-]+)'(?:::.*)?|(-?\d+|true|false))$/i.exec(initial ?? '') ?? [];
-  return text ?? other?.toLowerCase() ?? 'VALUE';
+function exampleValue({ defaultExpression }: ColumnRules): string {
+  const { word, literal } = simpleConstantPattern.exec(defaultExpression ?? '')?.groups ?? {};
+  if (word !== undefined) return word;
+  return literal?.toLowerCase() ?? 'VALUE';
 }

@@ -29,14 +29,14 @@ interface Send {
  * duplicate.
  */
 export function warnOfRepeatedIds(sends: readonly Send[], reader: Reader): void {
-  const countedAt = new Map<string, number>();
+  const batchLines = new Map<string, number>();
   for (const { span, line, id, idInTopic, count, hasEach, mayFail } of sends) {
     if (hasEach) reader.report('repeated-event-id', span, { id, why: 'each', line });
     if (count === 1) continue;
-    const first = countedAt.get(idInTopic);
+    const first = batchLines.get(idInTopic);
     if (first !== undefined) reader.report('repeated-event-id', span, { id: `${id}-1`, why: 'count', line: first });
     // Sending a batch again after it has failed is a retry.
-    else if (!mayFail) countedAt.set(idInTopic, line);
+    else if (!mayFail) batchLines.set(idInTopic, line);
   }
 }
 
@@ -55,11 +55,11 @@ export function warnOfSharedIds(sends: readonly Send[], reader: Reader): void {
 
 export function initialSends(topics: readonly TopicSpec[], read: ParsedScenario, reader: Reader): Send[] {
   return topics.flatMap(({ name, records = [] }) => {
-    const written = read.topics?.find((topic) => topic.name.value === name)?.value.records;
+    const parsedRecords = read.topics?.find((topic) => topic.name.value === name)?.value.records;
     return records.flatMap((record, index) => {
       const { event, key, value, count } = record;
       const id = findEventId(record, topics);
-      const span = written?.[index]?.span;
+      const span = parsedRecords?.[index]?.span;
       if (id === null || !span) return [];
       const content = JSON.stringify([key, value]);
       return { id, idInTopic: `${name} ${id}`, event, content, count, span, line: reader.lineAt(span.start) };

@@ -30,14 +30,15 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
     warnOfRepeatedIds(sends, reader);
     warnOfSharedIds(sends, reader);
   }
-  const all = branches.flat();
-  warnOfUnused(all, scenario, read, reader);
-  warnOfLabels(all, reader);
+  const allSteps = branches.flat();
+  warnOfUnused(allSteps, scenario, read, reader);
+  warnOfLabels(allSteps, reader);
   warnOfKeylessOutbox(scenario, read, reader);
-  warnOfTopicsWithoutIds(scenario, all, read, reader);
+  warnOfTopicsWithoutIds(scenario, allSteps, read, reader);
   warnOfPendingColumns(scenario, read, reader);
   warnOfTranslations(collectTexts(read), reader);
-  if (all.length === 0) reader.report('no-steps', read.id.span, {});
+  if (allSteps.length === 0) reader.report('no-steps', read.id.span, {});
+  // `nothing-judged` is the stored code for a branch that checks nothing.
   else if (!verifiesEveryBranch(scenario)) reader.report('nothing-judged', read.id.span, {});
 }
 
@@ -45,44 +46,48 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
 function branchSteps({ branches }: Scenario, read: ParsedScenario, variant?: string): StepPair[][] {
   const ownSteps = new Map(read.branches?.map(({ name, value }) => [name.value, value.steps]));
   return branches.map((branch) => {
-    const own = (branch.name === null ? undefined : ownSteps.get(branch.name)) ?? [];
-    const written = [...(read.steps ?? []), ...own];
+    const branchOwnSteps = (branch.name === null ? undefined : ownSteps.get(branch.name)) ?? [];
+    const parsedSteps = [...(read.steps ?? []), ...branchOwnSteps];
     return branchInVariant(branch, variant).steps.flatMap((step, index): StepPair[] => {
-      const readStep = written[index];
+      const readStep = parsedSteps[index];
       return readStep ? [{ read: readStep, step }] : [];
     });
   });
 }
 
-function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ParsedScenario, reader: Reader): void {
-  const produced = new Set(all.flatMap(({ step }) => ('record' in step && step.record.event) || []));
+function warnOfUnused(allSteps: readonly StepPair[], scenario: Scenario, read: ParsedScenario, reader: Reader): void {
+  const sentRecords = allSteps.flatMap(({ step }) => ('record' in step ? step.record : []));
+  const producedEvents = new Set(sentRecords.flatMap(({ event }) => event ?? []));
   // An inline record may carry the same event id.
   const { topics, events } = scenario;
-  const constant = all.flatMap(({ step }) =>
-    'record' in step && constantPayload(step.record.value) !== undefined ? step.record : [],
+  const constantRecords = sentRecords.filter(({ value }) => constantPayload(value) !== undefined);
+  const producedIds = new Set(
+    constantRecords.flatMap((record) => findEventId(withPlaceholders(record, null), topics) || []),
   );
-  const producedIds = new Set(constant.flatMap((record) => findEventId(withPlaceholders(record, null), topics) || []));
   for (const record of topics.flatMap(({ records }) => records ?? [])) {
     const id = findEventId(record, topics);
-    if (record.event !== null) produced.add(record.event);
+    if (record.event !== null) producedEvents.add(record.event);
     if (id !== null) producedIds.add(id);
   }
   // Other scenarios may use an included entry.
-  const own = <T>(entries: readonly Entry<T>[] = []) => entries.filter(({ name }) => !reader.fileAt(name.span.start));
-  for (const { name } of own(read.events)) {
+  const withoutIncluded = <T>(entries: readonly Entry<T>[] = []) =>
+    entries.filter(({ name }) => !reader.fileAt(name.span.start));
+  for (const { name } of withoutIncluded(read.events)) {
     const event = findByName(events, name.value);
     const id = event ? findEventId(event, topics) : null;
-    if (!produced.has(name.value) && (id === null || !producedIds.has(id)))
+    if (!producedEvents.has(name.value) && (id === null || !producedIds.has(id)))
       reader.report('never-produced', name.span, { event: name.value });
   }
-  const named = new Set(all.flatMap(({ step }) => participantsOf(step)));
-  for (const { name } of own(read.actors)) {
-    if (!named.has(name.value)) reader.report('unused-actor', name.span, { name: name.value, process: false });
+  const usedParticipants = new Set(allSteps.flatMap(({ step }) => participantsOf(step)));
+  for (const { name } of withoutIncluded(read.actors)) {
+    if (!usedParticipants.has(name.value))
+      reader.report('unused-actor', name.span, { name: name.value, process: false });
   }
   // With `drained`, every process runs at the end, even if no step names it.
   if (scenario.branches.some(({ invariants }) => invariants.includes('drained'))) return;
-  for (const { name } of own(read.processes)) {
-    if (!named.has(name.value)) reader.report('unused-actor', name.span, { name: name.value, process: true });
+  for (const { name } of withoutIncluded(read.processes)) {
+    if (!usedParticipants.has(name.value))
+      reader.report('unused-actor', name.span, { name: name.value, process: true });
   }
 }
 
@@ -91,9 +96,9 @@ function participantsOf(step: Step): readonly string[] {
   return 'actor' in step ? [step.actor] : [];
 }
 
-function warnOfLabels(all: readonly StepPair[], reader: Reader): void {
-  const awaited = new Set(
-    all.flatMap(({ step }) =>
+function warnOfLabels(allSteps: readonly StepPair[], reader: Reader): void {
+  const awaitedLabels = new Set(
+    allSteps.flatMap(({ step }) =>
       step.faults.flatMap(({ fault }) => {
         const noticedAt = 'noticed' in fault ? fault.noticed : undefined;
         const arrival = 'until' in fault ? fault.until : noticedAt;
@@ -101,9 +106,9 @@ function warnOfLabels(all: readonly StepPair[], reader: Reader): void {
       }),
     ),
   );
-  for (const { read } of all) {
+  for (const { read } of allSteps) {
     const label = read.modifiers.label?.read;
-    if (label && !awaited.has(label.value)) reader.report('unused-label', label.span, { label: label.value });
+    if (label && !awaitedLabels.has(label.value)) reader.report('unused-label', label.span, { label: label.value });
   }
 }
 
@@ -114,11 +119,11 @@ interface NamedText {
 
 function collectTexts(read: ParsedScenario): NamedText[] {
   const branches = (read.branches ?? []).map(({ value }) => value);
-  const texts: NamedText[] = [
-    ...(read.title ? [{ what: 'title', text: read.title }] : []),
-    ...(read.intro ? [{ what: 'intro', text: read.intro }] : []),
-    ...(read.teaches ? [{ what: 'teaches', text: read.teaches } as const] : []),
-  ];
+  const texts: NamedText[] = [];
+  for (const what of ['title', 'intro', 'teaches'] as const) {
+    const text = read[what];
+    if (text) texts.push({ what, text });
+  }
   for (const item of [read, ...branches].flatMap(({ invariants }) => invariants ?? [])) {
     if ('message' in item) texts.push({ what: 'message', text: item.message });
   }
@@ -134,11 +139,13 @@ function collectTexts(read: ParsedScenario): NamedText[] {
   return texts;
 }
 
+const severalWordsPattern = /\p{L}.*\s.*\p{L}/su;
+
 /** Warns about missing translations. Skips single words, such as ids, which may be the same in both languages. */
 function warnOfTranslations(texts: readonly NamedText[], reader: Reader): void {
   if (texts.every(({ text }) => text.plain)) return;
   for (const { what, text } of texts) {
-    if (text.plain && /\p{L}.*\s.*\p{L}/su.test(text.en)) reader.report('missing-translation', text.span, { what });
+    if (text.plain && severalWordsPattern.test(text.en)) reader.report('missing-translation', text.span, { what });
   }
 }
 

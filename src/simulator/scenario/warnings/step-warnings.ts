@@ -71,8 +71,8 @@ function whyNeverFires(
   if (maxSends !== null && occurrence > maxSends) return { why: 'unit', most: maxSends };
   if (until === null || until.operation !== operation) return null;
   // On resume, the pending operation is sent first.
-  const before = until.occurrence - 1 + (resumesUnit ? 1 : 0);
-  return occurrence > before ? { why: 'pause', most: before } : null;
+  const sendsBeforePause = until.occurrence - 1 + (resumesUnit ? 1 : 0);
+  return occurrence > sendsBeforePause ? { why: 'pause', most: sendsBeforePause } : null;
 }
 
 /** The maximum number of times that an actor's step sends its operation; null if that depends on the actor's memory. */

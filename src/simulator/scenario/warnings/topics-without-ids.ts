@@ -22,15 +22,15 @@ export function warnOfTopicsWithoutIds(
     dataInvariants: branches.flatMap(({ dataInvariants }) => dataInvariants),
   });
   for (const args of missing) {
-    const written = read.topics?.find(({ name }) => name.value === args.topic);
+    const parsedTopic = read.topics?.find(({ name }) => name.value === args.topic);
     // A numeric `event_id` has its own warning.
-    if (written && args.guess !== args.place)
-      reader.report('topic-without-ids', (written.value['event-id'] ?? written.name).span, args);
+    if (parsedTopic && args.guess !== args.place)
+      reader.report('topic-without-ids', (parsedTopic.value['event-id'] ?? parsedTopic.name).span, args);
   }
 }
 
 function predictTopicContents({ topics, processes }: Scenario, steps: readonly StepPair[]): TopicContents[] {
-  const sent = new Map(
+  const recordsByTopic = new Map(
     topics.map(({ name, records = [] }): [string, Omit<NewRecord, 'partition'>[]] => [name, [...records]]),
   );
   // A program writes the id where the topic's configuration says, and a value that is a single expression may contain
@@ -39,12 +39,12 @@ function predictTopicContents({ topics, processes }: Scenario, steps: readonly S
   for (const { step } of steps) {
     if (step.action !== 'produce' && step.action !== 'enqueue') continue;
     const { topic, value } = step.record;
-    sent.get(topic)?.push(withPlaceholders(step.record, 'unknown'));
+    recordsByTopic.get(topic)?.push(withPlaceholders(step.record, 'unknown'));
     const isInValue = findByName(topics, topic)?.eventId?.some((place) => place.startsWith('value')) ?? true;
     if (isInValue && !isJson(value) && constantPayload(value) === undefined) mayHaveIds.add(topic);
   }
   return topics.map(({ name, eventId }) => {
-    const records = sent.get(name) ?? [];
+    const records = recordsByTopic.get(name) ?? [];
     return {
       name,
       eventId,

@@ -13,13 +13,13 @@ export function findEventId(record: Content, topics: readonly TopicSpec[]): stri
   return extractEventId(record, findByName(topics, record.topic)?.eventId);
 }
 
-/** The record with `unknown` in place of each text that has an expression. */
-export function withPlaceholders({ topic, key, value, headers }: RecordTemplate, unknown: string | null): Content {
+/** The record with `placeholder` in place of each text that has an expression. */
+export function withPlaceholders({ topic, key, value, headers }: RecordTemplate, placeholder: string | null): Content {
   const textOf = (payload: Payload) => {
     if (isJson(payload))
-      return payload.json.map((part) => (typeof part === 'string' ? part : JSON.stringify(unknown))).join('');
+      return payload.json.map((part) => (typeof part === 'string' ? part : JSON.stringify(placeholder))).join('');
     const constant = constantPayload(payload);
-    return constant === undefined ? unknown : constant;
+    return constant === undefined ? placeholder : constant;
   };
   return {
     topic,

@@ -9,9 +9,9 @@ export const commitOffset = defineActorStep({
     'Commits the next offset that the group will read.',
     shorthand('offset', mapping({ ...offsetFields, async: optional(trueOrFalse) })),
   ),
-  link(written, context) {
-    const offsets = linkOffsets(written, context);
-    return offsets && { ...offsets, async: written.async?.value ?? false };
+  link(parsed, context) {
+    const offsets = linkOffsets(parsed, context);
+    return offsets && { ...offsets, async: parsed.async?.value ?? false };
   },
   modifiers: ['fault', 'each', 'concludes'],
   expects: REQUEST_KEYS,

@@ -9,9 +9,9 @@ export const fetch = defineActorStep({
     'Reads records from the current position.',
     orNothing(shorthand('max', mapping({ max: optional(integer(1, limits.recordsPerFetch)), ...selectionFields }))),
   ),
-  link(written, context) {
-    const selection = linkSelection(written ?? {}, context);
-    return selection && { ...selection, max: written?.max?.value ?? null };
+  link(parsed, context) {
+    const selection = linkSelection(parsed ?? {}, context);
+    return selection && { ...selection, max: parsed?.max?.value ?? null };
   },
   modifiers: ['fault', 'as', 'each', 'concludes'],
   expects: ['records', ...REQUEST_KEYS],

@@ -7,7 +7,7 @@ import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 function definePauseStep(word: 'pause' | 'resume', description: string, verb: LocalText) {
   return defineActorStep({
     grammar: described(description, orNothing(shorthand('partition', mapping(selectionFields)))),
-    link: (written, context) => linkSelection(written ?? {}, context),
+    link: (parsed, context) => linkSelection(parsed ?? {}, context),
     modifiers: ['concludes'],
     expects: REQUEST_KEYS,
     script: (action) => `${action.actor}: ${word} ${selectionText(selectionSubject(action))?.en ?? ''}`.trimEnd(),

@@ -12,14 +12,15 @@ export const seek = defineActorStep({
     'Moves the consumer to an offset without committing it.',
     mapping({ ...selectionFields, offset: required(template) }),
   ),
-  link({ topic, partition: given, offset }, context) {
+  link({ topic, partition: explicitPartition, offset }, context) {
     const { actor, reader } = context;
     const consumer = findConsumer(context);
     if (!consumer) return undefined;
     context.checkReferences(offset.template, offset.span);
-    if (!checkAssigned(given, consumer, reader) || linkTopic(topic, consumer, context) === undefined) return undefined;
-    if (topic && given && !context.symbols.checkPartition(given, topic.value)) return undefined;
-    const partition = given?.value ?? onlyPartitionOf(consumer);
+    if (!checkAssigned(explicitPartition, consumer, reader) || linkTopic(topic, consumer, context) === undefined)
+      return undefined;
+    if (topic && explicitPartition && !context.symbols.checkPartition(explicitPartition, topic.value)) return undefined;
+    const partition = explicitPartition?.value ?? onlyPartitionOf(consumer);
     if (partition === undefined) return reader.wrongValue(offset.span, 'partition-beside-offset');
     if (!canBeNumber(offset.template)) return reader.wrongValue(offset.span, 'offset', templateText(offset.template));
     return { actor, topic: topic?.value ?? null, partition, offset: offset.template };
@@ -35,10 +36,10 @@ export const seek = defineActorStep({
   }),
   heading({ topic, partition, text }, { began, events }) {
     const offset = eventsOf(events, 'position-moved')[0]?.offset ?? withValues(text, began.subject.values);
-    const [en, ru] = offset === null ? ['', ''] : [` to offset ${offset}`, ` на offset ${offset}`];
+    const target = offset === null ? { en: '', ru: '' } : { en: ` to offset ${offset}`, ru: ` на offset ${offset}` };
     return {
-      en: `seeks${en} in partition ${partition}${topic === undefined ? '' : ` of ${topic}`}`,
-      ru: `делает seek${ru} в партиции ${partition}${topic === undefined ? '' : ` топика ${topic}`}`,
+      en: `seeks${target.en} in partition ${partition}${topic === undefined ? '' : ` of ${topic}`}`,
+      ru: `делает seek${target.ru} в партиции ${partition}${topic === undefined ? '' : ` топика ${topic}`}`,
     };
   },
 });

@@ -29,7 +29,8 @@ export const sql = defineActorStep({
     const { sessions } = spec;
     const names = Object.keys(sessions).map((session) => sessionName(actor, session));
     // A scenario may deliberately demonstrate a PostgreSQL syntax error.
-    if ((names.length === 0 || !context.expectsError) && reportMistypedStep(source, spec, reader)) return undefined;
+    const mayBeInvalidOnPurpose = names.length > 0 && context.expectsError;
+    if (!mayBeInvalidOnPurpose && reportMistypedStep(source, spec, reader)) return undefined;
     if (names.length === 0) return reader.actorLacks(key.span, { actor, lack: 'database', action: 'SQL' });
     if (!Object.hasOwn(sessions, session)) return reader.unknownName('session', key, names);
     const database = findByName(symbols.databases, sessions[session] ?? '');

@@ -53,7 +53,7 @@ export const sendOffsets = defineActorStep({
     "Adds offsets of the actor's group to its open Kafka transaction. They take effect only if the transaction commits.",
     shorthand('offset', mapping(offsetFields)),
   ),
-  link: (written, context) => findTransactional(context) && linkOffsets(written, context),
+  link: (parsed, context) => findTransactional(context) && linkOffsets(parsed, context),
   modifiers: ['fault', 'each', 'concludes'],
   expects: REQUEST_KEYS,
   operations: () => ['send-offsets'],

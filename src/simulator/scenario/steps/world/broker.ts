@@ -54,8 +54,8 @@ const changeRule = scalarOr(
 
 export const broker = defineWorldStep({
   grammar: described('Stops or starts the broker, makes it reject records, or changes replication.', changeRule),
-  link(written, context) {
-    const change = linkChange(written, context);
+  link(parsed, context) {
+    const change = linkChange(parsed, context);
     return change && { change };
   },
   expects: ['resumed'],
@@ -113,31 +113,28 @@ export function brokerText(change: BrokerChange): string {
   }
 }
 
-function linkChange(
-  written: Read<typeof changeRule>,
-  { symbols, reader, span }: LinkContext,
-): BrokerChange | undefined {
-  if ('value' in written) return { kind: written.value };
-  const given = Object.entries(written).filter(([name, part]) => name !== 'span' && part !== undefined);
+function linkChange(parsed: Read<typeof changeRule>, { symbols, reader, span }: LinkContext): BrokerChange | undefined {
+  if ('value' in parsed) return { kind: parsed.value };
+  const givenKeys = Object.entries(parsed).filter(([name, part]) => name !== 'span' && part !== undefined);
   // The only key is misspelled, which the grammar has reported.
-  if (given.length === 0 && reader.hasReportedIn(span)) return undefined;
-  if (given.length !== 1) return reader.wrongValue(span, 'one-broker-change');
-  if (written.refuse) {
-    const { error } = written.refuse;
-    const target = linkTarget(written.refuse, symbols);
+  if (givenKeys.length === 0 && reader.hasReportedIn(span)) return undefined;
+  if (givenKeys.length !== 1) return reader.wrongValue(span, 'one-broker-change');
+  if (parsed.refuse) {
+    const { error } = parsed.refuse;
+    const target = linkTarget(parsed.refuse, symbols);
     if (!target) return undefined;
     const code = injectableErrors.produce.find((code) => code === error.value);
     if (!code) return reader.unknownName('broker-error', error, injectableErrors.produce);
     return { kind: 'refuse', ...target, error: code };
   }
-  if (written.accept) {
-    const target = linkTarget(written.accept, symbols);
+  if (parsed.accept) {
+    const target = linkTarget(parsed.accept, symbols);
     return target && { kind: 'accept', ...target };
   }
   const topicChanges = [
-    ['replication-paused', written['pause-replication']],
-    ['replication-resumed', written['resume-replication']],
-    ['fail-over', written['fail-over']],
+    ['replication-paused', parsed['pause-replication']],
+    ['replication-resumed', parsed['resume-replication']],
+    ['fail-over', parsed['fail-over']],
   ] as const;
   for (const [kind, topic] of topicChanges) {
     if (!topic) continue;
@@ -146,7 +143,7 @@ function linkChange(
     return spec && { kind, topic: topic.value };
   }
   for (const kind of NODE_CHANGES) {
-    const broker = written[kind];
+    const broker = parsed[kind];
     if (!broker) continue;
     const count = symbols.topics.reduce((max, { replicas = 0 }) => Math.max(max, replicas), 0);
     if (count === 0) return reader.wrongValue(span, 'some-replicas');
@@ -159,7 +156,7 @@ function linkChange(
 function linkTarget({ event, topic, span }: Read<typeof targetRule>, symbols: SymbolTable): Target | undefined {
   if (topic && !event) return symbols.topic(topic) && { event: null, topic: topic.value };
   if (topic || !event) return symbols.reader.wrongValue(span, 'event-or-topic');
-  const defined = findByName(symbols.events, event.value);
-  const id = defined && extractEventId(defined, findByName(symbols.topics, defined.topic)?.eventId);
+  const declaredEvent = findByName(symbols.events, event.value);
+  const id = declaredEvent && extractEventId(declaredEvent, findByName(symbols.topics, declaredEvent.topic)?.eventId);
   return { event: id ?? event.value, topic: null };
 }

@@ -5,7 +5,7 @@ import { defineWorldStep } from '../step-type.js';
 
 export const check = defineWorldStep({
   grammar: described('Checks the state of tables, topics and groups at this point.', stateExpectation),
-  link: (written, { symbols }) => ({ state: linkState(written, symbols) }),
+  link: (parsed, { symbols }) => ({ state: linkState(parsed, symbols) }),
   expects: ['resumed'],
   script: () => 'check',
   heading: () => ({ en: 'current state', ru: 'текущее состояние' }),

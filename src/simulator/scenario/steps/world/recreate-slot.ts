@@ -5,8 +5,8 @@ import { defineWorldStep } from '../step-type.js';
 export const recreateSlot = defineWorldStep({
   grammar: described('Replaces the replication slot of a process with one that starts at the current position.', text),
   link(name, { symbols, reader }) {
-    const withSlot = symbols.processes.filter((process) => programOf(process).ports.includes('changes'));
-    const names = withSlot.map((process) => process.name);
+    const slotOwners = symbols.processes.filter((process) => programOf(process).ports.includes('changes'));
+    const names = slotOwners.map((process) => process.name);
     return names.includes(name.value) ? { actor: name.value } : reader.unknownName('slot', name, names);
   },
   expects: ['resumed'],

@@ -32,12 +32,12 @@ export const run = defineWorldStep({
       mapping({ process: required(text), until: optional(untilRule), request: optional(entries(text, text)) }),
     ),
   ),
-  link({ process: name, until: writtenUntil, request }, context) {
+  link({ process: name, until: parsedUntil, request }, context) {
     const process = findProcess(name, context);
     if (!process) return undefined;
     const program = programOf(process);
-    const until = writtenUntil
-      ? linkUntil(writtenUntil, targetableOperations(process, context.symbols), context.reader)
+    const until = parsedUntil
+      ? linkUntil(parsedUntil, targetableOperations(process, context.symbols), context.reader)
       : null;
     const linkedRequest = request ? linkRequest(request, name, program, context.reader) : null;
     if (until === undefined || linkedRequest === undefined) return undefined;
@@ -55,9 +55,9 @@ export const run = defineWorldStep({
   }),
   heading({ until, text: request }, step) {
     if (until === 'idle') return { en: 'runs until idle', ru: 'обрабатывает всё, что есть' };
-    const missed = eventsOf(step.events, 'step-skipped').some(({ why, of }) => why === 'never-came' && !of);
+    const isPauseMissed = eventsOf(step.events, 'step-skipped').some(({ why, of }) => why === 'never-came' && !of);
     const withPause = ({ en, ru }: LocalText) =>
-      until === undefined || missed
+      until === undefined || isPauseMissed
         ? { en, ru }
         : { en: `${en}, pauses before ${until}`, ru: `${ru}, пауза перед ${until}` };
     if (request !== undefined)
@@ -65,8 +65,10 @@ export const run = defineWorldStep({
     const fetch = headingFetch(step);
     if (!fetch) {
       const [first] = operationsSentByStep(step);
-      const continues = first && describeOperation(first.name).isFollowUp;
-      return continues ? withPause({ en: 'continues', ru: 'продолжает' }) : withPause({ en: 'runs', ru: 'работает' });
+      const isContinuation = first && describeOperation(first.name).isFollowUp;
+      return isContinuation
+        ? withPause({ en: 'continues', ru: 'продолжает' })
+        : withPause({ en: 'runs', ru: 'работает' });
     }
     const [record] = fetchedRecords(fetch);
     if (!record) return { en: 'finds nothing to read', ru: 'не находит новых записей' };
@@ -89,29 +91,34 @@ export function headingFetch(step: StepEvents): OperationDone | undefined {
  * reject records. A consumer produces only if its code does, or to the dead-letter topic of its group.
  */
 function targetableOperations(process: ProcessSpec, { groups }: SymbolTable): readonly Operation[] {
-  const sent = programOperations(programOf(process));
-  if (!process.consumer) return sent;
-  const parks = findByName(groups, process.consumer.group)?.deadLetter !== undefined;
-  const produces = parks || process.sendsTo.length > 0;
-  return [...new Set([...sent, 'sql', 'produce'])].filter((operation) => operation !== 'produce' || produces);
+  const sentOperations = programOperations(programOf(process));
+  if (!process.consumer) return sentOperations;
+  const hasDeadLetterTopic = findByName(groups, process.consumer.group)?.deadLetter !== undefined;
+  const canProduce = hasDeadLetterTopic || process.sendsTo.length > 0;
+  return [...new Set([...sentOperations, 'sql', 'produce'])].filter(
+    (operation) => operation !== 'produce' || canProduce,
+  );
 }
 
 function findProcess(name: Located<string>, { symbols, reader }: LinkContext): ProcessSpec | undefined {
   const actor = symbols.actor(name.value);
   if (!actor) return symbols.process(name);
-  const write = Object.hasOwn(actor.sessions, '') ? 'SELECT ...' : '{produce: ...}';
-  return reader.report('actor-runs', name.span, { actor: actor.name, example: actor.consumer ? 'fetch' : write });
+  const writeExample = Object.hasOwn(actor.sessions, '') ? 'SELECT ...' : '{produce: ...}';
+  return reader.report('actor-runs', name.span, {
+    actor: actor.name,
+    example: actor.consumer ? 'fetch' : writeExample,
+  });
 }
 
 function linkUntil(
   { operation, occurrence }: Read<typeof untilRule>,
-  sent: readonly Operation[],
+  sentOperations: readonly Operation[],
   reader: Reader,
 ): StopCondition | undefined {
   if (operation.value === 'idle')
     return occurrence ? reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
-  const stops = ['idle', ...sent, IMPLICIT_COMMIT];
-  if (!stops.includes(operation.value)) return reader.unknownName('end-of-run', operation, stops);
+  const stopPoints = ['idle', ...sentOperations, IMPLICIT_COMMIT];
+  if (!stopPoints.includes(operation.value)) return reader.unknownName('end-of-run', operation, stopPoints);
   return { operation: operation.value, occurrence: occurrence?.value ?? 1 };
 }
 
@@ -125,13 +132,13 @@ function linkRequest(
   reader: Reader,
 ): Request | undefined {
   if (!keys) return reader.wrongValue(process.span, { is: 'service', process: process.value }, process.value);
-  const given = request.map(({ name }) => name);
-  const unknown = given.filter(({ value }) => keys.length > 0 && !keys.includes(value));
+  const givenKeys = request.map(({ name }) => name);
+  const unknown = givenKeys.filter(({ value }) => keys.length > 0 && !keys.includes(value));
   for (const name of unknown) reader.unknownKey(name, keys);
   if (unknown.length > 0) return undefined;
-  const missing = keys.filter((key) => !given.some(({ value }) => value === key));
+  const missing = keys.filter((key) => !givenKeys.some(({ value }) => value === key));
   if (missing.length > 0) {
-    const { start, end } = given[0]?.span ?? process.span;
+    const { start, end } = givenKeys[0]?.span ?? process.span;
     return reader.report('missing-key', { start, end: Math.min(end, start + 1) }, { keys: missing });
   }
   return Object.fromEntries(request.map(({ name, value }) => [name.value, value.value]));
