@@ -20,12 +20,14 @@ import { outOfTimeResult, type RecoveryPlan, ScheduleRunner } from './run/schedu
 import { schedulesSharePort } from './service-file/fixed-ports.js';
 import type { Service } from './service-file/service.js';
 import { isBug } from './stress/choices.js';
-import { namesStress, selectStressSchedules } from './stress/selection.js';
+import { isStressName, selectStressSchedules } from './stress/selection.js';
 import { StressRunner } from './stress/stress-runner.js';
 
 const outOfTimeReason = new Error('the time budget ran out');
 const finishedReason = new Error('the verification finished');
 const maxRejections = 20;
+/** The longest delay that `setTimeout` accepts. */
+const maxTimerDelay = 2 ** 31 - 1;
 
 /** The results of a verification so far. */
 interface VerificationState {
@@ -33,7 +35,7 @@ interface VerificationState {
   /** The schedules that the user requested. */
   schedules: readonly Schedule[];
   readonly results: Map<string, ScheduleResult>;
-  copies: InstancePool | null;
+  instancePool: InstancePool | null;
 }
 
 /**
@@ -47,9 +49,9 @@ export async function verify(
 ): Promise<Verification> {
   const ended = new AbortController();
   const signal = AbortSignal.any([options.signal, ended.signal]);
-  const budget = setTimeout(() => ended.abort(outOfTimeReason), Math.min(options.budget, 2 ** 31 - 1));
+  const budgetTimer = setTimeout(() => ended.abort(outOfTimeReason), Math.min(options.budget, maxTimerDelay));
   const launcher = await openLauncher();
-  const run: VerificationState = { baselineSummary: null, schedules: [], results: new Map(), copies: null };
+  const run: VerificationState = { baselineSummary: null, schedules: [], results: new Map(), instancePool: null };
   const refused = new Map<string, RejectedRequest>();
   const onRejected = (request: RejectedRequest) => {
     // The details of a malformed request may vary between retries.
@@ -78,13 +80,13 @@ export async function verify(
     const reason = ended.signal.aborted ? ended.signal.reason : error;
     if (reason !== outOfTimeReason && reason !== finishedReason) throw reason;
   } finally {
-    clearTimeout(budget);
+    clearTimeout(budgetTimer);
     const checker = baseline?.checker;
     options.onCompared({
       ignoredItems: checker?.ignoredItems() ?? [],
       unusedEntries: checker?.roles.unusedEntries() ?? [],
       refused: [...refused.values()],
-      reuses: run.copies?.reuses ?? 0,
+      reuses: run.instancePool?.reuseCount ?? 0,
     });
     await launcher.close();
   }
@@ -110,67 +112,80 @@ async function runPlan(
   const { service, signal } = baseline.resources;
   const prioritized = prioritizeSchedules(plan.schedules, plan.baselineSummary, service);
   const stressSchedules = selectStressSchedules(options);
-  const selection = { ...options, replay: options.replay?.filter((name) => !namesStress(name)) ?? null };
-  const first = selectSchedules(plan.schedules, prioritized, selection);
-  const requested = [...first.filter((schedule) => isRequested(schedule, options)), ...stressSchedules];
+  const selection = { ...options, replay: options.replay?.filter((name) => !isStressName(name)) ?? null };
+  const selected = selectSchedules(plan.schedules, prioritized, selection);
+  const requested = [...selected.filter((schedule) => isRequested(schedule, options)), ...stressSchedules];
   run.baselineSummary = plan.baselineSummary;
   run.schedules = options.onlyLists ? [] : requested;
   options.onBaseline(plan.baselineSummary, requested, plan.schedules);
   if (options.onlyLists) return;
-  const reuses = mayReuse(baseline, options.reuse);
+  const reusesInstances = mayReuse(baseline, options.reuse);
   const isParallel = runsInParallel(service, options);
   const queue = new RunQueue(
-    isParallel ? computeConcurrencyLimits(baseline, options.workers, reuses) : { live: 1, working: 1, starting: 1 },
+    isParallel
+      ? computeConcurrencyLimits(baseline, options.workers, reusesInstances)
+      : { live: 1, working: 1, starting: 1 },
   );
-  run.copies = new InstancePool(baseline, reuses);
+  run.instancePool = new InstancePool(baseline, reusesInstances);
   const backgroundTables = baseline.checker.roles
     .tablesWithRole('background', 'tooling', 'ignored')
     .filter((name) => baseline.idleWrites.includes(name));
-  const differed = new AbortController();
-  const onResult = (result: ScheduleResult, isWanted = isRequested(result.schedule, options)) => {
+  const bugFound = new AbortController();
+  const onResult = (
+    result: ScheduleResult,
+    { shouldReport } = { shouldReport: isRequested(result.schedule, options) },
+  ) => {
     const collapsed = collapseBackgroundCommits(result, backgroundTables);
     run.results.set(collapsed.schedule.id, collapsed);
-    if (isBug(collapsed)) differed.abort();
-    if (isWanted) options.onResult(collapsed);
+    if (isBug(collapsed)) bugFound.abort();
+    if (shouldReport) options.onResult(collapsed);
   };
   const onSuspected = (result: ScheduleResult) =>
     isRequested(result.schedule, options) && options.onSuspected(collapseBackgroundCommits(result, backgroundTables));
-  const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.copies), { onResult, onSuspected, fail: end });
+  const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.instancePool), {
+    onResult,
+    onSuspected,
+    fail: end,
+  });
   // Report immediately, because the caller may not wait for the cleanup to finish.
   signal.addEventListener('abort', () => {
     for (const result of runner.unconfirmed.values()) onResult(result);
   });
   const findRecoveries = () => {
     if (signal.aborted) return [];
-    const results = first.flatMap(({ id }) => run.results.get(id) ?? []);
-    const isNamed = options.replay?.some((name) => name.includes('+')) ?? false;
-    return selectRecoveries(planRecoveries(results, plan.baselineSummary, baseline, isNamed), plan.schedules, options);
+    const results = selected.flatMap(({ id }) => run.results.get(id) ?? []);
+    const replaysRecovery = options.replay?.some((name) => name.includes('+')) ?? false;
+    return selectRecoveries(
+      planRecoveries(results, plan.baselineSummary, baseline, replaysRecovery),
+      plan.schedules,
+      options,
+    );
   };
   const recoveries: RecoveryPlan = {
     // A replayed id would count as unknown until its parent has finished.
     predict: () => (options.replay ? [] : findRecoveries()),
     finalize() {
-      const found = findRecoveries();
-      run.schedules = [...run.schedules, ...found];
-      if (found.length > 0) options.onFollowUps(found);
-      return found;
+      const recoverySchedules = findRecoveries();
+      run.schedules = [...run.schedules, ...recoverySchedules];
+      if (recoverySchedules.length > 0) options.onFollowUps(recoverySchedules);
+      return recoverySchedules;
     },
   };
   const finished = runner.run(
-    prioritized.filter((schedule) => first.includes(schedule)),
+    prioritized.filter((schedule) => selected.includes(schedule)),
     recoveries,
   );
-  const others = {
+  const otherSchedules = {
     finished,
-    differed: differed.signal,
-    results: () => first.flatMap(({ id }) => run.results.get(id) ?? []),
+    bugFound: bugFound.signal,
+    results: () => selected.flatMap(({ id }) => run.results.get(id) ?? []),
   };
-  const stress = new StressRunner(plan.planning, runner.executor, others, options, {
+  const stress = new StressRunner(plan.planning, runner.executor, otherSchedules, options, {
     onAdded(schedule) {
       run.schedules = [...run.schedules, schedule];
       options.onFollowUps([schedule]);
     },
-    onResult: (result) => onResult(result, true),
+    onResult: (result) => onResult(result, { shouldReport: true }),
   });
   const timers = [
     reportProgress(runner, run, () => stress.endsAt, options.onProgress),

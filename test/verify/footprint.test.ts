@@ -10,22 +10,22 @@ const balances = table('balances: account key', ['anna']);
 const end = state(events, balances);
 const poll = 'SELECT * FROM events, balances';
 
-const executed = (text: string, changesBefore: number) => ({
+const executed = (text: string, sideEffectsBefore: number) => ({
   text,
   shape: text,
   verb: text.split(' ')[0],
-  changesBefore,
+  sideEffectsBefore,
 });
 
 /** Each request inserts an event, and a poller then applies it in a second transaction. */
 function baselineWith(readBeforeInsert: string): Baseline {
-  const changes = [events, balances].map((table) => {
+  const sideEffects = [events, balances].map((table) => {
     const rows = commit([], [table]);
-    return { change: toCommitEffect(rows), rows };
+    return { effect: toCommitEffect(rows), rows };
   });
-  const idle = { state: end, changes: [], statements: [executed(poll, 0)] };
+  const idle = { state: end, sideEffects: [], statements: [executed(poll, 0)] };
   const statements = [executed(readBeforeInsert, 0), executed('INSERT INTO events', 0), executed('UPDATE balances', 1)];
-  const checkpoint = { state: end, changes, statements };
+  const checkpoint = { state: end, sideEffects, statements };
   return {
     checker: createChecker({ runs: [[end, end]] }),
     runs: [{ checkpoints: [idle, checkpoint, checkpoint] }],

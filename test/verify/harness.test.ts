@@ -42,9 +42,9 @@ test('the pending fetch of a killed instance does not use up a fetch fault', { t
     await servers.client.produce('late', 0, createBatch({ key: null, value: 'a', headers: [] }, Date.now()));
     const context = { harness, onFired() {} } as InjectionContext;
     const injection = fetchKind.inject({ kind: 'fetch', input: 0, topic: 'late', code: null }, context);
-    servers.fetches.close();
+    servers.fetchGate.close();
     (await startPendingFetch(servers.port.address, 'late')).socket.destroy();
-    servers.fetches.open();
+    servers.fetchGate.open();
     // The broker answers the fetch during this round trip.
     await servers.client.createTopic({ name: 'other', partitions: 1 });
     const hasFiredEarly = injection.hasFired;

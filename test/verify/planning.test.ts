@@ -19,11 +19,11 @@ const outbox = (sent: string) => table('pending: customer key, amount int4, sent
 const insert = commit([], [outbox('f')]);
 const mark = commit([outbox('f')], [outbox('t')]);
 const end = state(outbox('t'), event('out', null, { who: 'anna' }));
-const committed = (rows: RowChange[]) => ({ change: toCommitEffect(rows), rows });
+const committed = (rows: RowChange[]) => ({ effect: toCommitEffect(rows), rows });
 const renewal: RowChange[] = [{ table: 'leader', kind: 'update', before: ['1'], after: ['2'] }];
 const checkpoint = {
   state: end,
-  changes: [committed(insert), { change: { kind: 'produce', topic: 'out' }, rows: [] }, committed(mark)],
+  sideEffects: [committed(insert), { effect: { kind: 'produce', topic: 'out' }, rows: [] }, committed(mark)],
   statements: ['INSERT INTO pending', 'UPDATE pending'].map((text, writesBefore) => ({
     kind: 'write',
     text,
@@ -31,7 +31,7 @@ const checkpoint = {
     writesBefore,
   })),
 };
-const withRenewal = { ...checkpoint, changes: [committed(renewal), ...checkpoint.changes] };
+const withRenewal = { ...checkpoint, sideEffects: [committed(renewal), ...checkpoint.sideEffects] };
 const run = { end, polled: ['pending'], checkpoints: [checkpoint, checkpoint, withRenewal] };
 const { checker } = trainChecker(() => end, {
   input: service.input,

@@ -28,10 +28,14 @@ function laggingInputs(lag: Lag, checkpoints: readonly Checkpoint[], service: Se
   const lags = checkpoints.map(
     ({ lagging }) => lagging.find((candidate) => isSamePartition(candidate, lag))?.records ?? 0,
   );
-  const caughtUp = lags.lastIndexOf(0);
-  return lags.flatMap((records, at) =>
-    at > Math.max(0, caughtUp) && records > (lags[at - 1] ?? 0) && !isRepeat(service, at - 1) ? at - 1 : [],
-  );
+  // Checkpoint n is taken before input n, so the inputs before the last checkpoint without a lag were all committed.
+  const firstUncommitted = Math.max(0, lags.lastIndexOf(0));
+  const inputs: number[] = [];
+  for (let input = firstUncommitted; input < lags.length - 1; input++) {
+    const hasLagGrown = (lags[input + 1] ?? 0) > (lags[input] ?? 0);
+    if (hasLagGrown && !isRepeat(service, input)) inputs.push(input);
+  }
+  return inputs;
 }
 
 /**
@@ -42,7 +46,7 @@ export function findUnhandledRecord(
   checkpoints: readonly Checkpoint[],
   service: Service,
 ): { lag: Lag; input: number } | null {
-  const isHandled = (input: number) => checkpoints[input + 1]?.changes.some(({ followsFetch }) => followsFetch);
+  const isHandled = (input: number) => checkpoints[input + 1]?.sideEffects.some(({ followsFetch }) => followsFetch);
   for (const lag of checkpoints.at(-1)?.lagging.filter(({ isSlot }) => !isSlot) ?? []) {
     const inputs = laggingInputs(lag, checkpoints, service);
     const input = inputs[inputs.findLastIndex(isHandled) + 1];
@@ -71,15 +75,16 @@ export function findBaselineWarnings(
 ): BaselineWarning[] {
   const unpublished = service.elsewhere.relay ? [] : checker.roles.evidence.messageTables.findUnpublished();
   const outboxes = checker.roles.tablesWithRole('unsent-outbox').filter((table) => unpublished.includes(table));
+  // A relay may confirm each transaction only with the next, as Debezium does.
+  const allowedInputs = (lag: Lag) => (lag.isSlot ? 1 : 0);
   const uncommittedLags = service.elsewhere.offsets
     ? []
-    : // A relay may confirm each transaction only with the next, as Debezium does.
-      lags.filter((lag) => laggingInputs(lag, checkpoints, service).length > (lag.isSlot ? 1 : 0));
-  const readers = new Map(uncommittedLags.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
+    : lags.filter((lag) => laggingInputs(lag, checkpoints, service).length > allowedInputs(lag));
+  const lagBySubscription = new Map(uncommittedLags.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
   return [
     ...outboxes.map((table) => ({ kind: 'unsent-outbox', table }) as const),
     ...findRepublishedEvents(service, checkpoints[0]?.state ?? end, end),
-    ...[...readers.values()].map(
+    ...[...lagBySubscription.values()].map(
       ({ group, topic, hasCommitted, isSlot }): BaselineWarning =>
         isSlot ? { kind: 'slot-lag', source: topic } : { kind: 'uncommitted', group, topic, hasCommitted },
     ),
@@ -96,8 +101,8 @@ function findRepublishedEvents({ input, ignore }: Service, start: State, end: St
     ignore.includes(duplicatesEntry(topic)) ||
     start.records.some((record) => record.topic === topic);
   return [...groupBy(end.records, ({ topic }) => topic)].flatMap(([topic, records]) => {
-    const same = groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
-    const copies = [...same.values()].reduce((max, { length }) => Math.max(max, length), 0);
+    const byContent = groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
+    const copies = [...byContent.values()].reduce((max, { length }) => Math.max(max, length), 0);
     return copies > Math.max(2, input.length) && !isIgnored(topic) ? { kind: 'sent-again', topic, copies } : [];
   });
 }
@@ -114,8 +119,10 @@ export function neverIdleError(service: Service, input: number, differences: rea
   if (!values.some((value) => copiedTexts.includes(value)))
     return new CannotVerify({ kind: 'never-quiet', input, differences });
   // A stall longer than the quiet time lets an earlier input pass as handled, although its work already repeats.
-  const first = service.input.findIndex((_, index) => index === input || carriesInput(copiedTexts, service, index));
-  return new CannotVerify({ kind: 'work-repeats', input: first, differences });
+  const firstRepeatingInput = service.input.findIndex(
+    (_, index) => index === input || carriesInput(copiedTexts, service, index),
+  );
+  return new CannotVerify({ kind: 'work-repeats', input: firstRepeatingInput, differences });
 }
 
 /**
@@ -128,9 +135,9 @@ export function baselineMismatchError(
   log: readonly string[] = [],
 ): CannotVerify {
   const differences = checker.compare(expected, found);
-  const has = (kind: string) => differences.some((difference) => difference.kind === kind);
+  const hasDifference = (kind: string) => differences.some((difference) => difference.kind === kind);
   const { name } =
     before && differences.length > 0 ? checker.diagnose({ before, expected, found }) : { name: 'different' };
-  const lacksWork = name !== 'different' && !(has('missing') && has('extra'));
+  const lacksWork = name !== 'different' && !(hasDifference('missing') && hasDifference('extra'));
   return new CannotVerify({ kind: lacksWork ? 'work-varies' : 'clean-runs-differ', differences }, log);
 }

@@ -4,7 +4,13 @@ import { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
 import { awaitRelay, mayLackRelay, startService } from '../harness/start-service.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
-import { type BaselineRun, type Checkpoint, extractCommits, isSameSubscription } from '../model/checkpoint.js';
+import {
+  type BaselineRun,
+  beforeFirstInput,
+  type Checkpoint,
+  extractCommits,
+  isSameSubscription,
+} from '../model/checkpoint.js';
 import { stepsSince } from '../model/input-steps.js';
 import { CannotVerify } from '../model/setup-error.js';
 import { toSideEffect } from '../model/side-effect.js';
@@ -25,15 +31,15 @@ export interface BaselineRunOptions {
   /** The minimum quiet time for the first input, and for the second input if the first changes nothing. */
   readonly coldQuietTime: number;
   /** How long to watch the idle service before the first input. */
-  readonly watch: number;
+  readonly idleWatchTime: number;
   /** How long to keep observing the service after the last input. */
-  readonly tail: number;
+  readonly tailTime: number;
   /**
    * Set for the second baseline run, which delays its input and ends with a restart to detect writes made at startup.
    */
   readonly isSecondRun: boolean;
   /** Whether to start sequences and offsets at higher values, which reveals the values derived from them. */
-  readonly shifts: boolean;
+  readonly isShifted: boolean;
   onInput(index: number): void;
 }
 
@@ -42,7 +48,7 @@ const shiftedOffset = 37;
 
 /** Runs the inputs without faults, and records a checkpoint each time the service becomes idle. */
 export function runBaseline(resources: SharedResources, options: BaselineRunOptions): Promise<BaselineRun> {
-  const firstOffset = options.shifts ? shiftedOffset : 0;
+  const firstOffset = options.isShifted ? shiftedOffset : 0;
   const checkpoints: Checkpoint[] = [];
   return Harness.with({ ...resources, firstOffset }, options.checker, options.subscriptions, (harness) =>
     runInputs(harness, options, checkpoints).finally(async () => {
@@ -54,12 +60,12 @@ export function runBaseline(resources: SharedResources, options: BaselineRunOpti
         .filter((topic) => !resources.service.topics.some(({ name }) => name === topic));
       if (missing.length > 0) throw new MissingTopics(missing);
       if (kafka.records.length === 0 && mentionsUnknownTopic(harness.log()) && kafka.listsTopics)
-        throw new UnnamedTopic(await topicGuesses(harness, checkpoints), harness.log());
+        throw new UnnamedTopic(await guessMissingTopics(harness, checkpoints), harness.log());
     }),
   );
 }
 
-async function topicGuesses(harness: Harness, [first]: readonly Checkpoint[]): Promise<string[]> {
+async function guessMissingTopics(harness: Harness, [first]: readonly Checkpoint[]): Promise<string[]> {
   if (!harness.journal.kafka.listsTopics) return [];
   const { input } = harness.service;
   const guesses = guessTopics(harness.service, first ? [first.state, await harness.state()] : [], harness.log());
@@ -71,14 +77,14 @@ async function runInputs(
   options: BaselineRunOptions,
   checkpoints: Checkpoint[],
 ): Promise<BaselineRun> {
-  const { coldQuietTime, tail, isSecondRun, onInput } = options;
+  const { coldQuietTime, tailTime, isSecondRun, onInput } = options;
   const { journal, resources } = harness;
   const startMilliseconds = await startWithRelay(harness);
   await harness.watchTables();
   journal.markActive();
   const quietTime = await watchIdle(harness, options, checkpoints);
-  const shift = options.shifts ? await applyShift(harness) : null;
-  const early = currentSubscriptions(harness);
+  const shift = options.isShifted ? await applyShift(harness) : null;
+  const initialSubscriptions = currentSubscriptions(harness);
   const exitsAtStart = journal.exits.length;
   // A topic that is read only at startup, such as a snapshot topic, does not indicate whether the service is ready.
   journal.kafka.recentlyFetched.clear();
@@ -87,23 +93,23 @@ async function runInputs(
     const sentAt = harness.now;
     const response = await sendInputOrFail(harness, index);
     const latency = harness.now - sentAt;
-    const isFirstWork = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
-    const silence = isFirstWork ? Math.max(quietTime, coldQuietTime) : quietTime;
-    const checkpoint = await waitForCheckpoint(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
+    const isFirstWork = index === 0 || (index === 1 && checkpoints[1]?.sideEffects.length === 0);
+    const inputQuietTime = isFirstWork ? Math.max(quietTime, coldQuietTime) : quietTime;
+    const checkpoint = await waitForCheckpoint(harness, index, inputQuietTime, checkpoints.at(-1)?.lagging ?? []);
     checkpoints.push({ ...checkpoint, ...response, milliseconds: latency + checkpoint.milliseconds });
   }
   onInput(resources.service.input.length);
-  const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));
+  const readsSnapshots = [...journal.statementTimes.keys()].some((text) => /snapshot_xmin/i.test(text));
   const longestPause = Math.max(
     isSecondRun ? 0 : await awaitLastRecords(harness, checkpoints),
-    await watchTail(harness, tail, tablesWrittenByInputs(checkpoints)),
+    await watchTail(harness, tailTime, tablesWrittenByInputs(checkpoints)),
   );
-  if (resources.service.processes.length > 1 && tail > 0 && mayLackRelay(journal.kafka)) await awaitRelay(harness);
+  if (resources.service.processes.length > 1 && tailTime > 0 && mayLackRelay(journal.kafka)) await awaitRelay(harness);
   const exit = journal.exits[exitsAtStart];
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
-  const late = currentSubscriptions(harness);
+  const finalSubscriptions = currentSubscriptions(harness);
   const end = await harness.state();
-  const idle = journal.takeChanges();
+  const idleEffects = journal.drainSideEffects();
   const baselineRun = {
     checkpoints,
     end,
@@ -113,18 +119,18 @@ async function runInputs(
     longestPause,
     readsSnapshots,
     lags: journal.lags(),
-    subscriptions: late,
+    subscriptions: finalSubscriptions,
     hasLateReader:
-      late.topics.some((topic) => !early.topics.includes(topic)) ||
-      late.readers.length > early.readers.length ||
-      late.slots.length > early.slots.length,
-    idleWrites: tablesWritten(idle, 2),
-    idleCommits: extractCommits(idle),
+      finalSubscriptions.topics.some((topic) => !initialSubscriptions.topics.includes(topic)) ||
+      finalSubscriptions.readers.length > initialSubscriptions.readers.length ||
+      finalSubscriptions.slots.length > initialSubscriptions.slots.length,
+    idleWrites: tablesWritten(idleEffects, { minCommits: 2 }),
+    idleCommits: extractCommits(idleEffects),
     polled: [...journal.queriedTables(end.tables), ...journal.slots.tables()],
-    topicGuesses: await topicGuesses(harness, checkpoints),
-    recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
+    topicGuesses: await guessMissingTopics(harness, checkpoints),
+    recordCounts: new Map(finalSubscriptions.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     inspectedTopics: [...journal.kafka.inspectedTopics].sort(),
-    withoutAcks: [...journal.kafka.withoutAcks].sort(),
+    withoutAcks: [...journal.kafka.topicsWithoutAcks].sort(),
     sessions: harness.servers.proxy?.sessions() ?? 0,
     residentBytes: harness.first.instance.residentBytes(),
     streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,
@@ -142,23 +148,33 @@ async function runInputs(
 async function sendInputOrFail(
   harness: Harness,
   index: number,
-): Promise<Pick<Checkpoint, 'status' | 'hasError' | 'beforeReply' | 'changesBeforeReply'>> {
+): Promise<Pick<Checkpoint, 'status' | 'hasError' | 'stepsBeforeReply' | 'sideEffectsBeforeReply'>> {
   const reply = await harness.feed(index);
   if (!reply) return { status: null };
-  if (reply.isCommand ? reply.status !== 0 : reply.status === null || reply.status >= 500)
+  const isServerError = reply.status === null || reply.status >= 500;
+  const hasFailed = reply.isCommand ? reply.status !== 0 : isServerError;
+  if (hasFailed)
     throw new CannotVerify({ kind: reply.isCommand ? 'command-failed' : 'request-failed', input: index, ...reply });
-  const part = harness.client.findUnsavedPart(present(harness.service.input[index], 'input'));
-  if (part) throw new CannotVerify({ kind: 'not-saved', input: index, from: part.from, ...reply });
-  const changesBeforeReply = countChangesBeforeReply(harness.journal);
+  const unsavedPart = harness.client.findUnsavedPart(present(harness.service.input[index], 'input'));
+  if (unsavedPart) throw new CannotVerify({ kind: 'not-saved', input: index, from: unsavedPart.from, ...reply });
+  const sideEffectsBeforeReply = countSideEffectsBeforeReply(harness.journal);
   if (reply.isCommand)
-    return { status: null, changesBeforeReply, beforeReply: stepsSince(harness.journal.timeline, index).steps };
-  return { status: reply.status, changesBeforeReply, ...(reply.hasError && { hasError: true }) };
+    return {
+      status: null,
+      sideEffectsBeforeReply,
+      stepsBeforeReply: stepsSince(harness.journal.timeline, index).steps,
+    };
+  return {
+    status: reply.status,
+    sideEffectsBeforeReply,
+    ...(reply.hasError && { hasError: true }),
+  };
 }
 
 /** The service may have gone on working since it replied. */
-function countChangesBeforeReply({ timeline, changeCount }: Harness['journal']): number {
+function countSideEffectsBeforeReply({ timeline, sideEffectCount }: Harness['journal']): number {
   const sinceReply = timeline.slice(timeline.findLastIndex(({ kind }) => kind === 'response'));
-  return Math.max(0, changeCount - sinceReply.filter(toSideEffect).length);
+  return Math.max(0, sideEffectCount - sinceReply.filter(toSideEffect).length);
 }
 
 /**
@@ -169,31 +185,28 @@ async function startWithRelay(harness: Harness): Promise<number> {
   const { setup, elsewhere } = harness.service;
   const startedAt = harness.now;
   await startService(harness);
-  const started = harness.now;
+  const readyAt = harness.now;
   const files = setup.flatMap((step) => (step.kind === 'sql' && !elsewhere.relay ? step.files : []));
   if (files.some(({ text }) => /\bcreate\s+publication\b/i.test(text))) await awaitRelay(harness);
-  return (harness.journal.slots.sources().length > 0 ? harness.now : started) - startedAt;
+  return (harness.journal.slots.sources().length > 0 ? harness.now : readyAt) - startedAt;
 }
 
 /** Records the first checkpoint. Returns the quiet time, extended to cover any polling interval seen meanwhile. */
 async function watchIdle(
   harness: Harness,
-  { quietTime, watch, isSecondRun }: BaselineRunOptions,
+  { quietTime, idleWatchTime, isSecondRun }: BaselineRunOptions,
   checkpoints: Checkpoint[],
 ) {
   const { journal } = harness;
   // Pauses between migration statements must not be mistaken for a polling interval.
-  journal.statements.clear();
-  const start = await waitForCheckpoint(
-    harness,
-    -1,
-    Math.max(quietTime, watch) + (isSecondRun ? timing.secondRunDelay : 0),
-    [],
-  );
+  journal.statementTimes.clear();
+  const startQuietTime = Math.max(quietTime, idleWatchTime) + (isSecondRun ? timing.secondRunDelay : 0);
+  const start = await waitForCheckpoint(harness, beforeFirstInput, startQuietTime);
   checkpoints.push(start);
   const pauses = journal.statementTimesFor(start.state.tables).map(({ longestPause }) => longestPause);
-  const [first, second] = timing.firstQuietTimes;
-  return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + (isSecondRun ? second - first : 0));
+  const [firstQuietTime, secondQuietTime] = timing.firstQuietTimes;
+  const secondRunMargin = isSecondRun ? secondQuietTime - firstQuietTime : 0;
+  return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + secondRunMargin);
 }
 
 /** Returns a quiet time that exceeds the pause, with a margin for jitter. */
@@ -211,17 +224,17 @@ async function applyShift({ servers: { database } }: Harness): Promise<Shift> {
 async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoint[]): Promise<number> {
   const { journal, service } = harness;
   const unhandled = findUnhandledRecord(checkpoints, service);
-  const hasSideEffects = checkpoints.slice(1).some(({ changes }) => changes.length > 0);
+  const hasSideEffects = checkpoints.slice(1).some(({ sideEffects }) => sideEffects.length > 0);
   if (!unhandled || !hasSideEffects) return 0;
   const { lag, input } = unhandled;
   // A group that stores its offsets outside Kafka may have handled the record and found nothing to do.
   if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < retryLoopErrors) return 0;
-  const since = journal.activeAt;
+  const lastActiveAt = journal.activeAt;
   const fingerprint = harness.checker.fingerprint(await harness.state());
   const hasChanged = async () => harness.checker.fingerprint(await harness.state()) !== fingerprint;
   const isBehind = () => journal.kafka.lags().some((otherLag) => isSameSubscription(otherLag, lag));
   await harness.waitWhile(async () => isBehind() && !(await hasChanged()), service.recoveryTimeout);
-  if (await hasChanged()) return harness.now - since;
+  if (await hasChanged()) return harness.now - lastActiveAt;
   if (!isBehind()) return 0;
   throw new CannotVerify({ kind: 'unhandled', input, group: lag.group, topic: lag.topic });
 }
@@ -253,8 +266,8 @@ async function findStartupWrites(
 }
 
 function tablesWrittenByInputs(checkpoints: readonly Checkpoint[]): string[] {
-  const changes = checkpoints.slice(1).flatMap((checkpoint) => checkpoint.changes);
-  return tablesWritten(changes, 1);
+  const sideEffects = checkpoints.slice(1).flatMap((checkpoint) => checkpoint.sideEffects);
+  return tablesWritten(sideEffects);
 }
 
 export function changedTables(checker: StateChecker, before: State, after: State): string[] {

@@ -2,7 +2,7 @@ import { present } from '../../common/base/assert.js';
 import { StateChecker, type StateCheckerOptions } from '../compare/state-checker.js';
 import type { SharedResources } from '../harness/servers.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
-import { type BaselineRun, countProducesBeforeCommits, extractCommits } from '../model/checkpoint.js';
+import { type BaselineRun, beforeFirstInput, countProducesBeforeCommits, extractCommits } from '../model/checkpoint.js';
 import { multiDatabaseNames } from '../model/database-names.js';
 import type { Progress } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
@@ -35,6 +35,8 @@ export interface Baseline {
 }
 
 const maxAttempts = 8;
+/** How much longer the second run's quiet time is in a repeated attempt, in milliseconds. */
+const secondRunMargin = 600;
 
 const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
 
@@ -55,7 +57,7 @@ export async function recordBaseline(
     const baseline = runs && recorder.evaluate(runs, attempt === maxAttempts);
     if (baseline) return baseline;
   }
-  throw new CannotVerify({ kind: 'never-quiet', input: -1, differences: [] });
+  throw new CannotVerify({ kind: 'never-quiet', input: beforeFirstInput, differences: [] });
 }
 
 /** Makes attempts to record the baseline, and adjusts each attempt using what the previous ones revealed. */
@@ -63,12 +65,13 @@ class BaselineRecorder {
   #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
   #quietTimes: readonly number[] = timing.firstQuietTimes;
   readonly #fullTail: number;
-  #tails: readonly [first: number, second: number];
+  /** How long each run observes the service after its last input. */
+  #tails: { readonly first: number; readonly second: number };
   /**
    * Whether the second run is shifted. Turned off if the runs disagree, because the input may hard-code an id, such as
    * order 1.
    */
-  #shifts = true;
+  #isShifted = true;
   #observations: Pick<StateCheckerOptions, 'background' | 'idleCommits' | 'polled' | 'shifted'> = {
     background: [],
     idleCommits: [],
@@ -78,7 +81,7 @@ class BaselineRecorder {
   #idleWrites: readonly string[] = [];
   #heartbeats: readonly string[] = [];
   #leaderTables: readonly string[] = [];
-  #guesses: readonly string[] | null = null;
+  #guessedTopics: readonly string[] | null = null;
 
   constructor(
     private resources: SharedResources,
@@ -86,44 +89,44 @@ class BaselineRecorder {
     private readonly onProgress: (progress: Progress) => void,
   ) {
     this.#fullTail = watchTimes(resources.service).baseline;
-    this.#tails = [this.#fullTail, 0];
+    this.#tails = { first: this.#fullTail, second: 0 };
   }
 
   /** Performs both runs. Returns null if the attempt must be repeated with adjusted settings. */
   async run(): Promise<[BaselineRun, BaselineRun] | null> {
-    const [quietTime = 0, slower = 0] = this.#quietTimes;
-    const [tail, secondTail] = this.#tails;
-    const shifts = this.#shifts;
-    const coldQuietTime = Math.max(slower, Math.min(timing.coldQuietTime, this.#fullTail / 2));
-    const watch = Math.min(timing.idleWatch, tail / 2);
-    const inputs = this.resources.service.input.length;
-    const onInput = (input: number) => this.onProgress({ phase: 'clean-run', input, inputs });
+    const [quietTime = 0, secondQuietTime = 0] = this.#quietTimes;
+    const { first: tailTime, second: secondTail } = this.#tails;
+    const isShifted = this.#isShifted;
+    const coldQuietTime = Math.max(secondQuietTime, Math.min(timing.coldQuietTime, this.#fullTail / 2));
+    const idleWatchTime = Math.min(timing.idleWatch, tailTime / 2);
+    const inputCount = this.resources.service.input.length;
+    const onInput = (input: number) => this.onProgress({ phase: 'clean-run', input, inputs: inputCount });
     const runWith =
-      (options: Omit<BaselineRunOptions, 'checker' | 'subscriptions' | 'watch'>) => (signal: AbortSignal) =>
+      (options: Omit<BaselineRunOptions, 'checker' | 'subscriptions' | 'idleWatchTime'>) => (signal: AbortSignal) =>
         runBaseline(
           { ...this.resources, signal },
-          { checker: this.#createChecker([]), subscriptions: this.#subscriptions, watch, ...options },
+          { checker: this.#createChecker(), subscriptions: this.#subscriptions, idleWatchTime, ...options },
         );
-    const second = runWith({
-      quietTime: slower,
+    const runSecond = runWith({
+      quietTime: secondQuietTime,
       coldQuietTime,
-      tail: secondTail,
+      tailTime: secondTail,
       isSecondRun: true,
-      shifts,
+      isShifted,
       onInput() {},
     });
     try {
       const [one, other] = await runBoth(
-        runWith({ quietTime, coldQuietTime: quietTime, tail, isSecondRun: false, shifts: false, onInput }),
+        runWith({ quietTime, coldQuietTime: quietTime, tailTime, isSecondRun: false, isShifted: false, onInput }),
         (signal) =>
-          second(signal).catch((error: unknown) =>
-            shifts && error instanceof CannotVerify ? null : Promise.reject(error),
+          runSecond(signal).catch((error: unknown) =>
+            isShifted && error instanceof CannotVerify ? null : Promise.reject(error),
           ),
         this.isParallel,
         this.resources.signal,
       );
       if (other) return [one, other];
-      this.#shifts = false;
+      this.#isShifted = false;
     } catch (error) {
       if (error instanceof BackgroundWritesError) {
         const { background, idleCommits } = this.#observations;
@@ -134,8 +137,9 @@ class BaselineRecorder {
           idleCommits: [...idleCommits, ...error.commits],
         };
       } else if (error instanceof MissingTopics) this.#addTopics(error.topics);
-      else if (!(error instanceof UnnamedTopic)) throw error;
-      else if (!this.#addGuessedTopics(error.guesses)) throw new CannotVerify({ kind: 'unknown-topic' }, error.log);
+      else if (error instanceof UnnamedTopic) {
+        if (!this.#addGuessedTopics(error.guesses)) throw new CannotVerify({ kind: 'unknown-topic' }, error.log);
+      } else throw error;
     }
     return null;
   }
@@ -144,7 +148,7 @@ class BaselineRecorder {
    * Compares the two runs. Returns the baseline, or null if they must be repeated.
    * @throws CannotVerify
    */
-  evaluate(runs: readonly [BaselineRun, BaselineRun], isLast: boolean): Baseline | null {
+  evaluate(runs: readonly [BaselineRun, BaselineRun], isLastAttempt: boolean): Baseline | null {
     const [first, second] = runs;
     const { quietTime } = first;
     const fullTail = this.#fullTail;
@@ -157,59 +161,63 @@ class BaselineRecorder {
       expected: state,
       found: present(second.checkpoints[index], 'checkpoint').state,
     }));
-    const differing = pairs.find(({ expected, found }) => checker.compare(expected, found).length > 0);
-    const pauses = differing ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
+    const differingPair = pairs.find(({ expected, found }) => checker.compare(expected, found).length > 0);
+    const pauses = differingPair ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
     const longest = Math.max(first.longestPause, ...pauses);
-    const needed = Math.round(1.25 * longest);
+    const neededQuietTime = Math.round(1.25 * longest);
     const hasLateReader = runs.some((run) => run.hasLateReader);
-    const isExplained = hasLateReader || needed > quietTime;
-    if (!differing && (!isExplained || isLast)) {
+    const isWaitTooShort = hasLateReader || neededQuietTime > quietTime;
+    if (!differingPair && (!isWaitTooShort || isLastAttempt)) {
       const unstableEntries = union(
         pairs.flatMap(({ expected, found }) => checker.questions(expected, found).map(({ entry }) => entry)),
       );
-      if (this.#lacksTopic(first, checker) && !isLast) return null;
+      if (this.#lacksTopic(first, checker) && !isLastAttempt) return null;
       requireExpectations(first, checker);
       return this.#buildBaseline(runs, checker, unstableEntries);
     }
-    if (differing && !isExplained && this.#shifts && !isLast) {
-      this.#shifts = false;
-      this.#tails = [0, 0];
+    if (differingPair && !isWaitTooShort && this.#isShifted && !isLastAttempt) {
+      this.#isShifted = false;
+      this.#tails = { first: 0, second: 0 };
       return null;
     }
-    const atEnd =
-      differing &&
-      baselineMismatchError(checker, { before: differing.before, expected: first.end, found: second.end }, second.log);
-    const lacksWork = atEnd?.setupError.kind === 'work-varies';
-    const hasWaited = this.#tails[1] >= recoveryTimeout;
-    if (atEnd && lacksWork && hasWaited) throw atEnd;
-    if (differing && (isLast || (!isExplained && quietTime >= fullTail && !lacksWork))) {
+    const finalMismatch =
+      differingPair &&
+      baselineMismatchError(
+        checker,
+        { before: differingPair.before, expected: first.end, found: second.end },
+        second.log,
+      );
+    const lacksWork = finalMismatch?.setupError.kind === 'work-varies';
+    const hasWaited = this.#tails.second >= recoveryTimeout;
+    if (finalMismatch && lacksWork && hasWaited) throw finalMismatch;
+    const mayWaitingHelp = isWaitTooShort || quietTime < fullTail || lacksWork;
+    if (differingPair && (isLastAttempt || !mayWaitingHelp)) {
       requireExpectations(first, checker);
       throw new CannotVerify({
         kind: 'clean-runs-differ',
-        differences: checker.compare(differing.expected, differing.found),
+        differences: checker.compare(differingPair.expected, differingPair.found),
       });
     }
-    const next = isExplained ? Math.max(quietTime, quietTimeFor(longest)) : fullTail;
-    this.#quietTimes = [next, next + 600];
+    const nextQuietTime = isWaitTooShort ? Math.max(quietTime, quietTimeFor(longest)) : fullTail;
+    this.#quietTimes = [nextQuietTime, nextQuietTime + secondRunMargin];
     // Skip the observation after the last input if it was already long enough to reveal the pauses. Work counts as
     // missing only after the recovery timeout.
-    this.#tails =
-      lacksWork && !isExplained
-        ? [recoveryTimeout, recoveryTimeout]
-        : [hasLateReader || needed > fullTail ? fullTail : 0, 0];
+    const needsFullTail = hasLateReader || neededQuietTime > fullTail;
+    if (lacksWork && !isWaitTooShort) this.#tails = { first: recoveryTimeout, second: recoveryTimeout };
+    else this.#tails = { first: needsFullTail ? fullTail : 0, second: 0 };
     return null;
   }
 
   #recordObservations([first, second]: readonly [BaselineRun, BaselineRun]): void {
-    const seen = this.#observations;
+    const previous = this.#observations;
     this.#heartbeats = union(this.#heartbeats, findHeartbeatTables(first, second));
-    const background = union(seen.background, second.startWrites, this.#heartbeats);
+    const background = union(previous.background, second.startWrites, this.#heartbeats);
     const run = second.checkpoints.map(({ state }) => state);
     this.#observations = {
       background,
-      idleCommits: [...seen.idleCommits, ...first.idleCommits],
-      polled: union(seen.polled, first.polled),
-      shifted: second.shift ? { run, shift: second.shift } : seen.shifted,
+      idleCommits: [...previous.idleCommits, ...first.idleCommits],
+      polled: union(previous.polled, first.polled),
+      shifted: second.shift ? { run, shift: second.shift } : previous.shifted,
     };
     const one = first.subscriptions;
     const other = second.subscriptions;
@@ -217,17 +225,20 @@ class BaselineRecorder {
     this.#subscriptions = { ...(other.topics.length > one.topics.length ? other : one), slots };
     this.#idleWrites = union(this.#idleWrites, second.startWrites, first.idleWrites);
     if (this.#heartbeats.length === 0) return;
-    const differences = this.#createChecker([first, second], []).compare(first.end, second.end);
+    const differences = this.#createChecker([first, second], { background: [] }).compare(first.end, second.end);
     this.#leaderTables = union(
       this.#leaderTables,
       differences.map(({ place }) => place.name).filter((name) => this.#heartbeats.includes(name)),
     );
   }
 
-  #createChecker(runs: readonly BaselineRun[], background = this.#observations.background): StateChecker {
+  #createChecker(
+    runs: readonly BaselineRun[] = [],
+    { background } = { background: this.#observations.background },
+  ): StateChecker {
     const { input, stubs, ignore, compare } = this.resources.service;
-    const changes = runs[0]?.checkpoints.slice(1).flatMap((checkpoint) => checkpoint.changes) ?? [];
-    const fetchedBefore = changes.flatMap(({ rows, fetched }) => (rows.length > 0 ? fetched : []));
+    const sideEffects = runs[0]?.checkpoints.slice(1).flatMap((checkpoint) => checkpoint.sideEffects) ?? [];
+    const fetchedBefore = sideEffects.flatMap(({ rows, fetchedOffsets }) => (rows.length > 0 ? fetchedOffsets : []));
     return new StateChecker({
       ...this.#observations,
       background,
@@ -237,8 +248,8 @@ class BaselineRecorder {
       answers: stubs.flatMap(({ routes }) => routes.map(({ body }) => body)),
       readTopics: this.#subscriptions.topics,
       runs: runs.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
-      commits: extractCommits(changes),
-      producedBefore: countProducesBeforeCommits(changes),
+      commits: extractCommits(sideEffects),
+      producedBefore: countProducesBeforeCommits(sideEffects),
       ...(multiDatabaseNames(this.resources.service).length > 0 && { fetchedBefore }),
       shifted: runs.length > 0 ? this.#observations.shifted : null,
     });
@@ -256,19 +267,21 @@ class BaselineRecorder {
   /** Adds guessed topics, at most once and never on a real cluster. Returns whether any topic was added. */
   #addGuessedTopics(names: readonly string[]): boolean {
     const { service, realKafka } = this.resources;
-    if (this.#guesses !== null || realKafka) return false;
-    const spelling = (name: string) => name.replaceAll('.', '_');
-    const taken = new Set([...service.topics.map(({ name }) => name), ...this.#subscriptions.topics].map(spelling));
-    this.#guesses = names.filter((name) => !taken.has(spelling(name)));
-    this.#addTopics(this.#guesses);
-    return this.#guesses.length > 0;
+    if (this.#guessedTopics !== null || realKafka) return false;
+    const normalizeName = (name: string) => name.replaceAll('.', '_');
+    const existingNames = new Set(
+      [...service.topics.map(({ name }) => name), ...this.#subscriptions.topics].map(normalizeName),
+    );
+    this.#guessedTopics = names.filter((name) => !existingNames.has(normalizeName(name)));
+    this.#addTopics(this.#guessedTopics);
+    return this.#guessedTopics.length > 0;
   }
 
   #addTopics(names: readonly string[]): void {
     const { service } = this.resources;
     const topics = [...service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
     this.resources = { ...this.resources, service: { ...service, topics } };
-    this.#tails = [this.#fullTail, 0];
+    this.#tails = { first: this.#fullTail, second: 0 };
   }
 
   #buildBaseline(
@@ -278,7 +291,7 @@ class BaselineRecorder {
   ): Baseline {
     const { service } = this.resources;
     const isUsed = (topic: string) => runs[0].end.records.some((record) => record.topic === topic);
-    const topics = service.topics.filter(({ name }) => !this.#guesses?.includes(name) || isUsed(name));
+    const topics = service.topics.filter(({ name }) => !this.#guessedTopics?.includes(name) || isUsed(name));
     // If baseline startup was allowed to exceed the timeout, an equally slow restart after a kill must not count as
     // stuck.
     const startTimeout = Math.max(service.startTimeout, ...runs.map((run) => 2 * run.startMilliseconds));
@@ -294,7 +307,7 @@ class BaselineRecorder {
       leaderRenewals: this.#leaderTables.flatMap((name) =>
         this.#observations.idleCommits.filter(([row]) => row?.table === name).slice(0, 1),
       ),
-      mayShift: this.#shifts,
+      mayShift: this.#isShifted,
       unstableEntries,
     };
   }

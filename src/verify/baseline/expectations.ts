@@ -32,15 +32,16 @@ function compareResult(index: number, expected: QueryExpectation, result: QueryR
   if (result.kind !== 'rows') return { index, ...result };
   const { columns } = result;
   const rows = expected.rows ?? [];
-  const unknown = rows.flat().find(({ column }) => column !== undefined && !columns.includes(column))?.column;
-  if (unknown !== undefined) return { index, kind: 'unknown-column', column: unknown, columns };
+  const unknownColumn = rows.flat().find(({ column }) => column !== undefined && !columns.includes(column))?.column;
+  if (unknownColumn !== undefined) return { index, kind: 'unknown-column', column: unknownColumn, columns };
   const rowOfWrongLength = rows.find((row) => row[0]?.column === undefined && row.length !== columns.length);
   if (rowOfWrongLength) return { index, kind: 'column-count', count: rowOfWrongLength.length, columns };
   const differs = (row: ExpectedRow, rowIndex: number) =>
-    row.some(
-      ({ column, value }, at) => value !== result.rows[rowIndex]?.[column === undefined ? at : columns.indexOf(column)],
-    );
-  const differing = rows.findIndex(differs);
-  if (differing < 0 && result.count === expected.count) return null;
-  return { index, ...result, firstDifference: differing < 0 ? rows.length : differing };
+    row.some(({ column, value }, at) => {
+      const columnIndex = column === undefined ? at : columns.indexOf(column);
+      return value !== result.rows[rowIndex]?.[columnIndex];
+    });
+  const differingIndex = rows.findIndex(differs);
+  if (differingIndex < 0 && result.count === expected.count) return null;
+  return { index, ...result, firstDifference: differingIndex < 0 ? rows.length : differingIndex };
 }

@@ -11,7 +11,7 @@ type ObservedRun = Pick<BaselineRun, 'checkpoints' | 'idleCommits'>;
  */
 export function findHeartbeatTables(first: ObservedRun, second: ObservedRun): string[] {
   const { checkpoints, idleCommits } = first;
-  const commits = [...extractCommits(checkpoints.slice(1).flatMap(({ changes }) => changes)), ...idleCommits];
+  const commits = [...extractCommits(checkpoints.slice(1).flatMap(({ sideEffects }) => sideEffects)), ...idleCommits];
   const initialRows = (run: ObservedRun, table: string) =>
     JSON.stringify(run.checkpoints[0]?.state.tables.find(({ name }) => name === table)?.rows);
   return (checkpoints[0]?.state.tables ?? []).flatMap((table) => {

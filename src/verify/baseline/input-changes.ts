@@ -21,12 +21,12 @@ export interface InputChanges {
 
 /** The first checkpoint precedes the first input. Tables with only background or library data are left out. */
 export function findInputChanges(checkpoints: readonly { readonly state: State }[], roles: Roles): InputChanges[] {
-  const skipped = roles.tablesWithRole('background', 'tooling');
+  const skippedTables = roles.tablesWithRole('background', 'tooling');
   return checkpoints.slice(1).map(({ state }, at) => {
     const previous = checkpoints[at]?.state ?? state;
     return {
       rows: state.tables
-        .filter(({ name }) => !skipped.includes(name))
+        .filter(({ name }) => !skippedTables.includes(name))
         .flatMap((table) => diffRows(table, previous.tables.find(({ name }) => name === table.name)?.rows ?? [])),
       records: state.records.slice(previous.records.length),
       calls: state.calls.slice(previous.calls.length),
@@ -43,18 +43,18 @@ function diffRows(table: Table, oldRows: readonly Row[]): NetRowChange[] {
   const unmatched = groupBy(oldRows, (row) => JSON.stringify(row));
   const added = table.rows.filter((row) => !unmatched.get(JSON.stringify(row))?.pop());
   const removed = groupBy([...unmatched.values()].flat(), (row) => primaryKeyText(table, row));
-  const written = added.map((after) => ({
+  const insertsAndUpdates = added.map((after) => ({
     table,
     before: removed.get(primaryKeyText(table, after))?.pop() ?? null,
     after,
   }));
-  return [...written, ...[...removed.values()].flat().map((before) => ({ table, before, after: null }))];
+  return [...insertsAndUpdates, ...[...removed.values()].flat().map((before) => ({ table, before, after: null }))];
 }
 
 /** Lists business tables before inboxes and outboxes. */
 export function countEffects({ rows, records, calls }: InputChanges, roles: Roles): InputEffects {
   const rank = ({ table: { name } }: NetRowChange) => Number(roles.holdsOnlyMessages({ kind: 'table', name }));
-  const changeOf = ({ before, after }: NetRowChange) => {
+  const changeKind = ({ before, after }: NetRowChange) => {
     if (before) return after ? 'update' : 'delete';
     return 'insert';
   };
@@ -64,7 +64,7 @@ export function countEffects({ rows, records, calls }: InputChanges, roles: Role
   );
   return {
     rows: [...byTable].flatMap(([table, tableRows]) =>
-      [...groupBy(tableRows, changeOf)].map(([change, { length }]) => ({ table, change, count: length })),
+      [...groupBy(tableRows, changeKind)].map(([change, { length }]) => ({ table, change, count: length })),
     ),
     events: [...groupBy(records, ({ topic }) => topic)].map(([topic, { length }]) => ({ topic, count: length })),
     calls: [...groupBy(calls, ({ stub }) => stub)].map(([stub, { length }]) => ({ stub, count: length })),

@@ -45,14 +45,15 @@ function findSplitKey(topic: string, records: readonly LogRecord[]): KeyWarning 
 }
 
 function findSplitEntity(topic: string, inputs: readonly InputChanges[], roles: Roles): KeyWarning | null {
-  const latest = new Map<string, PublishedChange>();
+  const latestByRow = new Map<string, PublishedChange>();
   for (const later of inputs.flatMap((changes, input) => findPublishedChanges(topic, input, changes, roles))) {
     const { table, before, after } = later.change;
     const rowKey = `${table.name} ${primaryKeyText(table, after ?? before ?? [])}`;
-    const earlier = latest.get(rowKey);
-    latest.set(rowKey, later);
+    const earlier = latestByRow.get(rowKey);
+    latestByRow.set(rowKey, later);
     if (earlier?.id !== later.id) continue;
-    if (later.events.some(({ key }) => key !== null && earlier.events.some((other) => other.key === key))) continue;
+    const sharesKey = later.events.some(({ key }) => key !== null && earlier.events.some((other) => other.key === key));
+    if (sharesKey) continue;
     const keys = [earlier.events[0]?.key ?? null, later.events[0]?.key ?? null] as const;
     if (keys.includes(null) || dependsOnOrder(earlier, later, roles)) {
       const entity = { table: table.name, id: later.id, inputs: [earlier.input, later.input] } as const;
@@ -96,13 +97,16 @@ function dependsOnOrder(earlier: PublishedChange, later: PublishedChange, roles:
   if (!before || !after) return true;
   const oldRow = rowEntry(table, before);
   const newRow = rowEntry(table, after);
-  const fieldsWith = ({ events }: PublishedChange, cell: Leaf | undefined) =>
+  const fieldsWithValue = ({ events }: PublishedChange, cell: Leaf | undefined) =>
     events.flatMap(({ entry }) => entry.leaves.flatMap(({ field, text }) => (text === cell?.text ? field : [])));
   return newRow.leaves.some((cell) => {
-    const old = oldRow.leaves.find(({ path }) => path === cell.path);
-    if (old?.text === cell.text || isIgnoredRole(roles.fieldRole(newRow, cell))) return false;
+    const oldCell = oldRow.leaves.find(({ path }) => path === cell.path);
+    if (oldCell?.text === cell.text || isIgnoredRole(roles.fieldRole(newRow, cell))) return false;
     if (cell.type === 'time' || cell.column?.type.startsWith('timestamp')) return false;
     // A number matters only if the events carry its value, rather than an increment.
-    return cell.type !== 'number' || fieldsWith(later, cell).some((field) => fieldsWith(earlier, old).includes(field));
+    return (
+      cell.type !== 'number' ||
+      fieldsWithValue(later, cell).some((field) => fieldsWithValue(earlier, oldCell).includes(field))
+    );
   });
 }

@@ -22,6 +22,7 @@ export class UnnamedTopic extends Error {
 }
 
 const maxGuesses = 60;
+const maxRowsPerTable = 5;
 
 export const mentionsUnknownTopic = (log: readonly string[]): boolean =>
   log.some((line) => /unknown.?topic/i.test(line));
@@ -33,16 +34,15 @@ export function guessTopics(
   log: readonly string[],
 ): string[] {
   const settings = [env, ...processes.map((process) => process.env)].flatMap((env) => Object.values(env));
-  const newRows = (end?.tables ?? []).flatMap(({ name, rows }) =>
-    rows.length > (start?.tables.find((table) => table.name === name)?.rows.length ?? 0) ? rows.slice(-5) : [],
-  );
+  const hasGrown = ({ name, rows }: State['tables'][number]) =>
+    rows.length > (start?.tables.find((table) => table.name === name)?.rows.length ?? 0);
+  const newRows = (end?.tables ?? []).filter(hasGrown).flatMap(({ rows }) => rows.slice(-maxRowsPerTable));
   const values = newRows.flat().filter((value) => value !== null && !/[\s{]/.test(value));
   const lines = [...log, ...files.flatMap(({ text }) => text.split('\n'))].filter((line) => /topic/i.test(line));
   const texts = [...settings, ...values, ...processes.map(({ run }) => run), ...lines];
   const words = texts.flatMap((text) => text?.replace(/\$\{[^}]*\}/g, ' ').match(/[\w.-]+/g) ?? []);
   const names = words.filter((word) => /^[a-z][\w.-]{1,100}$/i.test(word));
   // Kafka rejects two topic names that differ only in `.` and `_`.
-  return [...new Map(names.toReversed().map((name) => [name.replaceAll('.', '_'), name])).values()]
-    .reverse()
-    .slice(0, maxGuesses);
+  const firstSpellings = new Map(names.toReversed().map((name) => [name.replaceAll('.', '_'), name]));
+  return [...firstSpellings.values()].reverse().slice(0, maxGuesses);
 }

@@ -3,13 +3,13 @@ export async function runBoth<One, Other>(
   one: (signal: AbortSignal) => Promise<One>,
   other: (signal: AbortSignal) => Promise<Other>,
   isParallel: boolean,
-  outer: AbortSignal,
+  outerSignal: AbortSignal,
 ): Promise<[One, Other]> {
-  if (!isParallel) return [await one(outer), await other(outer)];
-  const failed = new AbortController();
-  const signal = AbortSignal.any([outer, failed.signal]);
+  if (!isParallel) return [await one(outerSignal), await other(outerSignal)];
+  const failure = new AbortController();
+  const signal = AbortSignal.any([outerSignal, failure.signal]);
   const runs = [one(signal), other(signal)] as const;
-  await Promise.all(runs.map((run) => run.catch((error: unknown) => failed.abort(error))));
-  failed.signal.throwIfAborted();
+  await Promise.all(runs.map((run) => run.catch((error: unknown) => failure.abort(error))));
+  failure.signal.throwIfAborted();
   return Promise.all(runs);
 }

@@ -17,14 +17,11 @@ export interface BatchingContext {
  * fetch, one call per batch or a batch counter. Returns null if batching cannot explain every difference.
  */
 export function batchingQuestions(differences: readonly Difference[], batching: BatchingContext): Question[] | null {
-  const places = [...groupBy(differences, ({ place }) => placeKey(place)).values()];
-  if (
-    !places.every(
-      (group) => isMerged(group, batching) || group.every((difference) => countsBatches(difference, batching)),
-    )
-  )
-    return null;
-  return places.flatMap((group) => {
+  const groups = [...groupBy(differences, ({ place }) => placeKey(place)).values()];
+  const isExplained = (group: readonly Difference[]) =>
+    isMerged(group, batching) || group.every((difference) => isBatchIdOrCount(difference, batching));
+  if (!groups.every(isExplained)) return null;
+  return groups.flatMap((group) => {
     const entries = isMerged(group, batching) ? group.map(({ place }) => place.name) : group.flatMap(ignoreEntriesFor);
     return [...new Set(entries)].map((entry) => ({ entry, isByName: false, isOfGrouping: true, differences: group }));
   });
@@ -39,8 +36,8 @@ const sum = (texts: readonly string[]): number => texts.reduce((total, text) => 
  * Whether several items were merged into fewer items that still contain every input value, or the sum of those values.
  */
 function isMerged(group: readonly Difference[], { values, inputs }: BatchingContext): boolean {
-  const [{ count } = { count: { found: 0, expected: 0 } }] = group;
-  if (count.found === 0 || count.found >= count.expected) return false;
+  const count = group[0]?.count;
+  if (!count || count.found === 0 || count.found >= count.expected) return false;
   // If events or calls are missing and nothing replaces them, they may be lost. They may have differed from the rest
   // only in an id or in binary data.
   if (group.every(({ kind, place }) => kind === 'missing' && place.kind !== 'table')) return false;
@@ -51,7 +48,7 @@ function isMerged(group: readonly Difference[], { values, inputs }: BatchingCont
     });
   const removed = fieldsOnSide('expected', 'missing');
   const added = fieldsOnSide('found', 'extra');
-  const kept = new Set(
+  const keptWords = new Set(
     splitWords([
       ...itemValues(added),
       ...group.flatMap((difference) => (difference.kind === 'changed' ? itemValues(difference.item) : [])),
@@ -61,16 +58,18 @@ function isMerged(group: readonly Difference[], { values, inputs }: BatchingCont
   const isFromInput = (word: string) =>
     !(Number(word) <= inputs) && values.some((value) => value === word || Number(value) === Number(word));
   return [...groupBy(removed, ([field]) => field)].every(([field, cells]) => {
-    const lost = splitWords(itemValues(cells)).filter((word) => isFromInput(word) && !kept.has(word));
-    return lost.length === 0 || sum(itemValues(cells)) === sum(itemValues(added.filter(([name]) => name === field)));
+    const lostWords = splitWords(itemValues(cells)).filter((word) => isFromInput(word) && !keptWords.has(word));
+    return (
+      lostWords.length === 0 || sum(itemValues(cells)) === sum(itemValues(added.filter(([name]) => name === field)))
+    );
   });
 }
 
 /** Whether the difference is a batch id or a batch count, in a table written by fewer commits than in the baseline. */
-function countsBatches(difference: Difference, { inputs, rarelyWritten }: BatchingContext): boolean {
+function isBatchIdOrCount(difference: Difference, { inputs, rarelyWritten }: BatchingContext): boolean {
   const isId = (text: string | null) => scanTokens(text ?? '').some(({ kind }) => kind === 'id');
   const isNear = (one: string | null, other: string | null) =>
-    Math.abs(Number(one ?? 'x') - Number(other ?? 'x')) < inputs;
+    Math.abs(Number(one ?? Number.NaN) - Number(other ?? Number.NaN)) < inputs;
   return (
     difference.kind === 'changed' &&
     difference.fields.every(

@@ -26,15 +26,31 @@ const MAX_USUAL_FIELD = 2047;
 /** Two days, in milliseconds. */
 const RECENT_WINDOW_MS = 172_800_000;
 
+/** The sizes in bytes of a UUID or MD5, a SHA-1 and a SHA-256. */
+const ID_LENGTHS = [16, 20, 32];
+/** A UUID in hexadecimal, with a valid version and variant. */
+const UUID_HEX = /^.{12}[1-8].{3}[89ab].{15}$/;
+/** The Schema Registry header is a zero byte and a four-byte schema id. At least two more bytes follow it. */
+const REGISTRY_HEADER_SIZE = 5;
+const MIN_FRAME_SIZE = REGISTRY_HEADER_SIZE + 2;
+const MAX_MESSAGE_INDEXES = 7;
+/** In zigzag encoding, which doubles a positive number. */
+const MAX_ENCODED_INDEX = 46;
+const MAX_TEXT_SEARCH_DEPTH = 3;
+/** The largest step between field numbers that still counts as nearly consecutive. */
+const MAX_NUMBER_STEP = 2;
+
+/** Whether the text has a control character other than a tab or line break, or was not valid UTF-8. */
 export const isBinary = (text: string): boolean => /[^\P{Cc}\t\n\r]|\ufffd/u.test(text);
 
 const isText = (value: ProtobufField['value']): boolean =>
   typeof value !== 'string' && value.length > 2 && !isBinary(String(value));
 
-function hasText(fields: readonly ProtobufField[], depth: number): boolean {
-  const isOrHas = (value: ProtobufField['value']) =>
-    isText(value) || (depth < 3 && typeof value !== 'string' && hasText(protobufFields(value) ?? [], depth + 1));
-  return fields.some(({ value }) => isOrHas(value));
+function hasText(fields: readonly ProtobufField[], depth = 0): boolean {
+  const holdsText = (value: ProtobufField['value']) =>
+    isText(value) ||
+    (depth < MAX_TEXT_SEARCH_DEPTH && typeof value !== 'string' && hasText(protobufFields(value) ?? [], depth + 1));
+  return fields.some(({ value }) => holdsText(value));
 }
 
 /**
@@ -62,29 +78,28 @@ const isIndentedOrMarkup = (text: string): boolean =>
 const isInOrder = (fields: readonly ProtobufField[]): boolean =>
   fields.every(({ number }, at) => number >= (fields[at - 1]?.number ?? 0));
 
-const hasIdLength = ({ length }: Buffer): boolean => [16, 20, 32].includes(length);
+const hasSmallSteps = (numbers: readonly number[]): boolean =>
+  numbers.every((number, at) => number - (numbers[at - 1] ?? 0) <= MAX_NUMBER_STEP);
 
-const isUuid = (bytes: Buffer): boolean =>
-  /^.{12}[1-8].{3}[89ab].{15}$/.test(bytes.length === 16 ? bytes.toString('hex') : '');
+const hasIdLength = ({ length }: Buffer): boolean => ID_LENGTHS.includes(length);
+
+const isUuid = (bytes: Buffer): boolean => bytes.length === 16 && UUID_HEX.test(bytes.toString('hex'));
 
 /** Detects a Schema Registry header. A schema id is far below 2^24, unlike the first bytes of a random id. */
 const hasRegistryFrame = (bytes: Buffer): boolean =>
-  bytes.length >= 7 && bytes.readUInt16BE(0) === 0 && bytes.readUInt32BE(1) > 0;
+  bytes.length >= MIN_FRAME_SIZE && bytes.readUInt16BE(0) === 0 && bytes.readUInt32BE(1) > 0;
 
 /**
  * Whether the fields are unlikely to have parsed by chance: they contain text or a timestamp, or their numbers are
  * nearly consecutive.
  */
-function looksLikeProtobuf(fields: readonly ProtobufField[], minFields: number): boolean {
+function looksLikeProtobuf(fields: readonly ProtobufField[], { minFields }: { minFields: number }): boolean {
   const hasTime = fields.some(
     ({ value }) => typeof value !== 'string' && decodeTimestamp(protobufFields(value) ?? []) !== null,
   );
-  const isNumbered =
-    fields.length >= minFields &&
-    fields.every(
-      ({ number }, at) => number - (fields[at - 1]?.number ?? 0) <= 2 && number >= (fields[at - 1]?.number ?? 0),
-    );
-  return hasTime || isNumbered || hasText(fields, 0);
+  const isConsecutive =
+    fields.length >= minFields && isInOrder(fields) && hasSmallSteps(fields.map(({ number }) => number));
+  return hasTime || isConsecutive || hasText(fields);
 }
 
 /**
@@ -93,14 +108,16 @@ function looksLikeProtobuf(fields: readonly ProtobufField[], minFields: number):
  */
 function isPlausibleMessage(fields: readonly ProtobufField[], mayBeId: boolean): boolean {
   const numbers = [...new Set(fields.map(({ number }) => number))].sort((one, other) => one - other);
-  const usual = numbers.filter((number) => number <= MAX_USUAL_FIELD);
+  const usualNumbers = numbers.filter((number) => number <= MAX_USUAL_FIELD);
   const isInterleaved = fields.filter(({ number }, at) => number !== fields[at - 1]?.number).length > numbers.length;
   const isOrdinary = isInOrder(fields) && !mayBeId;
-  if (!isInterleaved && usual.length === numbers.length) return isOrdinary || looksLikeProtobuf(fields, 3);
-  const isDense = usual.length >= 2 && usual.every((number, at) => number - (usual[at - 1] ?? 0) <= 2);
+  if (!isInterleaved && usualNumbers.length === numbers.length)
+    return isOrdinary || looksLikeProtobuf(fields, { minFields: 3 });
+  const isDense = usualNumbers.length >= 2 && hasSmallSteps(usualNumbers);
   const startsLow = (fields[0]?.number ?? 0) <= MAX_SHORT_FIELD;
-  const startsWithText = hasText(fields.slice(0, 1), 0);
-  return isDense || (isOrdinary ? startsLow || startsWithText : startsLow && startsWithText);
+  const startsWithText = hasText(fields.slice(0, 1));
+  if (isDense) return true;
+  return isOrdinary ? startsLow || startsWithText : startsLow && startsWithText;
 }
 
 function decodeMessage(bytes: Buffer, mayBeId = hasIdLength(bytes)): DecodedBytes | null {
@@ -136,11 +153,12 @@ function mayBeMap(items: readonly ProtobufField[]): boolean {
  * with an id and an amount has the same structure.
  */
 function decodeTimestamp([seconds, nanos, ...more]: readonly ProtobufField[]): string | null {
-  const whole = readInteger(seconds);
-  const part = readInteger(nanos);
+  const epochSeconds = readInteger(seconds);
+  const nanoseconds = readInteger(nanos);
   const hasShape = seconds?.number === 1 && (nanos?.number ?? 2) === 2 && more.length === 0;
-  const isTime = hasShape && Math.abs(whole * 1000 - Date.now()) < RECENT_WINDOW_MS && part >= 0 && part < 1e9;
-  return isTime ? new Date(whole * 1000 + part / 1e6).toISOString() : null;
+  const isTime =
+    hasShape && Math.abs(epochSeconds * 1000 - Date.now()) < RECENT_WINDOW_MS && nanoseconds >= 0 && nanoseconds < 1e9;
+  return isTime ? new Date(epochSeconds * 1000 + nanoseconds / 1e6).toISOString() : null;
 }
 
 /** Returns 0 for an omitted field, and NaN for one that is not a number. */
@@ -155,18 +173,21 @@ function readInteger(field: ProtobufField | undefined): number {
  * https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/index.html#wire-format
  */
 function decodeRegistryFrame(bytes: Buffer): DecodedBytes | null {
-  if (bytes.length < 7 || bytes[0] !== 0) return null;
-  const rest = bytes.subarray(5);
+  if (bytes.length < MIN_FRAME_SIZE || bytes[0] !== 0) return null;
+  const rest = bytes.subarray(REGISTRY_HEADER_SIZE);
   const text = rest.toString('utf8');
   if (/^[{[]/.test(text) && !isBinary(text)) return { kind: 'text', text };
   // The count and the indexes are zigzag varints. A lone 0 stands for the first message.
-  const count = (rest[0] ?? 1) / 2;
-  if (!Number.isInteger(count) || count >= 8) return null;
-  const body = rest.subarray(1 + count);
+  const indexCount = (rest[0] ?? 1) / 2;
+  if (!Number.isInteger(indexCount) || indexCount > MAX_MESSAGE_INDEXES) return null;
+  const body = rest.subarray(1 + indexCount);
   const fields = protobufFields(body) ?? [];
   const isNumeric = isInOrder(fields) && fields.every(({ value }) => typeof value === 'string');
   // Avro has no message indexes, so its first bytes may be read as any. Real indexes are small and not negative.
-  const hasIndexes = rest.subarray(1, 1 + count).every((byte) => byte % 2 === 0 && byte < 48);
-  const isSmall = hasRegistryFrame(bytes) && hasIndexes && isNumeric && (fields[0]?.number ?? 0) <= MAX_SHORT_FIELD;
-  return isSmall || looksLikeProtobuf(fields, 2) ? decodeMessage(body, !isSmall && hasIdLength(body)) : null;
+  const hasIndexes = rest.subarray(1, 1 + indexCount).every((byte) => byte % 2 === 0 && byte <= MAX_ENCODED_INDEX);
+  const isSmallNumericMessage =
+    hasRegistryFrame(bytes) && hasIndexes && isNumeric && (fields[0]?.number ?? 0) <= MAX_SHORT_FIELD;
+  return isSmallNumericMessage || looksLikeProtobuf(fields, { minFields: 2 })
+    ? decodeMessage(body, !isSmallNumericMessage && hasIdLength(body))
+    : null;
 }

@@ -10,9 +10,10 @@ interface Field {
  * other records.
  */
 function findEnvelopePath(leaves: readonly Field[]): string | null {
-  const has = (name: string) => leaves.some(({ field }) => field === name);
-  const isAt = (root: string) => ['op', 'source.connector', 'source.snapshot'].every((name) => has(`${root}.${name}`));
-  return ['value', 'value.payload'].find(isAt) ?? null;
+  const hasField = (name: string) => leaves.some(({ field }) => field === name);
+  const isEnvelopeAt = (root: string) =>
+    ['op', 'source.connector', 'source.snapshot'].every((name) => hasField(`${root}.${name}`));
+  return ['value', 'value.payload'].find(isEnvelopeAt) ?? null;
 }
 
 /**
@@ -25,10 +26,10 @@ export function withSnapshotAsInsert<Leaf extends Field>(leaves: readonly Leaf[]
   return leaves.map((leaf) => (leaf.field === `${root}.op` && leaf.text === 'r' ? { ...leaf, text: 'c' } : leaf));
 }
 
+/** The envelope's timestamps, and the connector's position in the WAL. */
+const METADATA_FIELD = /^value\.(?:payload\.)?(?:(?:source\.)?ts_[mun]s|source\.(?:snapshot|sequence|lsn|txId|xmin))$/;
+
 /** Whether the field only describes when and how the connector read the row. */
 export function isConnectorMetadata({ field }: Field, leaves: readonly Field[]): boolean {
-  const isNamed = /^value\.(?:payload\.)?(?:(?:source\.)?ts_[mun]s|source\.(?:snapshot|sequence|lsn|txId|xmin))$/.test(
-    field,
-  );
-  return isNamed && findEnvelopePath(leaves) !== null;
+  return METADATA_FIELD.test(field) && findEnvelopePath(leaves) !== null;
 }

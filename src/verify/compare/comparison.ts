@@ -40,43 +40,46 @@ export class StateComparator {
 
   compare(expectedState: State, foundState: State): Comparison {
     const states = [expectedState, foundState].map((state) => this.withCleanedRows(state));
-    const entries = states.map((state) => this.seed.entries(state, states, this.isCompared));
-    const sides = entries.map((entry) => this.toFacts(entry));
-    const matched = matchTimes(
-      sides.flatMap((facts, side) =>
+    const entries = states.map((state) => this.seed.entries(state, this.isCompared, states));
+    const factsByState = entries.map((stateEntries) => this.toFacts(stateEntries));
+    const labelTime = matchTimes(
+      factsByState.flatMap((facts, stateIndex) =>
         facts.flatMap(({ entry, cells }) =>
           cells.map(({ leaf, parts }) => ({
             field: fieldKey(entry, leaf),
             parts,
-            period: (states[side] ?? foundState).period,
+            period: (states[stateIndex] ?? foundState).period,
           })),
         ),
       ),
     );
-    const timed = (cell: Cell) => ({ ...cell, parts: cell.parts.map(matched) });
-    const [mergedExpected, mergedFound] = sides.map((facts) =>
-      this.merge(facts.map((fact) => ({ ...fact, cells: fact.cells.map(timed) }))),
+    const withLabeledTimes = (cell: Cell) => ({ ...cell, parts: cell.parts.map(labelTime) });
+    const [mergedExpected, mergedFound] = factsByState.map((facts) =>
+      this.merge(facts.map((fact) => ({ ...fact, cells: fact.cells.map(withLabeledTimes) }))),
     );
     const expected = mergedExpected?.facts ?? [];
     const found = mergedFound?.facts ?? [];
     const matching = matchFacts(expected, found);
     // An inbox may record a duplicate by updating the row of the first delivery.
-    const isNote = (entry: Entry) =>
+    const isDuplicateMarker = (entry: Entry) =>
       entry.table !== null &&
       this.roles.placeRole(entry.place, entry.table).kind === 'inbox' &&
       this.isIgnoredEntry(entry);
-    const noteKeys = new Set(entries[1]?.filter(isNote).map(rowKey));
+    const [, foundEntries] = entries;
+    const markedRowKeys = new Set(foundEntries?.filter(isDuplicateMarker).map(rowKey));
     // A deleted row may stand in for an expected one, but is never reported: the database does not hold it.
     const isDeleted = deletedRowFilter(foundState);
     const extra = matching.extra.filter((fact) => !mergedFound?.harmless.has(fact) && !isDeleted(fact.entry));
-    const failed = extra.length > 0 ? this.groupFailedRows(found) : new Map<string, Role[]>();
+    const failedRows = extra.length > 0 ? this.groupFailedRows(found) : new Map<string, Role[]>();
     const isFailedAttempt = (fact: Fact) => {
-      const role = failed.get(normalizeFact(fact))?.pop();
+      const role = failedRows.get(normalizeFact(fact))?.pop();
       return role !== undefined && this.isTrustedRole(role);
     };
-    const mismatches = findMismatches({ ...matching, extra }, expected).filter(({ kind, fact }) =>
-      kind === 'missing' ? !noteKeys.has(rowKey(fact.entry)) : kind !== 'extra' || !isFailedAttempt(fact),
-    );
+    const mismatches = findMismatches({ ...matching, extra }, expected).filter(({ kind, fact }) => {
+      if (kind === 'missing') return !markedRowKeys.has(rowKey(fact.entry));
+      if (kind === 'extra') return !isFailedAttempt(fact);
+      return true;
+    });
     return { expected, found, matching, mismatches };
   }
 
@@ -133,8 +136,8 @@ export class StateComparator {
     const { place } = entry;
     const role = this.roles.fieldRole(entry, leaf);
     if (isIgnoredRole(role) && this.appliesRole(role, place, leaf.field, role.kind)) return null;
-    const mark = isIgnoredRole(role) ? null : this.roles.faultMarkRole(entry, leaf);
-    if (mark && this.isTrustedRole(mark)) return this.toCell(entry, mark.baselineValue);
+    const faultMark = isIgnoredRole(role) ? null : this.roles.faultMarkRole(entry, leaf);
+    if (faultMark && this.isTrustedRole(faultMark)) return this.toCell(entry, faultMark.baselineValue);
     // A null counts as a missing field, so an object whose fields are all ignored equals null or an empty object.
     if (leaf.text === null || leaf.text === '{}') return null;
     if (role.kind === 'stamp' && this.appliesRole(role, place, leaf.field, 'time'))
@@ -161,6 +164,7 @@ export class StateComparator {
     return role !== null && this.appliesRole(role, entry.place, null, role.kind);
   }
 
+  /** Returns whether this comparison applies the role. If the role is based on evidence, also reports it as ignored. */
   private appliesRole(role: Role, place: Place, field: string | null, why: IgnoredItem['why'] | 'note'): boolean {
     if (!isHeuristic(role) && why !== 'note') this.onIgnored({ place, field, why });
     return this.isTrustedRole(role);

@@ -25,6 +25,8 @@ export interface DiagnosisInput {
 
 /** The limit on changed rows, because a diagnosis looks up each of them in two states. */
 const MAX_CHANGED_ROWS = 200;
+/** A few words without digits, such as `payment failed`. */
+const STATUS_TEXT = /^[\p{L}_. -]{2,40}$/u;
 
 const placeOf = ({ fact }: Mismatch): string => placeKey(fact.entry.place);
 const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
@@ -39,33 +41,30 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
     .filter(({ kind }) => kind === 'changed')
     .slice(0, MAX_CHANGED_ROWS)
     .flatMap((mismatch) => findDeviations(mismatch, evidence));
-  const has = (direction: ValueDeviation['direction'], isCertain: boolean) =>
-    deviations.some((deviation) => deviation.direction === direction && deviation.isCertain === isCertain);
+  const summary = summarizeDeviations(deviations);
   const missing = mismatches.filter(({ kind }) => kind === 'missing');
   const extra = mismatches.filter(
-    ({ kind, fact }) => kind === 'extra' && !evidence.roles.isDeadLettered(fact.entry, true),
+    ({ kind, fact }) => kind === 'extra' && !evidence.roles.isDeadLettered(fact.entry, { isWaiting: true }),
   );
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(phantomEventFilter(evidence)));
   const missingByPlace = groupBy(missing, placeOf);
-  const surplus = groupBy(extra, placeOf);
+  const extraByPlace = groupBy(extra, placeOf);
   const isSurplus = (mismatch: Mismatch) =>
-    (surplus.get(placeOf(mismatch))?.length ?? 0) > (missingByPlace.get(placeOf(mismatch))?.length ?? 0);
+    (extraByPlace.get(placeOf(mismatch))?.length ?? 0) > (missingByPlace.get(placeOf(mismatch))?.length ?? 0);
   const duplicates = extra.filter(
     (mismatch) => mismatch.kind === 'extra' && mismatch.isCopy && !phantoms.has(mismatch) && isSurplus(mismatch),
   );
-  if (has('further', true) || duplicates.length > 0) return { name: 'doubled' };
+  if (summary.isCertainlyTooFar || duplicates.length > 0) return { name: 'doubled' };
 
   if (phantoms.size > 0) return { name: 'half-done', event: 'phantom' };
-  if (has('further', false) && missing.length === 0 && !has('short', true)) return { name: 'doubled' };
+  if (summary.isPossiblyTooFar && missing.length === 0 && !summary.isCertainlyShort) return { name: 'doubled' };
 
-  const parking = findDeadLetterPlace(
-    evidence,
-    missing.length > 0 || deviations.some(({ direction }) => direction === 'short'),
-  );
-  if (parking !== undefined) return { name: 'parked', place: parking };
+  const lacksWork = missing.length > 0 || summary.isCertainlyShort || summary.isPossiblyShort;
+  const deadLetterPlace = findDeadLetterPlace(evidence, lacksWork);
+  if (deadLetterPlace !== undefined) return { name: 'parked', place: deadLetterPlace };
   if (mismatches.some((mismatch) => isRejectedStatus(mismatch, evidence))) return { name: 'different' };
-  const diagnosis = diagnoseByCounts(evidence, { missing, extra, has, isSurplus });
+  const diagnosis = diagnoseByCounts(evidence, { missing, extra, summary, isSurplus });
   if (!isPublishedWithoutWrites(evidence)) return diagnosis;
   // Earlier releases offered `known` entries with the less specific name.
   return { name: 'half-done', event: 'phantom', ...(diagnosis.name !== 'half-done' && { alias: diagnosis.name }) };
@@ -74,42 +73,38 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
 interface MismatchCounts {
   readonly missing: readonly Mismatch[];
   readonly extra: readonly Mismatch[];
-  has(direction: ValueDeviation['direction'], isCertain: boolean): boolean;
+  readonly summary: DeviationSummary;
   isSurplus(mismatch: Mismatch): boolean;
 }
 
 /** Classifies a difference by which places have too little or too much. */
-function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, has, isSurplus }: MismatchCounts): Diagnosis {
+function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, summary, isSurplus }: MismatchCounts): Diagnosis {
   const { mismatches, touched } = evidence;
-  const missingByPlace = new Set(missing.map(placeOf));
+  const placesWithMissing = new Set(missing.map(placeOf));
   const touchedKeys = new Set(touched.map(placeKey));
   const isTouched = (mismatch: Mismatch) => touchedKeys.has(placeOf(mismatch));
   const lacksWork =
-    missing.some((mismatch) => isRow(mismatch) && !isOutbox(mismatch.fact.entry.place, evidence)) || has('short', true);
+    missing.some((mismatch) => isRow(mismatch) && !isOutbox(mismatch.fact.entry.place, evidence)) ||
+    summary.isCertainlyShort;
   if (missing.some((mismatch) => !isRow(mismatch))) {
     const outboxes = touched.filter((place) => isOutbox(place, evidence));
-    const isInOutbox = outboxes.some(({ name }) => !missingByPlace.has(`table ${name}`));
-    const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !has('short', false);
+    const isInOutbox = outboxes.some(({ name }) => !placesWithMissing.has(`table ${name}`));
+    const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !summary.isPossiblyShort;
     return isInOutbox || hasRows ? { name: 'half-done', event: 'lost' } : { name: 'lost' };
   }
-  if (lacksWork || missing.length > 0 || (has('short', false) && extra.length === 0)) {
+  if (lacksWork || missing.length > 0 || (summary.isPossiblyShort && extra.length === 0)) {
     const hasEvent =
       touched.some(({ kind }) => kind === 'topic') &&
       mismatches.every((mismatch) => isRow(mismatch) || mismatch.kind === 'changed');
-    const lacksNewRow = missing.some(isTouched) || has('short', true);
+    const lacksNewRow = missing.some(isTouched) || summary.isCertainlyShort;
     return hasEvent && lacksNewRow && !touched.some((place) => isOutbox(place, evidence))
       ? { name: 'half-done', event: 'phantom' }
       : { name: 'lost' };
   }
   if (extra.some((mismatch) => isTouched(mismatch) && isSurplus(mismatch))) return { name: 'doubled' };
-  if (
-    extra.length > 0 &&
-    !mismatches.some(isRow) &&
-    extra.every(({ fact }) => fact.entry.call === null) &&
-    touched.length === 0
-  ) {
-    return { name: 'half-done', event: 'phantom' };
-  }
+  const hasOnlyExtraEvents =
+    extra.length > 0 && !mismatches.some(isRow) && extra.every(({ fact }) => fact.entry.call === null);
+  if (hasOnlyExtraEvents && touched.length === 0) return { name: 'half-done', event: 'phantom' };
   return { name: 'different' };
 }
 
@@ -129,11 +124,13 @@ function isPublishedWithoutWrites({ mismatches, touched, before, after, readTopi
   const differing = groupBy(mismatches, placeOf);
   const writes = touched.filter(({ kind }) => kind === 'table');
   const events = touched.filter(({ kind, name }) => kind === 'topic' && !readTopics.includes(name));
-  return (
-    writes.length > 0 &&
-    [...groupBy(writes, placeKey)].every(([table, { length }]) => (undone.get(table)?.length ?? 0) >= length) &&
-    [...groupBy(events, placeKey)].some(([topic, { length }]) => (differing.get(topic)?.length ?? 0) < length)
+  const areAllWritesUndone = [...groupBy(writes, placeKey)].every(
+    ([table, tableWrites]) => (undone.get(table)?.length ?? 0) >= tableWrites.length,
   );
+  const isAnyEventPublished = [...groupBy(events, placeKey)].some(
+    ([topic, topicEvents]) => (differing.get(topic)?.length ?? 0) < topicEvents.length,
+  );
+  return writes.length > 0 && areAllWritesUndone && isAnyEventPublished;
 }
 
 /**
@@ -142,15 +139,15 @@ function isPublishedWithoutWrites({ mismatches, touched, before, after, readTopi
  */
 function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => boolean {
   const { expected, found } = evidence;
-  const stored = (facts: readonly Fact[]) =>
+  const storedIds = (facts: readonly Fact[]) =>
     new Set(
       facts.flatMap(({ entry, cells }) =>
         entry.table === null || evidence.roles.holdsOnlyMessages(entry.place) ? [] : cells.flatMap(cellIds),
       ),
     );
-  const expectedStored = stored(expected);
-  const foundStored = stored(found);
-  const pointers = new Set(
+  const expectedStored = storedIds(expected);
+  const foundStored = storedIds(found);
+  const referenceFields = new Set(
     expected.flatMap(({ entry, cells }) =>
       cells
         .filter((cell) => cellIds(cell).some((id) => expectedStored.has(id)))
@@ -161,7 +158,7 @@ function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => b
     entry.place.kind === 'topic' &&
     cells.some(
       (cell) =>
-        pointers.has(`${placeKey(entry.place)} ${cell.leaf.field}`) &&
+        referenceFields.has(`${placeKey(entry.place)} ${cell.leaf.field}`) &&
         cellIds(cell).length > 0 &&
         !cellIds(cell).some((id) => foundStored.has(id)),
     );
@@ -172,18 +169,17 @@ function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => b
  * processed.
  */
 function findDeadLetterPlace({ mismatches, entries, roles }: DiagnosisInput, lacksWork: boolean): Place | undefined {
-  const waiting = new Set(
+  const waitingItems = new Set(
     mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
   );
-  const isNamed = ({ place }: Entry) => roles.kindOf(place) === 'dead-letters';
+  const isInDeadLetterPlace = ({ place }: Entry) => roles.kindOf(place) === 'dead-letters';
   // If the service published a failure event, the outbox row that says "failed" is that event, not a dead letter.
-  const hasAnswered = mismatches.some(({ kind, fact }) => kind === 'changed' && fact.entry.place.kind === 'topic');
+  const hasFailureEvent = mismatches.some(({ kind, fact }) => kind === 'changed' && fact.entry.place.kind === 'topic');
   const isParked = (entry: Entry) => {
-    if (hasAnswered && roles.kindOf(entry.place) === 'outbox') return false;
-    const isWaiting = waiting.has(JSON.stringify(entry.item));
-    return (
-      (lacksWork || (isWaiting && (isNamed(entry) || entry.table !== null))) && roles.isDeadLettered(entry, isWaiting)
-    );
+    if (hasFailureEvent && roles.kindOf(entry.place) === 'outbox') return false;
+    const isWaiting = waitingItems.has(JSON.stringify(entry.item));
+    const isUnprocessed = isWaiting && (isInDeadLetterPlace(entry) || entry.table !== null);
+    return (lacksWork || isUnprocessed) && roles.isDeadLettered(entry, { isWaiting });
   };
   return entries.find(isParked)?.place;
 }
@@ -192,7 +188,7 @@ function findDeadLetterPlace({ mismatches, entries, roles }: DiagnosisInput, lac
 function isRejectedStatus(mismatch: Mismatch, evidence: DiagnosisInput): boolean {
   const { entry } = mismatch.fact;
   const areWords = ({ expected, found }: ChangedField) =>
-    [expected, found].every((cell) => /^[\p{L}_. -]{2,40}$/u.test(cell?.leaf.text ?? ''));
+    [expected, found].every((cell) => STATUS_TEXT.test(cell?.leaf.text ?? ''));
   if (mismatch.kind === 'changed' && entry.place.kind === 'topic') return mismatch.changes.some(areWords);
   if (mismatch.kind !== 'changed' || entry.table === null || holdsMessages(entry.place, evidence)) return false;
   const old = findRow(evidence.before, mismatch.expected.entry);
@@ -215,42 +211,63 @@ interface ValueDeviation {
   readonly isCertain: boolean;
 }
 
+/** Which kinds of deviation occur in at least one value. */
+interface DeviationSummary {
+  readonly isCertainlyTooFar: boolean;
+  readonly isPossiblyTooFar: boolean;
+  readonly isCertainlyShort: boolean;
+  readonly isPossiblyShort: boolean;
+}
+
+function summarizeDeviations(deviations: readonly ValueDeviation[]): DeviationSummary {
+  const tooFar = deviations.filter(({ direction }) => direction === 'further');
+  const short = deviations.filter(({ direction }) => direction === 'short');
+  return {
+    isCertainlyTooFar: tooFar.some(({ isCertain }) => isCertain),
+    isPossiblyTooFar: tooFar.some(({ isCertain }) => !isCertain),
+    isCertainlyShort: short.some(({ isCertain }) => isCertain),
+    isPossiblyShort: short.some(({ isCertain }) => !isCertain),
+  };
+}
+
 function findDeviations(mismatch: Mismatch, evidence: DiagnosisInput): ValueDeviation[] {
   const { before, after, roles } = evidence;
   if (mismatch.kind !== 'changed' || mismatch.fact.entry.table === null) return [];
   if (isOutbox(mismatch.fact.entry.place, evidence)) return [];
-  const old = findRow(before, mismatch.expected.entry);
-  const next = findRow(after, mismatch.expected.entry);
+  const rowBefore = findRow(before, mismatch.expected.entry);
+  const rowAfter = findRow(after, mismatch.expected.entry);
   return mismatch.changes.flatMap((change) => {
     const textIn = (entry: Entry | undefined) => entry?.leaves.find(({ path }) => path === change.path)?.text;
     const { found } = change;
     const isUnfinished = found && found.leaf.type !== 'number' && roles.isUnfinished(mismatch.fact.entry, found.leaf);
-    const direction = isUnfinished ? 'short' : deviationDirection(change, textIn(old), textIn(next));
-    return direction === null ? [] : [{ direction, isCertain: old !== undefined }];
+    const direction = isUnfinished ? 'short' : deviationDirection(change, textIn(rowBefore), textIn(rowAfter));
+    return direction === null ? [] : [{ direction, isCertain: rowBefore !== undefined }];
   });
 }
 
 function deviationDirection(
   { expected, found, path }: ChangedField,
-  old: string | null | undefined,
-  next: string | null | undefined,
+  textBefore: string | null | undefined,
+  textAfter: string | null | undefined,
 ): ValueDeviation['direction'] | null {
   if (expected === undefined) return path.includes('[') ? 'further' : null;
-  const expectedStored = expected.leaf.text;
-  const foundStored = found?.leaf.text ?? null;
-  if (foundStored === null || foundStored === old) return 'short';
-  if (expectedStored === null || cellIds(expected).length > 0 || expected.leaf.column?.references) return null;
-  const start = old === undefined || old === null ? 0 : numericValue(old);
+  const expectedText = expected.leaf.text;
+  const foundText = found?.leaf.text ?? null;
+  if (foundText === null || foundText === textBefore) return 'short';
+  if (expectedText === null || cellIds(expected).length > 0 || expected.leaf.column?.references) return null;
+  const start = textBefore === undefined || textBefore === null ? 0 : numericValue(textBefore);
   // Later inputs may move the value the other way, so take the direction from the change made by the faulted input.
-  const step = (typeof next === 'string' && numericValue(next) - start) || numericValue(expectedStored) - start;
-  const error = (numericValue(foundStored) - numericValue(expectedStored)) * step;
-  if (error > 0 || error < 0) return error > 0 ? 'further' : 'short';
+  const inputStep = typeof textAfter === 'string' ? numericValue(textAfter) - start : 0;
+  const step = inputStep || numericValue(expectedText) - start;
+  const overshoot = (numericValue(foundText) - numericValue(expectedText)) * step;
+  if (overshoot > 0) return 'further';
+  if (overshoot < 0) return 'short';
   // Handle strings and arrays that grow by appending.
-  const grown = foundStored.replace(/\}$/, '');
-  const full = expectedStored.replace(/\}$/, '');
-  if (typeof old !== 'string' || grown === full) return null;
-  if (grown.startsWith(full)) return 'further';
-  return full.startsWith(grown) ? 'short' : null;
+  const foundItems = foundText.replace(/\}$/, '');
+  const expectedItems = expectedText.replace(/\}$/, '');
+  if (typeof textBefore !== 'string' || foundItems === expectedItems) return null;
+  if (foundItems.startsWith(expectedItems)) return 'further';
+  return expectedItems.startsWith(foundItems) ? 'short' : null;
 }
 
 /** Parses a number or a timestamp. Returns NaN for anything else. */
@@ -267,8 +284,9 @@ function findRow(state: State, entry: Entry): Entry | undefined {
   const table = state.tables.find(({ name }) => name === entry.place.name);
   if (table === undefined) return undefined;
   const keys = table.columns.flatMap(({ isKey }, index) => (isKey ? [index] : []));
-  const isSame = (row: readonly (string | null)[]) =>
-    (keys.length > 0 ? keys : [0]).every((index) => row[index] === entry.item[index]?.[1]);
+  const keyIndexes = keys.length > 0 ? keys : [0];
+  const values = entry.item.map(([, value]) => value);
+  const isSame = (row: readonly (string | null)[]) => keyIndexes.every((index) => row[index] === values[index]);
   const row = table.rows.length === 1 && keys.length === 0 ? table.rows[0] : table.rows.find(isSame);
   return row && rowEntry(table, row);
 }

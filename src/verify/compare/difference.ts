@@ -34,6 +34,7 @@ export type Difference = { readonly place: Place } & (
 
 /**
  * The classification of a difference:
+ * - `lost` and `doubled`: work is missing, or duplicated;
  * - `half-done`: the tables and the events disagree, because an event is lost or is a phantom;
  * - `parked`: the service deliberately gave up and dead-lettered the work;
  * - `reordered`: all work is done, but events with the same key are out of order;

@@ -13,13 +13,13 @@ const maskIds = (cell: Cell): Cell => ({
  * Returns a deduplication key for a fact. It includes the actual ids, and also the actual timestamps if `keepsTimes` is
  * set.
  */
-const contentKey = (fact: Fact, keepsTimes = false): string =>
-  JSON.stringify([
-    normalizeFact(fact),
-    fact.cells.map(({ parts }) =>
-      parts.flatMap(({ id, kind, text }) => id ?? (kind === 'id' || (kind === 'time' && keepsTimes) ? text : [])),
-    ),
-  ]);
+function contentKey(fact: Fact, keepsTimes = false): string {
+  const actualValues = ({ parts }: Cell) =>
+    parts
+      .filter(({ id, kind }) => id !== null || kind === 'id' || (kind === 'time' && keepsTimes))
+      .map(({ id, text }) => id ?? text);
+  return JSON.stringify([normalizeFact(fact), fact.cells.map(actualValues)]);
+}
 
 const lastPerKey = (facts: readonly Fact[], keyOf: (fact: Fact) => string) => [
   ...new Map(facts.map((fact) => [keyOf(fact), fact])).values(),
@@ -34,11 +34,11 @@ export interface MergedFacts {
 
 /** Merges the duplicates of rows, events and calls that their roles allow. */
 export function mergeDuplicates(all: readonly Fact[], roles: Roles, isTrustedRole: RoleFilter): MergedFacts {
-  const kinds = groupBy(all, (fact): DuplicatesRole['kind'] => {
+  const factsByRole = groupBy(all, (fact): DuplicatesRole['kind'] => {
     const role = roles.duplicatesRole(fact);
     return role.kind === 'each' || isTrustedRole(role) ? role.kind : 'each';
   });
-  const withRole = (...names: DuplicatesRole['kind'][]) => names.flatMap((name) => kinds.get(name) ?? []);
+  const withRole = (...names: DuplicatesRole['kind'][]) => names.flatMap((name) => factsByRole.get(name) ?? []);
   const harmless = lastPerKey(
     withRole('read', 'login').map((fact) => ({ ...fact, cells: fact.cells.map(maskIds) })),
     (fact) => JSON.stringify([placeKey(fact.entry.place), fact.cells.map(normalizeCell)]),

@@ -47,6 +47,11 @@ type LeafPosition = Pick<Leaf, 'path' | 'field' | 'name' | 'column'>;
 export const placeKey = ({ kind, name }: Place): string => `${kind} ${name}`;
 export const fieldKey = ({ place }: Entry, { field }: Leaf): string => `${placeKey(place)} ${field}`;
 
+/** Whether the leaf is the whole value of a column, as opposed to a value nested in a JSON column. */
+export const isWholeColumn = ({ field, column }: Leaf): boolean => field === column?.name;
+
+export const isInArray = ({ path }: Leaf): boolean => path.includes('[');
+
 /** Splits a name in any style, such as `lastErrorAt`, `last_error_at` or `X-Last-Error`, into lowercase words. */
 export function splitName(name: string): string[] {
   return name
@@ -63,12 +68,23 @@ const MAX_DEPTH = 40;
 /** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
 const NUMBER_MARKER = '\u0000#';
 
-const root = (name: string, column: Column | null = null): LeafPosition => ({ path: name, field: name, name, column });
-const child = (at: LeafPosition, name: string): LeafPosition => ({
-  path: `${at.path}.${name}`,
-  field: `${at.field}.${name}`,
+const HEX_BYTES = /^\\x(?:[\da-f]{2})+$/;
+/** `eyJ` is the Base64 encoding of `{"`. */
+const BASE64_JSON = /^eyJ[\w+/-]+=*$/;
+/** A string, a number or a bracket. */
+const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*|[[\]{}]/g;
+
+const rootPosition = (name: string, column: Column | null = null): LeafPosition => ({
+  path: name,
+  field: name,
   name,
-  column: at.column,
+  column,
+});
+const childPosition = (position: LeafPosition, name: string): LeafPosition => ({
+  path: `${position.path}.${name}`,
+  field: `${position.field}.${name}`,
+  name,
+  column: position.column,
 });
 const leafAt = ({ path, field, name, column }: LeafPosition, text: string | null, type: Leaf['type']): Leaf => ({
   path,
@@ -83,11 +99,12 @@ export function rowEntry(table: Table, row: Row): Entry {
   const leaves: Leaf[] = [];
   const item = table.columns.map((column, index) => {
     const value = row[index] ?? null;
-    const at = root(column.name, column);
-    if (NUMBER_TYPES.test(column.type)) leaves.push(leafAt(at, value, 'number'));
-    else if (column.type === 'bool' || column.type === 'enum') leaves.push(leafAt(at, value, 'word'));
-    else if (column.type === 'bytea' && value !== null) addBytes(leaves, at, Buffer.from(value.slice(2), 'hex'), 0);
-    else addText(leaves, at, value, 0);
+    const position = rootPosition(column.name, column);
+    if (NUMBER_TYPES.test(column.type)) leaves.push(leafAt(position, value, 'number'));
+    else if (column.type === 'bool' || column.type === 'enum') leaves.push(leafAt(position, value, 'word'));
+    else if (column.type === 'bytea' && value !== null)
+      addBytes(leaves, position, Buffer.from(value.slice(2), 'hex'), 0);
+    else addText(leaves, position, value);
     return [column.name, value] as const;
   });
   return { place: { kind: 'table', name: table.name }, item, leaves, table, call: null };
@@ -95,10 +112,11 @@ export function rowEntry(table: Table, row: Row): Entry {
 
 export function recordEntry(record: LogRecord): Entry {
   const leaves: Leaf[] = [];
-  addValue(leaves, root('key'), decodeJavaInteger(record.key));
-  addValue(leaves, root('value'), record.value);
+  addValue(leaves, rootPosition('key'), decodeJavaInteger(record.key));
+  addValue(leaves, rootPosition('value'), record.value);
   const headers = record.headers.toSorted(([one], [other]) => compareStrings(one, other));
-  for (const [name, value] of headers) addValue(leaves, child(root('headers'), name), decodeJavaInteger(value));
+  for (const [name, value] of headers)
+    addValue(leaves, childPosition(rootPosition('headers'), name), decodeJavaInteger(value));
   const item: Item = [
     ['key', record.key],
     ['value', record.value],
@@ -123,15 +141,15 @@ function decodeJavaInteger(text: string | null): string | null {
 /** Converts a call to an entry, keeping only the headers that `isKey` accepts. */
 export function callEntry(call: Call, isKey: (name: string) => boolean): Entry {
   const [path = '', ...query] = call.path.split('?');
-  const leaves = [leafAt(root('request'), `${call.method.toUpperCase()} ${path}`, 'text')];
-  addForm(leaves, root('query'), query.join('?'));
+  const leaves = [leafAt(rootPosition('request'), `${call.method.toUpperCase()} ${path}`, 'text')];
+  addForm(leaves, rootPosition('query'), query.join('?'));
   const contentType = call.headers['content-type'] ?? '';
   const boundary = /boundary="?([^";]+)/.exec(contentType)?.[1];
   if (contentType.includes('x-www-form-urlencoded') && !/^\s*[[{]/.test(call.body)) {
-    addForm(leaves, root('body'), call.body);
-  } else addValue(leaves, root('body'), boundary ? call.body.replaceAll(boundary, '') : call.body);
+    addForm(leaves, rootPosition('body'), call.body);
+  } else addValue(leaves, rootPosition('body'), boundary ? call.body.replaceAll(boundary, '') : call.body);
   const keys = Object.entries(call.headers).filter(([name]) => isKey(name));
-  for (const [name, value] of keys) addText(leaves, child(root('headers'), name), value, 0);
+  for (const [name, value] of keys) addText(leaves, childPosition(rootPosition('headers'), name), value);
   const item: Item = [
     ['request', `${call.method} ${call.path}`],
     ['body', call.body],
@@ -142,66 +160,70 @@ export function callEntry(call: Call, isKey: (name: string) => boolean): Entry {
 
 export function flattenText(name: string, text: string | null): Leaf[] {
   const leaves: Leaf[] = [];
-  addText(leaves, root(name), text, 0);
+  addText(leaves, rootPosition(name), text);
   return leaves;
 }
 
 /** Like `flattenText`, but the text may also encode binary data. */
 export function flattenValue(name: string, text: string | null): Leaf[] {
   const leaves: Leaf[] = [];
-  addValue(leaves, root(name), text);
+  addValue(leaves, rootPosition(name), text);
   return leaves;
 }
 
-function addForm(leaves: Leaf[], at: LeafPosition, text: string): void {
+function addForm(leaves: Leaf[], position: LeafPosition, text: string): void {
   const form = new URLSearchParams(text);
   form.sort();
-  for (const [name, value] of form) addText(leaves, child(at, name), value, 0);
+  for (const [name, value] of form) addText(leaves, childPosition(position, name), value);
 }
 
 /** Adds the leaves of a record key, value or header, or of a call body. Data that is not UTF-8 arrives hex-encoded. */
-function addValue(leaves: Leaf[], at: LeafPosition, text: string | null): void {
-  const isContent = at.path === 'value' || at.path === 'body';
-  if (text !== null && /^\\x(?:[\da-f]{2})+$/.test(text))
-    addBytes(leaves, at, Buffer.from(text.slice(2), 'hex'), 0, isContent);
+function addValue(leaves: Leaf[], position: LeafPosition, text: string | null): void {
+  const isContent = position.path === 'value' || position.path === 'body';
+  if (text !== null && HEX_BYTES.test(text))
+    addBytes(leaves, position, Buffer.from(text.slice(2), 'hex'), 0, isContent);
   else if (text !== null && (isBinary(text) || text.startsWith('\n')))
-    addBytes(leaves, at, Buffer.from(text), 0, isContent);
-  else addText(leaves, at, text, 0);
+    addBytes(leaves, position, Buffer.from(text), 0, isContent);
+  else addText(leaves, position, text);
 }
 
-function addBytes(leaves: Leaf[], at: LeafPosition, bytes: Buffer, depth: number, isContent = false): void {
-  const read = decodeBytes(bytes, depth, isContent);
-  if (read.kind === 'text') addText(leaves, at, read.text, depth);
-  else if (read.kind !== 'message') leaves.push(leafAt(at, read.text, read.kind === 'time' ? 'time' : 'text'));
-  for (const { name, value, isPair } of read.kind === 'message' ? read.fields : []) {
-    if (typeof value === 'string') leaves.push(leafAt(child(at, name), value, 'number'));
-    else if (isPair) addPair(leaves, child(at, name), value, depth + 1, read);
-    else addBytes(leaves, child(at, name), value, depth + 1);
+function addBytes(leaves: Leaf[], position: LeafPosition, bytes: Buffer, depth: number, isContent = false): void {
+  const decoded = decodeBytes(bytes, depth, isContent);
+  if (decoded.kind !== 'message') {
+    if (decoded.kind === 'text') addText(leaves, position, decoded.text, depth);
+    else leaves.push(leafAt(position, decoded.text, decoded.kind === 'time' ? 'time' : 'text'));
+    return;
+  }
+  for (const { name, value, isPair } of decoded.fields) {
+    if (typeof value === 'string') leaves.push(leafAt(childPosition(position, name), value, 'number'));
+    else if (isPair) addPair(leaves, childPosition(position, name), value, depth + 1, decoded);
+    else addBytes(leaves, childPosition(position, name), value, depth + 1);
   }
 }
 
-function addPair(leaves: Leaf[], at: LeafPosition, bytes: Buffer, depth: number, message: object): void {
-  const pair = { field: at.field, message };
+function addPair(leaves: Leaf[], position: LeafPosition, bytes: Buffer, depth: number, message: object): void {
+  const pair = { field: position.field, message };
   const inner: Leaf[] = [];
-  addBytes(inner, at, bytes, depth);
+  addBytes(inner, position, bytes, depth);
   for (const leaf of inner) leaves.push({ ...leaf, pairs: [pair, ...(leaf.pairs ?? [])] });
 }
 
-function addText(leaves: Leaf[], at: LeafPosition, text: string | null, depth: number): void {
+function addText(leaves: Leaf[], position: LeafPosition, text: string | null, depth = 0): void {
   const json = text === null || depth > MAX_DEPTH ? undefined : parseJson(text);
-  if (json === undefined) leaves.push(leafAt(at, text, 'text'));
-  else addJson(leaves, at, json, depth + 1);
+  if (json === undefined) leaves.push(leafAt(position, text, 'text'));
+  else addJson(leaves, position, json, depth + 1);
 }
 
 /** Parses JSON, including Base64-encoded JSON, which is how Go serializes a payload inside an envelope. */
 function parseJson(text: string): unknown {
-  const json = /^eyJ[\w+/-]+=*$/.test(text) ? Buffer.from(text, 'base64').toString('utf8') : text;
+  const json = BASE64_JSON.test(text) ? Buffer.from(text, 'base64').toString('utf8') : text;
   if (!/^\s*[[{"]/.test(json)) return undefined;
   try {
+    // Throws for invalid JSON, which quoting the numbers could make valid.
     JSON.parse(json);
     let depth = 0;
     let deepest = 0;
-    const marked = json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*|[[\]{}]/g, (token) => {
+    const marked = json.replace(JSON_TOKEN, (token) => {
       if (token === '[' || token === '{') deepest = Math.max(deepest, ++depth);
       else if (token === ']' || token === '}') depth--;
       return /^[-\d]/.test(token) ? `"\\u0000#${token}"` : token;
@@ -212,25 +234,26 @@ function parseJson(text: string): unknown {
   }
 }
 
-function addJson(leaves: Leaf[], at: LeafPosition, value: unknown, depth: number): void {
+function addJson(leaves: Leaf[], position: LeafPosition, value: unknown, depth: number): void {
   if (typeof value === 'string') {
-    if (value.startsWith(NUMBER_MARKER)) leaves.push(leafAt(at, value.slice(NUMBER_MARKER.length), 'number'));
-    else addText(leaves, at, value, depth);
+    if (value.startsWith(NUMBER_MARKER)) leaves.push(leafAt(position, value.slice(NUMBER_MARKER.length), 'number'));
+    else addText(leaves, position, value, depth);
     return;
   }
   if (typeof value !== 'object' || value === null) {
-    leaves.push(leafAt(at, value === null ? null : String(value), 'word'));
+    leaves.push(leafAt(position, value === null ? null : String(value), 'word'));
     return;
   }
   const time = Array.isArray(value) ? parseTimeArray(value) : parseTimeObject(value);
   const members = Object.entries(value);
-  if (time !== null) leaves.push(leafAt(at, time, 'time'));
-  else if (members.length === 0) leaves.push(leafAt(at, JSON.stringify(value), 'word'));
+  if (time !== null) leaves.push(leafAt(position, time, 'time'));
+  else if (members.length === 0) leaves.push(leafAt(position, JSON.stringify(value), 'word'));
   else if (Array.isArray(value)) {
-    for (const [index, member] of members) addJson(leaves, { ...at, path: `${at.path}[${index}]` }, member, depth + 1);
+    for (const [index, member] of members)
+      addJson(leaves, { ...position, path: `${position.path}[${index}]` }, member, depth + 1);
   } else {
     members.sort(([one], [other]) => compareStrings(one, other));
-    for (const [name, member] of members) addJson(leaves, child(at, name), member, depth + 1);
+    for (const [name, member] of members) addJson(leaves, childPosition(position, name), member, depth + 1);
   }
 }
 
@@ -248,13 +271,15 @@ function parseTimeArray(array: readonly unknown[]): string | null {
     [0, 59],
     [0, 999_999_999],
   ] as const;
-  if (array.length < 3 || array.length === 4 || array.length > ranges.length) return null;
+  const isDate = array.length === 3;
+  const isDateAndTime = array.length >= 5 && array.length <= ranges.length;
+  if (!isDate && !isDateAndTime) return null;
   const numbers = array.map(parseMarkedNumber);
-  const fits = ranges.every(([min, max], index) => {
+  const isInRange = ranges.every(([min, max], index) => {
     const number = numbers[index] ?? min;
     return Number.isInteger(number) && number >= min && number <= max;
   });
-  if (!fits) return null;
+  if (!isInRange) return null;
   const [year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0, nanos = 0] = numbers;
   return new Date(Date.UTC(year, month - 1, day, hour, minute, second, nanos / 1e6)).toISOString();
 }
@@ -262,7 +287,9 @@ function parseTimeArray(array: readonly unknown[]): string | null {
 /** Parses a Protobuf `Timestamp`, or a Java `Instant` serialized as a bean. */
 function parseTimeObject(object: object): string | null {
   const { seconds, epochSecond, nanos, nano, ...others } = object as Record<string, unknown>;
-  const whole = parseMarkedNumber(seconds ?? epochSecond);
-  if (!(whole >= 1e9 && whole < 1e10) || Object.keys(others).length > 0) return null;
-  return new Date(whole * 1000 + ((parseMarkedNumber(nanos ?? nano) / 1e6) % 1000 || 0)).toISOString();
+  const unixSeconds = parseMarkedNumber(seconds ?? epochSecond);
+  const hasTenDigits = unixSeconds >= 1e9 && unixSeconds < 1e10;
+  if (!hasTenDigits || Object.keys(others).length > 0) return null;
+  const millis = (parseMarkedNumber(nanos ?? nano) / 1e6) % 1000 || 0;
+  return new Date(unixSeconds * 1000 + millis).toISOString();
 }

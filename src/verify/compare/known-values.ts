@@ -5,6 +5,9 @@ import { parseEpoch, scanTokens } from './scan.js';
 import type { Seed } from './seed.js';
 
 export const DAY = 86_400_000;
+const MINUTE = 60_000;
+/** A generated value may equal a shorter seed value by chance. */
+const MIN_SEED_VALUE_LENGTH = 6;
 
 /** One record, request or command of the input. */
 export interface InputMessage {
@@ -24,17 +27,19 @@ export const isTrivialValue = (text: string | null): boolean =>
  * Returns an input's payload and envelope. For a command, only the arguments and variables in the service file are
  * known.
  */
-function extractTexts(input: Input): [content: string | null, envelope: (readonly [string, string | null])[]] {
-  if (input.kind === 'send') return [input.value, [['key', input.key], ...input.headers]];
-  if (input.kind === 'http') return [input.body, [['', input.path], ...Object.entries(input.headers)]];
-  const words = input.run.replace(/\$\{[^}]*\}/g, ' ').match(/[\p{L}\d][\p{L}\d_.:@-]*/gu) ?? [];
-  return [JSON.stringify(words.slice(1)), Object.entries(input.env)];
+function extractTexts(input: Input): { content: string | null; envelope: (readonly [string, string | null])[] } {
+  if (input.kind === 'send') return { content: input.value, envelope: [['key', input.key], ...input.headers] };
+  if (input.kind === 'http')
+    return { content: input.body, envelope: [['', input.path], ...Object.entries(input.headers)] };
+  const withoutVariables = input.run.replace(/\$\{[^}]*\}/g, ' ');
+  const [, ...args] = withoutVariables.match(/[\p{L}\d][\p{L}\d_.:@-]*/gu) ?? [];
+  return { content: JSON.stringify(args), envelope: Object.entries(input.env) };
 }
 
 function parseInputs(input: readonly Input[]): InputMessage[] {
   const texts = input.map((item) => JSON.stringify({ ...item, repeat: undefined }));
   return input.map((item, index) => {
-    const [content, envelope] = extractTexts(item);
+    const { content, envelope } = extractTexts(item);
     return {
       content: flattenValue('', content),
       envelope: envelope.flatMap(([name, text]) => flattenValue(name, text)),
@@ -53,9 +58,9 @@ export class KnownValues {
   private readonly input = new Set<string>();
   private readonly inputByName = new Set<string>();
   private readonly answers = new Set<string | null>();
-  private readonly seeded = new Set<string>();
+  private readonly seedValues = new Set<string>();
   private readonly instants = new Set<number>();
-  private readonly seconds = new Set([0]);
+  private readonly offsetsInMinute = new Set([0]);
 
   constructor(input: readonly Input[], answers: readonly string[], seed: Seed, now: number) {
     this.messages = parseInputs(input);
@@ -66,9 +71,9 @@ export class KnownValues {
       }),
     );
     const leaves = this.messages.flatMap(({ content, envelope }) => [...content, ...envelope]);
-    const answered = answers.flatMap((answer) => flattenText('', answer));
-    for (const { text } of answered) this.answers.add(text);
-    for (const { name, text } of [...leaves, ...answered]) {
+    const responseLeaves = answers.flatMap((answer) => flattenText('', answer));
+    for (const { text } of responseLeaves) this.answers.add(text);
+    for (const { name, text } of [...leaves, ...responseLeaves]) {
       if (text === null) continue;
       this.inputByName.add(`${splitName(name).join('')} ${trimFractionZeros(text)}`);
       this.input.add(trimFractionZeros(text));
@@ -84,20 +89,20 @@ export class KnownValues {
     for (let copy = Math.max(0, ...input.map(repeatCount)); copy > 0; copy--) this.input.add(counterUuid(copy));
     for (const table of seed.tables.values()) {
       for (const text of new Set(table.rows.flat())) {
-        if (text === null || text.length < 6) continue;
-        this.seeded.add(text);
+        if (text === null || text.length < MIN_SEED_VALUE_LENGTH) continue;
+        this.seedValues.add(text);
         for (const token of scanTokens(text)) {
-          if (token.kind === 'id') this.seeded.add(token.id);
+          if (token.kind === 'id') this.seedValues.add(token.id);
           // Skip recent times: they come from `now()` in a seed row, and two runs may share one by chance.
           if (token.kind === 'time' && Math.abs(token.instant - now) > DAY) this.instants.add(token.instant);
         }
       }
     }
-    for (const instant of this.instants) this.seconds.add(instant % 60_000);
+    for (const instant of this.instants) this.offsetsInMinute.add(instant % MINUTE);
   }
 
   has(text: string): boolean {
-    return this.isInput(text) || this.seeded.has(text);
+    return this.isInput(text) || this.seedValues.has(text);
   }
 
   isInput(text: string): boolean {
@@ -126,7 +131,7 @@ export class KnownValues {
 
   /** Whether the time is a whole number of minutes away from a known time or from midnight. */
   isMinuteAligned(instant: number): boolean {
-    return this.seconds.has(instant % 60_000);
+    return this.offsetsInMinute.has(instant % MINUTE);
   }
 
   hasInstant(instant: number): boolean {

@@ -7,7 +7,7 @@ interface Node {
   /** Two nodes have the same color at index n if their neighborhoods match up to n hops along shared ids. */
   readonly colors: number[];
   /** The number of ids in the fact other than its primary key. Records and calls count one more. */
-  readonly dependence: number;
+  readonly referenceCount: number;
   partner: Node | null;
 }
 
@@ -38,14 +38,13 @@ const MAX_TRIES = 64;
 export function matchFacts(expected: readonly Fact[], found: readonly Fact[]): Matching {
   const graphs = [buildGraph(expected), buildGraph(found)] as const;
   const depth = refineColors(graphs);
-  const matcher = new Matcher(graphs, depth);
+  const matcher = new Matcher(...graphs, depth);
   for (let level = depth; level >= 0; level--) matcher.pairAt(level);
   const [left, right] = graphs;
   const unpaired = ({ nodes }: Graph) => nodes.filter(({ partner }) => partner === null).map(({ fact }) => fact);
   // If colors cannot distinguish some facts, an unlucky choice of the first pair must not count as a difference.
-  const isAlike = isSameMultiset(
-    ...(graphs.map(({ nodes }) => nodes.map(({ colors }) => colors[depth] ?? 0)) as [number[], number[]]),
-  );
+  const finalColors = ({ nodes }: Graph) => nodes.map(({ colors }) => colors[depth] ?? 0);
+  const isAlike = isSameMultiset(finalColors(left), finalColors(right));
   return {
     pairs: left.nodes.flatMap(({ fact, partner }) => (partner === null ? [] : [[fact, partner.fact] as const])),
     missing: isAlike ? [] : unpaired(left),
@@ -62,7 +61,7 @@ function buildGraph(facts: readonly Fact[]): Graph {
         fact,
         ids: fact.cells.flatMap(cellIds),
         colors: [],
-        dependence:
+        referenceCount:
           fact.cells.filter(({ leaf }) => !leaf.column?.isKey).flatMap(cellIds).length +
           Number(fact.entry.table === null),
         partner: null,
@@ -80,28 +79,28 @@ function refineColors(graphs: readonly Graph[]): number {
     if (!palette.has(text)) palette.set(text, palette.size);
     return palette.get(text) ?? 0;
   };
-  const paint = (textsOf: (graph: Graph) => (node: Node) => string): number => {
+  const addColor = (createLabeler: (graph: Graph) => (node: Node) => string): number => {
     palette.clear();
     for (const graph of graphs) {
-      const textOf = textsOf(graph);
-      for (const node of graph.nodes) node.colors.push(colorFor(textOf(node)));
+      const labelNode = createLabeler(graph);
+      for (const node of graph.nodes) node.colors.push(colorFor(labelNode(node)));
     }
     return new Set(graphs.flatMap(({ nodes }) => nodes.map(({ colors }) => colors.at(-1)))).size;
   };
-  let count = paint(() => (node) => normalizeFact(node.fact));
+  let colorCount = addColor(() => (node) => normalizeFact(node.fact));
   let rounds = 0;
-  for (let previous = 0; count > previous && rounds < MAX_ROUNDS; rounds++) {
-    previous = count;
-    count = paint(({ nodes }) => {
-      const uses = new Map<string, string[]>();
+  for (let previousCount = 0; colorCount > previousCount && rounds < MAX_ROUNDS; rounds++) {
+    previousCount = colorCount;
+    colorCount = addColor(({ nodes }) => {
+      const usesById = new Map<string, string[]>();
       for (const { ids, colors } of nodes)
-        for (const [index, id] of ids.entries()) addTo(uses, id, `${colors.at(-1)}.${index}`);
-      const colorById = new Map([...uses].map(([id, idUses]) => [id, colorFor(`id ${idUses.sort()}`)]));
+        for (const [index, id] of ids.entries()) addTo(usesById, id, `${colors.at(-1)}.${index}`);
+      const colorById = new Map([...usesById].map(([id, idUses]) => [id, colorFor(`id ${idUses.sort()}`)]));
       return ({ ids, colors }) => `${colors.at(-1)} ${ids.map((id) => colorById.get(id))}`;
     });
   }
   // Two events with swapped ids look correct locally, but they merge two connected components into one.
-  paint((graph) => {
+  addColor((graph) => {
     const sizes = componentSizes(graph);
     return (node) => `${node.colors.at(-1)} ${sizes.get(node)}`;
   });
@@ -110,14 +109,14 @@ function refineColors(graphs: readonly Graph[]): number {
 
 function componentSizes({ nodes, byId }: Graph): Map<Node, number> {
   const sizes = new Map<Node, number>();
-  const followed = new Set<string>();
+  const visitedIds = new Set<string>();
   for (const start of nodes) {
     if (sizes.has(start)) continue;
     const component = new Set([start]);
     for (const { ids } of component) {
       for (const id of ids) {
-        if (!followed.has(id)) for (const node of byId.get(id) ?? []) component.add(node);
-        followed.add(id);
+        if (!visitedIds.has(id)) for (const node of byId.get(id) ?? []) component.add(node);
+        visitedIds.add(id);
       }
     }
     for (const node of component) sizes.set(node, component.size);
@@ -129,20 +128,21 @@ class Matcher {
   readonly forward = new Map<string, string>();
   private readonly backward = new Map<string, string>();
   /** Mapped ids whose remaining facts are not paired yet. */
-  private readonly pending: string[] = [];
+  private readonly pendingIds: string[] = [];
 
   constructor(
-    private readonly graphs: readonly [Graph, Graph],
+    private readonly expected: Graph,
+    private readonly found: Graph,
     private readonly depth: number,
   ) {}
 
   pairAt(level: number): void {
-    this.pairAmong(this.graphs[0].nodes, this.graphs[1].nodes, level, () => {
-      for (let id = this.pending.pop(); id !== undefined; id = this.pending.pop()) {
-        const left = this.graphs[0].byId.get(id) ?? [];
-        const right = this.graphs[1].byId.get(this.forward.get(id) ?? '') ?? [];
+    this.pairAmong(this.expected.nodes, this.found.nodes, level, () => {
+      for (let id = this.pendingIds.pop(); id !== undefined; id = this.pendingIds.pop()) {
+        const left = this.expected.byId.get(id) ?? [];
+        const right = this.found.byId.get(this.forward.get(id) ?? '') ?? [];
         // If many similar facts share this id, they are distinguished later by their other ids.
-        for (let pendingId = this.depth; pendingId >= 0; pendingId--) this.pairAmong(left, right, pendingId, null);
+        for (let colorLevel = this.depth; colorLevel >= 0; colorLevel--) this.pairAmong(left, right, colorLevel, null);
       }
     });
   }
@@ -151,7 +151,12 @@ class Matcher {
    * Pairs nodes of the same color. Without `follow`, it pairs only facts that have a single candidate or introduce no
    * new id.
    */
-  private pairAmong(left: readonly Node[], right: readonly Node[], level: number, follow: (() => void) | null): void {
+  private pairAmong(
+    left: readonly Node[],
+    right: readonly Node[],
+    level: number,
+    followIds: (() => void) | null,
+  ): void {
     const groupByColor = (nodes: readonly Node[]) =>
       groupBy(
         nodes.filter(({ partner }) => partner === null),
@@ -162,51 +167,51 @@ class Matcher {
     const candidateCount = (nodes: readonly Node[]) =>
       nodes.length + (rightByColor.get(nodes[0]?.colors[level])?.length ?? 0);
     // Pair parent rows first, because child rows often have too little data to be distinguished on their own.
-    const pairingRank = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.dependence ?? 0) : 0);
+    const pairingRank = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.referenceCount ?? 0) : 0);
     const classes = [...groupByColor(left).values()].sort(
       (one, other) => pairingRank(one) - pairingRank(other) || candidateCount(one) - candidateCount(other),
     );
     for (const nodes of classes) {
       const candidates = rightByColor.get(nodes[0]?.colors[level]) ?? [];
-      const isUnambiguous = follow !== null || candidateCount(nodes) === 2;
-      let first = 0;
-      if (level === 0 && follow !== null && nodes.length * candidates.length <= MAX_TRIES)
-        this.pairClosest(nodes, candidates, follow);
+      const isUnambiguous = followIds !== null || candidateCount(nodes) === 2;
+      let firstUnpaired = 0;
+      if (level === 0 && followIds !== null && nodes.length * candidates.length <= MAX_TRIES)
+        this.pairClosest(nodes, candidates, followIds);
       for (const node of nodes) {
         if (node.partner !== null || !(isUnambiguous || node.ids.every((id) => this.forward.has(id)))) continue;
-        while (candidates[first]?.partner) first++;
+        while (candidates[firstUnpaired]?.partner) firstUnpaired++;
         const other =
           this.findByMappedId(node, level) ??
-          candidates.slice(first, first + MAX_TRIES).find((candidate) => this.canPair(node, candidate));
+          candidates.slice(firstUnpaired, firstUnpaired + MAX_TRIES).find((candidate) => this.canPair(node, candidate));
         if (other === undefined) continue;
         this.pair(node, other);
-        follow?.();
+        followIds?.();
       }
     }
   }
 
   /** Pairs the facts whose neighbors differ least. */
-  private pairClosest(nodes: readonly Node[], candidates: readonly Node[], follow: () => void): void {
+  private pairClosest(nodes: readonly Node[], candidates: readonly Node[], followIds: () => void): void {
     const neighborColors = ({ ids }: Node, { byId }: Graph) =>
       ids.flatMap((id) => (byId.get(id) ?? []).slice(0, MAX_TRIES).map(({ colors }) => colors[0] ?? 0));
     const pairs = nodes.flatMap((node) =>
       candidates.map((other) => {
         const counts = new Map<number, number>();
-        for (const shape of neighborColors(node, this.graphs[0])) counts.set(shape, (counts.get(shape) ?? 0) + 1);
-        for (const shape of neighborColors(other, this.graphs[1])) counts.set(shape, (counts.get(shape) ?? 0) - 1);
+        for (const color of neighborColors(node, this.expected)) counts.set(color, (counts.get(color) ?? 0) + 1);
+        for (const color of neighborColors(other, this.found)) counts.set(color, (counts.get(color) ?? 0) - 1);
         return { node, other, distance: [...counts.values()].reduce((sum, count) => sum + Math.abs(count), 0) };
       }),
     );
     for (const { node, other } of pairs.sort((one, another) => one.distance - another.distance)) {
       if (node.partner !== null || !this.canPair(node, other)) continue;
       this.pair(node, other);
-      follow();
+      followIds();
     }
   }
 
   private findByMappedId(node: Node, level: number): Node | undefined {
     for (const id of node.ids) {
-      const others = this.graphs[1].byId.get(this.forward.get(id) ?? '') ?? [];
+      const others = this.found.byId.get(this.forward.get(id) ?? '') ?? [];
       if (others.length > MAX_TRIES) continue;
       const other = others.find(
         (candidate) => candidate.colors[level] === node.colors[level] && this.canPair(node, candidate),
@@ -218,16 +223,16 @@ class Matcher {
 
   private canPair(node: Node, other: Node): boolean {
     if (other.partner !== null) return false;
-    const there = new Map<string, string>();
-    const back = new Map<string, string>();
+    const newForward = new Map<string, string>();
+    const newBackward = new Map<string, string>();
     return node.ids.every((id, index) => {
-      const rightByColor = other.ids[index] ?? '';
-      const isFree =
-        (this.forward.get(id) ?? there.get(id) ?? rightByColor) === rightByColor &&
-        (this.backward.get(rightByColor) ?? back.get(rightByColor) ?? id) === id;
-      there.set(id, rightByColor);
-      back.set(rightByColor, id);
-      return isFree;
+      const otherId = other.ids[index] ?? '';
+      const isConsistent =
+        (this.forward.get(id) ?? newForward.get(id) ?? otherId) === otherId &&
+        (this.backward.get(otherId) ?? newBackward.get(otherId) ?? id) === id;
+      newForward.set(id, otherId);
+      newBackward.set(otherId, id);
+      return isConsistent;
     });
   }
 
@@ -238,7 +243,7 @@ class Matcher {
       if (this.forward.has(id)) continue;
       this.forward.set(id, other.ids[index] ?? '');
       this.backward.set(other.ids[index] ?? '', id);
-      this.pending.push(id);
+      this.pendingIds.push(id);
     }
   }
 }

@@ -26,43 +26,48 @@ const MAX_TRIES = 50;
 
 /** Converts unpaired facts to mismatches. Changed items are recognized first by primary key, then by similarity. */
 export function findMismatches({ pairs, missing, extra, renames }: Matching, expected: readonly Fact[]): Mismatch[] {
-  const mismatches: Mismatch[] = pairs.flatMap(([ours, theirs]) =>
-    Array.from({ length: ours.copies - theirs.copies }, () => ({ kind: 'missing', fact: ours }) as const),
+  const mismatches: Mismatch[] = pairs.flatMap(([expectedFact, foundFact]) =>
+    Array.from(
+      { length: expectedFact.copies - foundFact.copies },
+      () => ({ kind: 'missing', fact: expectedFact }) as const,
+    ),
   );
   if (missing.length === 0 && extra.length === 0) return mismatches;
-  const taken = new Set(renames.values());
-  const isSameCell = (ours: Cell, theirs: Cell): boolean => {
-    const ids = cellIds(theirs);
+  const mappedFoundIds = new Set(renames.values());
+  const isSameCell = (expectedCell: Cell, foundCell: Cell): boolean => {
+    const ids = cellIds(foundCell);
     const isRenamed = (id: string, index: number) =>
-      renames.has(id) ? renames.get(id) === ids[index] : !taken.has(ids[index] ?? '');
-    return normalizeCell(ours) === normalizeCell(theirs) && cellIds(ours).every(isRenamed);
+      renames.has(id) ? renames.get(id) === ids[index] : !mappedFoundIds.has(ids[index] ?? '');
+    return normalizeCell(expectedCell) === normalizeCell(foundCell) && cellIds(expectedCell).every(isRenamed);
   };
   const unpaired = new Set(extra);
-  const byKey = groupBy(unpaired, (fact) => primaryKey(fact, (id) => (taken.has(id) ? id : undefined)));
+  const byKey = groupBy(unpaired, (fact) => primaryKey(fact, (id) => (mappedFoundIds.has(id) ? id : undefined)));
   const byPlace = groupBy(unpaired, ({ entry }) => placeKey(entry.place));
-  const pairUp = (ours: Fact, theirs: Fact | undefined): boolean => {
-    if (theirs === undefined || !unpaired.delete(theirs)) return false;
-    const changes = findChangedFields(ours, theirs, isSameCell);
+  const pairAsChanged = (expectedFact: Fact, foundFact: Fact | undefined): boolean => {
+    if (foundFact === undefined || !unpaired.delete(foundFact)) return false;
+    const changes = findChangedFields(expectedFact, foundFact, isSameCell);
     // If all cells look equal, the facts differ in which ids they share with other facts, so report the cells with ids.
-    const all = changes.length > 0 ? changes : findChangedFields(ours, theirs, (cell) => cellIds(cell).length === 0);
-    mismatches.push({ kind: 'changed', fact: theirs, expected: ours, changes: all });
+    const reportedChanges =
+      changes.length > 0 ? changes : findChangedFields(expectedFact, foundFact, (cell) => cellIds(cell).length === 0);
+    mismatches.push({ kind: 'changed', fact: foundFact, expected: expectedFact, changes: reportedChanges });
     return true;
   };
-  const keyless = missing.filter((ours) => {
-    const key = primaryKey(ours, (id) => renames.get(id));
-    return key === null || !pairUp(ours, byKey.get(key)?.pop());
+  const unmatchedByKey = missing.filter((expectedFact) => {
+    const key = primaryKey(expectedFact, (id) => renames.get(id));
+    return key === null || !pairAsChanged(expectedFact, byKey.get(key)?.pop());
   });
-  for (const ours of keyless) {
-    const candidates = byPlace.get(placeKey(ours.entry.place)) ?? [];
+  for (const expectedFact of unmatchedByKey) {
+    const candidates = byPlace.get(placeKey(expectedFact.entry.place)) ?? [];
     while (candidates.length > 0 && !unpaired.has(candidates.at(-1) as Fact)) candidates.pop();
+    const maxChanges = Math.max(1, expectedFact.entry.leaves.length / 2);
     const [best] = candidates
       .slice(-MAX_TRIES)
-      .filter((theirs) => unpaired.has(theirs))
-      .map((theirs) => ({ theirs, changes: findChangedFields(ours, theirs, isSameCell) }))
-      .filter(({ changes }) => changes.length <= Math.max(1, ours.entry.leaves.length / 2) && !changes.some(isOtherKey))
+      .filter((foundFact) => unpaired.has(foundFact))
+      .map((foundFact) => ({ foundFact, changes: findChangedFields(expectedFact, foundFact, isSameCell) }))
+      .filter(({ changes }) => changes.length <= maxChanges && !changes.some(isKeyChange))
       .sort((one, other) => one.changes.length - other.changes.length);
-    if (!pairUp(ours, best?.theirs))
-      for (let copy = 0; copy < ours.copies; copy++) mismatches.push({ kind: 'missing', fact: ours });
+    if (!pairAsChanged(expectedFact, best?.foundFact))
+      for (let copy = 0; copy < expectedFact.copies; copy++) mismatches.push({ kind: 'missing', fact: expectedFact });
   }
   const shapes = new Set(expected.map(normalizeFact));
   for (const fact of unpaired) mismatches.push({ kind: 'extra', fact, isCopy: shapes.has(normalizeFact(fact)) });
@@ -92,7 +97,7 @@ export function asChangedDuplicate(
   return closest && changes?.length ? { kind: 'changed', fact, expected: closest.expected, changes } : mismatch;
 }
 
-const isOtherKey = ({ expected, found }: ChangedField): boolean =>
+const isKeyChange = ({ expected, found }: ChangedField): boolean =>
   Boolean(expected?.leaf.column?.isKey) &&
   expected !== undefined &&
   found !== undefined &&
@@ -109,9 +114,13 @@ function primaryKey({ entry, cells }: Fact, rename: (id: string) => string | und
   return JSON.stringify([entry.place.name, keys.map(normalizeCell), ids]);
 }
 
-function findChangedFields(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) => boolean): ChangedField[] {
-  const left = groupBy(ours.cells, ({ leaf }) => leaf.path);
-  const right = groupBy(theirs.cells, ({ leaf }) => leaf.path);
+function findChangedFields(
+  expectedFact: Fact,
+  foundFact: Fact,
+  isSame: (expected: Cell, found: Cell) => boolean,
+): ChangedField[] {
+  const left = groupBy(expectedFact.cells, ({ leaf }) => leaf.path);
+  const right = groupBy(foundFact.cells, ({ leaf }) => leaf.path);
   return [...new Set([...left.keys(), ...right.keys()])].flatMap((path) => {
     const expectedCells = left.get(path) ?? [];
     const foundCells = right.get(path) ?? [];
@@ -127,15 +136,13 @@ function findChangedFields(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs
 export function mapIdsToFound({ pairs }: Matching): Map<string, string> {
   const idsOf = ({ cells }: Fact) => cells.flatMap(({ parts }) => parts.filter(({ id }) => id !== null));
   return new Map(
-    pairs.toReversed().flatMap(([ours, theirs]) => {
-      const texts = idsOf(theirs);
-      return idsOf(ours).map(
-        ({ id, text }, index) =>
-          [
-            id ?? '',
-            (texts[index]?.kind === 'sequence' ? texts[index].text.replace(/^0+/, '') : texts[index]?.text) ?? text,
-          ] as const,
-      );
+    pairs.toReversed().flatMap(([expectedFact, foundFact]) => {
+      const foundParts = idsOf(foundFact);
+      return idsOf(expectedFact).map(({ id, text }, index) => {
+        const counterpart = foundParts[index];
+        const foundText = counterpart?.kind === 'sequence' ? counterpart.text.replace(/^0+/, '') : counterpart?.text;
+        return [id ?? '', foundText ?? text] as const;
+      });
     }),
   );
 }
@@ -157,11 +164,15 @@ export function toDifference(
 }
 
 function identifyingFields({ cells }: Fact, changes: readonly ChangedField[]): Item {
-  const same = cells.filter((cell) => cell.leaf.text !== null && !changes.some(({ found }) => found === cell));
+  const unchangedCells = cells.filter(
+    (cell) => cell.leaf.text !== null && !changes.some(({ found }) => found === cell),
+  );
   const choices = [
     cells.filter(({ leaf }) => leaf.column?.isKey),
-    same.filter((cell) => ['request', 'key'].includes(cell.leaf.field) || cellIds(cell).length > 0).slice(0, 2),
-    same.slice(0, 1),
+    unchangedCells
+      .filter((cell) => ['request', 'key'].includes(cell.leaf.field) || cellIds(cell).length > 0)
+      .slice(0, 2),
+    unchangedCells.slice(0, 1),
   ];
   return (choices.find(({ length }) => length > 0) ?? []).map(({ leaf }) => [leaf.path, leaf.text]);
 }

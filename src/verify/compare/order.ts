@@ -11,9 +11,8 @@ export function findReorderings(expected: readonly Fact[], found: readonly Fact[
   const partners = new Map(pairs);
   const positions = new Map(found.map((fact, at) => [fact, at]));
   const positionOf = (fact: Fact) => positions.get(partners.get(fact) ?? fact) ?? -1;
-  const keyOf = ({ entry }: Fact) => (entry.place.kind === 'topic' ? (entry.item[0]?.[1] ?? null) : null);
-  const keyed = expected.filter((fact) => keyOf(fact) !== null && partners.has(fact));
-  return [...groupBy(keyed, (fact) => `${fact.entry.place.name} ${keyOf(fact)}`).values()].flatMap(
+  const keyed = expected.filter((fact) => recordKey(fact) !== null && partners.has(fact));
+  return [...groupBy(keyed, (fact) => `${fact.entry.place.name} ${recordKey(fact)}`).values()].flatMap(
     (expectedOrder): Difference[] => {
       // Events that differ only in generated ids may have been paired either way, so compare their normalized content.
       const actualOrder = expectedOrder.toSorted((one, other) => positionOf(one) - positionOf(other));
@@ -26,4 +25,10 @@ export function findReorderings(expected: readonly Fact[], found: readonly Fact[
       return [{ place: early.place, kind: 'early', item: early.item, before: late.item, count }];
     },
   );
+}
+
+function recordKey({ entry }: Fact): string | null {
+  if (entry.place.kind !== 'topic') return null;
+  const [, key = null] = entry.item.find(([field]) => field === 'key') ?? [];
+  return key;
 }

@@ -40,33 +40,35 @@ export function scanTokens(text: string): Token[] {
   PATTERN.lastIndex = 0;
   for (let match = PATTERN.exec(text); match !== null; match = PATTERN.exec(text)) {
     if (match.index > end) tokens.push({ kind: 'text', text: text.slice(end, match.index) });
-    tokens.push(toToken(FORMAT_NAMES[match.indexOf(match[0], 1) - 1], match[0]));
+    // Each format has one capture group, and groups are numbered from 1.
+    const matchedGroup = match.indexOf(match[0], 1);
+    tokens.push(toToken(FORMAT_NAMES[matchedGroup - 1], match[0]));
     end = match.index + match[0].length;
   }
   if (end < text.length) tokens.push({ kind: 'text', text: text.slice(end) });
   return tokens;
 }
 
-function toToken(form: keyof typeof FORMATS | undefined, text: string): Token {
-  if (form === 'digits') return { kind: 'digits', text };
-  if (form === 'uuid' || form === 'hex' || form === 'token') {
+function toToken(format: keyof typeof FORMATS | undefined, text: string): Token {
+  if (format === 'digits') return { kind: 'digits', text };
+  if (format === 'uuid' || format === 'hex' || format === 'token') {
     return { kind: 'id', text, id: normalizeId(text) };
   }
-  if (form === 'clock') return { kind: 'time', text, instant: Number.NaN, isDate: false };
-  const [date, clock] = form === 'compact' ? splitCompact(text) : [parseDate(form, text), parseTimeOfDay(text)];
+  if (format === 'clock') return { kind: 'time', text, instant: Number.NaN, isDate: false };
+  const dateTime = format === 'compact' ? compactToIso(text) : text;
+  const date = parseDate(format === 'compact' ? 'iso' : format, dateTime);
+  const clock = parseTimeOfDay(dateTime);
   const time = clock?.time ?? 0;
   return { kind: 'time', text, instant: date + time - (clock?.offset ?? 0), isDate: time === 0 };
 }
 
-function splitCompact(text: string): [number, { time: number; offset: number } | null] {
-  const iso = text.replace(/(....)(..)(..).(..)(..)(..)/, '$1-$2-$3 $4:$5:$6');
-  return [parseDate('iso', iso), parseTimeOfDay(iso)];
-}
+/** Converts `20261003T090005` to `2026-10-03 09:00:05`. */
+const compactToIso = (text: string): string => text.replace(/(....)(..)(..).(..)(..)(..)/, '$1-$2-$3 $4:$5:$6');
 
-function parseDate(form: string | undefined, text: string): number {
+function parseDate(format: string | undefined, text: string): number {
   const [first = 0, second = 0, third = 0] = (text.match(/\d+/g) ?? []).map(Number);
-  if (form === 'iso') return Date.UTC(first, second - 1, third);
-  if (form === 'local') {
+  if (format === 'iso') return Date.UTC(first, second - 1, third);
+  if (format === 'local') {
     const isMonthFirst = second > 12 || (text.includes('/') && first <= 12);
     return isMonthFirst ? Date.UTC(third, first - 1, second) : Date.UTC(third, second - 1, first);
   }
@@ -77,14 +79,19 @@ function parseDate(form: string | undefined, text: string): number {
 function parseTimeOfDay(text: string): { time: number; offset: number } | null {
   const match = /(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?:\s([AP])M)?(?: ?([+-])(\d\d):?(\d\d)?)?/.exec(text);
   if (match === null) return null;
-  const [, hour, minute, second = 0, fraction = '', half, sign, zoneHour = 0, zoneMinute = 0] = match;
-  const afternoonHours = half === 'P' ? 12 : 0;
-  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + afternoonHours;
+  const [, hour, minute, second = 0, fraction = '', meridiem, sign, zoneHour = 0, zoneMinute = 0] = match;
+  const afternoonHours = meridiem === 'P' ? 12 : 0;
+  const hours = meridiem === undefined ? Number(hour) : (Number(hour) % 12) + afternoonHours;
   return {
     time: ((hours * 60 + Number(minute)) * 60 + Number(second)) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3)),
     offset: (sign === '-' ? -1 : 1) * (Number(zoneHour) * 60 + Number(zoneMinute)) * 60_000,
   };
 }
+
+/** Seconds, milliseconds, microseconds and nanoseconds. */
+const UNITS_PER_MILLISECOND = [1e-3, 1, 1e3, 1e6];
+/** Whether the Unix time lies between the years 2001 and 2096. */
+const isPlausibleTime = (millis: number): boolean => millis >= 1e12 && millis < 4e12;
 
 /**
  * Interprets a number as Unix time in seconds, milliseconds, microseconds or nanoseconds. Returns milliseconds, or null
@@ -92,6 +99,6 @@ function parseTimeOfDay(text: string): { time: number; offset: number } | null {
  */
 export function parseEpoch(digits: string): number | null {
   const number = Number(digits);
-  const unit = [1e-3, 1, 1e3, 1e6].find((unit) => number / unit >= 1e12 && number / unit < 4e12);
+  const unit = UNITS_PER_MILLISECOND.find((unit) => isPlausibleTime(number / unit));
   return unit === undefined ? null : Math.floor(number / unit);
 }

@@ -2,6 +2,9 @@ import type { State, Table } from '../model/state.js';
 import { callEntry, type Entry, type Row, recordEntry, rowEntry } from './entries.js';
 import { mayBeIdempotencyKey } from './roles/libraries.js';
 
+/** How many rows `diffRows` looks ahead for a match before it treats a row as moved or new. */
+const LOOKAHEAD = 8;
+
 /** How a table differs from the seed. `removed` maps each serialized row to its count. */
 interface Delta {
   readonly added: readonly Row[];
@@ -44,20 +47,20 @@ export class Seed {
   }
 
   /** Returns the entries in `state`, excluding seed rows that are unchanged both there and in all of `others`. */
-  entries(state: State, others: readonly State[], isWanted: (table: Table) => boolean): Entry[] {
+  entries(state: State, isWanted: (table: Table) => boolean, others: readonly State[] = []): Entry[] {
     const rows = state.tables.filter(isWanted).flatMap((table) => {
       const tableDelta = this.delta(table);
       const removedElsewhere = new Map<string, number>();
       for (const other of others) {
-        const theirs = other.tables.find(({ name }) => name === table.name) ?? { ...table, rows: [] };
-        for (const [text, count] of this.delta(theirs).removed) {
+        const otherTable = other.tables.find(({ name }) => name === table.name) ?? { ...table, rows: [] };
+        for (const [text, count] of this.delta(otherTable).removed) {
           removedElsewhere.set(text, Math.max(count, removedElsewhere.get(text) ?? 0));
         }
       }
-      const kept = [...removedElsewhere].flatMap(([text, count]) =>
+      const keptRows = [...removedElsewhere].flatMap(([text, count]) =>
         Array.from({ length: count - (tableDelta.removed.get(text) ?? 0) }, (): Row => JSON.parse(text)),
       );
-      return [...kept, ...tableDelta.added].map((row) => rowEntry(table, row));
+      return [...keptRows, ...tableDelta.added].map((row) => rowEntry(table, row));
     });
     return [
       ...rows,
@@ -92,17 +95,17 @@ export function diffRows(old: readonly Row[], rows: readonly Row[]): Delta {
   const removed = new Map<string, number>();
   const markRemoved = (row: Row) => removed.set(serializeRow(row), (removed.get(serializeRow(row)) ?? 0) + 1);
   const unmatched: Row[] = [];
-  let next = 0;
+  let oldIndex = 0;
   for (const row of rows) {
     let skipped = 0;
-    while (skipped < 8 && !isSameRow(row, old[next + skipped])) skipped++;
-    if (skipped === 8) unmatched.push(row);
+    while (skipped < LOOKAHEAD && !isSameRow(row, old[oldIndex + skipped])) skipped++;
+    if (skipped === LOOKAHEAD) unmatched.push(row);
     else {
-      if (skipped > 0) old.slice(next, next + skipped).forEach(markRemoved);
-      next += skipped + 1;
+      if (skipped > 0) old.slice(oldIndex, oldIndex + skipped).forEach(markRemoved);
+      oldIndex += skipped + 1;
     }
   }
-  old.slice(next).forEach(markRemoved);
+  old.slice(oldIndex).forEach(markRemoved);
   const added = unmatched.filter((row) => {
     const text = serializeRow(row);
     const count = removed.get(text) ?? 0;

@@ -48,13 +48,13 @@ export class StateChecker {
   private readonly seed: Seed;
   private readonly ignoredByKey = new Map<string, IgnoredItem>();
   /** The topics whose event order differs even between the baseline runs. */
-  private unordered: ReadonlySet<string> | null = null;
+  private unorderedTopics: ReadonlySet<string> | null = null;
   /**
    * The state that fingerprints are relative to: the seed or, before the baseline exists, the first state
    * fingerprinted.
    */
   private origin: Seed | null;
-  private origins = 0;
+  private originVersion = 0;
 
   constructor(options: StateCheckerOptions) {
     const { runs, input, answers, clock = Date.now } = options;
@@ -76,21 +76,28 @@ export class StateChecker {
    * heuristic.
    */
   questions(expected: State, found: State): Question[] {
-    const { comparison, advice: heuristicRoles } = this.compareStrictly(expected, found);
+    const { comparison, heuristicRoles } = this.compareStrictly(expected, found);
     if (comparison.mismatches.length === 0) return [];
     const questions = [...heuristicRoles.values()].map(({ entry, source }) => {
-      const rest = this.comparator((role) => !isHeuristic(role) || role.entry !== entry).compare(expected, found);
-      const mismatches = rest.mismatches.map((mismatch) =>
+      const withoutRole = this.comparator((role) => !isHeuristic(role) || role.entry !== entry).compare(
+        expected,
+        found,
+      );
+      const mismatches = withoutRole.mismatches.map((mismatch) =>
         asChangedDuplicate(
           mismatch,
-          rest.found,
+          withoutRole.found,
           ({ leaf }) => `${mismatch.fact.entry.place.name}.${leaf.field}` === entry,
         ),
       );
-      return { entry, isByName: source === 'name', differences: toDifferences({ ...rest, mismatches }, expected) };
+      return {
+        entry,
+        isByName: source === 'name',
+        differences: toDifferences({ ...withoutRole, mismatches }, expected),
+      };
     });
-    const needed = questions.filter(({ differences }) => differences.length > 0);
-    if (needed.length > 0) return needed;
+    const answerable = questions.filter(({ differences }) => differences.length > 0);
+    if (answerable.length > 0) return answerable;
     // Two roles hide the difference independently, so neither is the sole cause. Ask about the place itself instead.
     const differences = toDifferences(comparison, expected);
     return [...new Set(differences.flatMap(ignoreEntriesFor))].map((entry) => ({ entry, isByName: true, differences }));
@@ -98,13 +105,16 @@ export class StateChecker {
 
   /** For two otherwise equal states, returns the events that are out of order within their key. */
   reorderings(expected: State, found: State): Difference[] {
-    const between = (one: State, other: State) => {
+    const findBetween = (one: State, other: State) => {
       const comparison = this.compareLeniently(one, other);
       return findReorderings(comparison.expected, comparison.found, comparison.matching);
     };
-    const [first, second] = this.runs.map((run) => run.at(-1));
-    this.unordered ??= new Set((first && second ? between(first, second) : []).map(({ place }) => place.name));
-    return between(expected, found).filter(({ place }) => !this.unordered?.has(place.name));
+    if (this.unorderedTopics === null) {
+      const [first, second] = this.runs.map((run) => run.at(-1));
+      const baselineReorderings = first && second ? findBetween(first, second) : [];
+      this.unorderedTopics = new Set(baselineReorderings.map(({ place }) => place.name));
+    }
+    return findBetween(expected, found).filter(({ place }) => !this.unorderedTopics?.has(place.name));
   }
 
   /** Whether the tables are equal including their bookkeeping columns, so that no retry or lease can be pending. */
@@ -117,26 +127,26 @@ export class StateChecker {
   }
 
   /** Returns a hash of the state that does not depend on ignored values. */
-  fingerprint(whole: State): string {
+  fingerprint(rawState: State): string {
     const comparator = new StateComparator(this.roles, this.seed, () => true);
-    const state = comparator.withCleanedRows(whole);
+    const state = comparator.withCleanedRows(rawState);
     const isNewAndLarge = ({ name, rows }: Table) =>
       rows.length > LARGE_TABLE + 2 * (this.origin?.tables.get(name)?.rows.length ?? 0);
     if (this.origin === null || (this.runs.length === 0 && state.tables.some(isNewAndLarge))) {
       this.origin = new Seed([state]);
-      this.origins++;
+      this.originVersion++;
     }
     const counts = new Map<string, number>();
-    const add = (entries: readonly Entry[], step: number) => {
+    const countEntries = (entries: readonly Entry[], step: number) => {
       const { facts, harmless } = comparator.merge(comparator.toFacts(entries));
       for (const shape of facts.filter((fact) => !harmless.has(fact)).map(normalizeFact))
         counts.set(shape, (counts.get(shape) ?? 0) + step);
     };
-    add(this.origin.entries(state, [], comparator.isCompared), 1);
-    add(this.origin.removed(state, comparator.isCompared), -1);
+    countEntries(this.origin.entries(state, comparator.isCompared), 1);
+    countEntries(this.origin.removed(state, comparator.isCompared), -1);
     const lines = [...counts].filter(([, count]) => count !== 0).map(([shape, count]) => `${count} ${shape}`);
     return createHash('sha256')
-      .update(JSON.stringify([this.origins, lines.sort()]))
+      .update(JSON.stringify([this.originVersion, lines.sort()]))
       .digest('hex');
   }
 
@@ -150,16 +160,17 @@ export class StateChecker {
     { hasExtraInput = false } = {},
   ): Diagnosis {
     const run = this.runs.find((candidate) => candidate.includes(before));
-    const next = run?.[run.indexOf(before) + 1];
-    const changesUpTo = (after: State) =>
+    const nextCheckpoint = run?.[run.indexOf(before) + 1];
+    const placesChangedUpTo = (after: State) =>
       this.compareLeniently(before, after).mismatches.map(({ fact }) => fact.entry.place);
-    const after = next !== undefined && changesUpTo(next).length > 0 ? next : expected;
-    const touched = changesUpTo(after);
-    const entries = this.seed.entries(found, [], this.comparator(() => true).isCompared);
+    const after =
+      nextCheckpoint !== undefined && placesChangedUpTo(nextCheckpoint).length > 0 ? nextCheckpoint : expected;
+    const touched = placesChangedUpTo(after);
+    const entries = this.seed.entries(found, this.comparator(() => true).isCompared);
     // A failed request should have no effect. If it had a partial effect, compare with its full result to identify what
     // is missing.
-    const whole = before === expected ? after : expected;
-    const comparison = this.compareLeniently(whole, found);
+    const reference = before === expected ? after : expected;
+    const comparison = this.compareLeniently(reference, found);
     const mismatches = comparison.mismatches.filter(({ kind }) => !hasExtraInput || kind !== 'extra');
     return diagnose({
       ...comparison,
@@ -214,11 +225,11 @@ export class StateChecker {
       if (isHeuristic(role)) heuristicRoles.set(role.entry, role);
       return !isHeuristic(role);
     });
-    return { comparison: comparator.compare(expected, found), advice: heuristicRoles };
+    return { comparison: comparator.compare(expected, found), heuristicRoles };
   }
 
   private compareLeniently(expected: State, found: State): Comparison {
-    const { comparison, advice: heuristicRoles } = this.compareStrictly(expected, found);
+    const { comparison, heuristicRoles } = this.compareStrictly(expected, found);
     if (comparison.mismatches.length === 0 || heuristicRoles.size === 0) return comparison;
     return this.comparator(() => true).compare(expected, found);
   }
@@ -239,7 +250,8 @@ function toDifferences({ mismatches, matching, expected }: Comparison, state: St
     .flatMap(([key, group]) => {
       const table = state.tables.find(({ name }) => key === `table ${name}`);
       const count = table?.rows.length ?? (facts.get(key) ?? []).reduce((sum, { copies }) => sum + copies, 0);
-      const surplus = group.reduce((sum, { kind }) => sum + Number(kind === 'extra') - Number(kind === 'missing'), 0);
+      const countKind = (kind: 'extra' | 'missing') => group.filter((mismatch) => mismatch.kind === kind).length;
+      const surplus = countKind('extra') - countKind('missing');
       return group.map((mismatch) => toDifference(mismatch, { found: count + surplus, expected: count }, counterparts));
     })
     .sort((one, other) => comparePlaces(one.place, other.place));

@@ -12,6 +12,7 @@ export interface TimedParts {
   readonly period: Period;
 }
 
+/** A timestamp. Its distance from the unknown moment of the run when it was written is between `min` and `max`. */
 interface RelativeTime {
   readonly part: ValuePart;
   readonly instant: number;
@@ -20,14 +21,15 @@ interface RelativeTime {
 }
 
 /** A service may round a time, and a server's clock may differ a little from ours. */
-const TOLERANCE = 1500;
-const UNITS = [86_400_000, 3_600_000, 60_000];
+const TOLERANCE_MS = 1500;
+/** A day, an hour and a minute. */
+const ROUNDING_UNITS_MS = [86_400_000, 3_600_000, 60_000];
 
 function toRelativeTime(part: ValuePart, instant: number, { from, to }: Period): RelativeTime {
   // A round time may be the start of the minute, hour or day in which the run began.
-  const unit = UNITS.find((unit) => instant % unit === 0);
-  const earliest = unit === undefined ? from - TOLERANCE : from - (from % unit);
-  return { part, instant, min: instant - to - (unit === undefined ? TOLERANCE : 0), max: instant - earliest };
+  const unit = ROUNDING_UNITS_MS.find((unit) => instant % unit === 0);
+  const earliest = unit === undefined ? from - TOLERANCE_MS : from - (from % unit);
+  return { part, instant, min: instant - to - (unit === undefined ? TOLERANCE_MS : 0), max: instant - earliest };
 }
 
 /** Returns a function that labels time parts, so that matching times in a field get the same `shape`. */
@@ -45,24 +47,24 @@ function labelMatchingTimes(distances: RelativeTime[]): [ValuePart, number][] {
    * Union-find parents. Each group of overlapping distances points to an earlier group with an equal time, or to
    * itself.
    */
-  const joined: number[] = [];
-  const rootOf = (group: number): number => {
+  const parents: number[] = [];
+  const findRoot = (group: number): number => {
     let root = group;
-    while ((joined[root] ?? root) !== root) root = joined[root] ?? root;
+    while ((parents[root] ?? root) !== root) root = parents[root] ?? root;
     return root;
   };
-  const byInstant = new Map<number, number>();
-  let reach = Number.NEGATIVE_INFINITY;
+  const groupByInstant = new Map<number, number>();
+  let groupMax = Number.NEGATIVE_INFINITY;
   const groups = distances
     .sort((one, other) => one.min - other.min)
     .map(({ part, instant, min, max }) => {
-      if (min > reach) joined.push(joined.length);
-      reach = Math.max(reach, max);
-      const group = joined.length - 1;
-      const roots = [rootOf(group), rootOf(byInstant.get(instant) ?? group)];
-      joined[Math.max(...roots)] = Math.min(...roots);
-      byInstant.set(instant, group);
+      if (min > groupMax) parents.push(parents.length);
+      groupMax = Math.max(groupMax, max);
+      const group = parents.length - 1;
+      const roots = [findRoot(group), findRoot(groupByInstant.get(instant) ?? group)];
+      parents[Math.max(...roots)] = Math.min(...roots);
+      groupByInstant.set(instant, group);
       return [part, group] as const;
     });
-  return groups.map(([part, group]) => [part, rootOf(group)]);
+  return groups.map(([part, group]) => [part, findRoot(group)]);
 }

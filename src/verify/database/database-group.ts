@@ -35,8 +35,9 @@ export class DatabaseGroup {
     const members: NamedDatabase[] = [];
     for (const name of names.length > 0 ? names : [null]) members.push({ name, database: await server.create(null) });
     const group = new DatabaseGroup(server, members);
-    const repeated = perRunSetupSteps(service);
-    for (const step of service.setup) if (step.kind === 'sql' && !repeated.includes(step)) await group.runFiles(step);
+    const perRunSteps = perRunSetupSteps(service);
+    for (const step of service.setup)
+      if (step.kind === 'sql' && !perRunSteps.includes(step)) await group.runFiles(step);
     await group.#forEachDatabase(({ database }) => database.endSessions());
     return group;
   }
@@ -103,13 +104,13 @@ export class DatabaseGroup {
 
   /** Advances each sequence by an amount that is unique across all databases. */
   async shiftSequences(): Promise<Shift['sequences']> {
-    const all: Shift['sequences'][number][] = [];
+    const sequences: Shift['sequences'][number][] = [];
     for (const { name, database } of this.members) {
-      const highest = Math.max(0, ...all.map(({ steps: [step = 0] }) => step));
-      for (const sequence of await shiftSequences(database.upstream.address, highest))
-        all.push({ ...sequence, name: qualifyTable(name, sequence.name) });
+      const largestShift = Math.max(0, ...sequences.map(({ steps }) => steps[0] ?? 0));
+      for (const sequence of await shiftSequences(database.upstream.address, largestShift))
+        sequences.push({ ...sequence, name: qualifyTable(name, sequence.name) });
     }
-    return all;
+    return sequences;
   }
 
   async exposesTriggersTo(shape: string): Promise<boolean> {

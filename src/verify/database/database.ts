@@ -26,7 +26,7 @@ interface DatabaseHost {
   readonly isWatched: boolean;
   /** Runs SQL on an admin connection, outside this database. */
   adminQuery(sql: string): Promise<TypedResult>;
-  dropped(): void;
+  onDropped(): void;
 }
 
 /**
@@ -104,7 +104,7 @@ export class Database {
    */
   async watch(): Promise<void> {
     this.#isWatched = true;
-    await this.#retryWhileLocked(async () => (await this.#watchOnce()) || null);
+    await this.#retryWhileLocked(async () => ((await this.#watchOnce()) ? true : null));
   }
 
   /**
@@ -133,8 +133,8 @@ export class Database {
 
   /** Whether a statement of the service can see our triggers in the catalog. */
   async exposesTriggersTo(statement: string): Promise<boolean> {
-    const read = this.#isWatched ? triggersReadBy(statement) : null;
-    return read === 'all' || (read === 'visible' && (await this.#withConnection(hasVisibleTriggers)));
+    const readTriggers = this.#isWatched ? triggersReadBy(statement) : null;
+    return readTriggers === 'all' || (readTriggers === 'visible' && (await this.#withConnection(hasVisibleTriggers)));
   }
 
   /** Whether a session is waiting for a lock. A commit that the proxy holds is sleeping, so it does not count. */
@@ -157,7 +157,7 @@ export class Database {
     const sessions = `FROM pg_stat_activity WHERE datname = ${literal(this.name)} AND pg_has_role(usesysid, 'USAGE')`;
     await this.#retryWhileLocked(async () => {
       const { rows } = await this.host.adminQuery(`SELECT pg_terminate_backend(pid) ${sessions}`);
-      return rows.length === 0 || null;
+      return rows.length === 0 ? true : null;
     });
     await rollBackPrepared(this.upstream.address, this.name, this.host.adminQuery);
     if (!this.host.ownsServer) return;
@@ -175,7 +175,7 @@ export class Database {
     // DROP DATABASE would check for remaining sessions only every 100 ms, so this is faster.
     await this.endSessions();
     await this.host.adminQuery(`DROP DATABASE IF EXISTS ${this.name} WITH (FORCE)`);
-    this.host.dropped();
+    this.host.onDropped();
   }
 
   async #watchOnce(): Promise<boolean> {
@@ -192,11 +192,11 @@ export class Database {
 
   /** Retries `attempt` while it returns null. */
   async #retryWhileLocked<Result>(attempt: () => Promise<Result | null>, mayBeLocked?: () => boolean): Promise<Result> {
-    let since = performance.now();
-    while (performance.now() - since < lockWaitMilliseconds) {
+    let waitingSince = performance.now();
+    while (performance.now() - waitingSince < lockWaitMilliseconds) {
       const result = await attempt();
       if (result !== null) return result;
-      if (mayBeLocked?.()) since = performance.now();
+      if (mayBeLocked?.()) waitingSince = performance.now();
       await sleep(5);
     }
     throw new ServerUnavailable('locked', this.upstream.address.place);

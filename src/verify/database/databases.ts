@@ -58,25 +58,25 @@ export async function openDatabases(url: string, options: DatabasesOptions = {})
   const { ownsServer = false, run = createRunName() } = options;
   const address = readAddress(url);
   const admins = Array.from({ length: adminSessions }, () => new InternalSession(address, run));
-  const admin = () => admins.reduce((best, other) => (other.load < best.load ? other : best));
-  const adminQuery = (sql: string) => admin().use((connection) => connection.runInternal(sql));
+  const leastBusyAdmin = () => admins.reduce((best, other) => (other.load < best.load ? other : best));
+  const adminQuery = (sql: string) => leastBusyAdmin().use((connection) => connection.runInternal(sql));
   const closeAdmins = () => Promise.all(admins.map((session) => session.close()));
-  const remaining = new Set<Database>();
-  const creating = new Set<Promise<unknown>>();
+  const undroppedDatabases = new Set<Database>();
+  const pendingCreations = new Set<Promise<unknown>>();
   const rewrites = new Rewrites();
   let role: RunRole | null = null;
-  let count = 0;
+  let databaseCount = 0;
   let closing: Promise<void> | null = null;
 
   function attach(name: string, isWatched = false): Database {
-    const dropped = () => remaining.delete(database);
+    const onDropped = () => undroppedDatabases.delete(database);
     const database: Database = new Database(name, address, {
       ownsServer,
       role,
       rewrites,
       isWatched,
       adminQuery,
-      dropped,
+      onDropped,
     });
     return database;
   }
@@ -85,9 +85,9 @@ export async function openDatabases(url: string, options: DatabasesOptions = {})
     if (closing) throw new ServerUnavailable('gone', address.place);
     const files = template?.filesWithSlots;
     if (files) return create(null).then((database) => database.runFiles(files).then(() => database));
-    const name = `${run}_${++count}`;
+    const name = `${run}_${++databaseCount}`;
     const database = attach(name, template?.isWatched);
-    remaining.add(database);
+    undroppedDatabases.add(database);
     await template?.disconnect();
     // FILE_COPY is faster, but it forces checkpoints, which would slow down a shared server.
     const strategy = ownsServer ? 'FILE_COPY' : 'WAL_LOG';
@@ -99,9 +99,9 @@ export async function openDatabases(url: string, options: DatabasesOptions = {})
   }
 
   async function close(): Promise<void> {
-    await Promise.allSettled(creating);
+    await Promise.allSettled(pendingCreations);
     const drops = await Promise.allSettled(
-      [...remaining].map((database) => (ownsServer ? database.disconnect() : database.drop())),
+      [...undroppedDatabases].map((database) => (ownsServer ? database.disconnect() : database.drop())),
     );
     if (role) drops.push(...(await Promise.allSettled([adminQuery(dropRunRole(role)).then(() => {})])));
     await closeAdmins();
@@ -109,12 +109,12 @@ export async function openDatabases(url: string, options: DatabasesOptions = {})
   }
 
   try {
-    const maxConnections = await admin().use(async (connection) => {
-      const free = await checkServer(connection, address.place);
+    const maxConnections = await leastBusyAdmin().use(async (connection) => {
+      const freeConnections = await checkServer(connection, address.place);
       await dropAbandoned(connection, address);
       await dropAbandonedRoles(connection);
       if (!ownsServer) role = await createRunRole(connection, run);
-      return free;
+      return freeConnections;
     });
     return {
       maxConnections,
@@ -122,8 +122,8 @@ export async function openDatabases(url: string, options: DatabasesOptions = {})
       attach,
       adminQuery,
       create(template) {
-        const created = create(template).finally(() => creating.delete(created));
-        creating.add(created);
+        const created = create(template).finally(() => pendingCreations.delete(created));
+        pendingCreations.add(created);
         return created;
       },
       close: () => (closing ??= close()),
@@ -146,7 +146,8 @@ export async function dropRun(url: string, run: string): Promise<void> {
   try {
     await session.use(async (admin) => {
       // These sessions mark the run as alive, and one of them may still be creating a database.
-      while ((await admin.runInternal(terminate)).rows.length > 0 && performance.now() < deadline) await sleep(5);
+      const terminateSessions = async () => (await admin.runInternal(terminate)).rows.length;
+      while ((await terminateSessions()) > 0 && performance.now() < deadline) await sleep(5);
       await dropAbandoned(admin, address);
       await dropAbandonedRoles(admin);
     });
@@ -167,11 +168,14 @@ async function checkServer(admin: ServerConnection, place: string): Promise<numb
            - (SELECT count(*) FROM pg_stat_activity WHERE usename = rolname AND pid <> pg_backend_pid()) END)
      FROM pg_roles WHERE rolname = current_user`,
   );
-  const [number, version = null, isStandby, mayCreate, free] = present(rows[0], 'facts of the server');
-  if (Number(number) < oldestVersion * 10_000) throw new ServerUnavailable('too-old', place, version);
+  const [versionNumber, version = null, isStandby, mayCreate, freeConnections] = present(
+    rows[0],
+    'facts of the server',
+  );
+  if (Number(versionNumber) < oldestVersion * 10_000) throw new ServerUnavailable('too-old', place, version);
   if (isStandby === 't') throw new ServerUnavailable('read-only', place);
   if (mayCreate !== 't') throw new ServerUnavailable('no-createdb', place);
-  return Math.max(0, Number(free) - adminSessions);
+  return Math.max(0, Number(freeConnections) - adminSessions);
 }
 
 /**

@@ -11,7 +11,7 @@ export const hasUserTable = `EXISTS (SELECT FROM pg_class c WHERE ${isUserTable}
  * Returns SQL that adds the gate to an extension, whose objects these tools ignore. Atlas needs this, because it
  * creates a table before it inspects the database.
  */
-export const hideGate = (home: string): string => `DO $$ BEGIN
+export const hideGate = (tableSchema: string): string => `DO $$ BEGIN
   ALTER EXTENSION plpgsql ADD SCHEMA ${gateSchema};
-  ALTER EXTENSION plpgsql ADD TABLE ${gateTable(home)};
+  ALTER EXTENSION plpgsql ADD TABLE ${gateTable(tableSchema)};
 EXCEPTION WHEN insufficient_privilege THEN NULL; END $$`;

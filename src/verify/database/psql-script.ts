@@ -12,6 +12,7 @@ export interface ScriptStatement {
   readonly runsResult: boolean;
 }
 
+/** The groups are the COPY FROM STDIN statement, the rest of its line, the data, and the `\.` that ends the data. */
 const copyBlock = /^([ \t]*COPY\s[^;]*?\sFROM\s+STDIN\b[^;]*;)([^\n]*\n)([\s\S]*?)(^\\\.\r?$|(?![\s\S]))/gim;
 
 /**
@@ -21,17 +22,17 @@ const copyBlock = /^([ \t]*COPY\s[^;]*?\sFROM\s+STDIN\b[^;]*;)([^\n]*\n)([\s\S]*
 const skippedMetaCommands =
   /^[ \t]*\\(?:c|connect|restrict|unrestrict|set|unset|echo|qecho|warn|timing|pset|encoding|[xtl]|d[a-zA-Z]*\+?)(?=[\s;]|$).*$/gm;
 
-const blank = (text: string) => text.replaceAll(/[^\n]/g, ' ');
+const blankOut = (text: string) => text.replaceAll(/[^\n]/g, ' ');
 
 /** Splits a psql script into statements. Non-SQL text is replaced with spaces, so offsets still refer to `file`. */
 export function parsePsqlScript(file: string, onRewrite: (rewrite: Rewrite) => void): ScriptStatement[] {
   const dataByEnd = new Map<number, string>();
-  const gexecs: number[] = [];
+  const gexecOffsets: number[] = [];
   const sql = file
     .replace(/^\uFEFF/, ' ')
-    .replace(copyBlock, (whole: string, copy: string, _rest: string, data: string, _end: string, at: number) => {
-      dataByEnd.set(at + copy.slice(0, -1).trimEnd().length, data);
-      return copy + blank(whole.slice(copy.length));
+    .replace(copyBlock, (whole: string, copy: string, _rest: string, data: string, _end: string, offset: number) => {
+      dataByEnd.set(offset + copy.slice(0, -1).trimEnd().length, data);
+      return copy + blankOut(whole.slice(copy.length));
     })
     .replace(skippedMetaCommands, (line: string) => {
       // Report only the start of the line, because the rest may contain a password. Other meta-commands do not affect
@@ -39,16 +40,16 @@ export function parsePsqlScript(file: string, onRewrite: (rewrite: Rewrite) => v
       const [statement, name] = /\\(c|connect|set)\b(?:[ \t]+\w+(?=[\s;]|$))?/.exec(line) ?? [];
       if (statement && !/ON_ERROR_STOP/i.test(statement))
         onRewrite({ kind: name === 'set' ? 'client' : 'database', statement });
-      return blank(line);
+      return blankOut(line);
     })
-    .replace(/\\gexec\b/g, (command: string, at: number) => {
-      gexecs.push(at);
+    .replace(/\\gexec\b/g, (command: string, offset: number) => {
+      gexecOffsets.push(offset);
       return ';'.padEnd(command.length);
     });
   return splitStatements(sql).map(({ start, end }) => ({
     text: sql.slice(start, end),
     start,
     data: dataByEnd.get(end) ?? '',
-    runsResult: gexecs.some((at) => at >= end && sql.slice(end, at).trim() === ''),
+    runsResult: gexecOffsets.some((offset) => offset >= end && sql.slice(end, offset).trim() === ''),
   }));
 }

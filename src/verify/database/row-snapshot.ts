@@ -18,10 +18,12 @@ export async function snapshotRows(connection: ServerConnection): Promise<RowSna
     ['BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY', ...selects, 'COMMIT'].join('; '),
   );
   if (failure) return connection.runInternal('ROLLBACK').then(() => null);
+  const [, ...selectResults] = results;
+  const firstValue = (at: number) => selectResults[at]?.rows[0]?.[0];
   return tables.map(([table, columns], at) => ({
     table: table ?? '',
     columns: columns ?? '',
-    rows: results[at + 1]?.rows[0]?.[0] ?? '{}',
+    rows: firstValue(at) ?? '{}',
   }));
 }
 
@@ -31,7 +33,7 @@ export async function snapshotRows(connection: ServerConnection): Promise<RowSna
  */
 export async function restoreRows(connection: ServerConnection, snapshot: RowSnapshot): Promise<boolean> {
   const current = await snapshotRows(connection);
-  const schemaKey = (some: RowSnapshot) => JSON.stringify(some.map(({ table, columns }) => [table, columns]));
+  const schemaKey = (tables: RowSnapshot) => JSON.stringify(tables.map(({ table, columns }) => [table, columns]));
   if (!current || schemaKey(current) !== schemaKey(snapshot)) return false;
   let { failure } = await connection.script('BEGIN; SET LOCAL session_replication_role = replica');
   for (const { table, columns, rows } of snapshot.filter((table, at) => table.rows !== current[at]?.rows)) {
@@ -39,5 +41,6 @@ export async function restoreRows(connection: ServerConnection, snapshot: RowSna
     failure ??= (await connection.script(`DELETE FROM ONLY ${table}`)).failure;
     failure ??= (await connection.statement(insert, [rows])).failure;
   }
-  return !(await connection.script(failure ? 'ROLLBACK' : 'COMMIT')).failure && !failure;
+  const { failure: endFailure } = await connection.script(failure ? 'ROLLBACK' : 'COMMIT');
+  return !failure && !endFailure;
 }

@@ -16,12 +16,20 @@ export interface SqlFile {
 }
 
 interface Reply {
-  /** The fields of the ErrorResponse. */
+  /**
+   * The fields of the ErrorResponse: C is the SQLSTATE, M the message, D the detail, H the hint, P the
+   * position and W the context.
+   */
   readonly error: Readonly<Record<string, string>> | null;
   /** The values of all result rows. Collected only for `\gexec`. */
   readonly values: readonly string[];
   readonly isInTransaction: boolean;
 }
+
+/** https://www.postgresql.org/docs/current/protocol-message-formats.html */
+const clientMessage = { query: 'Q', copyData: 'd', copyDone: 'c', terminate: 'X' } as const;
+const serverMessage = { error: 'E', copyIn: 'G', dataRow: 'D', readyForQuery: 'Z' } as const;
+const idleStatus = 'I';
 
 const parameters = new Map([
   ['client_encoding', 'UTF8'],
@@ -52,9 +60,9 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
   let isInTransaction = false;
 
   async function query(sql: string, statement: ScriptStatement): Promise<Reply> {
-    await send(server.socket, [encodeMessage('Q', Buffer.from(`${sql}\0`))]);
+    await send(server.socket, [encodeMessage(clientMessage.query, Buffer.from(`${sql}\0`))]);
     const reply = await readReply(server, statement, place);
-    ({ isInTransaction } = reply);
+    isInTransaction = reply.isInTransaction;
     return reply;
   }
 
@@ -82,7 +90,7 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
     }
     if (isInTransaction) await run(commit);
   } finally {
-    server.socket.end(encodeMessage('X'));
+    server.socket.end(encodeMessage(clientMessage.terminate));
     // Wait for the backend to exit and close the socket. Only then can the database be cloned.
     while (await server.reader.messages().catch(() => null));
     server.socket.destroy();
@@ -95,14 +103,19 @@ async function readReply({ socket, reader }: ServerSide, statement: ScriptStatem
   for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
     for (const message of batch) {
       const type = messageType(message);
-      if (type === 'E') error = parseErrorFields(message);
+      if (type === serverMessage.error) error = parseErrorFields(message);
       // Not awaited: the server may send notices while it reads.
-      if (type === 'G') void send(socket, [encodeMessage('d', Buffer.from(statement.data)), encodeMessage('c')]);
-      if (type === 'D' && statement.runsResult) {
+      if (type === serverMessage.copyIn)
+        void send(socket, [
+          encodeMessage(clientMessage.copyData, Buffer.from(statement.data)),
+          encodeMessage(clientMessage.copyDone),
+        ]);
+      if (type === serverMessage.dataRow && statement.runsResult) {
         const body = new MessageBody(message.subarray(headerBytes));
         values.push(...body.list(() => body.value()?.toString() ?? ''));
       }
-      if (type === 'Z') return { error, values, isInTransaction: message.toString('latin1', headerBytes) !== 'I' };
+      if (type === serverMessage.readyForQuery)
+        return { error, values, isInTransaction: message.toString('latin1', headerBytes) !== idleStatus };
     }
   }
   throw new ServerUnavailable('gone', place, error?.M ?? null);
@@ -112,11 +125,11 @@ function toSetupFailure(
   { path, text }: SqlFile,
   statement: ScriptStatement,
   error: Readonly<Record<string, string>>,
-  isAsWritten: boolean,
+  isTextUnchanged: boolean,
 ): CannotVerify {
   // The server counts characters from 1.
-  const before = isAsWritten && error.P ? [...statement.text].slice(0, Number(error.P) - 1).join('') : '';
-  const line = (text.slice(0, statement.start) + before).split('\n').length;
+  const textBeforeError = isTextUnchanged && error.P ? [...statement.text].slice(0, Number(error.P) - 1).join('') : '';
+  const line = (text.slice(0, statement.start) + textBeforeError).split('\n').length;
   const detail = [error.M, error.D, error.H, statement.data && error.W].filter(Boolean).join('\n');
   return new CannotVerify({ kind: 'setup-failed', step: `${path}:${line}`, detail });
 }

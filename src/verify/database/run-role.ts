@@ -12,7 +12,8 @@ const namePattern = '^(inbox_sim_[0-9a-f]{24})_(?:service|superuser)$';
 /** Creates the PostgreSQL roles for a run. Returns null if the user is not a superuser and so cannot create them. */
 export async function createRunRole(admin: ServerConnection, run: string): Promise<RunRole | null> {
   const { rows } = await admin.runInternal('SELECT rolsuper FROM pg_roles WHERE rolname = current_user');
-  if (rows[0]?.[0] !== 't') return null;
+  const [isSuperuser] = rows[0] ?? [];
+  if (isSuperuser !== 't') return null;
   const name = `${run}_service`;
   const superuser = `${run}_superuser`;
   const password = randomBytes(24).toString('hex');

@@ -74,7 +74,9 @@ export class TableReader {
       this.#schemas = [];
       return null;
     }
-    const [schemas, ...contents] = results.slice(-cachedSchemas.length - 2, -1);
+    const withoutCommit = results.slice(0, -1);
+    const queryCount = 1 + cachedSchemas.length;
+    const [schemas, ...contents] = withoutCommit.slice(-queryCount);
     this.#schemas = (schemas?.rows ?? []).map(parseTableSchema);
     if (JSON.stringify(this.#schemas) !== JSON.stringify(cachedSchemas)) return null;
     return cachedSchemas.map(({ name, columns }, index) => {

@@ -8,6 +8,7 @@ export function triggersReadBy(text: string): 'all' | 'visible' | null {
   if (!/trigger/i.test(text)) return null;
   const words = sqlWords(text);
   if (words.includes('pg_trigger')) return words.includes('tgisinternal') ? 'visible' : 'all';
+  // The word in between is the dot.
   const isView = (word: string, at: number) => word === 'triggers' && words[at - 2] === 'information_schema';
   return words.some(isView) ? 'visible' : null;
 }

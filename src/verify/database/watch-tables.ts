@@ -4,10 +4,10 @@ import { gateSchema, gateSql } from '../../servers/wire/postgres-proxy/gate-sql.
 import { hasUserTable, hideGate } from './hide-gate.js';
 import { isUserTable, throwUnlessTransient } from './user-tables.js';
 
-const reportRow = `${gateSchema}.report_row()`;
+const reportRowFunction = `${gateSchema}.report_row()`;
 
-const ourTriggers = `tgfoid IN (SELECT oid FROM pg_proc WHERE pronamespace = to_regnamespace('${gateSchema}'))`;
-const mayHide = `has_table_privilege('pg_trigger', 'UPDATE')`;
+const isOurTriggerSql = `tgfoid IN (SELECT oid FROM pg_proc WHERE pronamespace = to_regnamespace('${gateSchema}'))`;
+const mayHideSql = `has_table_privilege('pg_trigger', 'UPDATE')`;
 
 /**
  * Marks our triggers as internal, because a service may check for unknown triggers at startup. An internal trigger,
@@ -15,7 +15,7 @@ const mayHide = `has_table_privilege('pg_trigger', 'UPDATE')`;
  * superuser. Triggers on partitioned tables stay visible, because a new partition would not inherit an internal
  * trigger.
  */
-const hideTriggers = `UPDATE pg_trigger SET tgisinternal = true WHERE NOT tgisinternal AND ${ourTriggers}
+const hideTriggersSql = `UPDATE pg_trigger SET tgisinternal = true WHERE NOT tgisinternal AND ${isOurTriggerSql}
   AND tgrelid IN (SELECT oid FROM pg_class WHERE relkind = 'r' AND NOT relispartition)`;
 
 /**
@@ -33,26 +33,31 @@ const scriptsQuery = `SELECT script FROM (
     WHEN count(*) FILTER (WHERE t.tgenabled = 'A') < 2 THEN format(concat(
       CASE WHEN bool_or(t.tgname = '!inbox_sim_rows_' || c.oid) IS NOT TRUE THEN
         'CREATE OR REPLACE TRIGGER %2$I AFTER INSERT OR UPDATE OR DELETE ON %1$s
-           FOR EACH ROW EXECUTE FUNCTION ${reportRow};' END,
+           FOR EACH ROW EXECUTE FUNCTION ${reportRowFunction};' END,
       CASE WHEN bool_or(t.tgname = '!inbox_sim_truncate_' || c.oid) IS NOT TRUE THEN
-        'CREATE OR REPLACE TRIGGER %3$I AFTER TRUNCATE ON %1$s EXECUTE FUNCTION ${reportRow};' END,
+        'CREATE OR REPLACE TRIGGER %3$I AFTER TRUNCATE ON %1$s EXECUTE FUNCTION ${reportRowFunction};' END,
       'ALTER TABLE %1$s ENABLE ALWAYS TRIGGER %2$I, ENABLE ALWAYS TRIGGER %3$I'),
       c.oid::regclass, '!inbox_sim_rows_' || c.oid, '!inbox_sim_truncate_' || c.oid)
     END AS script
-  FROM pg_class c LEFT JOIN pg_trigger t ON t.tgrelid = c.oid AND t.tgparentid = 0 AND t.tgfoid = '${reportRow}'::regprocedure
+  FROM pg_class c LEFT JOIN pg_trigger t ON t.tgrelid = c.oid AND t.tgparentid = 0 AND t.tgfoid = '${reportRowFunction}'::regprocedure
   WHERE ${isUserTable} GROUP BY c.oid, c.relispartition) AS scripts
   WHERE script IS NOT NULL ORDER BY oid`;
 
 /** Installs the proxy's triggers on the tables that lack them. Returns false if a table was locked. */
 export async function watchTables(connection: ServerConnection, address: ServerAddress): Promise<boolean> {
-  const { rows } = await connection.runInternal(`SELECT to_regprocedure('${reportRow}'), ${mayHide}, ${hasUserTable}`);
+  const { rows } = await connection.runInternal(
+    `SELECT to_regprocedure('${reportRowFunction}'), ${mayHideSql}, ${hasUserTable}`,
+  );
+  const [reportFunction, mayHideFlag, hasUserTableFlag] = rows[0] ?? [];
+  const canHideTriggers = mayHideFlag === 't';
   // Create and hide the trigger in one transaction, so that the service never sees it.
-  const run = (script: string) => connection.script(rows[0]?.[1] === 't' ? `${script}; ${hideTriggers}` : script);
-  if (rows[0]?.[0] === null) {
-    if (rows[0][2] === 'f') return true;
+  const run = (script: string) => connection.script(canHideTriggers ? `${script}; ${hideTriggersSql}` : script);
+  const isGateMissing = reportFunction === null;
+  if (isGateMissing) {
+    if (hasUserTableFlag === 'f') return true;
     // A CDC relay's initial snapshot reads the tables in every schema except the system schemas.
-    const home = rows[0][1] === 't' ? 'information_schema' : gateSchema;
-    const { failure } = await run(`${gateSql(home)}; ${hideGate(home)}`);
+    const tableSchema = canHideTriggers ? 'information_schema' : gateSchema;
+    const { failure } = await run(`${gateSql(tableSchema)}; ${hideGate(tableSchema)}`);
     if (failure) throwUnlessTransient(failure, address);
   }
   let isComplete = true;
@@ -67,7 +72,7 @@ export async function watchTables(connection: ServerConnection, address: ServerA
 
 export async function hasVisibleTriggers(connection: ServerConnection): Promise<boolean> {
   const { rows } = await connection.runInternal(
-    `SELECT FROM pg_trigger WHERE NOT tgisinternal AND ${ourTriggers} LIMIT 1`,
+    `SELECT FROM pg_trigger WHERE NOT tgisinternal AND ${isOurTriggerSql} LIMIT 1`,
   );
   return rows.length > 0;
 }

@@ -10,11 +10,12 @@ import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 const apisWithBrokerAddresses: readonly string[] = ['Metadata', 'FindCoordinator', 'DescribeCluster'];
 
 /**
- * Opens the second port. The service's port at `main` owns `cluster`: it reports the cluster's events and closes it.
+ * Opens the second port. The service's port at `serviceAddress` owns `cluster`: it reports the cluster's events
+ * and closes it.
  */
 export function openClientPort(
   cluster: Cluster,
-  main: Address,
+  serviceAddress: Address,
   onEvent: (event: PortEvent) => void,
 ): Promise<KafkaPort> {
   let portHost: PortHost | null = null;
@@ -23,15 +24,17 @@ export function openClientPort(
     const { port, nodeId, brokerId, brokers, coordinators } = part as Record<string, unknown>;
     const node = nodeId ?? brokerId;
     const isBroker = typeof node === 'number' && typeof port === 'number' && port > 0;
-    return {
-      ...part,
-      ...(isBroker && (port === main.port ? portHost?.address : await portHost?.listenerFor(node))),
-      ...(Array.isArray(brokers) && { brokers: await Promise.all(brokers.map(rewriteAddresses)) }),
-      ...(Array.isArray(coordinators) && { coordinators: await Promise.all(coordinators.map(rewriteAddresses)) }),
-    };
+    const rewritten: Record<string, unknown> = { ...part };
+    if (isBroker) {
+      const address = port === serviceAddress.port ? portHost?.address : await portHost?.listenerFor(node);
+      Object.assign(rewritten, address);
+    }
+    if (Array.isArray(brokers)) rewritten.brokers = await Promise.all(brokers.map(rewriteAddresses));
+    if (Array.isArray(coordinators)) rewritten.coordinators = await Promise.all(coordinators.map(rewriteAddresses));
+    return rewritten;
   }
 
-  const asOwnClient: Cluster = {
+  const internalView: Cluster = {
     versions: cluster.versions,
     transactionVersion: cluster.transactionVersion,
     nodes: null,
@@ -55,5 +58,5 @@ export function openClientPort(
       };
     },
   };
-  return openKafkaPort({ port: 0, cluster: asOwnClient, onEvent });
+  return openKafkaPort({ port: 0, cluster: internalView, onEvent });
 }

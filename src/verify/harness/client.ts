@@ -12,6 +12,9 @@ import { sendRequest } from './http-input.js';
 import { hasSuccessStatus, type Reply } from './reply.js';
 import type { Servers } from './servers.js';
 
+/** Cuts each token-like word of 40 or more characters down to its first eight. */
+const shortenTokens = (text: string): string => text.replace(/([\w.~+/=-]{8})[\w.~+/=-]{32,}/g, '$1…');
+
 const emptyBatch = () => createBatch({ key: null, value: null, headers: [] }, Date.now());
 
 /** Sends records, requests and commands to the service, and saves the response values that later inputs use. */
@@ -21,8 +24,8 @@ export class Client {
   constructor(readonly servers: Servers) {}
 
   /** Returns false if the input needs a saved value from a response that was lost to a fault. */
-  canSend({ uses = [] }: Input): boolean {
-    return uses.every((name) => this.#saved.has(name));
+  canSend({ savedValueNames = [] }: Input): boolean {
+    return savedValueNames.every((name) => this.#saved.has(name));
   }
 
   /** Returns the first `save` entry of the input that was not found in its response. */
@@ -41,16 +44,21 @@ export class Client {
     const { reply, text, headers } =
       input.kind === 'run'
         ? await runCommand(input, this.#saved, instance, resources)
-        : await sendRequest(input.uses ? fillSavedValues(input, this.#saved) : input, instance, resources.signal);
+        : await sendRequest(
+            input.savedValueNames ? fillSavedValues(input, this.#saved) : input,
+            instance,
+            resources.signal,
+          );
     const isRedirect = !reply.isCommand && Math.floor((reply.status ?? 0) / 100) === 3;
-    for (const part of hasSuccessStatus(reply) || isRedirect ? (input.saves ?? []) : []) {
+    const partsToSave = hasSuccessStatus(reply) || isRedirect ? input.saves : [];
+    for (const part of partsToSave ?? []) {
       const value = extractSavedValue(part, text, headers);
       if (value?.isString) recordSavedValue(part, value.text);
       // Like a real client, keep the value from the first response even if a repeated request returns another.
       if (value && !this.#saved.has(part.name)) this.#saved.set(part.name, value);
     }
     // A login response contains a token, which must not appear in reports.
-    return input.saves ? { ...reply, body: reply.body.replace(/([\w.~+/=-]{8})[\w.~+/=-]{32,}/g, '$1…') } : reply;
+    return input.saves ? { ...reply, body: shortenTokens(reply.body) } : reply;
   }
 
   produce(input: SendInput): Promise<void> {
@@ -75,7 +83,7 @@ export class Client {
   }
 
   #toRecord(input: SendInput) {
-    const { key, value, headers, binary = [] } = input.uses ? fillSavedValues(input, this.#saved) : input;
+    const { key, value, headers, binary = [] } = input.savedValueNames ? fillSavedValues(input, this.#saved) : input;
     const encode = (text: string | null, part: (typeof binary)[number]) =>
       text === null ? null : contentToBytes(text, binary.includes(part));
     return {

@@ -15,21 +15,22 @@ export async function runCommand(
   signal.throwIfAborted();
   const lookup = (name: string) =>
     name.startsWith('saved.') ? saved.get(name.slice('saved.'.length))?.text : undefined;
-  const started = instance.runAuxiliary(input, instance.portOf(service.processes[0]?.name ?? ''), lookup, true);
-  const kill = () => void started?.running.kill();
+  const port = instance.portOf(service.processes[0]?.name ?? '');
+  const command = instance.runAuxiliary(input, port, lookup, { separatesStdout: true });
+  const kill = () => void command?.running.kill();
   const deadline = setTimeout(kill, Math.max(timing.request, service.startTimeout));
   signal.addEventListener('abort', kill);
-  const end = (await started?.running.ended) ?? 'timeout';
+  const exitStatus = (await command?.running.ended) ?? 'timeout';
   clearTimeout(deadline);
   signal.removeEventListener('abort', kill);
-  const { output = '' } = started ?? {};
-  const status = /^exit \d+$/.test(end) ? Number(end.slice('exit '.length)) : null;
+  const { output = '' } = command ?? {};
+  const status = /^exit \d+$/.test(exitStatus) ? Number(exitStatus.slice('exit '.length)) : null;
   const text = readOutput(`${output}.out`, 'start', maxReplyBytes);
   // A failing command usually prints the reason last.
   const outputTail =
     readOutput(output, 'end', maxExcerptChars).trim() || readOutput(`${output}.out`, 'end', maxExcerptChars);
   let body: string = outputTail;
-  if (status === null) body = end;
+  if (status === null) body = exitStatus;
   else if (status === 0) body = text.slice(0, maxExcerptChars);
   return { reply: { status, body, isCommand: true }, text, headers: {} };
 }

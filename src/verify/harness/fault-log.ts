@@ -11,12 +11,12 @@ const continuation = /^(?:[^\s:]+: )?\s/;
 const normalizeLogLine = (line: string): string => line.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 
 export class FaultLog {
-  #since: () => string[] = () => [];
+  #readCollectedLines: () => string[] = () => [];
   #hasRestarted = false;
 
   /** Starts collecting the instance's output. */
   begin(instance: ServiceInstance): void {
-    this.#since = instance.followLog();
+    this.#readCollectedLines = instance.followLog();
     this.#hasRestarted = false;
   }
 
@@ -27,16 +27,20 @@ export class FaultLog {
 
   /** Stops collecting. The output of a restart that we initiate says nothing about the fault. */
   end(): void {
-    const lines = this.#since();
-    this.#since = () => lines;
+    const lines = this.#readCollectedLines();
+    this.#readCollectedLines = () => lines;
   }
 
   /** Returns the first few collected lines that match no baseline line, preferring errors. */
   linesNotIn(baselineLines: readonly string[], limit = maxLines): string[] {
     const seen = new Set(baselineLines.map(normalizeLogLine));
-    const newLines = this.#since().filter(
-      (line) => !continuation.test(line) && !seen.has(normalizeLogLine(line)) && seen.add(normalizeLogLine(line)),
-    );
+    const newLines: string[] = [];
+    for (const line of this.#readCollectedLines()) {
+      const normalized = normalizeLogLine(line);
+      if (continuation.test(line) || seen.has(normalized)) continue;
+      seen.add(normalized);
+      newLines.push(line);
+    }
     const errorLines = newLines.filter((line) => errorPattern.test(line));
     return (errorLines.length > 0 || this.#hasRestarted ? errorLines : newLines).slice(0, limit);
   }

@@ -1,17 +1,17 @@
 /** A barrier: `pass` waits while the gate is closed. */
 export class Gate {
   #opened: Promise<void> | null = null;
-  #open = () => {};
+  #release = () => {};
 
   close(): void {
     this.#opened ??= new Promise((resolve) => {
-      this.#open = resolve;
+      this.#release = resolve;
     });
   }
 
   open(): void {
     this.#opened = null;
-    this.#open();
+    this.#release();
   }
 
   async pass(): Promise<void> {

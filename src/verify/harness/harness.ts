@@ -29,7 +29,7 @@ export class Harness {
   readonly sessionExpiry = new SessionExpiry(() => this.servers.cluster);
   /** Whether an earlier schedule already used this harness. */
   isReused = false;
-  readonly #failed = new AbortController();
+  readonly #failure = new AbortController();
   #cachedState: { state: State; fingerprint: string; version: number; at: number } | null = null;
   readonly #clock: ServiceClock;
   #suspensionCheck: NodeJS.Timeout | undefined;
@@ -113,7 +113,7 @@ export class Harness {
 
   /** Fails the run: the next `pause` call throws this error. */
   fail(error: unknown): void {
-    this.#failed.abort(error);
+    this.#failure.abort(error);
   }
 
   /** Sleeps. All waits use this method, so that Ctrl-C, the time budget or a failure can interrupt them. */
@@ -125,7 +125,7 @@ export class Harness {
 
   #throwIfEnded(): void {
     this.resources.signal.throwIfAborted();
-    this.#failed.signal.throwIfAborted();
+    this.#failure.signal.throwIfAborted();
     if (this.#isClosed) throw new Error('the schedule has ended');
   }
 
@@ -135,9 +135,17 @@ export class Harness {
   async waitWhile(condition: () => boolean | Promise<boolean>, timeout: number): Promise<'event' | 'timeout'> {
     const { journal } = this;
     journal.recordPoll(timing.tick);
-    for (const end = journal.observedTime + timeout; await condition(); await this.pause())
-      if (journal.observedTime >= end) return 'timeout';
+    const deadline = journal.observedTime + timeout;
+    while (await condition()) {
+      if (journal.observedTime >= deadline) return 'timeout';
+      await this.pause();
+    }
     return 'event';
+  }
+
+  /** Like `pause`, but measures the time in `Journal.observedTime` and checks for an interruption at every tick. */
+  waitFor(milliseconds: number): Promise<unknown> {
+    return this.waitWhile(() => true, milliseconds);
   }
 
   /**
@@ -175,7 +183,7 @@ export class Harness {
 
   /** Whether any of the service's statements could see our triggers in the catalog. */
   async hasExposedTriggers(): Promise<boolean> {
-    for (const text of this.journal.statements.keys())
+    for (const text of this.journal.statementTimes.keys())
       if (await this.servers.database?.exposesTriggersTo(text)) return true;
     return false;
   }
@@ -195,20 +203,20 @@ export class Harness {
    * Sends an input and returns its reply, or null for a record. An input that depends on a lost reply fails without
    * being sent.
    */
-  feed(index: number, isRepeat = false, to = this.first): Promise<Reply | null> {
+  feed(index: number, { isRepeat = false, to = this.first } = {}): Promise<Reply | null> {
     return this.feedCopy({ index, isRepeat }, present(this.service.input[index], 'input'), to);
   }
 
   /** Like {@link feed}, but sends `input` in place of the service file's. */
   async feedCopy(
-    name: { readonly index: number; readonly isRepeat: boolean; readonly copy?: number },
+    label: { readonly index: number; readonly isRepeat: boolean; readonly copy?: number },
     input: Input,
     to = this.first,
   ): Promise<Reply | null> {
-    const { index } = name;
+    const { index } = label;
     if (!this.client.canSend(input)) return { status: null, body: '' };
     const toSecond = input.kind !== 'send' && to !== this.first;
-    this.journal.add({ kind: 'input', ...name, ...(toSecond && { toSecond }) });
+    this.journal.add({ kind: 'input', ...label, ...(toSecond && { toSecond }) });
     const reply = await this.client.send(input, to.instance);
     if (reply) this.journal.add({ kind: 'response', index, ...reply });
     this.journal.markActive();

@@ -11,7 +11,7 @@ import { CannotVerify } from '../model/setup-error.js';
 import { acceptsConnections } from './http-input.js';
 import type { Servers } from './servers.js';
 
-const log = { lines: 12, bytes: 4096 };
+const logLimits = { lines: 12, bytes: 4096 };
 
 /**
  * Starts the helpers in order, waiting for each to listen. If a helper exits later, the run fails.
@@ -26,16 +26,16 @@ export async function startHelpers(
   for (const helper of service.helpers) {
     const { name } = helper;
     const port = instance.portOf(name);
-    const started = instance.runAuxiliary(helper, port, () => undefined);
-    const failure = (status: string | null) => {
-      const lines = readOutput(started?.output ?? '', 'end', log.bytes).split(/\r?\n/);
-      const last = lines.filter((line) => line.trim() !== '').slice(-log.lines);
-      return new CannotVerify({ kind: 'helper-failed', process: name, status, port }, last);
+    const command = instance.runAuxiliary(helper, port, () => undefined);
+    const toError = (status: string | null) => {
+      const lines = readOutput(command?.output ?? '', 'end', logLimits.bytes).split(/\r?\n/);
+      const lastLines = lines.filter((line) => line.trim() !== '').slice(-logLimits.lines);
+      return new CannotVerify({ kind: 'helper-failed', process: name, status, port }, lastLines);
     };
-    void started?.running.ended.then((status) => status !== null && servers.fail(failure(status)));
-    const end = clock.now() + service.startTimeout;
+    void command?.running.ended.then((status) => status !== null && servers.fail(toError(status)));
+    const deadline = clock.now() + service.startTimeout;
     while (helper.listens && !(await acceptsConnections(instance, name))) {
-      if (clock.now() > end) throw failure(null);
+      if (clock.now() > deadline) throw toError(null);
       await pause();
     }
   }

@@ -11,7 +11,10 @@ export async function acceptsConnections(instance: ServiceInstance, process: str
   return socket !== null;
 }
 
-const noReply = (why: string): FullReply => ({ reply: { status: null, body: why }, text: '', headers: {} });
+/** Anything but a tab or printable ASCII. */
+const invalidHeaderCharacter = /[^\t -~]/;
+
+const noReply = (reason: string): FullReply => ({ reply: { status: null, body: reason }, text: '', headers: {} });
 
 /** Sends the request once, on a new connection. */
 export async function sendRequest(
@@ -21,14 +24,14 @@ export async function sendRequest(
 ): Promise<FullReply> {
   const { method, path, headers, body, binary } = input;
   // Only a saved value can introduce an invalid character into a header.
-  const [broken] = Object.entries(headers).find(([, value]) => /[^\t -~]/.test(value)) ?? [];
-  if (broken !== undefined) return noReply(`ERR_INVALID_CHAR in the header ${broken}`);
+  const [invalidHeader] = Object.entries(headers).find(([, value]) => invalidHeaderCharacter.test(value)) ?? [];
+  if (invalidHeader !== undefined) return noReply(`ERR_INVALID_CHAR in the header ${invalidHeader}`);
   const port = instance.portOf(input.to);
   const socket = await instance.connect(input.to);
   if (!socket) return noReply(`connect ECONNREFUSED 127.0.0.1:${port}`);
   const target = { host: socket.remoteAddress, port, createConnection: () => socket };
   return new Promise((resolve) => {
-    const sent = request({ ...target, method, path, headers, signal }, (response) => {
+    const outgoing = request({ ...target, method, path, headers, signal }, (response) => {
       let text = '';
       response.setEncoding('utf8');
       response.on('data', (chunk: string) => {
@@ -42,9 +45,9 @@ export async function sendRequest(
         resolve({ reply, text: response.complete ? text : '', headers: response.headers });
       });
     });
-    const deadline = setTimeout(() => sent.destroy(new Error('timeout')), timing.request);
-    sent.on('close', () => clearTimeout(deadline));
-    sent.on('error', ({ message }) => resolve(noReply(message)));
-    sent.end(body === null ? undefined : contentToBytes(body, binary?.includes('content')));
+    const deadline = setTimeout(() => outgoing.destroy(new Error('timeout')), timing.request);
+    outgoing.on('close', () => clearTimeout(deadline));
+    outgoing.on('error', ({ message }) => resolve(noReply(message)));
+    outgoing.end(body === null ? undefined : contentToBytes(body, binary?.includes('content')));
   });
 }

@@ -93,7 +93,7 @@ export class Instances {
    * Starts a second instance. With `takesOver`, Kafka treats the first one as dead: its group members and transactions
    * expire.
    */
-  async startSecond(takesOver: boolean): Promise<void> {
+  async startSecond({ takesOver }: { takesOver: boolean }): Promise<void> {
     await this.host.pause();
     if (takesOver) await this.#beforeStart();
     (await this.add()).startAll();
@@ -102,12 +102,12 @@ export class Instances {
 
   async stopSecond(): Promise<void> {
     const second = this.second;
-    const members = this.host.servers.members;
+    const membersBefore = this.host.servers.memberCount;
     this.host.journal.add({ kind: 'service', what: 'second-leaves' });
     if (second) await this.#stop(second);
     for (const supervisor of this.all.splice(1)) await supervisor.close();
     await this.host.pause();
-    if (this.host.servers.members >= members) await this.host.servers.expireMembers();
+    if (this.host.servers.memberCount >= membersBefore) await this.host.servers.expireMembers();
   }
 
   async #stop(instance: Supervisor): Promise<void> {
@@ -129,16 +129,21 @@ export class Instances {
   async add(): Promise<Supervisor> {
     const { launcher, service } = this.host.resources;
     const helpers = this.all[0] ? await shareHelpers(this.first.instance, this.host.servers) : {};
-    const added = await Supervisor.prepare(launcher, service, { ...this.host.servers.addresses, helpers }, (exit) => {
-      this.host.journal.exits.push({ ...exit, at: this.host.now });
-      this.host.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
-      this.#listening.delete(exit.process);
-      // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
-      this.host.servers.expireMembers().catch((error: unknown) => this.host.fail(error));
-    });
-    if (this.#isClosed) await added.close();
-    else this.all.push(added);
+    const supervisor = await Supervisor.prepare(
+      launcher,
+      service,
+      { ...this.host.servers.addresses, helpers },
+      (exit) => {
+        this.host.journal.exits.push({ ...exit, at: this.host.now });
+        this.host.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
+        this.#listening.delete(exit.process);
+        // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
+        this.host.servers.expireMembers().catch((error: unknown) => this.host.fail(error));
+      },
+    );
+    if (this.#isClosed) await supervisor.close();
+    else this.all.push(supervisor);
     await this.host.pause(0);
-    return added;
+    return supervisor;
   }
 }

@@ -23,25 +23,25 @@ const journalLimits = { timeline: 10_000, statements: 1000, statementLength: 20_
 interface StatementTimes {
   /** The original text of the last execution. */
   readonly text: string;
-  readonly last: number;
+  readonly lastRunAt: number;
   readonly longestPause: number;
 }
 
 export interface RecordedSideEffect {
-  readonly change: SideEffect;
+  readonly effect: SideEffect;
   /** Whether the service fetched a record before this side effect. */
   readonly followsFetch: boolean;
   /** The changed rows, if the side effect is a commit. */
   readonly rows: readonly RowChange[];
   /** The last offset that the service had fetched by then, by topic and partition. */
-  readonly fetched: ReadonlyMap<string, number>;
+  readonly fetchedOffsets: ReadonlyMap<string, number>;
 }
 
 /** The first execution of a statement after an input. */
 export interface JournalStatement extends Statement {
   readonly shape: string;
   /** How many side effects the input caused before this statement. */
-  readonly changesBefore: number;
+  readonly sideEffectsBefore: number;
 }
 
 /** Records everything that the servers observe about the service during one schedule. Times come from the `Clock`. */
@@ -56,15 +56,15 @@ export class Journal {
   readonly deleted: State['deleted'][number][] = [];
   /** The time span of the run in wall-clock time, which the service and PostgreSQL also use. */
   readonly period = { from: Date.now(), to: Date.now() };
-  /** The side effects since the last `takeChanges` call. */
-  #changes: RecordedSideEffect[] = [];
-  /** The statements since the last `takeStatements` call, keyed by normalized text. */
-  readonly #executed = new Map<string, JournalStatement>();
+  /** The side effects since the last `drainSideEffects` call. */
+  #sideEffects: RecordedSideEffect[] = [];
+  /** The statements since the last `drainStatements` call, keyed by normalized text. */
+  readonly #firstExecutions = new Map<string, JournalStatement>();
   #hasLoggedIn = false;
   #hasFetched = false;
-  #fetched: ReadonlyMap<string, number> = new Map();
+  #fetchedOffsets: ReadonlyMap<string, number> = new Map();
   readonly exits: Exit[] = [];
-  statements = new Map<string, StatementTimes>();
+  statementTimes = new Map<string, StatementTimes>();
   /** Incremented whenever the state may have changed. */
   version = 0;
   /** The number of database logins since the service last started. */
@@ -97,7 +97,7 @@ export class Journal {
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'terminated') this.faultLog.onRestart();
     if (timelineEvent.kind === 'fetched') {
       this.#hasFetched = true;
-      this.#fetched = new Map(this.#fetched).set(
+      this.#fetchedOffsets = new Map(this.#fetchedOffsets).set(
         `${timelineEvent.topic} ${timelineEvent.partition}`,
         timelineEvent.offset,
       );
@@ -106,12 +106,13 @@ export class Journal {
     this.timeline.push({ ...timelineEvent, at: Math.round(this.clock.now() - this.#firstInputAt) });
   }
 
-  recordSideEffect(change: SideEffect, rows: readonly RowChange[] = []): void {
+  recordSideEffect(effect: SideEffect, rows: readonly RowChange[] = []): void {
     this.version++;
     this.period.to = Date.now();
-    if (this.#changes.length < journalLimits.timeline)
-      this.#changes.push({ change, followsFetch: this.#hasFetched, rows, fetched: this.#fetched });
-    for (const { table, kind, before } of this.#firstInputAt === null ? [] : rows)
+    if (this.#sideEffects.length < journalLimits.timeline)
+      this.#sideEffects.push({ effect, followsFetch: this.#hasFetched, rows, fetchedOffsets: this.#fetchedOffsets });
+    if (this.#firstInputAt === null) return;
+    for (const { table, kind, before } of rows)
       if (kind === 'delete' && before && this.deleted.length < journalLimits.timeline)
         this.deleted.push({ table, row: before });
   }
@@ -136,24 +137,25 @@ export class Journal {
     return this.timeline.length >= journalLimits.timeline;
   }
 
-  /** The number of side effects since the last `takeChanges` call. */
-  get changeCount(): number {
-    return this.#changes.length;
+  /** The number of side effects since the last `drainSideEffects` call. */
+  get sideEffectCount(): number {
+    return this.#sideEffects.length;
   }
 
-  takeChanges() {
+  /** Returns the side effects recorded since the previous call, and forgets them. */
+  drainSideEffects() {
     this.#hasFetched = false;
-    return this.#changes.splice(0);
+    return this.#sideEffects.splice(0);
   }
 
   recordExecution(statement: Statement): void {
     const shape = normalizeStatement(statement);
-    if (this.#executed.has(shape) || this.#executed.size >= journalLimits.statements) return;
+    if (this.#firstExecutions.has(shape) || this.#firstExecutions.size >= journalLimits.statements) return;
     // Copy each parameter, because it is a view that would keep the whole network buffer alive.
     const parameters = statement.parameters.map((parameter) =>
       Buffer.from(parameter.subarray(0, journalLimits.parameterBytes)),
     );
-    this.#executed.set(shape, { ...statement, parameters, shape, changesBefore: this.#changes.length });
+    this.#firstExecutions.set(shape, { ...statement, parameters, shape, sideEffectsBefore: this.#sideEffects.length });
   }
 
   recordLogin(database?: string): void {
@@ -162,11 +164,12 @@ export class Journal {
     this.#hasLoggedIn = true;
   }
 
-  takeStatements(): { statements: JournalStatement[]; hasLoggedIn: boolean } {
-    const taken = { statements: [...this.#executed.values()], hasLoggedIn: this.#hasLoggedIn };
-    this.#executed.clear();
+  /** Returns the statements recorded since the previous call and whether a login occurred, and forgets both. */
+  drainStatements(): { statements: JournalStatement[]; hasLoggedIn: boolean } {
+    const drained = { statements: [...this.#firstExecutions.values()], hasLoggedIn: this.#hasLoggedIn };
+    this.#firstExecutions.clear();
     this.#hasLoggedIn = false;
-    return taken;
+    return drained;
   }
 
   /** Advances `observedTime`. Call it after each pause, with the intended length of the pause. */
@@ -190,13 +193,13 @@ export class Journal {
   recordStatementTime(text: string, database?: string): void {
     const shape = normalizeStatement({ text, database });
     const now = this.clock.now();
-    const known = this.statements.get(shape);
-    if (!known) this.newStatementAt = now;
-    if (known || this.statements.size < journalLimits.statements)
-      this.statements.set(shape, {
+    const previous = this.statementTimes.get(shape);
+    if (!previous) this.newStatementAt = now;
+    if (previous || this.statementTimes.size < journalLimits.statements)
+      this.statementTimes.set(shape, {
         text: text.slice(0, journalLimits.statementLength),
-        last: now,
-        longestPause: known ? Math.max(known.longestPause, now - known.last) : 0,
+        lastRunAt: now,
+        longestPause: previous ? Math.max(previous.longestPause, now - previous.lastRunAt) : 0,
       });
   }
 
@@ -206,7 +209,7 @@ export class Journal {
    */
   statementTimesFor(tables: readonly { readonly name: string }[]): StatementTimes[] {
     const callsFunction = /^\s*(?:call\b|select\b.*\w\s*\()/s;
-    return [...this.statements]
+    return [...this.statementTimes]
       .filter(([shape]) => {
         const { database, sql } = splitStatement(shape);
         const names = tables.flatMap(({ name }) => localName(name, database)?.toLowerCase() ?? []);
@@ -215,20 +218,20 @@ export class Journal {
       .map(([, times]) => times);
   }
 
-  /** Returns the tables referenced by any statement since `statements` was last cleared. */
+  /** Returns the tables referenced by any statement since `statementTimes` was last cleared. */
   queriedTables(tables: readonly { readonly name: string }[]): string[] {
     return referencedTables(
-      [...this.statements.keys()],
+      [...this.statementTimes.keys()],
       tables.map(({ name }) => name),
     );
   }
 
   /** Resets the journal so that the next schedule can reuse the instance. */
   clear(): void {
-    for (const list of [this.calls, this.timeline, this.deleted, this.exits, this.#changes]) list.length = 0;
+    for (const list of [this.calls, this.timeline, this.deleted, this.exits, this.#sideEffects]) list.length = 0;
     this.observations = {};
-    this.takeStatements();
-    this.statements.clear();
+    this.drainStatements();
+    this.statementTimes.clear();
     this.#firstInputAt = null;
     this.#hasFetched = false;
     this.sqlErrors = 0;

@@ -35,9 +35,9 @@ interface PartitionState {
   firstAborted: number;
   readonly committed: Map<string, number>;
   /** The range of fetch offsets requested since the service last started; null before the first fetch. */
-  asked: { lowest: number; highest: number } | null;
+  fetchRange: { lowest: number; highest: number } | null;
   /** The groups that had a committed offset when the service last started. */
-  resumed: ReadonlySet<string>;
+  resumedGroups: ReadonlySet<string>;
 }
 
 type BatchAppended = Extract<BrokerEvent, { kind: 'batch-appended' }>;
@@ -53,7 +53,7 @@ export class KafkaView {
   /** The topics whose offsets or records the service has ever requested. */
   readonly inspectedTopics = new Set<string>();
   /** The topics to which the service produces with acks=0. */
-  readonly withoutAcks = new Set<string>();
+  readonly topicsWithoutAcks = new Set<string>();
   /** The session timeout of each group, except for static members, which get their partitions back on a restart. */
   readonly sessionTimeouts = new Map<string, number>();
   readonly #topics = new Map<string, PartitionState[]>();
@@ -68,37 +68,37 @@ export class KafkaView {
   apply(event: BrokerEvent): boolean {
     switch (event.kind) {
       case 'topic-created':
-        this.#log(event.topic, event.partitions - 1);
+        this.#ensurePartition(event.topic, event.partitions - 1);
         break;
       case 'partitions-added':
-        this.#log(event.topic, event.to - 1);
+        this.#ensurePartition(event.topic, event.to - 1);
         break;
       case 'topic-deleted':
         this.#topics.delete(event.topic);
         break;
       case 'batch-appended':
         if (event.transaction === undefined) this.#store(event);
-        else
-          this.#openTransactions.set(event.transaction, [
-            ...(this.#openTransactions.get(event.transaction) ?? []),
-            event,
-          ]);
+        else {
+          const earlierBatches = this.#openTransactions.get(event.transaction) ?? [];
+          this.#openTransactions.set(event.transaction, [...earlierBatches, event]);
+        }
         break;
       case 'transaction-ended':
-        for (const partition of this.#openTransactions.get(event.transaction) ?? []) {
-          const log = this.#log(partition.topic, partition.partition);
-          if (event.outcome === 'commit') this.#store(partition);
-          else log.firstAborted = Math.min(log.firstAborted, partition.batch.baseOffset);
+        for (const appended of this.#openTransactions.get(event.transaction) ?? []) {
+          const log = this.#ensurePartition(appended.topic, appended.partition);
+          if (event.outcome === 'commit') this.#store(appended);
+          else log.firstAborted = Math.min(log.firstAborted, appended.batch.baseOffset);
         }
         this.#openTransactions.delete(event.transaction);
         break;
       case 'offset-committed': {
         const advancesOffset = this.advancesOffset(event.group, event);
-        this.#log(event.topic, event.partition).committed.set(event.group, event.offset);
+        this.#ensurePartition(event.topic, event.partition).committed.set(event.group, event.offset);
         return advancesOffset;
       }
       case 'group-changed':
-        this.#stableGroups[event.state === 'Stable' ? 'add' : 'delete'](event.group);
+        if (event.state === 'Stable') this.#stableGroups.add(event.group);
+        else this.#stableGroups.delete(event.group);
         if (event.state !== 'Stable' || event.protocolType !== consumerProtocolType) break;
         if (event.members.every(({ clientId }) => clientId === internalClientId)) break;
         for (const topic of event.members.flatMap(({ assignment }) => [...decodeAssignment(assignment).keys()]))
@@ -112,7 +112,8 @@ export class KafkaView {
     group: string,
     to: { readonly topic: string; readonly partition: number; readonly offset: number | null },
   ) {
-    return (to.offset ?? 0) > (this.#topics.get(to.topic)?.[to.partition]?.committed.get(group) ?? 0);
+    const committedOffset = this.#topics.get(to.topic)?.[to.partition]?.committed.get(group) ?? 0;
+    return (to.offset ?? 0) > committedOffset;
   }
 
   recordFetchOffset(topic: string, partition: number, offset: number): void {
@@ -120,12 +121,12 @@ export class KafkaView {
     if (!log) return;
     this.recentlyFetched.add(topic);
     this.inspectedTopics.add(topic);
-    const { lowest = offset, highest = offset } = log.asked ?? {};
-    log.asked = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
+    const { lowest = offset, highest = offset } = log.fetchRange ?? {};
+    log.fetchRange = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
   }
 
   recordDirtyRead(last: { readonly topic: string; readonly partition: number; readonly offset: number | null }): void {
-    const log = this.#logs(last.topic)[last.partition];
+    const log = this.#partitionsOf(last.topic)[last.partition];
     if (log) log.lastDirtyRead = Math.max(log.lastDirtyRead, last.offset ?? -1);
   }
 
@@ -139,7 +140,9 @@ export class KafkaView {
   }
 
   recordTopicRequest(topic: string): void {
-    if (/^(?!__)[\w.-]{1,249}$/.test(topic) && !/^\.+$/.test(topic)) this.#requestedTopics.add(topic);
+    const isValidName = /^[\w.-]{1,249}$/.test(topic) && !/^\.+$/.test(topic);
+    const isInternal = topic.startsWith('__');
+    if (isValidName && !isInternal) this.#requestedTopics.add(topic);
   }
 
   /** Returns the topics that the service requested by name but that do not exist. */
@@ -151,13 +154,13 @@ export class KafkaView {
   onServiceStart(): void {
     this.#hasSkipped = this.startsAtLatest;
     for (const log of [...this.#topics.values()].flat()) {
-      log.asked = null;
-      log.resumed = new Set(log.committed.keys());
+      log.fetchRange = null;
+      log.resumedGroups = new Set(log.committed.keys());
     }
   }
 
   hasCommitted(group: string, topic: string): boolean {
-    return this.#logs(topic).some(({ committed }) => committed.has(group));
+    return this.#partitionsOf(topic).some(({ committed }) => committed.has(group));
   }
 
   /** Mirrors a broker reset: drops all records, and the committed offsets for which `shouldKeepOffsets` returns false. */
@@ -167,9 +170,9 @@ export class KafkaView {
     for (const [topic, logs] of this.#topics)
       for (const log of logs) {
         for (const group of log.committed.keys()) if (!shouldKeepOffsets(group, topic)) log.committed.delete(group);
-        log.asked &&= { lowest: log.end, highest: log.asked.highest };
+        log.fetchRange &&= { lowest: log.end, highest: log.fetchRange.highest };
         // A consumer that keeps running across the reset has not skipped any records.
-        log.resumed = new Set(this.readers().map(({ group }) => group));
+        log.resumedGroups = new Set(this.readers().map(({ group }) => group));
         log.lastDirtyRead = -1;
         log.firstAborted = Number.POSITIVE_INFINITY;
       }
@@ -177,10 +180,11 @@ export class KafkaView {
 
   /** Whether a group without a committed offset started reading past records that it never handled. */
   get startsAtLatest(): boolean {
-    const skips = (group: string, { asked, resumed }: PartitionState) =>
-      !resumed.has(group) && (asked?.lowest ?? 0) > 0;
+    const hasSkippedRecords = (group: string, { fetchRange, resumedGroups }: PartitionState) =>
+      !resumedGroups.has(group) && (fetchRange?.lowest ?? 0) > 0;
     return (
-      this.#hasSkipped || this.readers().some(({ group, topic }) => this.#logs(topic).some((log) => skips(group, log)))
+      this.#hasSkipped ||
+      this.readers().some(({ group, topic }) => this.#partitionsOf(topic).some((log) => hasSkippedRecords(group, log)))
     );
   }
 
@@ -194,21 +198,23 @@ export class KafkaView {
   }
 
   partitionCount(topic: string): number {
-    return this.#logs(topic).length;
+    return this.#partitionsOf(topic).length;
   }
 
   recordsIn(topic: string): number[] {
-    return this.#logs(topic).map(({ end }) => end);
+    return this.#partitionsOf(topic).map(({ end }) => end);
   }
 
   /** Whether a consumer's position is past the last record in every partition. */
   isReadToEnd(topic: string): boolean {
-    return this.#logs(topic).every(({ end, asked }) => (asked?.highest ?? 0) >= end);
+    return this.#partitionsOf(topic).every(({ end, fetchRange }) => (fetchRange?.highest ?? 0) >= end);
   }
 
   /** The topics in which a consumer has a position in every partition. */
   fetchedTopics(): string[] {
-    return [...this.#topics].filter(([, logs]) => logs.every(({ asked }) => asked !== null)).map(([topic]) => topic);
+    return [...this.#topics]
+      .filter(([, logs]) => logs.every(({ fetchRange }) => fetchRange !== null))
+      .map(([topic]) => topic);
   }
 
   /**
@@ -217,27 +223,28 @@ export class KafkaView {
    */
   lags(): Lag[] {
     return this.readers().flatMap((reader) =>
-      this.#logs(reader.topic).flatMap(({ end, committed, asked }, partition) => {
-        const records = end - (committed.get(reader.group) ?? asked?.lowest ?? 0);
+      this.#partitionsOf(reader.topic).flatMap(({ end, committed, fetchRange }, partition) => {
+        const records = end - (committed.get(reader.group) ?? fetchRange?.lowest ?? 0);
         const hasCommitted = this.hasCommitted(reader.group, reader.topic);
-        const isFetched = (asked?.highest ?? 0) >= end;
+        const isFetched = (fetchRange?.highest ?? 0) >= end;
         return records > 0 ? [{ ...reader, partition, records, isFetched, hasCommitted }] : [];
       }),
     );
   }
 
   #store({ topic, partition, batch, clientId }: BatchAppended): void {
-    const log = this.#log(topic, partition);
+    const log = this.#ensurePartition(topic, partition);
     log.end = Math.max(log.end, lastOffsetOf(batch) + 1);
     if (clientId === internalClientId) return;
     for (const record of batch.records) this.records.push(toLogRecord(topic, partition, batch, record));
   }
 
-  #logs(topic: string): readonly PartitionState[] {
+  #partitionsOf(topic: string): readonly PartitionState[] {
     return this.#topics.get(topic) ?? [];
   }
 
-  #log(topic: string, partition: number): PartitionState {
+  /** Returns the partition's state. Creates it, and those of all lower partitions, on first use. */
+  #ensurePartition(topic: string, partition: number): PartitionState {
     const logs = this.#topics.get(topic) ?? [];
     this.#topics.set(topic, logs);
     for (;;) {
@@ -248,8 +255,8 @@ export class KafkaView {
         lastDirtyRead: -1,
         firstAborted: Number.POSITIVE_INFINITY,
         committed: new Map(),
-        asked: null,
-        resumed: new Set(),
+        fetchRange: null,
+        resumedGroups: new Set(),
       });
     }
   }

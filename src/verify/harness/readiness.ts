@@ -21,8 +21,8 @@ export async function findMissingConnection(running: RunningService): Promise<Re
   const { service, journal, subscriptions } = running;
   const database = awaitedDatabase(service, journal);
   if (database !== null) return { what: 'login', name: database };
-  const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
-  const missing = missingSubscription(subscriptions, sent, journal);
+  const inputTopics = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
+  const missing = missingSubscription(subscriptions, inputTopics, journal);
   if (missing) return missing;
   for (const name of requestTargets(service))
     if (!(await running.instances.isListening(name))) return { what: 'listener', name };

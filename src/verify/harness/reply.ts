@@ -30,13 +30,19 @@ export function hasSuccessStatus({ status, isCommand }: Omit<Reply, 'body'>): bo
   return isCommand ? status === 0 : status !== null && status >= 200 && status < 300;
 }
 
+/** A 4xx or 5xx status, as a JSON value or in an HTTP status line. */
+const nestedErrorStatus = /:\s*"?[45]\d\d"?\s*[,}]|HTTP\/[\d.]+ [45]\d\d/;
+const multiStatus = 207;
+
 /** Detects a failure reported with a 2xx status, as in Multi-Status (RFC 4918), GraphQL and JSON-RPC 2.0. */
 export function reportsError(status: number | null, body: string): boolean {
   if (!hasSuccessStatus({ status })) return false;
-  if (status === 207) return /:\s*"?[45]\d\d"?\s*[,}]|HTTP\/[\d.]+ [45]\d\d/.test(body);
+  if (status === multiStatus) return nestedErrorStatus.test(body);
   try {
     const { errors, jsonrpc, error } = JSON.parse(body);
-    return (Array.isArray(errors) && typeof errors[0]?.message === 'string') || (jsonrpc === '2.0' && Boolean(error));
+    const isGraphqlError = Array.isArray(errors) && typeof errors[0]?.message === 'string';
+    const isJsonRpcError = jsonrpc === '2.0' && Boolean(error);
+    return isGraphqlError || isJsonRpcError;
   } catch {
     return false;
   }

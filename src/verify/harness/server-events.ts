@@ -36,7 +36,10 @@ export class ServerEvents {
     if (event.kind === 'fault') this.owner.onFired(event.rule);
     if (event.kind === 'bug') this.owner.fail(event.error);
     if (event.kind === 'refused')
-      this.onRejected({ server: 'kafka', refusal: event.refusal }, fatalKafkaRejections.includes(event.refusal.reason));
+      this.onRejected(
+        { server: 'kafka', refusal: event.refusal },
+        { isFatal: fatalKafkaRejections.includes(event.refusal.reason) },
+      );
   }
 
   onPostgresEvent(event: ProxyEvent): void {
@@ -61,11 +64,11 @@ export class ServerEvents {
     if (event.kind === 'refused')
       this.onRejected(
         { server: 'postgres', refusal: event.refusal },
-        fatalPostgresRejections.includes(event.refusal.reason),
+        { isFatal: fatalPostgresRejections.includes(event.refusal.reason) },
       );
   }
 
-  onRejected(refused: RejectedRequest, isFatal: boolean): void {
+  onRejected(refused: RejectedRequest, { isFatal = false } = {}): void {
     if (isFatal) this.owner.fail(new CannotVerify({ kind: 'refused', ...refused }));
     else this.owner.onRejected(refused);
   }

@@ -61,21 +61,22 @@ export class Servers {
   readonly onFired = new WeakMap<object, (sqlState?: string) => void>();
   /** The watchers are consulted in order, until one returns a fault for the statement or login. */
   readonly watchers: Partial<StatementWatcher>[] = [];
-  readonly fetches = new Gate();
+  readonly fetchGate = new Gate();
   /** For each topic, the work that its fetches wait for. */
   readonly beforeFetch = new Map<string, () => Promise<void>>();
   /** If set, a fetch returns about this many bytes at most, but at least one batch. */
   maxFetchBytes: number | null = null;
   /** Set when the schema changed, so that our triggers must be installed again. */
   hasNewTables = false;
-  readonly #login = new Gate();
+  readonly #loginGate = new Gate();
+  readonly #permanentGates = [this.#loginGate, this.fetchGate];
   /** All gates. They are opened at shutdown to release waiting requests. */
-  readonly gates = [this.#login, this.fetches];
+  readonly gates = [...this.#permanentGates];
   cluster!: Cluster;
   /** The simulated broker, or null with a real cluster. */
   #broker: Broker | null = null;
   readonly #events: ServerEvents;
-  readonly #topics = new Map<string, Promise<void>>();
+  readonly #topicCreations = new Map<string, Promise<void>>();
   readonly #closers: (() => unknown)[] = [];
 
   constructor(
@@ -85,7 +86,7 @@ export class Servers {
   ) {
     this.#events = new ServerEvents(journal, {
       onFired: (rule, sqlState) => this.onFired.get(rule)?.(sqlState),
-      onLogin: () => this.#login.open(),
+      onLogin: () => this.#loginGate.open(),
       onTablesChanged: () => {
         this.hasNewTables = true;
       },
@@ -110,14 +111,14 @@ export class Servers {
     for (const stub of service.stubs) {
       const owner: StubOwner = {
         faults: this.callFaults,
-        executed: (call) => this.#events.onStubCall(call),
-        fired: (rule) => this.onFired.get(rule)?.(),
-        unrouted: (request) =>
-          this.#events.onRejected({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }, false),
-        lookup: (name) =>
-          addressValues(service.isolate ? planRoutes(service, this.addresses).inside : this.addresses, new Map()).get(
-            name,
-          ),
+        onExecuted: (call) => this.#events.onStubCall(call),
+        onFired: (rule) => this.onFired.get(rule)?.(),
+        onUnrouted: (request) =>
+          this.#events.onRejected({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }),
+        lookup: (name) => {
+          const addresses = service.isolate ? planRoutes(service, this.addresses).inside : this.addresses;
+          return addressValues(addresses, new Map()).get(name);
+        },
       };
       stubs[stub.name] = (await this.#listen(stub.port, () => openStub(stub, owner))).address;
     }
@@ -137,7 +138,7 @@ export class Servers {
    * may be using a real database.
    */
   awaitLogin(): void {
-    this.#login.close();
+    this.#loginGate.close();
   }
 
   /** Releases or drops all requests and replies that faults are holding. */
@@ -157,12 +158,12 @@ export class Servers {
   reset(shouldKeepOffsets: (group: string, topic: string) => boolean): void {
     this.disarmFaults();
     this.beforeFetch.clear();
-    for (const gate of this.gates.splice(2)) gate.open();
+    for (const gate of this.gates.splice(this.#permanentGates.length)) gate.open();
     present(this.#broker, 'simulated broker').purge(shouldKeepOffsets);
     this.journal.kafka.reset(shouldKeepOffsets);
   }
 
-  get members(): number {
+  get memberCount(): number {
     return this.cluster.members().filter(isFromService).length;
   }
 
@@ -220,19 +221,20 @@ export class Servers {
   async #openKafka(): Promise<void> {
     const { service, realKafka, signal } = this.resources;
     const { journal } = this;
-    const real = realKafka && (await forwardedCluster(realKafka));
-    this.#broker = real ? null : new Broker(brokerSettings, Date.now());
-    this.cluster = real ?? simulatedCluster(present(this.#broker, 'broker'));
+    const realCluster = realKafka && (await forwardedCluster(realKafka));
+    this.#broker = realCluster ? null : new Broker(brokerSettings, Date.now());
+    this.cluster = realCluster ?? simulatedCluster(present(this.#broker, 'broker'));
     this.#closers.push(() => this.cluster.close());
     const cluster = watchedCluster(this.cluster, {
       view: journal.kafka,
-      waitUntilAllowed: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
+      waitUntilAllowed: (api) =>
+        this.#loginGate.pass().then(() => (api === 'Fetch' ? this.fetchGate.pass() : undefined)),
       beforeFetch: (topic) => this.beforeFetch.get(topic)?.(),
       maxFetchBytes: () => this.maxFetchBytes,
       onRequest: () => journal.kafkaRequests++,
       // Ignore errors here: the broker itself rejects an invalid topic name.
       onSubscribe: (topics) => this.#createTopics(topics).catch(() => {}),
-      onSideEffect: (change) => journal.recordSideEffect(change),
+      onSideEffect: (effect) => journal.recordSideEffect(effect),
       onFetched(partitions) {
         for (const { topic, partition, offset } of partitions)
           journal.add({ kind: 'fetched', topic, partition, offset: offset ?? 0 });
@@ -247,24 +249,28 @@ export class Servers {
 
   async #createTopics(names: readonly string[]): Promise<void> {
     for (const name of names) {
-      if (this.journal.kafka.partitionCount(name) === 0) this.#topics.set(name, this.#createTopic(name, 1));
-      await this.#topics.get(name);
+      if (this.journal.kafka.partitionCount(name) === 0) this.#topicCreations.set(name, this.#createTopic(name, 1));
+      await this.#topicCreations.get(name);
     }
   }
 
   async #createTopic(name: string, partitions: number): Promise<void> {
     const { firstOffset = 0 } = this.resources;
     await this.client.createTopic({ name, partitions });
-    for (let partition = 0; firstOffset > 0 && partition < Math.min(partitions, maxShiftedPartitions); partition++)
+    if (firstOffset <= 0) return;
+    for (let partition = 0; partition < Math.min(partitions, maxShiftedPartitions); partition++)
       await this.client.skipOffsets(name, partition, firstOffset);
   }
 
-  async #listen<Server extends { close(): unknown }>(fixed: number | null, open: (port: number) => Promise<Server>) {
+  async #listen<Server extends { close(): unknown }>(
+    fixedPort: number | null,
+    open: (port: number) => Promise<Server>,
+  ) {
     // With isolation, the fixed port is opened inside each instance's namespace instead.
-    const server = await open(this.resources.service.isolate ? 0 : (fixed ?? 0)).catch(
+    const server = await open(this.resources.service.isolate ? 0 : (fixedPort ?? 0)).catch(
       (error: NodeJS.ErrnoException) => {
-        const isTaken = fixed !== null && (error.code === 'EADDRINUSE' || error.code === 'EACCES');
-        throw isTaken ? new CannotVerify({ kind: 'port-taken', port: fixed }) : error;
+        const isTaken = fixedPort !== null && (error.code === 'EADDRINUSE' || error.code === 'EACCES');
+        throw isTaken ? new CannotVerify({ kind: 'port-taken', port: fixedPort }) : error;
       },
     );
     this.#closers.push(() => server.close());

@@ -5,14 +5,14 @@ const maxSuspension = 60_000;
 
 /** A clock that stops while the service is suspended, so that a service that cannot run never counts as idle. */
 export class ServiceClock implements Clock {
-  #excluded = 0;
+  #suspendedTime = 0;
   #suspendedAt: number | null = null;
 
   constructor(readonly source: Clock) {}
 
   now(): number {
     const now = this.source.now();
-    return now - this.#excluded - this.#suspensionAt(now);
+    return now - this.#suspendedTime - this.#currentSuspension(now);
   }
 
   sleep(milliseconds: number): Promise<void> {
@@ -21,11 +21,11 @@ export class ServiceClock implements Clock {
 
   setSuspended(isSuspended: boolean): void {
     const now = this.source.now();
-    if (!isSuspended) this.#excluded += this.#suspensionAt(now);
+    if (!isSuspended) this.#suspendedTime += this.#currentSuspension(now);
     this.#suspendedAt = isSuspended ? (this.#suspendedAt ?? now) : null;
   }
 
-  #suspensionAt(now: number): number {
+  #currentSuspension(now: number): number {
     return Math.min(now - (this.#suspendedAt ?? now), maxSuspension);
   }
 }

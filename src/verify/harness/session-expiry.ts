@@ -5,21 +5,21 @@ import type { Cluster } from '../../servers/wire/kafka/cluster.js';
  * would hide that the consumer dropped it. This has no effect on a real cluster.
  */
 export class SessionExpiry {
-  #holders = 0;
+  #disableCount = 0;
 
   constructor(readonly getCluster: () => Cluster) {}
 
   /** Restarts the session timeout of every member. */
   renew(): void {
-    this.getCluster().setSessionExpiry?.(this.#holders === 0);
+    this.getCluster().setSessionExpiry?.(this.#disableCount === 0);
   }
 
   /** If `work` rejects, the run is over, and expiry stays off. */
   async disableDuring(work: () => Promise<unknown>): Promise<void> {
-    this.#holders++;
+    this.#disableCount++;
     this.renew();
     await work();
-    this.#holders--;
+    this.#disableCount--;
     this.renew();
   }
 }

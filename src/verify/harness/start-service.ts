@@ -2,6 +2,7 @@ import { CannotVerify, type SetupError } from '../model/setup-error.js';
 import { crashLoopExits } from '../model/timing.js';
 import type { Harness } from './harness.js';
 import type { KafkaView } from './kafka-view.js';
+import type { ReadinessProblem } from './readiness.js';
 
 /** A process is assumed to have finished its migrations if it logs in and then sends no new statement for this long. */
 const settledMilliseconds = 500;
@@ -30,7 +31,7 @@ export async function startService(harness: Harness): Promise<void> {
   }
   const startedAt = harness.now;
   let consumingSince: number | null = null;
-  for (let notReady = await harness.readinessProblem(); notReady; notReady = await harness.readinessProblem()) {
+  for (let problem = await harness.readinessProblem(); problem; problem = await harness.readinessProblem()) {
     await harness.pause();
     const now = harness.now;
     const exit = journal.exits.at(-1);
@@ -42,7 +43,7 @@ export async function startService(harness: Harness): Promise<void> {
       harness.subscriptions.topics.length === 0 && now - (consumingSince ?? now) > startupGraceMilliseconds;
     if (!shouldGiveUp && now - startedAt <= service.startTimeout) continue;
     if (shouldGiveUp || !(await isBusy(harness))) {
-      if (await harness.readinessProblem()) throw new CannotVerify(toSetupError(harness, notReady));
+      if (await harness.readinessProblem()) throw new CannotVerify(toSetupError(harness, problem));
     } else if (now - startedAt > maxStartTimeouts * service.startTimeout)
       throw new CannotVerify({ kind: 'still-starting', milliseconds: maxStartTimeouts * service.startTimeout });
   }
@@ -62,9 +63,12 @@ export function mayLackRelay(kafka: Pick<KafkaView, 'records' | 'fetchedTopics' 
  * only sign that a relay is still starting.
  */
 export async function awaitRelay(harness: Harness): Promise<void> {
-  const end = harness.now + harness.service.startTimeout;
-  const isMissing = async () => harness.journal.slots.sources().length === 0;
-  while (harness.now < end && (await isBusy(harness, isMissing)) && (await isMissing()));
+  const deadline = harness.now + harness.service.startTimeout;
+  const lacksSlotReader = async () => harness.journal.slots.sources().length === 0;
+  while (harness.now < deadline) {
+    const isStillStarting = (await isBusy(harness, lacksSlotReader)) && (await lacksSlotReader());
+    if (!isStillStarting) return;
+  }
 }
 
 /**
@@ -73,36 +77,33 @@ export async function awaitRelay(harness: Harness): Promise<void> {
  */
 async function isBusy(
   harness: Harness,
-  waits = async () => (await harness.readinessProblem()) !== null,
+  shouldKeepWaiting = async () => (await harness.readinessProblem()) !== null,
 ): Promise<boolean> {
   const { instance } = harness.first;
   const before = instance.processorTime();
-  await harness.waitWhile(waits, busyCpuThreshold.window);
+  await harness.waitWhile(shouldKeepWaiting, busyCpuThreshold.window);
   return instance.processorTime() - before > busyCpuThreshold.share * busyCpuThreshold.window;
 }
 
 async function waitForProcessActivity(harness: Harness, process: string): Promise<void> {
   const { journal } = harness;
   const startedAt = harness.now;
-  const logins = journal.logins;
-  const exits = journal.exits.length;
-  const topics = journal.kafka.fetchedTopics();
+  const loginsBefore = journal.logins;
+  const exitsBefore = journal.exits.length;
+  const topicsBefore = journal.kafka.fetchedTopics();
   let loggedInAt: number | null = null;
-  while (journal.exits.length === exits && journal.kafka.fetchedTopics().length === topics.length) {
+  while (journal.exits.length === exitsBefore && journal.kafka.fetchedTopics().length === topicsBefore.length) {
     const now = harness.now;
-    if (journal.logins > logins) loggedInAt ??= now;
+    if (journal.logins > loginsBefore) loggedInAt ??= now;
     const isSettled = loggedInAt !== null && now - Math.max(loggedInAt, journal.newStatementAt) > settledMilliseconds;
-    if (isSettled || now - startedAt > (loggedInAt === null ? startupGraceMilliseconds : harness.service.startTimeout))
-      return;
+    const timeout = loggedInAt === null ? startupGraceMilliseconds : harness.service.startTimeout;
+    if (isSettled || now - startedAt > timeout) return;
     if (await harness.instances.isListening(process)) return;
     await harness.pause();
   }
 }
 
-function toSetupError(
-  { journal, first }: Harness,
-  { what, name }: NonNullable<Awaited<ReturnType<Harness['readinessProblem']>>>,
-): SetupError {
+function toSetupError({ journal, first }: Harness, { what, name }: ReadinessProblem): SetupError {
   const exit = journal.exits.at(-1);
   if (what === 'process' && exit) return { kind: 'exits', process: exit.process, status: exit.status };
   if (what === 'login') return { kind: 'no-postgres', ...(name !== '' && { database: name }) };

@@ -3,13 +3,13 @@ import type { Route } from '../service-file/service.js';
 
 /** Finds the first route that matches a call. The query string is ignored, and HEAD matches GET routes. */
 export function routeFor(routes: readonly Route[], { method, path }: Pick<Call, 'method' | 'path'>): Route | undefined {
-  const [plain = ''] = path.split('?');
+  const [barePath = ''] = path.split('?');
   const matchesMethod = (wanted: string | null) =>
     wanted === null || wanted === method || (wanted === 'GET' && method === 'HEAD');
   return routes.find(
     (route) =>
       matchesMethod(route.method) &&
-      (matchesPattern(route.path, plain) || matchesPattern(route.path, decodePath(plain))),
+      (matchesPattern(route.path, barePath) || matchesPattern(route.path, decodePath(barePath))),
   );
 }
 
@@ -28,13 +28,13 @@ function decodePath(path: string): string {
 function matchesPattern(pattern: string, path: string): boolean {
   let reached = Array.from({ length: path.length + 1 }, (_, at) => at === 0);
   for (const token of pattern.match(/\*\*|./gs) ?? []) {
-    const next: boolean[] = [];
+    const nextReached: boolean[] = [];
     for (const [at, wasReached] of reached.entries()) {
       const isWildcard = token.startsWith('*');
-      const extendsMatch = isWildcard && next[at - 1] === true && (token === '**' || path[at - 1] !== '/');
-      next.push(isWildcard ? wasReached || extendsMatch : reached[at - 1] === true && path[at - 1] === token);
+      const extendsMatch = isWildcard && nextReached[at - 1] === true && (token === '**' || path[at - 1] !== '/');
+      nextReached.push(isWildcard ? wasReached || extendsMatch : reached[at - 1] === true && path[at - 1] === token);
     }
-    reached = next;
+    reached = nextReached;
   }
   return reached.at(-1) === true;
 }

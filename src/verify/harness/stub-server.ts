@@ -22,11 +22,11 @@ export interface CallRule extends WireRule<Call> {
 
 export interface StubOwner {
   readonly faults: ArmedFaults<CallRule, Call>;
-  executed(call: Call): void;
-  /** Called when a fault fires. If the fault affects only the reply, `executed` is called first. */
-  fired(rule: CallRule): void;
+  onExecuted(call: Call): void;
+  /** Called when a fault fires. If the fault affects only the reply, `onExecuted` is called first. */
+  onFired(rule: CallRule): void;
   /** Called with the method and path of a call that matches no route and gets 404. */
-  unrouted(request: string): void;
+  onUnrouted(request: string): void;
   /** Resolves the stub addresses as the service sees them. */
   readonly lookup: Lookup;
 }
@@ -44,11 +44,11 @@ export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer
   const server = createServer(async (request, response) => {
     const call = await readCall(stub.name, request).catch(() => null);
     if (!call) return;
-    const end = await execute(call, owner);
+    const outcome = await execute(call, owner);
     const route = routeFor(stub.routes, call);
-    if (!route) owner.unrouted(`${call.method} ${pathPattern(call.path)}`);
-    if (end === 'broken') request.socket.destroy();
-    else if (end === 'error' || !route) response.writeHead(end === 'error' ? stubErrorStatus : 404).end();
+    if (!route) owner.onUnrouted(`${call.method} ${pathPattern(call.path)}`);
+    if (outcome === 'broken') request.socket.destroy();
+    else if (outcome === 'error' || !route) response.writeHead(outcome === 'error' ? stubErrorStatus : 404).end();
     else {
       response.writeHead(route.status, { 'content-type': route.contentType });
       response.end(contentToBytes(fillTemplate(route.body, owner.lookup), route.isBinary));
@@ -61,17 +61,17 @@ export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer
   };
 }
 
-async function execute(call: Call, { faults, executed, fired }: StubOwner): Promise<'done' | 'error' | 'broken'> {
+async function execute(call: Call, { faults, onExecuted, onFired }: StubOwner): Promise<'done' | 'error' | 'broken'> {
   const rule = faults.take(() => call)?.rule;
   const fault = rule?.fault;
-  if (!fault || fault.kind === 'lost-reply' || fault.kind === 'late-reply') executed(call);
+  if (!fault || fault.kind === 'lost-reply' || fault.kind === 'late-reply') onExecuted(call);
   if (!fault) return 'done';
   // Start the hold before notifying the listener, so that the listener can release it.
   const released = 'milliseconds' in fault && faults.hold(fault.milliseconds);
-  fired(rule);
+  onFired(rule);
   if (fault.kind === 'error') return 'error';
   if (!(await released)) return 'broken';
-  if (fault.kind === 'delay') executed(call);
+  if (fault.kind === 'delay') onExecuted(call);
   return 'done';
 }
 

@@ -10,17 +10,14 @@ export interface Subscriptions {
   readonly slots: readonly string[];
 }
 
-/**
- * Returns the first subscription that the service has not established since startup, or null. `sent` lists the input
- * topics.
- */
+/** Returns the first subscription that the service has not established since startup, or null. */
 export function missingSubscription(
   { readers, topics, slots }: Subscriptions,
-  sent: readonly string[],
+  inputTopics: readonly string[],
   journal: Journal,
 ): { what: 'topic' | 'group' | 'slot'; name: string } | null {
   const fetched = journal.kafka.fetchedTopics();
-  const topic = [...sent, ...topics].find((candidate) => !fetched.includes(candidate));
+  const topic = [...inputTopics, ...topics].find((candidate) => !fetched.includes(candidate));
   if (topic !== undefined) return { what: 'topic', name: topic };
   const reader = readers.find(({ group }) => !journal.kafka.isStable(group));
   if (reader) return { what: 'group', name: reader.group };

@@ -76,11 +76,11 @@ export class Supervisor {
   }
 
   #restartLater(process: string): void {
-    const pause = this.#backoffs.get(process) ?? initialBackoff;
-    this.#backoffs.set(process, Math.min(2 * pause, timing.restartPause));
+    const backoff = this.#backoffs.get(process) ?? initialBackoff;
+    this.#backoffs.set(process, Math.min(2 * backoff, timing.restartPause));
     this.#restarts.set(
       process,
-      setTimeout(() => this.start(process), pause),
+      setTimeout(() => this.start(process), backoff),
     );
   }
 

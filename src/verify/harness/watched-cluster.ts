@@ -23,7 +23,7 @@ export interface ClusterWatcher {
   /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
   onSubscribe(topics: readonly string[]): Promise<void>;
   onFetched(partitions: RequestSummary['partitions']): void;
-  onSideEffect(change: SideEffect): void;
+  onSideEffect(effect: SideEffect): void;
 }
 
 /** Returns the side effects that a Kafka request has if it succeeds. */
@@ -81,12 +81,12 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     if (request.api === 'JoinGroup' && !request.body.groupInstanceId)
       watcher.view.sessionTimeouts.set(request.body.groupId, request.body.sessionTimeoutMs);
     const summary = summarizeRequest(request, topicName);
-    const changes = summary ? requestSideEffects(summary, watcher.view) : [];
+    const sideEffects = summary ? requestSideEffects(summary, watcher.view) : [];
     if (request.api === 'Produce' && request.body.acks === 0)
-      for (const { topic } of summary?.partitions ?? []) watcher.view.withoutAcks.add(topic);
+      for (const { topic } of summary?.partitions ?? []) watcher.view.topicsWithoutAcks.add(topic);
     const reply = await connection.send(request);
-    if (changes.length > 0 && findFirstError(reply) === null)
-      for (const change of changes) watcher.onSideEffect(change);
+    if (sideEffects.length > 0 && findFirstError(reply) === null)
+      for (const effect of sideEffects) watcher.onSideEffect(effect);
     return reply;
   }
 

@@ -8,7 +8,7 @@ import { requireFaults } from './requirements.js';
 /** Rejects a side effect once. */
 export const errorKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => planAtEveryFaultPoint(planning, 'error', 'd'),
-  inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'error' }),
+  inject: (fault, context) => new SideEffectInjection(fault, context, { wireFault: 'error' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
   isLikelyToExposeBug: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
   getsSecondFault: true,

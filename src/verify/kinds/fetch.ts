@@ -34,9 +34,12 @@ function planFetchFaults({ service, baseline, faultPoints }: PlanningContext): F
       change.kind === 'produce' || change.kind === 'offset-commit' ? change.topic : [],
     ),
   ]);
-  const consumed = [...new Set(topicsByInput.flat())].filter((topic) => baseline.subscriptions.topics.includes(topic));
-  return consumed.slice(0, maxTopics).flatMap((topic) => {
-    const [first = 0, input = first] = topicsByInput.flatMap((topics, index) => (topics.includes(topic) ? index : []));
+  const consumedTopics = [...new Set(topicsByInput.flat())].filter((topic) =>
+    baseline.subscriptions.topics.includes(topic),
+  );
+  return consumedTopics.slice(0, maxTopics).flatMap((topic) => {
+    const inputs = topicsByInput.flatMap((topics, index) => (topics.includes(topic) ? index : []));
+    const input = inputs[1] ?? inputs[0] ?? 0;
     return (['NOT_LEADER_OR_FOLLOWER', null] as const).map((code) => ({ kind: 'fetch', input, topic, code }) as const);
   });
 }
@@ -51,8 +54,10 @@ class FetchInjection extends Injection {
       fault: code === null ? { kind: 'lost-reply' } : { kind: 'error', code },
       picks({ partitions }) {
         // The journal already has the records of this reply, which the service will not receive.
-        for (const lost of partitions) {
-          const at = journal.timeline.findLastIndex((event) => event.kind === 'fetched' && event.topic === lost.topic);
+        for (const lostPartition of partitions) {
+          const at = journal.timeline.findLastIndex(
+            (event) => event.kind === 'fetched' && event.topic === lostPartition.topic,
+          );
           if (at >= 0) journal.timeline.splice(at, 1);
         }
         return true;

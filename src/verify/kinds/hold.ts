@@ -35,8 +35,9 @@ export const holdKind: KindDefinition<SideEffectFault> = {
   },
   checkEvidence(run) {
     const { hold, longSession } = run.observations;
-    const missing = requireFaults(run) ?? requireFeed(run);
-    if (missing || !hold) return missing ?? notTested({ name: 'not-fired' });
+    const missingEvidence = requireFaults(run) ?? requireFeed(run);
+    if (missingEvidence) return missingEvidence;
+    if (!hold) return notTested({ name: 'not-fired' });
     if (longSession) return { kind: 'tested', warning: { name: 'long-session', ...longSession } };
     // A correct service never acknowledges, so no wait could prove more.
     return hold.end === 'acknowledged'
@@ -73,8 +74,8 @@ function isForOtherInput(
   site: FaultPoint,
   { feed, harness }: InjectionContext,
 ): boolean {
-  const carries = (input: number) => carriesInput(texts, harness.service, input);
-  return isOverlapFeed(feed) && feed.way === 'backlog' && !carries(site.input) && feed.inputs.some(carries);
+  const isAboutInput = (input: number) => carriesInput(texts, harness.service, input);
+  return isOverlapFeed(feed) && feed.way === 'backlog' && !isAboutInput(site.input) && feed.inputs.some(isAboutInput);
 }
 
 /** Call this before the input is sent. The returned function tells whether a restart would still redeliver it. */
@@ -86,13 +87,11 @@ function followOffset(site: FaultPoint, { harness, feed }: InjectionContext): ()
   const getLogEnd = () => journal.kafka.recordsIn(input.topic)[partition] ?? 0;
   const offset = getLogEnd();
   return () =>
-    journal
-      .lags()
-      .some(
-        (lag) =>
-          lag.isSlot ||
-          (lag.topic === input.topic && lag.partition === partition && getLogEnd() - lag.records <= offset),
-      );
+    journal.lags().some((lag) => {
+      if (lag.isSlot) return true;
+      const committedOffset = getLogEnd() - lag.records;
+      return lag.topic === input.topic && lag.partition === partition && committedOffset <= offset;
+    });
 }
 
 /** Waits until the service commits the offset or confirms the slot position and, for a produce or a call, marks its row. */
@@ -104,15 +103,15 @@ async function awaitAcknowledgement(
   const { harness, limits, feed } = context;
   const { journal, service } = harness;
   const startedAt = harness.now;
-  const since = journal.timeline.length;
-  const sideEffects = followSideEffects(context);
+  const timelineLength = journal.timeline.length;
+  const listSideEffects = followSideEffects(context);
   const markTimeout = Math.max(limits.stall, watchTimes(service).schedule);
-  const listWritten = () =>
-    journal.timeline.slice(since).flatMap((event) => (event.kind === 'commit' ? rowTexts(event.rows) : []));
+  const listWrittenValues = () =>
+    journal.timeline.slice(timelineLength).flatMap((event) => (event.kind === 'commit' ? rowTexts(event.rows) : []));
   const isMarked = () =>
     isOverlapFeed(feed)
-      ? carriesInput(listWritten(), service, site.input)
-      : sideEffects().some(({ kind }) => kind === 'commit');
+      ? carriesInput(listWrittenValues(), service, site.input)
+      : listSideEffects().some(({ kind }) => kind === 'commit');
   const isUnmarked = () => isSend(site.change) && !isMarked();
   const mayAcknowledge = () => isUncommitted() || (isUnmarked() && journal.idleFor < markTimeout);
   const end = await harness.waitWhile(mayAcknowledge, Math.max(timing.hold, markTimeout));

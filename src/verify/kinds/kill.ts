@@ -10,7 +10,7 @@ export const killKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => planAtEveryFaultPoint(planning, 'kill', 'a'),
   inject: (fault, context) =>
     new SideEffectInjection(fault, context, {
-      wire: 'late-reply',
+      wireFault: 'late-reply',
       afterHit: () => context.harness.instances.restart('killed'),
     }),
   checkEvidence: (run) => requireFaults(run) ?? tested,

@@ -8,7 +8,7 @@ import { requireFaults } from './requirements.js';
 /** Drops the connection after a side effect is applied. */
 export const lostReplyKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => planAtEveryFaultPoint(planning, 'lost-reply', 'c'),
-  inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'lost-reply' }),
+  inject: (fault, context) => new SideEffectInjection(fault, context, { wireFault: 'lost-reply' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
   isLikelyToExposeBug: ({ change }, isRequest) => change.kind === 'commit' && isRequest,
 };

@@ -8,7 +8,7 @@ import { requireFaults } from './requirements.js';
 /** Drops the connection before a side effect is applied. */
 export const lostRequestKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => planAtEveryFaultPoint(planning, 'lost-request', 'b'),
-  inject: (fault, context) => new SideEffectInjection(fault, context, { wire: 'lost-request' }),
+  inject: (fault, context) => new SideEffectInjection(fault, context, { wireFault: 'lost-request' }),
   checkEvidence: (run) => requireFaults(run) ?? tested,
   isLikelyToExposeBug: ({ change }) => change.kind === 'produce' || change.kind === 'call',
 };

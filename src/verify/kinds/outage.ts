@@ -52,8 +52,8 @@ function retriesAfter({ schedule, timeline }: RunRecord, eventCount: number): bo
   const target = firstFaultPoint(schedule)?.change;
   for (const event of timeline.slice(eventCount)) {
     if (['input', 'aged', 'service'].includes(event.kind)) break;
-    const change = toSideEffect(event);
-    if (change && target && sideEffectKey(change) === sideEffectKey(target)) return true;
+    const effect = toSideEffect(event);
+    if (effect && target && sideEffectKey(effect) === sideEffectKey(target)) return true;
   }
   return false;
 }
@@ -61,15 +61,17 @@ function retriesAfter({ schedule, timeline }: RunRecord, eventCount: number): bo
 /** Returns an upper estimate of the pause after the last of these attempts. */
 export function estimateNextBackoff(attemptTimes: readonly number[]): number {
   const pauses = attemptTimes.slice(1).map((time, at) => time - (attemptTimes[at] ?? time));
-  const [longest = 0, second = longest] = pauses.sort((one, other) => other - one);
-  const growth = Math.min(backoffGrowth.max, Math.max(backoffGrowth.min, longest / Math.max(1, second)));
+  const [longest = 0, secondLongest = longest] = pauses.sort((one, other) => other - one);
+  const growth = Math.min(backoffGrowth.max, Math.max(backoffGrowth.min, longest / Math.max(1, secondLongest)));
   return 1.5 * growth * longest;
 }
 
 /** Returns how long an outage must last to fail all these attempts. A poller makes the first up to one interval late. */
 export function measureRetryPeriod(attemptTimes: readonly number[]): number {
   const [first = 0, second = first] = attemptTimes;
-  return (attemptTimes.at(-1) ?? first) - first + (second - first);
+  const last = attemptTimes.at(-1) ?? first;
+  const pollInterval = second - first;
+  return last - first + pollInterval;
 }
 
 class OutageInjection extends SideEffectInjection {
@@ -80,24 +82,24 @@ class OutageInjection extends SideEffectInjection {
   #hasEnded = false;
 
   constructor(fault: SideEffectFault, context: InjectionContext) {
-    super(fault, context, { wire: 'error', isPersistent: true });
+    super(fault, context, { wireFault: 'error', isPersistent: true });
   }
 
   /** Once a database outage has begun, every commit fails, except background commits. */
-  protected override hits(change: SideEffect): boolean {
+  protected override hits(effect: SideEffect): boolean {
     if (this.#hasEnded) return false;
-    if (!this.hasFired) return super.hits(change);
-    return this.isTarget(change) || (change.kind === 'commit' && !isBackground(change, this.context.baseline));
+    if (!this.hasFired) return super.hits(effect);
+    return this.isTarget(effect) || (effect.kind === 'commit' && !isBackground(effect, this.context.baseline));
   }
 
-  protected override onHit(change: SideEffect): void {
+  protected override onHit(effect: SideEffect): void {
     const { journal, sessionExpiry } = this.context.harness;
-    if (this.isTarget(change)) {
+    if (this.isTarget(effect)) {
       this.#attemptTimes.push(journal.observedTime);
       this.#attemptClockTimes.push(this.context.harness.now);
     }
     if (this.#attemptTimes.length >= outageAttempts) this.#hasEnded = true;
-    if (this.recordHit()) this.runInBackground(sessionExpiry.disableDuring(() => this.#sustain()));
+    if (this.recordHit()) this.runInBackground(sessionExpiry.disableDuring(() => this.#keepFailing()));
   }
 
   get #sinceLastAttempt(): number {
@@ -112,11 +114,11 @@ class OutageInjection extends SideEffectInjection {
     this.context.onLongFault(Math.min(timeout - elapsed, (outageAttempts - attempts + 1) * pause));
   }
 
-  async #sustain(): Promise<void> {
+  async #keepFailing(): Promise<void> {
     const { harness, limits } = this.context;
     const { journal, service } = harness;
     const startedAt = harness.now;
-    const sideEffects = followSideEffects(this.context);
+    const listSideEffects = followSideEffects(this.context);
     const isPending = () => this.context.hasLag() || this.context.isFeeding();
     const wasPending = isPending();
     // Even after it acknowledges the input, a service may retry from memory or from a table.
@@ -146,7 +148,7 @@ class OutageInjection extends SideEffectInjection {
     };
     this.#hasEnded = true;
     // The outage may have stretched an exponential backoff past the recovery timeout, so that timeout starts later.
-    const isBackingOff = () => !sideEffects().some((effect) => this.isTarget(effect));
+    const isBackingOff = () => !listSideEffects().some((effect) => this.isTarget(effect));
     await harness.waitWhile(isBackingOff, estimateNextBackoff(this.#attemptTimes) - this.#sinceLastAttempt);
   }
 }

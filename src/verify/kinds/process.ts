@@ -25,17 +25,17 @@ export const processKind: KindDefinition<SideEffectFault> = {
 /** Also waits for the baseline's startup time, because the other processes make the service look ready. */
 async function killProcess({ process }: SideEffectFault, { harness, baseline }: InjectionContext): Promise<void> {
   await harness.instances.restartProcess(present(process, 'process'));
-  await harness.waitWhile(() => true, baseline.runs[0].startMilliseconds);
+  await harness.waitFor(baseline.runs[0].startMilliseconds);
 }
 
 class ProcessKillInjection extends SideEffectInjection {
   constructor(fault: SideEffectFault, context: InjectionContext) {
-    super(fault, context, { wire: 'late-reply', afterHit: () => killProcess(fault, context) });
+    super(fault, context, { wireFault: 'late-reply', afterHit: () => killProcess(fault, context) });
   }
 
-  protected override hits(change: SideEffect): boolean {
-    const isHit = super.hits(change);
-    if (isHit) this.#freezeVictim().catch((error: unknown) => this.context.harness.fail(error));
+  protected override hits(effect: SideEffect): boolean {
+    const isHit = super.hits(effect);
+    if (isHit) this.#freezeTargetProcess().catch((error: unknown) => this.context.harness.fail(error));
     return isHit;
   }
 
@@ -43,7 +43,7 @@ class ProcessKillInjection extends SideEffectInjection {
    * Freezes the process before the write goes through. The kill follows the server's reply, and a NOTIFY or a fetch
    * could wake the process before that. If no reply arrives, the write is blocked by that process, so it is resumed.
    */
-  async #freezeVictim(): Promise<void> {
+  async #freezeTargetProcess(): Promise<void> {
     const { harness, limits } = this.context;
     harness.first.instance.freeze(this.fault.process);
     if ((await harness.waitWhile(() => !this.hasFired, limits.evidence)) === 'timeout') harness.first.instance.thaw();

@@ -16,8 +16,8 @@ export const raceKind: KindDefinition<SideEffectFault> = {
   inject: (fault, context) => holdSideEffect(fault, context, (release) => overlapInputs(context, release)),
   checkEvidence(run) {
     // An input that is sent out of order may be rejected, or cause different writes.
-    const missing = requireFeed(run) ?? requireAvoidableFaults(run);
-    if (missing) return missing;
+    const missingEvidence = requireFeed(run) ?? requireAvoidableFaults(run);
+    if (missingEvidence) return missingEvidence;
     if (run.observations.race === 'overlapped') return tested;
     return run.observations.race === 'serialized' ? cannotApply('serialized') : notTested({ name: 'no-overlap' });
   },
@@ -27,9 +27,9 @@ export const raceKind: KindDefinition<SideEffectFault> = {
 async function overlapInputs(context: InjectionContext, release: () => void): Promise<void> {
   const { harness, limits, isFeeding, hasLag } = context;
   const { journal } = harness;
-  const since = journal.timeline.length;
-  const sideEffects = followSideEffects(context);
-  const hasCommitted = () => !isFeeding() && sideEffects().some(({ kind }) => kind === 'commit');
+  const timelineLength = journal.timeline.length;
+  const listSideEffects = followSideEffects(context);
+  const hasCommitted = () => !isFeeding() && listSideEffects().some(({ kind }) => kind === 'commit');
   const mayWork = () => isFeeding() || journal.idleFor < limits.stall;
   await harness.waitWhile(
     async () => !hasCommitted() && mayWork() && !(await isBlocked(context)),
@@ -37,7 +37,7 @@ async function overlapInputs(context: InjectionContext, release: () => void): Pr
   );
   const wasBlocked = await isBlocked(context);
   await allowTwoPolls(context);
-  const hasAnswered = !isFeeding() && journal.timeline.slice(since).some(({ kind }) => kind === 'response');
+  const hasAnswered = !isFeeding() && journal.timeline.slice(timelineLength).some(({ kind }) => kind === 'response');
   const hasOverlapped = wasBlocked || hasCommitted() || (hasAnswered && !hasLag());
   release();
   if (hasOverlapped) journal.observations.race = 'overlapped';
@@ -47,8 +47,8 @@ async function overlapInputs(context: InjectionContext, release: () => void): Pr
 /** Whether the other input finishes within its usual time after the release, which shows that it was waiting. */
 async function continuesAfterRelease(context: InjectionContext): Promise<boolean> {
   const { harness, limits, isFeeding, hasLag } = context;
-  const sideEffects = followSideEffects(context);
+  const listSideEffects = followSideEffects(context);
   // The first side effect is the one that was held.
-  const isWaiting = () => isFeeding() || (hasLag() && sideEffects().filter(isBusinessEffect).length < 2);
+  const isWaiting = () => isFeeding() || (hasLag() && listSideEffects().filter(isBusinessEffect).length < 2);
   return (await harness.waitWhile(isWaiting, 2 * limits.processing)) === 'event';
 }

@@ -12,7 +12,7 @@ export const rebalanceKind: KindDefinition<SideEffectFault> = {
   plan: (planning) => assignIds('rebalance', planBacklogs(planning).rebalance),
   inject: (fault, context) =>
     fault.kind === 'join'
-      ? holdSideEffect(fault, context, (release) => addSecondInstance(context, 'has-asked').then(release))
+      ? holdSideEffect(fault, context, (release) => addSecondInstance(context, 'joining').then(release))
       : holdDuringShutdown(fault, context, () => context.harness.instances.stopSecond()),
   checkEvidence: (run) => requireFeed(run) ?? requireFaults(run) ?? requireSecondInstance(run) ?? tested,
   isLikelyToExposeBug: () => false,

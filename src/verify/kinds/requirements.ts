@@ -10,12 +10,12 @@ export const cannotApply = (reason: CannotApplyReason): UntestedOutcome => ({ ki
 
 /** Requires every fault to fire, unless the journal shows the targeted work in fewer, larger operations. */
 export function requireFaults({ schedule, firedFaults, timeline }: RunRecord): UntestedOutcome | null {
-  const missed = schedule.faults[firedFaults];
-  if (!missed) return null;
-  if (!('site' in missed)) return notTested({ name: 'not-fired' });
-  const sentAt = timeline.findIndex((event) => event.kind === 'input' && event.index === missed.site.input);
+  const unfiredFault = schedule.faults[firedFaults];
+  if (!unfiredFault) return null;
+  if (!('site' in unfiredFault)) return notTested({ name: 'not-fired' });
+  const sentAt = timeline.findIndex((event) => event.kind === 'input' && event.index === unfiredFault.site.input);
   const sideEffects = sentAt < 0 ? [] : timeline.slice(sentAt).flatMap((event) => toSideEffect(event) ?? []);
-  const isBatched = sideEffects.some((sideEffect) => includesWork(sideEffect, missed.site.change));
+  const isBatched = sideEffects.some((sideEffect) => includesWork(sideEffect, unfiredFault.site.change));
   return isBatched ? cannotApply('batched') : notTested({ name: 'not-fired' });
 }
 

@@ -16,8 +16,8 @@ export const restartKind: KindDefinition<ServerRestart> = {
   plan: planServerRestarts,
   inject: (fault, context) => new RestartInjection(fault, context),
   checkEvidence(run) {
-    const missing = requireFaults(run);
-    if (missing) return missing;
+    const missingEvidence = requireFaults(run);
+    if (missingEvidence) return missingEvidence;
     const { restart } = run.observations;
     if (restart) return restart === 'noticed' ? tested : notTested({ name: 'restart-unnoticed' });
     return hasReconnected(run) ? tested : cannotApply('not-needed');
@@ -30,11 +30,11 @@ export const restartKind: KindDefinition<ServerRestart> = {
 
 /** The restarts happen after the first input, once the service has opened its long-lived connections. */
 function planServerRestarts({ service, baseline, faultPoints }: PlanningContext): Schedule<ServerRestart>[] {
-  const changes = faultPoints.byInput.flat().map(({ site }) => site.change.kind);
+  const effectKinds = faultPoints.byInput.flat().map(({ site }) => site.change.kind);
   const input = Math.min(1, service.input.length - 1);
   const faults = new Map<string, ServerRestart>();
-  if (changes.includes('commit')) faults.set('postgres', { kind: 'server-restart', server: 'postgres', input });
-  if (changes.includes('produce') || baseline.subscriptions.topics.length > 0)
+  if (effectKinds.includes('commit')) faults.set('postgres', { kind: 'server-restart', server: 'postgres', input });
+  if (effectKinds.includes('produce') || baseline.subscriptions.topics.length > 0)
     faults.set('kafka', { kind: 'server-restart', server: 'kafka', input });
   if (baseline.runs[0].streamsSlot)
     faults.set('silent', { kind: 'server-restart', server: 'postgres', input, isSilent: true });
@@ -81,7 +81,7 @@ class RestartInjection extends Injection {
     journal.add({ kind: 'server', server, what: 'away' });
     this.recordHit();
     const sendsMeanwhile = server === 'postgres' && !isRequest(service.input[input]);
-    const minDowntime = harness.waitWhile(() => true, timing.serverDowntime);
+    const minDowntime = harness.waitFor(timing.serverDowntime);
     const downtime = Promise.all([minDowntime, sendsMeanwhile && this.#awaitReaction()]).then(() => {
       resume();
       journal.add({ kind: 'server', server, what: 'back' });
@@ -101,6 +101,7 @@ class RestartInjection extends Injection {
         return serverErrors.startingUp;
       },
     });
+    // End the proxy's outage at once. It only has to close the sessions, because the watcher rejects the logins.
     const acceptLogins = proxy?.startOutage();
     acceptLogins?.();
     return () => (isDown = false);
@@ -110,9 +111,9 @@ class RestartInjection extends Injection {
   async #awaitReaction(): Promise<void> {
     const { harness, limits } = this.context;
     const { journal } = harness;
-    const since = journal.timeline.length;
+    const timelineLength = journal.timeline.length;
     const hasEvent = (kind: TimelineEvent['kind']) =>
-      journal.timeline.slice(since).some((event) => event.kind === kind);
+      journal.timeline.slice(timelineLength).some((event) => event.kind === kind);
     const hasTried = () => this.#rejectedLogins > 0 || journal.lags().length === 0;
     const hasReacted = () => hasEvent('exited') || (hasEvent('fetched') && hasTried());
     const end = await harness.waitWhile(() => !hasReacted(), limits.evidence);

@@ -35,8 +35,8 @@ function planRetention(planning: PlanningContext): RetentionFault[] {
   const { resources, subscriptions, runs } = planning.baseline;
   if (resources.realKafka) return [];
   const candidates = findSurvivingRecords(planning);
-  const faults = candidates.filter((fault) => candidates.find(({ topic }) => topic === fault.topic) === fault);
-  const atStartup = runs[0].inspectedTopics
+  const firstPerTopic = candidates.filter((fault) => candidates.find(({ topic }) => topic === fault.topic) === fault);
+  const startupFaults = runs[0].inspectedTopics
     .filter((topic) => !subscriptions.topics.includes(topic))
     .flatMap((startupTopic) => {
       const fault = candidates.find(({ input }) =>
@@ -44,7 +44,7 @@ function planRetention(planning: PlanningContext): RetentionFault[] {
       );
       return fault ? { ...fault, startupTopic } : [];
     });
-  return [...faults.slice(0, maxTopics), ...atStartup.slice(0, 1)];
+  return [...firstPerTopic.slice(0, maxTopics), ...startupFaults.slice(0, 1)];
 }
 
 /** Finds the input records whose partition has earlier records that the service no longer needs. */
@@ -90,8 +90,8 @@ class RetentionInjection extends Injection {
     const record = service.input[input];
     const partition = client.partitionOf(present(record?.kind === 'send' ? record : null, 'input record'));
     if (!(await this.#isDeletable(topic))) return;
-    const unread = createBatch({ key: 'expired', value: 'expired', headers: [] }, Date.now());
-    await servers.client.produce(topic, partition, unread);
+    const unreadBatch = createBatch({ key: 'expired', value: 'expired', headers: [] }, Date.now());
+    await servers.client.produce(topic, partition, unreadBatch);
     await servers.client.deleteRecords(topic, partition);
     journal.add({ kind: 'retention', topic });
   }
@@ -99,14 +99,14 @@ class RetentionInjection extends Injection {
   #emptyAtFirstFetch(topic: string): void {
     const { harness } = this.context;
     const { servers, journal } = harness;
-    const empty = async () => {
+    const emptyTopic = async () => {
       if (!(await this.#isDeletable(topic))) return;
       for (let partition = 0; partition < journal.kafka.partitionCount(topic); partition++)
         await servers.client.deleteRecords(topic, partition);
       journal.add({ kind: 'retention', topic });
     };
     let emptied: Promise<void> | undefined;
-    servers.beforeFetch.set(topic, () => (emptied ??= empty().catch((error: unknown) => harness.fail(error))));
+    servers.beforeFetch.set(topic, () => (emptied ??= emptyTopic().catch((error: unknown) => harness.fail(error))));
   }
 
   /** Deleting up to offset 0 changes nothing, but is refused if the topic is only compacted (rule R6). */

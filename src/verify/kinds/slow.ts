@@ -20,8 +20,9 @@ export const slowKind: KindDefinition<SideEffectFault> = {
     ),
   inject: (fault, context) => holdSideEffect(fault, context, (release) => stall(fault.site.change, context, release)),
   checkEvidence(run) {
-    const missing = requireFaults(run) ?? requireFeed(run);
-    if (missing || !run.observations.stall) return missing ?? notTested({ name: 'not-fired' });
+    const missingEvidence = requireFaults(run) ?? requireFeed(run);
+    if (missingEvidence) return missingEvidence;
+    if (!run.observations.stall) return notTested({ name: 'not-fired' });
     const { milliseconds, hasBlockedOthers } = run.observations.stall;
     return hasBlockedOthers
       ? { kind: 'tested', warning: { name: 'head-of-line', milliseconds } }
@@ -32,21 +33,21 @@ export const slowKind: KindDefinition<SideEffectFault> = {
   mayDropRecords: true,
 };
 
-async function stall(held: SideEffect, context: InjectionContext, release: () => void): Promise<void> {
+async function stall(heldEffect: SideEffect, context: InjectionContext, release: () => void): Promise<void> {
   const { harness, limits } = context;
   const { journal, servers, service } = harness;
   const startedAt = harness.now;
-  const sideEffects = followSideEffects(context);
+  const listSideEffects = followSideEffects(context);
   const hasLockWait = async () => (await servers.database?.hasBlockedSession()) ?? false;
   await harness.waitWhile(context.isFeeding, Number.POSITIVE_INFINITY);
   const hasBlockedRequest = journal.observations.backlog !== 'built';
   const duration = Math.max(timing.stall, watchTimes(service).schedule);
-  if (!hasBlockedRequest) await harness.waitWhile(() => true, duration);
+  if (!hasBlockedRequest) await harness.waitFor(duration);
   // A sequential worker waits for no lock. One that retries a stalled commit waits for its own, so only sends count.
   const mayBlockOthers =
-    isSend(held) &&
-    sideEffects().every((effect) => sideEffectKey(effect) !== sideEffectKey(held)) &&
-    hasUnrelatedInput(held, context) &&
+    isSend(heldEffect) &&
+    listSideEffects().every((effect) => sideEffectKey(effect) !== sideEffectKey(heldEffect)) &&
+    hasUnrelatedInput(heldEffect, context) &&
     (await hasLockWait());
   const milliseconds = harness.now - startedAt;
   release();
@@ -56,15 +57,16 @@ async function stall(held: SideEffect, context: InjectionContext, release: () =>
 }
 
 /** Whether a later input has the same side effect, but shares no row or key with the stalled one. */
-function hasUnrelatedInput(held: SideEffect, { baseline, feed }: InjectionContext): boolean {
-  const [head = 0, ...later] = isOverlapFeed(feed) ? feed.inputs : [];
-  const stalled = listEntities(baseline, head);
+function hasUnrelatedInput(heldEffect: SideEffect, { baseline, feed }: InjectionContext): boolean {
+  const [firstInput = 0, ...laterInputs] = isOverlapFeed(feed) ? feed.inputs : [];
+  const stalledEntities = listEntities(baseline, firstInput);
   const hasSideEffect = (input: number) =>
-    baseline.runs[0].checkpoints[input + 1]?.changes.some(
-      ({ change }) => sideEffectKey(change) === sideEffectKey(held),
+    baseline.runs[0].checkpoints[input + 1]?.sideEffects.some(
+      ({ effect }) => sideEffectKey(effect) === sideEffectKey(heldEffect),
     );
-  return later.some(
-    (input) => hasSideEffect(input) && !listEntities(baseline, input).some((entity) => stalled.includes(entity)),
+  return laterInputs.some(
+    (input) =>
+      hasSideEffect(input) && !listEntities(baseline, input).some((entity) => stalledEntities.includes(entity)),
   );
 }
 

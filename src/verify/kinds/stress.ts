@@ -5,15 +5,15 @@ import { cannotApply } from './requirements.js';
 /** The usual length of a stress run and its control run, in milliseconds. */
 const usualTime = 40_000;
 
-function runsElsewhere(): never {
+function failAsUnsupported(): never {
   throw new Bug('a stress schedule has its own runner');
 }
 
 /** Sends many inputs under random faults. `src/verify/stress` selects, runs and checks these schedules. */
 export const stressKind: KindDefinition = {
   plan: () => [],
-  inject: runsElsewhere,
-  checkEvidence: runsElsewhere,
+  inject: failAsUnsupported,
+  checkEvidence: failAsUnsupported,
   isLikelyToExposeBug: () => false,
   estimateWait: () => usualTime,
   whenOutOfTime: cannotApply('stress-out-of-time'),

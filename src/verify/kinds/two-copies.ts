@@ -42,9 +42,9 @@ export const twoCopiesKind: KindDefinition<SideEffectFault> = {
 /** Targets the commits that handle a record, and then the other commits of deferred work. */
 function planTakeovers(planning: PlanningContext): ScheduleDraft<SideEffectFault>[] {
   const { faultPoints, deferredWork } = planning;
-  const handlers = faultPoints.selected.filter(mayHandleRecord).map(({ site }) => sideEffectKey(site.change));
+  const handlerKeys = faultPoints.selected.filter(mayHandleRecord).map(({ site }) => sideEffectKey(site.change));
   const isWorker = ({ site: { change } }: ObservedFaultPoint) =>
-    change.kind === 'commit' && isDeferred(deferredWork, change) && !handlers.includes(sideEffectKey(change));
+    change.kind === 'commit' && isDeferred(deferredWork, change) && !handlerKeys.includes(sideEffectKey(change));
   return [
     ...planAtSideEffects(planning, 'takeover', mayHandleRecord),
     ...planAtSideEffects(planning, 'takeover', isWorker).map(optionalDraft),
@@ -54,14 +54,14 @@ function planTakeovers(planning: PlanningContext): ScheduleDraft<SideEffectFault
 async function takeOver(context: InjectionContext): Promise<void> {
   const { harness, limits } = context;
   const { journal } = harness;
-  await harness.instances.startSecond(true);
-  const since = journal.timeline.length;
-  const sideEffects = followSideEffects(context);
+  await harness.instances.startSecond({ takesOver: true });
+  const timelineLength = journal.timeline.length;
+  const listSideEffects = followSideEffects(context);
   // Startup, such as a migration, may block on a lock that the frozen instance holds.
   const hasStarted = async () => (await harness.readinessProblem()) === null || (await isBlocked(context));
   if (!(await awaitSecondInstance(context, hasStarted))) return;
   const startedAt = harness.now;
-  const hasCommitted = () => sideEffects().some(({ kind }) => kind === 'commit');
+  const hasCommitted = () => listSideEffects().some(({ kind }) => kind === 'commit');
   // If the offset is already committed, the second instance can only find the work in a table, and may skip it.
   const mayWork = () => journal.lags().length > 0 || journal.idleFor < limits.processing;
   const end = await harness.waitWhile(
@@ -70,7 +70,7 @@ async function takeOver(context: InjectionContext): Promise<void> {
   );
   await allowTwoPolls(context);
   const milliseconds = harness.now - startedAt;
-  const hasFetched = journal.timeline.slice(since).some(({ kind }) => kind === 'fetched');
+  const hasFetched = journal.timeline.slice(timelineLength).some(({ kind }) => kind === 'fetched');
   // Lag that the baseline also has may belong to records that are not redelivered.
   if (end === 'event' || hasFetched || !context.hasLag())
     journal.observations.takeover = { end: end === 'event' ? 'taken-over' : 'timeout', milliseconds };

@@ -62,15 +62,15 @@ export function addressValues(
   ports: ReadonlyMap<string, number>,
   databases: readonly string[] = [],
 ): Map<string, string> {
-  const under = (prefix: string, parts: Readonly<Record<string, string>>) =>
+  const withPrefix = (prefix: string, parts: Readonly<Record<string, string>>) =>
     Object.entries(parts).map(([name, value]) => [`${prefix}.${name}`, value] as const);
   return new Map([
-    ...(postgres ? under('postgres', postgresParts(postgres, databases[0])) : []),
-    ...databases.flatMap((name) => (postgres ? under(`databases.${name}`, postgresParts(postgres, name)) : [])),
-    ...under('kafka', kafkaParts(kafka)),
-    ...under('client.kafka', kafkaParts(clientKafka)),
-    ...Object.entries(stubs).flatMap(([name, stub]) => under(`stubs.${name}`, httpParts(stub))),
-    ...[...ports].flatMap(([name, port]) => under(`processes.${name}`, httpParts({ host: '127.0.0.1', port }))),
+    ...(postgres ? withPrefix('postgres', postgresParts(postgres, databases[0])) : []),
+    ...databases.flatMap((name) => (postgres ? withPrefix(`databases.${name}`, postgresParts(postgres, name)) : [])),
+    ...withPrefix('kafka', kafkaParts(kafka)),
+    ...withPrefix('client.kafka', kafkaParts(clientKafka)),
+    ...Object.entries(stubs).flatMap(([name, stub]) => withPrefix(`stubs.${name}`, httpParts(stub))),
+    ...[...ports].flatMap(([name, port]) => withPrefix(`processes.${name}`, httpParts({ host: '127.0.0.1', port }))),
   ]);
 }
 

@@ -24,21 +24,21 @@ export function findCommandPaths(service: Service): { folders: string[]; files: 
   const folders = new Set([folder]);
   const files = new Set<string>();
   for (const { run, cwd, env } of [...steps, ...processes, ...helpers]) {
-    const start = resolve(folder, fillTemplate(cwd, lookup));
-    const bases = new Set([pathKind(start) === 'folder' ? start : folder]);
+    const workingFolder = resolve(folder, fillTemplate(cwd, lookup));
+    const baseFolders = new Set([pathKind(workingFolder) === 'folder' ? workingFolder : folder]);
     // Split into words before filling in templates, because a substituted value always stays one word.
     for (const word of [...(run.match(unquotedWord) ?? []), ...(run.match(quotedString) ?? [])]) {
-      for (const path of [...bases].map((base) => resolve(base, fillWord(word, lookup)))) {
-        if (pathKind(path) === 'folder' && path !== '/') bases.add(path);
+      for (const path of [...baseFolders].map((base) => resolve(base, fillWord(word, lookup)))) {
+        if (pathKind(path) === 'folder' && path !== '/') baseFolders.add(path);
         if (pathKind(path) === 'file') files.add(path);
       }
     }
     // Only files count here, because a variable such as HOME names a directory that the service does not work in.
     for (const value of Object.values({ ...service.env, ...env })) {
-      const paths = [...bases].map((base) => resolve(base, fillTemplate(value, lookup)));
+      const paths = [...baseFolders].map((base) => resolve(base, fillTemplate(value, lookup)));
       for (const path of paths) if (pathKind(path) === 'file') files.add(path);
     }
-    for (const base of bases) folders.add(base);
+    for (const base of baseFolders) folders.add(base);
   }
   return { folders: [...folders], files: [...files] };
 }

@@ -31,11 +31,11 @@ export async function findDataRisks(
 ): Promise<DataRisk[]> {
   const { folders, files } = findCommandPaths(service);
   // dotenv for Python searches upwards from the source file, and a program may change to any folder below.
-  const above = [...folders, ...files.map((file) => dirname(file))].flatMap(upToProjectRoot);
-  const below = folders.map((path) => ({ path, ...foldersBelow(path, maxFolders) }));
-  const searched = new Set([...above, ...below.flatMap(({ found }) => found)]);
+  const ancestors = [...folders, ...files.map((file) => dirname(file))].flatMap(upToProjectRoot);
+  const subtrees = folders.map((path) => ({ path, ...foldersBelow(path, maxFolders) }));
+  const searched = new Set([...ancestors, ...subtrees.flatMap(({ found }) => found)]);
   const risks = [...searched].flatMap(envFilesIn).map((path): DataRisk => ({ kind: 'env-file', path }));
-  for (const { path, isComplete } of below) if (!isComplete) risks.push({ kind: 'too-large', path });
+  for (const { path, isComplete } of subtrees) if (!isComplete) risks.push({ kind: 'too-large', path });
   for (const server of ['postgres', 'kafka'] as const) {
     if (await hasListener(ports[server])) risks.push({ kind: 'listener', server, port: ports[server] });
   }
@@ -69,11 +69,13 @@ const projectFiles =
 function upToProjectRoot(folder: string): string[] {
   const chain = [folder];
   for (let at = folder; dirname(at) !== at; at = dirname(at)) chain.push(dirname(at));
-  const repository = chain.findIndex((directory) => existsSync(join(directory, '.git')));
-  if (repository >= 0) return chain.slice(0, repository + 1);
+  const repositoryIndex = chain.findIndex((directory) => existsSync(join(directory, '.git')));
+  if (repositoryIndex >= 0) return chain.slice(0, repositoryIndex + 1);
   const belowHome = chain.slice(0, chain.indexOf(homedir()));
-  const project = belowHome.findLastIndex((directory) => namesIn(directory).some((name) => projectFiles.test(name)));
-  return chain.slice(0, Math.max(0, project) + 1);
+  const projectIndex = belowHome.findLastIndex((directory) =>
+    namesIn(directory).some((name) => projectFiles.test(name)),
+  );
+  return chain.slice(0, Math.max(0, projectIndex) + 1);
 }
 
 function envFilesIn(folder: string): string[] {

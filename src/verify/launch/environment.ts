@@ -37,36 +37,41 @@ const addressVariables = {
 };
 
 /**
- * Builds a command's complete environment. `overrides` come from the service file, and `temporary` is a folder that we
- * delete afterwards.
+ * Builds a command's complete environment. `overrides` come from the service file, and we delete
+ * `temporaryFolder` afterwards.
  */
 export function buildEnvironment(
-  user: NodeJS.ProcessEnv,
+  userEnv: NodeJS.ProcessEnv,
   overrides: Readonly<Record<string, string>>,
   lookup: Lookup,
-  temporary: string,
+  temporaryFolder: string,
 ): Record<string, string> {
   const env: Record<string, string> = {};
-  for (const [name, value] of Object.entries(user)) {
+  for (const [name, value] of Object.entries(userEnv)) {
     if (value !== undefined && inheritedNames.test(name) && !urlWithCredentials.test(value)) env[name] = value;
   }
   for (const [name, template] of Object.entries(addressVariables)) {
     const value = lookup(template);
     if (value !== undefined) env[name] = value;
   }
-  const before = (name: string, options: string) => ({ [name]: `${options} ${overrides[name] ?? ''}`.trimEnd() });
-  const quote = temporary.includes('"') ? "'" : '"';
+  const prependOptions = (name: string, options: string) => ({
+    [name]: `${options} ${overrides[name] ?? ''}`.trimEnd(),
+  });
+  const quote = temporaryFolder.includes('"') ? "'" : '"';
   return {
     ...env,
     ...('PGHOST' in env && { PGSSLMODE: 'disable' }),
-    TMPDIR: temporary,
+    TMPDIR: temporaryFolder,
     // With buffering, a killed process would lose the last lines of its log.
     PYTHONUNBUFFERED: '1',
     // A build daemon would be shared by the service instances, and killed along with one of them.
     MSBUILDDISABLENODEREUSE: '1',
     ...overrides,
-    ...before('GRADLE_OPTS', '-Dorg.gradle.daemon=false'),
+    ...prependOptions('GRADLE_OPTS', '-Dorg.gradle.daemon=false'),
     // The JVM ignores TMPDIR, and leaves its performance counter files in /tmp when killed.
-    ...before('JAVA_TOOL_OPTIONS', `-Djava.io.tmpdir=${quote}${temporary}${quote} -XX:+PerfDisableSharedMem`),
+    ...prependOptions(
+      'JAVA_TOOL_OPTIONS',
+      `-Djava.io.tmpdir=${quote}${temporaryFolder}${quote} -XX:+PerfDisableSharedMem`,
+    ),
   };
 }

@@ -20,6 +20,7 @@ const wildcards = ['0.0.0.0', '::'];
 
 /** After this time, a probe goes ahead without the lock, which an unrelated program may hold. */
 const probeLockMilliseconds = 5000;
+const minRangeSize = 500;
 
 /**
  * Tries to listen on the port, and returns the error code, or null on success. Nothing is sent to a program that is
@@ -46,10 +47,10 @@ async function isInUse(port: number, hosts: readonly string[]): Promise<boolean>
  */
 export async function hasListener(port: number): Promise<boolean> {
   const deadline = performance.now() + probeLockMilliseconds;
-  let reserved = await lock(port);
+  let reserved = await tryLockPort(port);
   while (!reserved && performance.now() < deadline) {
     await sleep(5);
-    reserved = await lock(port);
+    reserved = await tryLockPort(port);
   }
   // Only on Linux does binding a loopback address fail while another program listens on the wildcard address.
   const hosts = process.platform === 'linux' ? loopback : [...loopback, ...wildcards];
@@ -63,14 +64,14 @@ export async function requireFreePort(port: number): Promise<void> {
 
 /** Returns a port range that the OS does not assign to outgoing connections or to listeners on port 0. */
 export function nonEphemeralRange(systemRange = readSystemRange()): PortRange {
-  const usual = { first: 12_000, last: 19_999 };
+  const preferredRange = { first: 12_000, last: 19_999 };
   const size = ({ first, last }: PortRange) => last - first + 1;
   const candidates = [
-    { first: usual.first, last: Math.min(usual.last, systemRange.first - 1) },
-    { first: Math.max(usual.first, systemRange.last + 1), last: 65_535 },
+    { first: preferredRange.first, last: Math.min(preferredRange.last, systemRange.first - 1) },
+    { first: Math.max(preferredRange.first, systemRange.last + 1), last: 65_535 },
     { first: 1024, last: systemRange.first - 1 },
   ];
-  return candidates.find((range) => size(range) >= 500) ?? usual;
+  return candidates.find((range) => size(range) >= minRangeSize) ?? preferredRange;
 }
 
 function readSystemRange(): PortRange {
@@ -102,7 +103,7 @@ export class PortPool {
     for (let tried = first; tried <= last; tried++) {
       const port = this.#next;
       this.#next = port === last ? first : port + 1;
-      const reserved = await lock(port);
+      const reserved = await tryLockPort(port);
       if (reserved && !(await isInUse(port, [...loopback, ...wildcards]))) return reserved;
       reserved?.release();
     }
@@ -110,7 +111,7 @@ export class PortPool {
   }
 }
 
-function lock(port: number): Promise<ReservedPort | null> {
+function tryLockPort(port: number): Promise<ReservedPort | null> {
   return new Promise((resolve) => {
     const socket = createSocket('udp4').unref();
     socket.once('error', () => socket.close(() => resolve(null)));

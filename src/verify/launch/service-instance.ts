@@ -32,7 +32,7 @@ export interface InstanceResources {
 }
 
 /** The process name used for setup commands. Real process names are never empty. */
-const setup = '';
+const setupName = '';
 const setupLogLines = 20;
 
 /** One instance of a service: its ports, files, processes and log. */
@@ -69,9 +69,9 @@ export class ServiceInstance {
     const { processes, helpers, files, folder, isolate, databases } = this.#service;
     const addresses = isolate ? await this.#isolate(servers) : servers;
     for (const { name, port } of [...processes, ...helpers]) {
-      const shared = servers.helpers?.[name]?.port;
-      if (shared === undefined && port !== null && !isolate) await requireFreePort(port);
-      this.#ports.set(name, shared ?? port ?? (await this.#reservePort()));
+      const sharedPort = servers.helpers?.[name]?.port;
+      if (sharedPort === undefined && port !== null && !isolate) await requireFreePort(port);
+      this.#ports.set(name, sharedPort ?? port ?? (await this.#reservePort()));
     }
     const filesFolder = join(this.#resources.folder, 'files');
     this.#values = addressValues(addresses, this.#ports, databases).set('files', filesFolder).set('folder', folder);
@@ -83,9 +83,9 @@ export class ServiceInstance {
       const mode = text.startsWith('#!') ? 0o700 : 0o600;
       writeFileSync(join(filesFolder, path), fillTemplate(text, lookup), { mode });
     }
-    const prefixOf = (name: string) => (name === setup || processes.length === 1 ? '' : `${name}: `);
+    const prefixOf = (name: string) => (name === setupName || processes.length === 1 ? '' : `${name}: `);
     await this.#log.open(
-      [setup, ...processes.map(({ name }) => name)].map((name) => ({
+      [setupName, ...processes.map(({ name }) => name)].map((name) => ({
         path: this.#pipePath(name),
         prefix: prefixOf(name),
       })),
@@ -107,7 +107,7 @@ export class ServiceInstance {
   async runSetup(step: Command, signal: AbortSignal): Promise<void> {
     const port = await this.#reservePort();
     signal.throwIfAborted();
-    const running = this.#run(setup, step, port);
+    const running = this.#run(setupName, step, port);
     const kill = () => void running?.kill();
     signal.addEventListener('abort', kill);
     const status = await running?.ended;
@@ -136,11 +136,12 @@ export class ServiceInstance {
    * supplies additional template values. Output goes to the returned `output` file. With `separatesStdout`, stdout goes
    * to that path plus `.out`.
    */
-  runAuxiliary(step: Command, port: number, values: Lookup, separatesStdout = false) {
+  runAuxiliary(step: Command, port: number, values: Lookup, { separatesStdout = false } = {}) {
     if (this.#closed) return null;
     const output = join(this.#resources.folder, `beside-${++this.#auxiliaryCount}`);
-    const own = this.#lookup(port, step.database);
-    const lookup: Lookup = (name) => values(name) ?? own(name.startsWith('kafka.') ? `client.${name}` : name);
+    const instanceLookup = this.#lookup(port, step.database);
+    const lookup: Lookup = (name) =>
+      values(name) ?? instanceLookup(name.startsWith('kafka.') ? `client.${name}` : name);
     const run = separatesStdout ? `exec >"$INBOX_SIM_OUTPUT"; ${step.run}` : step.run;
     const env = { ...step.env, ...(separatesStdout && { INBOX_SIM_OUTPUT: escapeTemplate(`${output}.out`) }) };
     const running = this.#spawn({ ...step, run, env }, lookup, output);
@@ -181,8 +182,9 @@ export class ServiceInstance {
     return [...this.#running.values()].some((running) => running.isSuspended());
   }
 
-  freeze(only?: string): void {
-    for (const [name, running] of this.#running) if ((only ?? name) === name) running.signal('SIGSTOP');
+  freeze(processName?: string): void {
+    for (const [name, running] of this.#running)
+      if (processName === undefined || processName === name) running.signal('SIGSTOP');
   }
 
   thaw(): void {
@@ -190,8 +192,9 @@ export class ServiceInstance {
   }
 
   /** Sends SIGKILL synchronously, and resolves when the ports are free again. */
-  async kill(only?: string): Promise<void> {
-    await Promise.all([...this.#running].map(([name, running]) => (only ?? name) === name && running.kill()));
+  async kill(processName?: string): Promise<void> {
+    const targets = [...this.#running].filter(([name]) => processName === undefined || processName === name);
+    await Promise.all(targets.map(([, running]) => running.kill()));
   }
 
   /** Sends SIGTERM, and then SIGKILL to any process still running after the grace period. */
@@ -240,7 +243,7 @@ export class ServiceInstance {
     if (this.#service.isolate && !this.#namespace) throw new Bug('the instance has no namespace');
     const { command, variables } = fillCommand(run, lookup);
     // A command without a database does not receive the shared variables that refer to a database.
-    const own = Object.entries({ ...this.#service.env, ...env })
+    const declaredEnv = Object.entries({ ...this.#service.env, ...env })
       .filter(([, value]) => database !== null || canFill(value, lookup))
       .map(([key, value]) => [key, fillTemplate(value, lookup)]);
     return new RunningCommand(
@@ -248,7 +251,7 @@ export class ServiceInstance {
         command,
         cwd: resolve(this.#service.folder, fillTemplate(cwd, lookup)),
         env: {
-          ...buildEnvironment(this.#resources.userEnv, Object.fromEntries(own), lookup, this.#temporaryFolder),
+          ...buildEnvironment(this.#resources.userEnv, Object.fromEntries(declaredEnv), lookup, this.#temporaryFolder),
           ...variables,
         },
         output,

@@ -27,7 +27,7 @@ interface LogPipe {
 export class ServiceLog {
   readonly #sources = new Map<string, LogPipe>();
   #lines: string[] = [];
-  #followed: string[] | null = null;
+  #followedLines: string[] | null = null;
 
   /**
    * Creates a named pipe at each path. Lines read from a pipe get its `prefix`.
@@ -62,8 +62,8 @@ export class ServiceLog {
 
   /** Returns the last lines, without empty lines and color codes. */
   last(count: number): string[] {
+    this.#drainAll();
     const sources = [...this.#sources.values()];
-    for (const source of sources) this.#drain(source);
     const lines = [...this.#lines, ...sources.flatMap(({ prefix, partialLine }) => formatLine(prefix, partialLine))];
     return lines.slice(Math.max(0, lines.length - Math.min(count, maxLines)));
   }
@@ -73,11 +73,11 @@ export class ServiceLog {
    * far.
    */
   follow(): () => string[] {
-    this.last(0);
+    this.#drainAll();
     const lines: string[] = [];
-    this.#followed = lines;
+    this.#followedLines = lines;
     return () => {
-      this.last(0);
+      this.#drainAll();
       return [...lines];
     };
   }
@@ -89,6 +89,10 @@ export class ServiceLog {
       socket.destroy();
     }
     this.#sources.clear();
+  }
+
+  #drainAll(): void {
+    for (const source of this.#sources.values()) this.#drain(source);
   }
 
   /** Synchronously reads any pending output. One read is enough to empty the pipe. */
@@ -105,8 +109,8 @@ export class ServiceLog {
   #add(source: LogPipe, bytes: Buffer): void {
     const lines = (source.partialLine + source.decoder.write(bytes)).split('\n');
     source.partialLine = (lines.pop() ?? '').slice(0, maxLineChars + 1);
-    const room = this.#followed ? maxLines - this.#followed.length : 0;
-    this.#followed?.push(...lines.slice(0, room).flatMap((line) => formatLine(source.prefix, line)));
+    const freeLines = this.#followedLines ? maxLines - this.#followedLines.length : 0;
+    this.#followedLines?.push(...lines.slice(0, freeLines).flatMap((line) => formatLine(source.prefix, line)));
     for (const line of lines.slice(-maxLines)) this.#lines.push(...formatLine(source.prefix, line));
     if (this.#lines.length > 2 * maxLines) this.#lines = this.#lines.slice(-maxLines);
   }

@@ -6,18 +6,21 @@ import type { UnmetExpectation } from './expectations.js';
 import type { InputStep } from './input-steps.js';
 import type { Shift, State } from './state.js';
 
+/** Stands in for an input index to mean the checkpoint before the first input. */
+export const beforeFirstInput = -1;
+
 /** A snapshot of the idle service, taken before the first input and after each input. */
 export interface Checkpoint {
   readonly state: State;
-  readonly changes: readonly RecordedSideEffect[];
+  readonly sideEffects: readonly RecordedSideEffect[];
   readonly statements: readonly JournalStatement[];
   readonly hasLoggedIn: boolean;
   /** The HTTP status of the response, if the input is a request. */
   readonly status: number | null;
-  /** How many of the `changes` preceded the reply, if the input is a request or a command. */
-  readonly changesBeforeReply?: number;
+  /** How many of the `sideEffects` preceded the reply, if the input is a request or a command. */
+  readonly sideEffectsBeforeReply?: number;
   /** For a command input, the steps that occurred before the command exited. */
-  readonly beforeReply?: readonly InputStep[];
+  readonly stepsBeforeReply?: readonly InputStep[];
   /** Set if the response body reports an error even without a fault, so only the status can indicate a failure. */
   readonly hasError?: true;
   /** The time from the input to the last progress that it caused. */
@@ -85,14 +88,14 @@ export function isBaselineLag(lag: Lag, baselineLags: readonly Lag[]): boolean {
   return lag.isFetched && baselineLags.some(covers);
 }
 
-export const extractCommits = (changes: readonly RecordedSideEffect[]): (readonly RowChange[])[] =>
-  changes.flatMap(({ rows }) => (rows.length > 0 ? [rows] : []));
+export const extractCommits = (sideEffects: readonly RecordedSideEffect[]): (readonly RowChange[])[] =>
+  sideEffects.flatMap(({ rows }) => (rows.length > 0 ? [rows] : []));
 
 /** Returns, for each commit that {@link extractCommits} returns, the number of produce requests before it. */
-export function countProducesBeforeCommits(changes: readonly RecordedSideEffect[]): number[] {
+export function countProducesBeforeCommits(sideEffects: readonly RecordedSideEffect[]): number[] {
   let count = 0;
-  return changes.flatMap(({ change, rows }) => {
-    if (change.kind === 'produce') count++;
+  return sideEffects.flatMap(({ effect, rows }) => {
+    if (effect.kind === 'produce') count++;
     return rows.length > 0 ? count : [];
   });
 }

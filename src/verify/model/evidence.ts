@@ -1,4 +1,4 @@
-// A correct final state is a pass only if the run also shows that the fault took its intended shape.
+// A correct final state is a pass only if the run also shows that the fault had its intended effect.
 
 import type { AgingProblem } from './aging.js';
 import type { PolicyWarning } from './policy.js';
@@ -52,7 +52,7 @@ export type CannotApplyReason =
   | 'fixed-port'
   | StressProblem;
 
-/** The limit at which we ended a fault that a correct service may sit out forever. */
+/** The limit at which we ended a fault that a correct service may wait out forever. */
 export type Bound =
   | { readonly name: 'hold'; readonly milliseconds: number }
   | { readonly name: 'outage'; readonly milliseconds: number; readonly attempts: number };
@@ -60,7 +60,7 @@ export type Bound =
 /** The outcomes of a run that found no difference, but is not a pass. */
 export type UntestedOutcome =
   | { readonly kind: 'not-tested'; readonly reason: NotTestedReason }
-  /** The schedule cannot apply to this service. */
+  /** The fault was not triggered, because the schedule cannot apply to this service. */
   | { readonly kind: 'no-occasion'; readonly reason: CannotApplyReason }
   /** Two instances cannot share a hard-coded port. */
   | { readonly kind: 'impossible'; readonly why: 'fixed-port' };

@@ -51,7 +51,7 @@ export function sharePartition({ input, topics }: Service, one: number, other: n
 export function mustKeepOrder(service: Service, one: number, other: number): boolean {
   const earlier = service.input[Math.min(one, other)];
   const later = service.input[Math.max(one, other)];
-  const usesReply = isRequest(earlier) && earlier.saves?.some(({ name }) => later?.uses?.includes(name));
+  const usesReply = isRequest(earlier) && earlier.saves?.some(({ name }) => later?.savedValueNames?.includes(name));
   return usesReply === true || sharePartition(service, one, other);
 }
 
@@ -90,3 +90,6 @@ export function carriesInput(texts: readonly (string | null)[], service: Service
     flattenValue('', candidate).some(({ text }) => text !== null && values.includes(text)),
   );
 }
+
+/** Returns the indexes of the first `count` inputs. */
+export const firstInputs = (count: number): number[] => [...Array(count).keys()];

@@ -50,7 +50,10 @@ export interface Finding {
   readonly newLogLines: readonly string[];
 }
 
-/** What the service did with a poison record, provided that no other record was lost or duplicated. */
+/**
+ * What the service did with a poison record, provided that no other record was lost or duplicated.
+ * `parks` means that it stored the record as a dead letter.
+ */
 export type PoisonHandling = { readonly name: 'blocks' | 'drops' } | { readonly name: 'parks'; readonly place: Place };
 
 export type Outcome =
@@ -131,6 +134,7 @@ export type BaselineWarning =
 
 export type Progress =
   | { readonly phase: 'setup' | 'starting' }
+  /** The baseline is running. */
   | { readonly phase: 'clean-run'; readonly input: number; readonly inputs: number }
   /**
    * `waiting` counts the schedules that are waiting for recovery, and `longestWait` is the longest remaining wait.

@@ -27,6 +27,7 @@ export interface Write {
 
 /** One occurrence of a side effect in the baseline, where a fault can be injected. */
 export interface FaultPoint {
+  /** The side effect at which the fault is injected. */
   readonly change: SideEffect;
   /** The index of the input that causes the side effect. */
   readonly input: number;

@@ -4,22 +4,22 @@ import type { SideEffect } from './schedule.js';
 import type { TimelineEvent } from './timeline.js';
 
 /** Returns a key that is equal for equivalent side effects. Keys sort by kind, then by name. */
-export function sideEffectKey(change: SideEffect): string {
-  switch (change.kind) {
+export function sideEffectKey(effect: SideEffect): string {
+  switch (effect.kind) {
     case 'commit':
-      return JSON.stringify([0, change.writes]);
+      return JSON.stringify([0, effect.writes]);
     case 'call':
-      return JSON.stringify([1, change.stub, change.method]);
+      return JSON.stringify([1, effect.stub, effect.method]);
     case 'produce':
-      return JSON.stringify([2, change.topic]);
+      return JSON.stringify([2, effect.topic]);
     case 'offset-commit':
-      return JSON.stringify([3, change.group, change.topic]);
+      return JSON.stringify([3, effect.group, effect.topic]);
     case 'send-offsets':
       return '[4]';
     case 'commit-transaction':
       return '[5]';
     case 'confirm':
-      return JSON.stringify([6, change.source]);
+      return JSON.stringify([6, effect.source]);
   }
 }
 

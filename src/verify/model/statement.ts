@@ -5,14 +5,12 @@ import { groupBy } from '../compare/groups.js';
 import { localName, qualifyStatement, splitStatement } from './database-names.js';
 
 const maxNormalizedLength = 2000;
+/** A string, or a number that is not part of a name or of a parameter such as `$1`. */
+const sqlLiteral = /'[^']*'|(?<![$\w])\d+\b/g;
 
 /** Replaces literals with `?` and adds the database prefix, so that executions of the same statement compare equal. */
 export function normalizeStatement({ text, database }: Pick<Statement, 'text' | 'database'>): string {
-  const normalized = text
-    .slice(0, maxNormalizedLength)
-    .replace(/'[^']*'|(?<![$\w])\d+\b/g, '?')
-    .replace(/\s+/g, ' ')
-    .trim();
+  const normalized = text.slice(0, maxNormalizedLength).replace(sqlLiteral, '?').replace(/\s+/g, ' ').trim();
   return qualifyStatement(database, normalized);
 }
 
@@ -25,7 +23,7 @@ const splitWords = (text: string): string[] => text.toLowerCase().split(/[^\p{L}
 
 /** Returns the tables whose names appear in the statements for their database. */
 export function referencedTables(texts: string | readonly string[], tables: readonly string[]): string[] {
-  const named = [...groupBy([texts].flat().map(splitStatement), ({ database }) => database)].flatMap(
+  const referenced = [...groupBy([texts].flat().map(splitStatement), ({ database }) => database)].flatMap(
     ([database, statements]) => {
       const words = new Set(splitWords(statements.map(({ sql }) => sql).join(' ')));
       return tables.filter((name) => {
@@ -34,12 +32,13 @@ export function referencedTables(texts: string | readonly string[], tables: read
       });
     },
   );
-  return tables.filter((name) => named.includes(name));
+  return tables.filter((name) => referenced.includes(name));
 }
 
 /** Whether the value appears in the statement text, as a parameter, or inside a parameter such as JSON or an array. */
 export function containsValue({ text, parameters }: Pick<Statement, 'text' | 'parameters'>, value: string): boolean {
   const escaped = value.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+  // The value on its own rather than inside a longer word, or as a JSON number right after its key.
   const wholeValue = new RegExp(`(?<![\\p{L}\\d_$:.-])${escaped}(?![\\p{L}\\d_:-])|":${escaped}[,}]`, 'u');
   const binary = binaryEncodings(value);
   return (
@@ -55,6 +54,7 @@ function binaryEncodings(value: string): Buffer[] {
   if (/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(value)) return [Buffer.from(value.replaceAll('-', ''), 'hex')];
   if (!/^\d{1,18}$/.test(value)) return [];
   const hex = BigInt(value).toString(16);
+  // The hexadecimal digits of int2, int4 and int8.
   return [4, 8, 16].flatMap((digits) => (hex.length <= digits ? Buffer.from(hex.padStart(digits, '0'), 'hex') : []));
 }
 

@@ -5,19 +5,22 @@ import type { ServerRestart, SideEffect } from './schedule.js';
 import type { Call } from './state.js';
 
 /** An event during a schedule. `at` is the time since the first input, in milliseconds. */
-export type TimelineEvent = { readonly at: number } /** `copy` numbers a copy of the input with fresh ids. */ & (
+export type TimelineEvent = { readonly at: number } & (
   | {
       readonly kind: 'input';
       readonly index: number;
       readonly isRepeat: boolean;
       readonly toSecond?: true;
+      /** Numbers a copy of the input with fresh ids. */
       readonly copy?: number;
     }
   /** A fetch failed. `code` is null for a closed connection. */
   | { readonly kind: 'fetch-fault'; readonly topic: string; readonly code: string | null }
   /** We deleted records that the service had yet to read. */
   | { readonly kind: 'retention'; readonly topic: string }
+  /** We produced a malformed record. */
   | { readonly kind: 'garbage'; readonly topic: string }
+  /** We started to hold inputs back (`grows`), or released them (`is-free`). */
   | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
   | ({ readonly kind: 'response'; readonly index: number } & Reply)
   | { readonly kind: 'broker'; readonly event: BrokerEvent }

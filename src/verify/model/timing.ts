@@ -53,6 +53,7 @@ export const timing = {
   inputGap: 1000,
   /** If startup takes at least this long, instances are reused across schedules. */
   slowStart: 1500,
+  /** The timeout of an input request. */
   request: 30_000,
   /** A hold that may block a request must end before the request times out. */
   requestHold: 25_000,

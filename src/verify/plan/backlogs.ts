@@ -9,7 +9,7 @@ import { interleaves } from './footprint.js';
 import { optionalDraft, type PlanningContext, type ScheduleDraft } from './planning.js';
 
 /** The limits are small, because a difference is compared with every order of the backlog's inputs. */
-const backlogLimits = { backlogs: 2, inputs: 20, orders: 24, changes: 4 };
+const backlogLimits = { backlogs: 2, inputs: 20, orders: 24, sideEffects: 4 };
 
 /** Splits the input into possible backlogs: consecutive records, or consecutive requests. */
 export function splitIntoBacklogs(service: Service): number[][] {
@@ -37,48 +37,51 @@ type BacklogPlans = Record<'backlog' | 'race' | 'deploy' | 'rebalance', Schedule
 /** Plans the schedules that use a backlog, grouped by schedule kind. */
 export function planBacklogs(planning: PlanningContext): BacklogPlans {
   const { service, baseline, canAddInstance, deferredWork } = planning;
-  const isKnown = hasKnownQueue(baseline);
+  const isQueueKnown = hasKnownQueue(baseline);
   const hasDeferredWork = (input: number) =>
     planning.faultPoints.byInput[input]?.some(({ site }) => isDeferred(deferredWork, site.change));
   const backlogs = splitIntoBacklogs(service).filter(
-    (inputs) => inputs.length > 1 && (isKnown || inputs.some(hasDeferredWork)),
+    (inputs) => inputs.length > 1 && (isQueueKnown || inputs.some(hasDeferredWork)),
   );
   const plans: BacklogPlans = { backlog: [], race: [], deploy: [], rebalance: [] };
   for (const inputs of backlogs.slice(0, backlogLimits.backlogs)) {
-    const feed = isKnown ? backlogFeed(planning, inputs) : deferredFeed(planning, inputs);
+    const feed = isQueueKnown ? backlogFeed(planning, inputs) : deferredFeed(planning, inputs);
     const withoutFault: ScheduleDraft<SideEffectFault> = {
-      feed: isKnown ? feed : { ...feed, expectsOrder: true },
+      feed: isQueueKnown ? feed : { ...feed, expectsOrder: true },
       faults: [],
     };
-    const head = inputs[0] ?? 0;
-    const middle = inputs[Math.floor(inputs.length / 2)] ?? 0;
-    const at = (
+    const firstInput = inputs[0] ?? 0;
+    const middleInput = inputs[Math.floor(inputs.length / 2)] ?? 0;
+    const draftFault = (
       kind: SideEffectFault['kind'],
       site: FaultPoint,
-      copies: 1 | 2 = 1,
+      { copies }: Pick<OverlapFeed, 'copies'> = { copies: 1 },
     ): ScheduleDraft<SideEffectFault> => ({
       feed: { ...feed, copies },
       faults: [{ kind, site, earlier: countEarlier(planning, inputs, site) }],
     });
-    const first = queuedFaultPoints(planning, head);
-    const later = queuedFaultPoints(planning, middle);
+    const firstSites = queuedFaultPoints(planning, firstInput);
+    const middleSites = queuedFaultPoints(planning, middleInput);
     plans.backlog.push(
       withoutFault,
-      ...first.flatMap((site) => [at('error', site), at('kill', site)]),
-      ...later.flatMap((site) => [at('error', site), at('kill', site)]),
+      ...firstSites.flatMap((site) => [draftFault('error', site), draftFault('kill', site)]),
+      ...middleSites.flatMap((site) => [draftFault('error', site), draftFault('kill', site)]),
     );
-    const handled = planning.faultPoints.byInput[head]?.find(
+    const handlerPoint = planning.faultPoints.byInput[firstInput]?.find(
       ({ site, followsFetch }) => followsFetch && isBusinessEffect(site.change),
     );
-    const begin = handled?.site ?? first.find(({ change }) => change.kind !== 'commit');
-    if (begin && isKnown) plans.deploy.push(at('sigterm', begin));
-    if (handled && canAddInstance && baseline.subscriptions.readers.length > 0)
-      plans.rebalance.push(at('join', handled.site), at('leave', handled.site, 2));
+    const deploySite = handlerPoint?.site ?? firstSites.find(({ change }) => change.kind !== 'commit');
+    if (deploySite && isQueueKnown) plans.deploy.push(draftFault('sigterm', deploySite));
+    if (handlerPoint && canAddInstance && baseline.subscriptions.readers.length > 0)
+      plans.rebalance.push(
+        draftFault('join', handlerPoint.site),
+        draftFault('leave', handlerPoint.site, { copies: 2 }),
+      );
     // Within one partition, only a consumer that processes records concurrently can race with itself.
-    if (handled && inputs.slice(1).some((input) => sharePartition(service, head, input)))
-      plans.race.push(at('delay', handled.site));
+    if (handlerPoint && inputs.slice(1).some((input) => sharePartition(service, firstInput, input)))
+      plans.race.push(draftFault('delay', handlerPoint.site));
   }
-  return isKnown ? plans : { ...plans, backlog: plans.backlog.map(optionalDraft) };
+  return isQueueKnown ? plans : { ...plans, backlog: plans.backlog.map(optionalDraft) };
 }
 
 /**
@@ -86,13 +89,13 @@ export function planBacklogs(planning: PlanningContext): BacklogPlans {
  * and is excluded.
  */
 function queuedFaultPoints({ service, faultPoints }: PlanningContext, input: number): FaultPoint[] {
-  const found = (faultPoints.byInput[input] ?? []).filter(({ site }) => isBusinessEffect(site.change));
+  const businessPoints = (faultPoints.byInput[input] ?? []).filter(({ site }) => isBusinessEffect(site.change));
   const firstCommit = isRequest(service.input[input])
-    ? found.findIndex(({ site }) => site.change.kind === 'commit')
+    ? businessPoints.findIndex(({ site }) => site.change.kind === 'commit')
     : -1;
-  return distinctFaultPoints(sortFaultPoints(found.slice(firstCommit + 1))).slice(
+  return distinctFaultPoints(sortFaultPoints(businessPoints.slice(firstCommit + 1))).slice(
     0,
-    backlogLimits.changes * databaseCount(service),
+    backlogLimits.sideEffects * databaseCount(service),
   );
 }
 

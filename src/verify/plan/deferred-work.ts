@@ -16,37 +16,39 @@ export interface DeferredWork {
 export function findDeferredWork(baseline: Baseline): DeferredWork {
   const { polled } = baseline.runs[0];
   const checkpoints = baseline.runs.flatMap((run) => run.checkpoints.slice(1));
-  const listWork = (changes: Checkpoint['changes']) =>
-    changes.map(({ change }) => change).filter((change) => isBusinessEffect(change) && !isBackground(change, baseline));
-  const afterReplies = checkpoints.flatMap(({ changes, changesBeforeReply = changes.length }) =>
-    listWork(changes.slice(changesBeforeReply)),
+  const listWork = (effects: Checkpoint['sideEffects']) =>
+    effects.map(({ effect }) => effect).filter((effect) => isBusinessEffect(effect) && !isBackground(effect, baseline));
+  const afterReplies = checkpoints.flatMap(({ sideEffects, sideEffectsBeforeReply = sideEffects.length }) =>
+    listWork(sideEffects.slice(sideEffectsBeforeReply)),
   );
   const sideEffects = new Set(afterReplies.map(sideEffectKey));
   const queues = new Set<string>();
-  for (const { changes, changesBeforeReply } of checkpoints) {
-    const isRequest = changesBeforeReply !== undefined;
-    const [stored, ...later] = listWork(changes).filter(({ kind }) => kind === 'commit');
-    if (!stored || (isRequest && afterReplies.length === 0)) continue;
-    const inserted = tablesWith(stored, (kind) => kind === 'insert');
-    const marked = later.flatMap((change) => tablesWith(change, (kind) => kind !== 'insert'));
-    const ownQueues = inserted.filter((table) => polled.includes(table) || (isRequest && marked.includes(table)));
+  for (const { sideEffects: effects, sideEffectsBeforeReply } of checkpoints) {
+    const isRequest = sideEffectsBeforeReply !== undefined;
+    const [firstCommit, ...laterCommits] = listWork(effects).filter(({ kind }) => kind === 'commit');
+    if (!firstCommit || (isRequest && afterReplies.length === 0)) continue;
+    const insertedTables = tablesWith(firstCommit, (kind) => kind === 'insert');
+    const markedTables = laterCommits.flatMap((effect) => tablesWith(effect, (kind) => kind !== 'insert'));
+    const ownQueues = insertedTables.filter(
+      (table) => polled.includes(table) || (isRequest && markedTables.includes(table)),
+    );
     // A worker that is woken at once may claim its row before the reply, and a record has no reply.
-    for (const change of later)
-      if (tablesWith(change, (kind) => kind !== 'insert').some((table) => ownQueues.includes(table)))
-        sideEffects.add(sideEffectKey(change));
+    for (const effect of laterCommits)
+      if (tablesWith(effect, (kind) => kind !== 'insert').some((table) => ownQueues.includes(table)))
+        sideEffects.add(sideEffectKey(effect));
     if (isRequest) for (const table of ownQueues) queues.add(table);
   }
   return { sideEffects, queues: [...queues] };
 }
 
-export const isDeferred = ({ sideEffects }: DeferredWork, change: SideEffect): boolean =>
-  sideEffects.has(sideEffectKey(change));
+export const isDeferred = ({ sideEffects }: DeferredWork, effect: SideEffect): boolean =>
+  sideEffects.has(sideEffectKey(effect));
 
 /** Whether the service hands its work over through a topic, a replication slot or an outbox. */
 export function hasKnownQueue({ checker, subscriptions }: Baseline): boolean {
   return subscriptions.topics.length + subscriptions.slots.length + checker.roles.tablesWithRole('outbox').length > 0;
 }
 
-function tablesWith(change: SideEffect, matches: (kind: Write['kind']) => boolean): string[] {
-  return change.kind === 'commit' ? change.writes.flatMap(({ table, kind }) => (matches(kind) ? table : [])) : [];
+function tablesWith(effect: SideEffect, matches: (kind: Write['kind']) => boolean): string[] {
+  return effect.kind === 'commit' ? effect.writes.flatMap(({ table, kind }) => (matches(kind) ? table : [])) : [];
 }

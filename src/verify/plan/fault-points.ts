@@ -8,10 +8,10 @@ import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
 
 /**
- * Limits on redundant fault points. `inputs` caps the inputs with the same side effects, and `changes` caps the
+ * Limits on redundant fault points. `inputs` caps the inputs with the same side effects, and `sideEffects` caps the
  * identical side effects per input.
  */
-const maxSimilar = { inputs: 2, changes: 3 };
+const maxSimilar = { inputs: 2, sideEffects: 3 };
 
 export interface ObservedFaultPoint {
   readonly site: FaultPoint;
@@ -31,27 +31,27 @@ export function findFaultPoints(service: Service, baseline: Baseline): FaultPoin
     const otherRunKeys = new Set(other?.map(({ site }) => faultPointKey(site)));
     return (one ?? []).filter(({ site }) => otherRunKeys.has(faultPointKey(site)));
   });
-  const seen = new Map<string, number>();
-  const selected = byInput.flatMap((found, index) => {
-    const sorted = sortFaultPoints(found).filter(({ site }) => site.occurrence <= maxSimilar.changes);
+  const inputCounts = new Map<string, number>();
+  const selected = byInput.flatMap((points, index) => {
+    const sorted = sortFaultPoints(points).filter(({ site }) => site.occurrence <= maxSimilar.sideEffects);
     const signature = JSON.stringify([
       inputKindKey(service.input[index]),
       sorted.map(({ site }) => faultPointKey(site)),
     ]);
-    seen.set(signature, (seen.get(signature) ?? 0) + 1);
-    return (seen.get(signature) ?? 0) <= maxSimilar.inputs ? sorted : [];
+    inputCounts.set(signature, (inputCounts.get(signature) ?? 0) + 1);
+    return (inputCounts.get(signature) ?? 0) <= maxSimilar.inputs ? sorted : [];
   });
   return { byInput, selected };
 }
 
-export function sortFaultPoints(found: readonly ObservedFaultPoint[]): ObservedFaultPoint[] {
-  return found.toSorted((one, other) => (faultPointKey(one.site) < faultPointKey(other.site) ? -1 : 1));
+export function sortFaultPoints(points: readonly ObservedFaultPoint[]): ObservedFaultPoint[] {
+  return points.toSorted((one, other) => (faultPointKey(one.site) < faultPointKey(other.site) ? -1 : 1));
 }
 
 /** Returns the first fault point of each distinct side effect. */
-export function distinctFaultPoints(found: readonly ObservedFaultPoint[]): FaultPoint[] {
-  const keys = found.map(({ site }) => sideEffectKey(site.change));
-  return found.flatMap(({ site }, at) => (keys.indexOf(sideEffectKey(site.change)) === at ? site : []));
+export function distinctFaultPoints(points: readonly ObservedFaultPoint[]): FaultPoint[] {
+  const keys = points.map(({ site }) => sideEffectKey(site.change));
+  return points.flatMap(({ site }, at) => (keys.indexOf(sideEffectKey(site.change)) === at ? site : []));
 }
 
 /**
@@ -61,8 +61,8 @@ export function distinctFaultPoints(found: readonly ObservedFaultPoint[]): Fault
 export const isBusinessEffect = ({ kind }: SideEffect): boolean =>
   kind === 'commit' || kind === 'produce' || kind === 'call';
 
-export function isBackground(change: SideEffect, { idleWrites }: Pick<Baseline, 'idleWrites'>): boolean {
-  return change.kind === 'commit' && change.writes.every(({ table }) => idleWrites.includes(table));
+export function isBackground(effect: SideEffect, { idleWrites }: Pick<Baseline, 'idleWrites'>): boolean {
+  return effect.kind === 'commit' && effect.writes.every(({ table }) => idleWrites.includes(table));
 }
 
 function faultPointKey({ change, occurrence }: FaultPoint): string {
@@ -70,11 +70,11 @@ function faultPointKey({ change, occurrence }: FaultPoint): string {
 }
 
 function faultPointsIn(checkpoint: Checkpoint | undefined, input: number, baseline: Baseline): ObservedFaultPoint[] {
-  const changes = checkpoint?.changes.filter(({ change }) => !isBackground(change, baseline)) ?? [];
+  const sideEffects = checkpoint?.sideEffects.filter(({ effect }) => !isBackground(effect, baseline)) ?? [];
   const counts = new Map<string, number>();
-  return changes.map(({ change, followsFetch }, at) => {
-    const occurrence = (counts.get(sideEffectKey(change)) ?? 0) + 1;
-    counts.set(sideEffectKey(change), occurrence);
-    return { site: { change, input, occurrence, next: changes[at + 1]?.change ?? null }, followsFetch };
+  return sideEffects.map(({ effect, followsFetch }, at) => {
+    const occurrence = (counts.get(sideEffectKey(effect)) ?? 0) + 1;
+    counts.set(sideEffectKey(effect), occurrence);
+    return { site: { change: effect, input, occurrence, next: sideEffects[at + 1]?.effect ?? null }, followsFetch };
   });
 }

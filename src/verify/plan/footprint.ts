@@ -11,7 +11,7 @@ import { qualifiedText, referencedTables } from '../model/statement.js';
 
 /** The reads and writes of one transaction that changes business tables. */
 export interface TransactionFootprint {
-  readonly change: SideEffect;
+  readonly effect: SideEffect;
   readonly writes: readonly string[];
   /** The written rows, each identified by table and key. */
   readonly rows: readonly string[];
@@ -27,7 +27,7 @@ export function transactionFootprints(
   input: number,
   queues: readonly string[] = [],
 ): TransactionFootprint[] {
-  const { changes, statements, state } = present(baseline.runs[0].checkpoints[input + 1], 'checkpoint');
+  const { sideEffects, statements, state } = present(baseline.runs[0].checkpoints[input + 1], 'checkpoint');
   const excluded = [
     ...baseline.checker.roles.tablesWithRole('inbox', 'outbox', 'unsent-outbox'),
     ...baseline.idleWrites,
@@ -36,25 +36,27 @@ export function transactionFootprints(
   const tables = new Map(
     state.tables.filter(({ name }) => !excluded.includes(name)).map((table) => [table.name, table]),
   );
-  const relayPositions = findRelayPositions(baseline, input, changes);
+  const relayPositions = findRelayPositions(baseline, input, sideEffects);
   const idleShapes = new Set(baseline.runs[0].checkpoints[0]?.statements.map(({ shape }) => shape));
   const isIdlePoll = ({ shape }: JournalStatement) => idleShapes.has(shape);
   const findReads = (executed: readonly JournalStatement[]) =>
     referencedTables(executed.filter(mayRead).map(qualifiedText), [...tables.keys()]);
   const footprints: TransactionFootprint[] = [];
-  let previous = -1;
-  for (const [at, sideEffect] of changes.entries()) {
-    const written = sideEffect.rows.filter(({ table }) => tables.has(table));
-    if (written.length === 0 || relayPositions.includes(sideEffect)) continue;
-    const executed = statements.filter(({ changesBefore }) => changesBefore > previous && changesBefore <= at);
+  let previousIndex = -1;
+  for (const [at, sideEffect] of sideEffects.entries()) {
+    const writtenRows = sideEffect.rows.filter(({ table }) => tables.has(table));
+    if (writtenRows.length === 0 || relayPositions.includes(sideEffect)) continue;
+    const executed = statements.filter(
+      ({ sideEffectsBefore }) => sideEffectsBefore > previousIndex && sideEffectsBefore <= at,
+    );
     footprints.push({
-      change: sideEffect.change,
-      writes: written.map(({ table }) => table),
-      rows: written.flatMap((row) => identifyRow(row, tables.get(row.table)) ?? []),
+      effect: sideEffect.effect,
+      writes: writtenRows.map(({ table }) => table),
+      rows: writtenRows.flatMap((row) => identifyRow(row, tables.get(row.table)) ?? []),
       reads: findReads(executed),
       ownReads: findReads(executed.filter((statement) => at > 0 || !isIdlePoll(statement))),
     });
-    previous = at;
+    previousIndex = at;
   }
   return footprints;
 }
@@ -63,14 +65,14 @@ export function transactionFootprints(
 function findRelayPositions(
   { checker, resources }: Baseline,
   input: number,
-  changes: readonly RecordedSideEffect[],
+  sideEffects: readonly RecordedSideEffect[],
 ): RecordedSideEffect[] {
   const outboxes = checker.roles.tablesWithRole('outbox');
-  const outboxWrite = changes.findIndex(({ rows }) => rows.some(({ table }) => outboxes.includes(table)));
-  if (outboxWrite < 0) return [];
+  const outboxWriteIndex = sideEffects.findIndex(({ rows }) => rows.some(({ table }) => outboxes.includes(table)));
+  if (outboxWriteIndex < 0) return [];
   const values = inputValues(resources.service.input[input]);
   const hasInputValue = ({ after }: RowChange) => after?.some((text) => values.includes(text ?? ''));
-  return changes.slice(outboxWrite + 1).filter(({ rows }) => rows.length === 1 && !rows.some(hasInputValue));
+  return sideEffects.slice(outboxWriteIndex + 1).filter(({ rows }) => rows.length === 1 && !rows.some(hasInputValue));
 }
 
 /** Returns null for a new row without a key, which cannot conflict with another. */
@@ -83,10 +85,12 @@ const mayRead = ({ verb, text }: JournalStatement): boolean => verb !== 'INSERT'
 
 /** Whether an earlier transaction of one input reads a table that a later transaction of another input writes. */
 export function interleaves(baseline: Baseline, inputs: readonly number[], queues: readonly string[] = []): boolean {
-  const all = inputs.map((input) => transactionFootprints(baseline, input, queues));
+  const footprintsByInput = inputs.map((input) => transactionFootprints(baseline, input, queues));
   const readsBeforeWrite = (reader: readonly TransactionFootprint[], writer: readonly TransactionFootprint[]) =>
     reader.some(({ ownReads }, at) =>
       writer.slice(at + 1).some(({ writes }) => writes.some((write) => ownReads.includes(write))),
     );
-  return all.some((reader, one) => all.some((writer, other) => one !== other && readsBeforeWrite(reader, writer)));
+  return footprintsByInput.some((reader, one) =>
+    footprintsByInput.some((writer, other) => one !== other && readsBeforeWrite(reader, writer)),
+  );
 }

@@ -24,9 +24,9 @@ export interface HeldWork {
  * Each side effect occurs once.
  */
 export function findHeldWork(planning: PlanningContext): HeldWork[] {
-  const known = findInBacklogs(planning, findSites, backlogFeed, []);
-  const deferred = findInBacklogs(planning, findDeferredSites, deferredFeed, known);
-  return [...known, ...deferred.map((work) => ({ ...work, isFirstOfRecord: false, isOptional: true }) as const)];
+  const knownWork = findInBacklogs(planning, findSites, backlogFeed);
+  const deferred = findInBacklogs(planning, findDeferredSites, deferredFeed, knownWork);
+  return [...knownWork, ...deferred.map((work) => ({ ...work, isFirstOfRecord: false, isOptional: true }) as const)];
 }
 
 /** Returns the schedule that holds the work, with one of the ways to send the later inputs. */
@@ -41,22 +41,26 @@ export function holdingDraft(
 
 function findInBacklogs(
   planning: PlanningContext,
-  find: typeof findSites,
+  findSitesOf: typeof findSites,
   createFeed: typeof backlogFeed,
-  taken: readonly HeldWork[],
+  alreadyHeld: readonly HeldWork[] = [],
 ): HeldWork[] {
   const found = splitIntoBacklogs(planning.service).flatMap((group) => {
-    const start = group.slice(0, -1).findIndex((input) => find(planning, input).length > 0);
-    const head = group[start];
-    if (head === undefined) return [];
+    const start = group.slice(0, -1).findIndex((input) => findSitesOf(planning, input).length > 0);
+    const firstInput = group[start];
+    if (firstInput === undefined) return [];
     const feed = createFeed(planning, group.slice(start));
-    const isRecord = !isRequest(planning.service.input[head]);
-    return find(planning, head).map((site, at) => ({ site, feed, isFirstOfRecord: isRecord && at === 0 }));
+    const isRecord = !isRequest(planning.service.input[firstInput]);
+    return findSitesOf(planning, firstInput).map((site, at) => ({ site, feed, isFirstOfRecord: isRecord && at === 0 }));
   });
-  const keys = [...taken, ...found].map(({ site }) => sideEffectKey(site.change));
-  return found
-    .filter(({ site }, at) => keys.indexOf(sideEffectKey(site.change)) === taken.length + at)
-    .slice(0, maxSideEffects);
+  const seenKeys = new Set(alreadyHeld.map(({ site }) => sideEffectKey(site.change)));
+  const distinct: HeldWork[] = [];
+  for (const work of found) {
+    const key = sideEffectKey(work.site.change);
+    if (!seenKeys.has(key)) distinct.push(work);
+    seenKeys.add(key);
+  }
+  return distinct.slice(0, maxSideEffects);
 }
 
 function findDeferredSites({ faultPoints, deferredWork }: PlanningContext, input: number): FaultPoint[] {

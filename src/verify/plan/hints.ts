@@ -20,11 +20,13 @@ export function unfaultedCommitHints(
   { runs: [{ checkpoints }], checker, idleWrites }: Baseline,
 ): Hint[] {
   const states = checkpoints.map(({ state }) => state);
-  const changed = new Set(states.slice(1).flatMap((state, at) => changedTables(checker, states[at] ?? state, state)));
+  const writtenTables = new Set(
+    states.slice(1).flatMap((state, at) => changedTables(checker, states[at] ?? state, state)),
+  );
   const faultedTables = new Set(
     sites.flatMap(({ change }) => (change.kind === 'commit' ? change.writes.map(({ table }) => table) : [])),
   );
-  return [...changed]
+  return [...writtenTables]
     .filter((table) => idleWrites.includes(table) || !faultedTables.has(table))
     .map((table) => ({ kind: 'commit-without-fault', table }));
 }
@@ -37,23 +39,23 @@ export function inputHints(
   { input }: Service,
   { runs: [{ checkpoints, recordCounts, log }], checker }: Baseline,
 ): Hint[] {
-  const idle = checkpoints.slice(1).flatMap(({ state, status }, index): Hint[] => {
+  const noEffectHints = checkpoints.slice(1).flatMap(({ state, status }, index): Hint[] => {
     const changedNothing = checker.compare(checkpoints[index]?.state ?? state, state).length === 0;
     return changedNothing ? [{ kind: 'input-changed-nothing', input: index, status }] : [];
   });
-  if (idle.length === input.length)
+  if (noEffectHints.length === input.length)
     throw new CannotVerify(
       { kind: 'nothing-changed', statuses: checkpoints.flatMap(({ status }) => status ?? []) },
       log,
     );
-  const topics = [...recordCounts].flatMap(([topic, counts]): Hint[] => {
+  const topicHints = [...recordCounts].flatMap(([topic, counts]): Hint[] => {
     const maxCount = Math.max(0, ...counts);
     if (maxCount > 1) return [];
     return [{ kind: maxCount === 0 ? 'topic-without-input' : 'no-second-record', topic }];
   });
   // An input such as a login changes nothing, and exists only for the values saved from its reply.
-  const saves = (hint: Hint) => 'input' in hint && 'saves' in (input[hint.input] ?? {});
-  return [...idle.filter((hint) => !saves(hint)), ...topics];
+  const savesValues = (hint: Hint) => 'input' in hint && 'saves' in (input[hint.input] ?? {});
+  return [...noEffectHints.filter((hint) => !savesValues(hint)), ...topicHints];
 }
 
 /** Returns a hint for each topic whose values the checker cannot decode. */

@@ -52,7 +52,8 @@ function createPlanningContext(service: Service, baseline: Baseline): PlanningCo
 
 function planAllKinds(planning: PlanningContext): Schedule[] {
   // Ids such as `3a` come first, ordered by fault point.
-  const rank = ({ id }: Schedule) => Number.parseInt(id, 10) || planning.faultPoints.selected.length + 1;
+  const lastRank = planning.faultPoints.selected.length + 1;
+  const rank = ({ id }: Schedule) => Number.parseInt(id, 10) || lastRank;
   const schedules = scheduleKinds.flatMap((kind) => kindDefinitions[kind].plan(planning));
   return schedules.sort((one, other) => rank(one) - rank(other));
 }
@@ -68,8 +69,8 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
   const sites = byInput.flat().map(({ site }) => site);
   const { roles } = baseline.checker;
   const changes = findInputChanges(baseline.runs[0].checkpoints, roles);
-  const created = baseline.resources.service.topics.filter(
-    ({ name }) => !service.topics.some((own) => own.name === name),
+  const createdTopics = baseline.resources.service.topics.filter(
+    ({ name }) => !service.topics.some((declared) => declared.name === name),
   );
   return {
     sites,
@@ -83,13 +84,13 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     inboxes: roles.tablesWithRole('inbox'),
     outboxes: roles.tablesWithRole('outbox', 'unsent-outbox'),
     directTargets: roles.evidence.messageTables.findDirectTargets(),
-    ...(databaseCount(service) > 1 && { senders: roles.senders() }),
+    ...(databaseCount(service) > 1 && { senders: roles.outboxTargets() }),
     ...(service.helpers.length > 0 && { hasHelpers: true }),
     hints: [
       ...baseline.runs[0].withoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...opaqueTopicHints(baseline),
       ...inputHints(service, baseline),
-      ...created.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),
+      ...createdTopics.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),
       ...unfaultedCommitHints(sites, baseline),
       ...(service.allowsMultipleInstances && baseline.subscriptions.slots.length > 0
         ? [{ kind: 'one-copy' } as const]

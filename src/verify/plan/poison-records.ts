@@ -16,15 +16,17 @@ export function planPoisonRecords(planning: PlanningContext): ScheduleDraft<Pois
   const topics = service.input.map((input) => (input.kind === 'send' ? input.topic : null));
   return splitIntoBacklogs(service).flatMap((inputs) =>
     inputs.flatMap((first) => {
-      if (topics[first] === null || topics.indexOf(topics[first] ?? null) !== first) return [];
-      const partition = inputs.filter((input) => sharePartition(service, first, input));
+      const topic = topics[first] ?? null;
+      const isFirstOfTopic = topic !== null && topics.indexOf(topic) === first;
+      if (!isFirstOfTopic) return [];
+      const partitionInputs = inputs.filter((input) => sharePartition(service, first, input));
       // Exclude the last record. Only a later record's offset shows whether the consumer skipped the poison record or
       // is blocked by it.
-      const rejections = partition.slice(0, -1).flatMap((input) => planRejectedWrite(planning, input) ?? []);
-      const faults: PoisonFault[] = [
-        { kind: 'garbage', input: partition[1] ?? first },
-        ...rejections.slice(0, 2).slice(-1),
-      ];
+      const rejections = partitionInputs.slice(0, -1).flatMap((input) => planRejectedWrite(planning, input) ?? []);
+      // Prefer the second record, so that the poison record has a neighbor on each side.
+      const faults: PoisonFault[] = [{ kind: 'garbage', input: partitionInputs[1] ?? first }];
+      const rejection = rejections[1] ?? rejections[0];
+      if (rejection) faults.push(rejection);
       return faults.map((fault) => ({ feed: backlogFeed(planning, inputs), faults: [fault] }));
     }),
   );
@@ -36,8 +38,9 @@ function planRejectedWrite(
   input: number,
 ): PoisonFault | null {
   const byInput = runs[0].checkpoints.slice(1).map(({ statements }) => statements);
-  const values = uniqueInputValues(service, input).filter((value) => !(Math.abs(Number(value)) < minDistinctiveNumber));
-  const found = (byInput[input] ?? []).flatMap((statement) => {
+  const isSmallNumber = (value: string) => Math.abs(Number(value)) < minDistinctiveNumber;
+  const values = uniqueInputValues(service, input).filter((value) => !isSmallNumber(value));
+  const candidates = (byInput[input] ?? []).flatMap((statement) => {
     const others = byInput.toSpliced(input, 1).flat();
     const isUnique = (value: string) =>
       containsValue(statement, value) && !others.some((other) => other.kind === 'write' && containsValue(other, value));
@@ -45,5 +48,5 @@ function planRejectedWrite(
     return value === undefined ? [] : ({ kind: 'refusal', input, shape: statement.shape, value } as const);
   });
   const inboxes = checker.roles.tablesWithRole('inbox');
-  return found.find(({ shape }) => referencedTables(shape, inboxes).length === 0) ?? found[0] ?? null;
+  return candidates.find(({ shape }) => referencedTables(shape, inboxes).length === 0) ?? candidates[0] ?? null;
 }

@@ -23,10 +23,15 @@ interface RacePair {
 
 export function planRaces(planning: PlanningContext): ScheduleDraft<SideEffectFault>[] {
   const { service, baseline, canAddInstance } = planning;
-  const planRace = ({ held, other }: Omit<RacePair, 'conflict'>, copies: 1 | 2): ScheduleDraft<SideEffectFault> => {
+  const planRace = ({ held, other }: Omit<RacePair, 'conflict'>, instances: 1 | 2): ScheduleDraft<SideEffectFault> => {
     const inputs = [held.input, other];
     return {
-      feed: { way: 'race', inputs, copies, interleaves: held.input !== other && interleaves(baseline, inputs) },
+      feed: {
+        way: 'race',
+        inputs,
+        copies: instances,
+        interleaves: held.input !== other && interleaves(baseline, inputs),
+      },
       faults: [{ kind: 'delay', site: held }],
     };
   };
@@ -45,12 +50,14 @@ export function planRaces(planning: PlanningContext): ScheduleDraft<SideEffectFa
     return held ? planRace({ held, other: index }, maxInstances) : [];
   });
   // A worker that is finishing one input may miss the wake-up signal for the next.
-  const last = service.input.length > 1 ? planning.faultPoints.byInput[0]?.at(-1)?.site : undefined;
-  const hasFollowUp = last && !service.input[1]?.uses && (planning.faultPoints.byInput[0]?.length ?? 0) > 1;
+  const firstInputPoints = planning.faultPoints.byInput[0] ?? [];
+  const lastSite = firstInputPoints.length > 1 ? firstInputPoints.at(-1)?.site : undefined;
+  const secondInput = service.input[1];
+  const hasFollowUp = lastSite && secondInput && !secondInput.savedValueNames;
   return [
     ...pairRaces,
     ...repeatRaces.slice(0, raceLimits.pairs),
-    ...(hasFollowUp ? [planRace({ held: last, other: 1 }, 1)] : []),
+    ...(hasFollowUp ? [planRace({ held: lastSite, other: 1 }, 1)] : []),
   ];
 }
 
@@ -75,12 +82,15 @@ function commitFaultPoints({ faultPoints }: PlanningContext, input: number): Fau
   return (faultPoints.byInput[input] ?? []).flatMap(({ site }) => (site.change.kind === 'commit' ? site : []));
 }
 
+const isReversed = ({ held, other }: RacePair): boolean => held.input > other;
+const inputDistance = ({ held, other }: RacePair): number => Math.abs(other - held.input);
+
 /** Picks the inputs to race: one pair for each combination of conflict kind and input kinds. */
 function findRacePairs(planning: PlanningContext): RacePair[] {
   const { service, baseline } = planning;
   const inputs = [...service.input.keys()].slice(0, raceLimits.inputs);
-  const steps = inputs.map((input) => transactionFootprints(baseline, input));
-  const isPair = (one: number, other: number) =>
+  const footprints = inputs.map((input) => transactionFootprints(baseline, input));
+  const canRace = (one: number, other: number) =>
     !mustKeepOrder(service, one, other) &&
     (one < other || inputKindKey(service.input[one]) !== inputKindKey(service.input[other])) &&
     // Inputs between the two are sent before the race, so they must not depend on either.
@@ -88,16 +98,16 @@ function findRacePairs(planning: PlanningContext): RacePair[] {
       (position) =>
         !inputs.slice(position + 1, Math.max(one, other)).some((later) => mustKeepOrder(service, position, later)),
     );
-  const all = inputs.flatMap((one) =>
-    inputs.flatMap((other) => (isPair(one, other) ? findConflicts(planning, one, other, steps) : [])),
+  const allPairs = inputs.flatMap((one) =>
+    inputs.flatMap((other) => (canRace(one, other) ? findConflicts(planning, one, other, footprints) : [])),
   );
-  const rankOf = ({ held, other, conflict }: RacePair) =>
-    conflicts.indexOf(conflict) * 2 * raceLimits.inputs +
-    (held.input > other ? raceLimits.inputs : 0) +
-    Math.abs(other - held.input);
+  const compareRank = (one: RacePair, other: RacePair) =>
+    conflicts.indexOf(one.conflict) - conflicts.indexOf(other.conflict) ||
+    Number(isReversed(one)) - Number(isReversed(other)) ||
+    inputDistance(one) - inputDistance(other);
   const pairKey = ({ held, other }: RacePair) =>
     `${inputKindKey(service.input[held.input])} ${inputKindKey(service.input[other])}`;
-  const ranked = all.sort((one, other) => rankOf(one) - rankOf(other));
+  const ranked = allPairs.sort(compareRank);
   const pairKeys = ranked.map((pair) => `${pairKey(pair)} ${pair.conflict}`);
   return ranked.filter((_, at) => pairKeys.indexOf(pairKeys[at] ?? '') === at).slice(0, raceLimits.pairs);
 }
@@ -107,28 +117,30 @@ function findConflicts(
   planning: PlanningContext,
   one: number,
   other: number,
-  steps: readonly (readonly TransactionFootprint[])[],
+  footprints: readonly (readonly TransactionFootprint[])[],
 ): RacePair[] {
-  const ours = steps[one] ?? [];
-  const theirs = steps[other] ?? [];
+  const ownTransactions = footprints[one] ?? [];
+  const otherTransactions = footprints[other] ?? [];
   const findOverlap = (ownAccess: 'rows' | 'writes' | 'reads', otherAccess: typeof ownAccess) =>
-    ours.find((step) =>
-      theirs.some((transaction) => step[ownAccess].some((name) => transaction[otherAccess].includes(name))),
+    ownTransactions.find((footprint) =>
+      otherTransactions.some((transaction) =>
+        footprint[ownAccess].some((name) => transaction[otherAccess].includes(name)),
+      ),
     );
   const outboxes = planning.baseline.checker.roles.tablesWithRole('outbox');
   const addsRow = ({ change }: FaultPoint) =>
     change.kind === 'commit' && change.writes.some(({ table, kind }) => kind === 'insert' && outboxes.includes(table));
   const commits = commitFaultPoints(planning, one);
-  const faultPointFor = (step: TransactionFootprint | undefined) =>
-    step && commits.find(({ change }) => sideEffectKey(change) === sideEffectKey(step.change));
-  const found = {
+  const faultPointFor = (footprint: TransactionFootprint | undefined) =>
+    footprint && commits.find(({ change }) => sideEffectKey(change) === sideEffectKey(footprint.effect));
+  const siteByConflict = {
     row: faultPointFor(findOverlap('rows', 'rows')),
     table: faultPointFor(findOverlap('writes', 'reads') ?? findOverlap('reads', 'writes')),
     outbox: commitFaultPoints(planning, other).some(addsRow) ? commits.find(addsRow) : undefined,
   };
   return conflicts.flatMap((conflict) => {
-    const held = found[conflict];
-    return held && conflicts.find((candidate) => found[candidate] === held) === conflict
+    const held = siteByConflict[conflict];
+    return held && conflicts.find((candidate) => siteByConflict[candidate] === held) === conflict
       ? { held, other, conflict }
       : [];
   });

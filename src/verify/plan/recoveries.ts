@@ -7,6 +7,7 @@ import { faultedInput, firstFaultPoint, type Schedule, type SideEffect } from '.
 import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
 import { isBackground, isBusinessEffect } from './fault-points.js';
 
+/** The second faults, by the letter that they have in a schedule id. */
 const secondFaults = { a: 'kill', d: 'error' } as const;
 const maxSideEffects = 3;
 
@@ -25,15 +26,17 @@ export function planRecoveries(
   baseline: Baseline,
   inEverySchedule: boolean,
 ): Schedule[] {
-  const taken = new Set<string>();
+  const targetedKeys = new Set<string>();
   return results.flatMap((result) => {
     const { id, feed, faults } = result.schedule;
-    const changes = recoverySideEffects(result, baselineSummary).filter((change) => !isBackground(change, baseline));
-    return changes.slice(0, maxSideEffects).flatMap((change, at): Schedule[] => {
+    const sideEffects = recoverySideEffects(result, baselineSummary).filter(
+      (effect) => !isBackground(effect, baseline),
+    );
+    return sideEffects.slice(0, maxSideEffects).flatMap((effect, at): Schedule[] => {
       const [first] = faults;
-      if (!first || (taken.has(sideEffectKey(change)) && !inEverySchedule)) return [];
-      taken.add(sideEffectKey(change));
-      const site = { change, input: faultedInput(first), occurrence: 1, next: null };
+      if (!first || (targetedKeys.has(sideEffectKey(effect)) && !inEverySchedule)) return [];
+      targetedKeys.add(sideEffectKey(effect));
+      const site = { change: effect, input: faultedInput(first), occurrence: 1, next: null };
       return Object.entries(secondFaults).map(([letter, kind]) => ({
         id: `${id}+${at + 1}${letter}`,
         kind: 'recovery',
@@ -53,21 +56,25 @@ function recoverySideEffects(
   { sites, outboxes }: BaselineSummary,
 ): SideEffect[] {
   const isParked = outcome.kind === 'finding' && outcome.finding.diagnosis.name === 'parked';
-  if (!mayRecover(schedule) || !(isParked || outcome.kind === 'same' || outcome.kind === 'poison')) return [];
-  const first = timeline.findIndex(({ kind }) => kind === 'fault' || kind === 'statement-fault' || kind === 'garbage');
-  const changes = timeline.slice(first + 1).flatMap((event) => toSideEffect(event) ?? []);
-  const keys = changes.map(sideEffectKey);
+  const hasHandledFault = isParked || outcome.kind === 'same' || outcome.kind === 'poison';
+  if (!mayRecover(schedule) || !hasHandledFault) return [];
+  const faultIndex = timeline.findIndex(
+    ({ kind }) => kind === 'fault' || kind === 'statement-fault' || kind === 'garbage',
+  );
+  const sideEffects = timeline.slice(faultIndex + 1).flatMap((event) => toSideEffect(event) ?? []);
+  const keys = sideEffects.map(sideEffectKey);
   const baselineKeys = new Set(sites.map(({ change }) => sideEffectKey(change)));
-  const failed = firstFaultPoint(schedule)?.change;
-  const sentAt = failed?.kind === 'produce' || failed?.kind === 'call' ? keys.indexOf(sideEffectKey(failed)) : 0;
-  const isRelease = (change: SideEffect, at: number) =>
-    (sentAt < 0 || at < sentAt) &&
-    change.kind === 'commit' &&
-    change.writes.every(({ table }) => outboxes.includes(table));
-  return changes.filter(
-    (change, at) =>
-      isBusinessEffect(change) &&
-      keys.indexOf(sideEffectKey(change)) === at &&
-      (!baselineKeys.has(sideEffectKey(change)) || isRelease(change, at)),
+  const failedEffect = firstFaultPoint(schedule)?.change;
+  const retryIndex =
+    failedEffect?.kind === 'produce' || failedEffect?.kind === 'call' ? keys.indexOf(sideEffectKey(failedEffect)) : 0;
+  const isOutboxWriteBeforeRetry = (effect: SideEffect, at: number) =>
+    (retryIndex < 0 || at < retryIndex) &&
+    effect.kind === 'commit' &&
+    effect.writes.every(({ table }) => outboxes.includes(table));
+  return sideEffects.filter(
+    (effect, at) =>
+      isBusinessEffect(effect) &&
+      keys.indexOf(sideEffectKey(effect)) === at &&
+      (!baselineKeys.has(sideEffectKey(effect)) || isOutboxWriteBeforeRetry(effect, at)),
   );
 }

@@ -16,12 +16,12 @@ const contentKey = (content: FaultPoint | Schedule): string =>
  */
 export function withHeartbeatsAsWork(baseline: Baseline): Baseline {
   const { runs, idleWrites, heartbeats, leaderRenewals } = baseline;
-  const renewals = leaderRenewals.map((rows) => ({ rows, change: toCommitEffect(rows) }));
-  const keys = renewals.map(({ change }) => sideEffectKey(change));
+  const renewals = leaderRenewals.map((rows) => ({ rows, effect: toCommitEffect(rows) }));
+  const keys = renewals.map(({ effect }) => sideEffectKey(effect));
   const endWithRenewals = (checkpoint: Checkpoint): Checkpoint => {
-    const work = checkpoint.changes.filter(({ change }) => !keys.includes(sideEffectKey(change)));
-    const last = work.at(-1) ?? { followsFetch: false, fetched: new Map() };
-    return { ...checkpoint, changes: [...work, ...renewals.map((renewal) => ({ ...last, ...renewal }))] };
+    const otherEffects = checkpoint.sideEffects.filter(({ effect }) => !keys.includes(sideEffectKey(effect)));
+    const last = otherEffects.at(-1) ?? { followsFetch: false, fetchedOffsets: new Map() };
+    return { ...checkpoint, sideEffects: [...otherEffects, ...renewals.map((renewal) => ({ ...last, ...renewal }))] };
   };
   const extend = (run: BaselineRun) => ({ ...run, checkpoints: run.checkpoints.map(endWithRenewals) });
   return {
@@ -43,17 +43,17 @@ export function applyReservedNumbers(
 /** Gives each schedule the id of its equal in `reserved`, or else the next free number of its kind. */
 export function applyReservedIds(schedules: readonly Schedule[], reserved: readonly Schedule[]): Schedule[] {
   const unclaimed = new Map(reserved.map((schedule) => [schedule.id, contentKey(schedule)]));
-  const taken = new Set(unclaimed.keys());
+  const usedIds = new Set(unclaimed.keys());
   const findFreeId = ({ id, kind }: Schedule) => {
-    let free = id;
-    for (let number = 1; taken.has(free); number++) free = `${kind}-${number}`;
-    return free;
+    let candidate = id;
+    for (let number = 1; usedIds.has(candidate); number++) candidate = `${kind}-${number}`;
+    return candidate;
   };
   return schedules.map((schedule) => {
     const key = contentKey(schedule);
     const id = [...unclaimed].find(([, content]) => content === key)?.[0] ?? findFreeId(schedule);
     unclaimed.delete(id);
-    taken.add(id);
+    usedIds.add(id);
     return { ...schedule, id };
   });
 }

@@ -20,35 +20,35 @@ export function prioritizeSchedules(
   { sites }: BaselineSummary,
   { input }: Service,
 ): Schedule[] {
-  const rest = new Set(schedules);
+  const unordered = new Set(schedules);
   const ordered: Schedule[] = [];
-  const counts = new Map<string, number>();
+  const useCounts = new Map<string, number>();
   const keysOf = (schedule: Schedule) => {
     const site = firstFaultPoint(schedule);
     return [schedule.kind, site ? sideEffectKey(site.change) : schedule.id] as const;
   };
   const computeCosts = (schedule: Schedule) => {
     const site = firstFaultPoint(schedule);
-    const [kind, change] = keysOf(schedule);
+    const [kind, target] = keysOf(schedule);
     const isPreferred = site && kindDefinitions[kind].isLikelyToExposeBug(site, isRequest(input[site.input]), schedule);
-    const isFirst = !counts.has(kind);
-    return [
-      counts.get(kind) ?? 0,
-      Number(!(isFirst && isPreferred)),
-      isFirst && isPreferred ? 0 : (counts.get(change) ?? 0),
-      Number(site !== null && !isBusinessEffect(site.change)),
-      site ? sites.indexOf(site) : 0,
-    ];
+    const kindCount = useCounts.get(kind) ?? 0;
+    const isPreferredFirst = kindCount === 0 && isPreferred;
+    const preferenceCost = isPreferredFirst ? 0 : 1;
+    const targetCount = isPreferredFirst ? 0 : (useCounts.get(target) ?? 0);
+    const acknowledgmentCost = site !== null && !isBusinessEffect(site.change) ? 1 : 0;
+    const baselinePosition = site ? sites.indexOf(site) : 0;
+    // The lowest costs win, and an earlier cost takes precedence over the later ones.
+    return [kindCount, preferenceCost, targetCount, acknowledgmentCost, baselinePosition];
   };
-  while (rest.size > 0) {
-    const costs = [...rest].map((schedule) => ({ schedule, costs: computeCosts(schedule) }));
+  while (unordered.size > 0) {
+    const costs = [...unordered].map((schedule) => ({ schedule, costs: computeCosts(schedule) }));
     const { schedule } = costs.reduce((best, candidate) => {
       const at = candidate.costs.findIndex((cost, index) => cost !== best.costs[index]);
       return (candidate.costs[at] ?? 0) < (best.costs[at] ?? 0) ? candidate : best;
     });
-    rest.delete(schedule);
+    unordered.delete(schedule);
     ordered.push(schedule);
-    for (const key of keysOf(schedule)) counts.set(key, (counts.get(key) ?? 0) + 1);
+    for (const key of keysOf(schedule)) useCounts.set(key, (useCounts.get(key) ?? 0) + 1);
   }
   return ordered;
 }
@@ -75,10 +75,16 @@ export function selectSchedules(
     const selected = plan.filter((schedule) => (!isQuick || isFirst(schedule)) && (picks?.(schedule) ?? true));
     return selected.filter((_, at) => !shard || at % shard.count === shard.index - 1);
   }
-  const names = (schedule: Schedule) => [schedule.id, schedule.kind, ...(mayRecover(schedule) ? ['recovery'] : [])];
-  const unknown = replay.find((name) => !plan.some((schedule) => names(schedule).includes(parentScheduleId(name))));
-  if (unknown !== undefined) throw new UnknownSchedule(unknown, [...plan, createStressSchedule(1)]);
-  return plan.filter((schedule) => replay.some((name) => names(schedule).includes(parentScheduleId(name))));
+  const replayNames = (schedule: Schedule) => [
+    schedule.id,
+    schedule.kind,
+    ...(mayRecover(schedule) ? ['recovery'] : []),
+  ];
+  const unknownName = replay.find(
+    (name) => !plan.some((schedule) => replayNames(schedule).includes(parentScheduleId(name))),
+  );
+  if (unknownName !== undefined) throw new UnknownSchedule(unknownName, [...plan, createStressSchedule(1)]);
+  return plan.filter((schedule) => replay.some((name) => replayNames(schedule).includes(parentScheduleId(name))));
 }
 
 /**
@@ -86,14 +92,16 @@ export function selectSchedules(
  * @throws UnknownSchedule
  */
 export function selectRecoveries(
-  found: readonly Schedule[],
+  recoveries: readonly Schedule[],
   plan: readonly Schedule[],
   selection: ScheduleSelection,
 ): Schedule[] {
   const { replay, isQuick, picks } = selection;
-  const unknown = replay?.find((name) => parentScheduleId(name) !== name && !found.some(({ id }) => id === name));
-  if (unknown !== undefined) throw new UnknownSchedule(unknown, [...plan, ...found]);
-  return found.filter(
+  const unknownName = replay?.find(
+    (name) => parentScheduleId(name) !== name && !recoveries.some(({ id }) => id === name),
+  );
+  if (unknownName !== undefined) throw new UnknownSchedule(unknownName, [...plan, ...recoveries]);
+  return recoveries.filter(
     (schedule, at) => isRequested(schedule, selection) && (!isQuick || at === 0) && (picks?.(schedule) ?? true),
   );
 }

@@ -18,15 +18,15 @@ export function planStatementFaults({
 }: PlanningContext): ScheduleDraft<StatementFault>[] {
   const tables = runs[0].end.tables.flatMap(({ name }) => (idleWrites.includes(name) ? [] : name));
   const faults = new Map<string, StatementFault>();
-  const numberedLast = new Map<string, StatementFault>();
+  const appendedFaults = new Map<string, StatementFault>();
   for (const input of service.input.keys()) {
-    const [one, other] = runs.map(({ checkpoints }) => checkpoints[input + 1]);
+    const [firstCheckpoint, secondCheckpoint] = runs.map(({ checkpoints }) => checkpoints[input + 1]);
     const add = (shape: string | null, trouble: StatementFault['trouble'], list = faults) => {
       const key = JSON.stringify([shape, trouble]);
       if (!list.has(key)) list.set(key, { kind: 'statement', input, shape, trouble });
     };
-    const statements = (one?.statements ?? [])
-      .filter(({ shape }) => other?.statements.some((statement) => statement.shape === shape))
+    const statements = (firstCheckpoint?.statements ?? [])
+      .filter(({ shape }) => secondCheckpoint?.statements.some((statement) => statement.shape === shape))
       .filter(
         (statement) => statement.kind === 'begin' || referencedTables(qualifiedText(statement), tables).length > 0,
       )
@@ -37,22 +37,25 @@ export function planStatementFaults({
     for (const statement of statements)
       for (const trouble of applicableErrors(statement, maxWritesBefore(statement))) add(statement.shape, trouble);
     for (const { kind, shape, writesBefore } of statements) {
-      if (kind === 'write' && writesBefore === 0) add(shape, 'deadlock', numberedLast);
-      if (kind === 'read' && !writesBefore && lockingReadName(shape)) add(shape, 'read-only', numberedLast);
+      if (kind === 'write' && writesBefore === 0) add(shape, 'deadlock', appendedFaults);
+      if (kind === 'read' && !writesBefore && lockingReadName(shape)) add(shape, 'read-only', appendedFaults);
     }
-    if (one?.hasLoggedIn && other?.hasLoggedIn && input > 0) add(null, 'starting-up');
+    if (firstCheckpoint?.hasLoggedIn && secondCheckpoint?.hasLoggedIn && input > 0) add(null, 'starting-up');
   }
-  for (const key of faults.keys()) numberedLast.delete(key);
-  return [...faults.values(), ...numberedLast.values()]
+  for (const key of faults.keys()) appendedFaults.delete(key);
+  return [...faults.values(), ...appendedFaults.values()]
     .slice(0, maxFaults * databaseCount(service))
     .map((fault) => ({ feed: serialFeed, faults: [fault] }));
 }
 
 /** Returns the errors that are numbered in statement order. Adding one here would change the ids of the others. */
-function applicableErrors({ kind, writesBefore }: JournalStatement, deepest: number): StatementFault['trouble'][] {
+function applicableErrors(
+  { kind, writesBefore }: JournalStatement,
+  maxWritesBefore: number,
+): StatementFault['trouble'][] {
   if (kind === 'begin') return ['dead-connection'];
   if (kind === 'read') return ['timeout'];
   if (kind !== 'write' || writesBefore === null) return [];
   if (writesBefore === 0) return ['read-only'];
-  return writesBefore === deepest ? ['deadlock', 'dead-connection'] : ['deadlock'];
+  return writesBefore === maxWritesBefore ? ['deadlock', 'dead-connection'] : ['deadlock'];
 }

@@ -9,7 +9,7 @@ import type { WaitLimits } from './wait-limits.js';
 
 /** Blocks the service's fetches and its reads of an outbox or a job table, so that records and rows pile up. */
 export class Backlog {
-  readonly #outbox = new Gate();
+  readonly #outboxGate = new Gate();
   readonly #hasOutbox: boolean;
   #isReleased = false;
 
@@ -27,18 +27,18 @@ export class Backlog {
       statement: async (statement) => {
         const { text, verb, kind } = statement;
         // With a replication slot, a request may delete the outbox row that it just inserted.
-        const adds = verb === 'INSERT' || kind === 'other' || (hasSlot && verb === 'DELETE');
-        const reads = !adds && referencedTables(qualifiedText(statement), outboxes).length > 0;
+        const isEnqueue = verb === 'INSERT' || kind === 'other' || (hasSlot && verb === 'DELETE');
+        const readsOutbox = !isEnqueue && referencedTables(qualifiedText(statement), outboxes).length > 0;
         const takesJob =
-          !adds &&
+          !isEnqueue &&
           referencedTables(qualifiedText(statement), jobTables).length > 0 &&
           !requestShapes.has(normalizeStatement(statement));
-        if (reads || takesJob || /\bpg_logical_slot_/i.test(text)) await this.#outbox.pass();
+        if (readsOutbox || takesJob || /\bpg_logical_slot_/i.test(text)) await this.#outboxGate.pass();
         return null;
       },
-      change: () => this.#outbox.pass(),
+      change: () => this.#outboxGate.pass(),
     });
-    harness.servers.gates.push(this.#outbox);
+    harness.servers.gates.push(this.#outboxGate);
   }
 
   /** Feeds the inputs through `feed`, and then releases the backlog. */
@@ -46,8 +46,8 @@ export class Backlog {
     const { harness } = this;
     const { journal, servers, service } = harness;
     const areRecords = service.input[inputs[0] ?? 0]?.kind === 'send';
-    servers.fetches.close();
-    if (this.#hasOutbox || !areRecords) this.#outbox.close();
+    servers.fetchGate.close();
+    if (this.#hasOutbox || !areRecords) this.#outboxGate.close();
     journal.add({ kind: 'backlog', what: 'grows' });
     // Wait until the fetches that are already past the gate have returned empty.
     await harness.pause(2 * timing.fetchWait);
@@ -55,9 +55,11 @@ export class Backlog {
     for (const input of inputs) await (areRecords ? feed(input) : this.#awaitResponse(feed(input)));
     if (!this.#isReleased) journal.add({ kind: 'backlog', what: 'is-free' });
     this.#isReleased = true;
-    (areRecords ? servers.fetches : this.#outbox).open();
+    const firstGate = areRecords ? servers.fetchGate : this.#outboxGate;
+    firstGate.open();
     journal.markActive();
-    if (areRecords ? this.#hasOutbox : this.baseline.subscriptions.topics.length > 0) await this.#awaitFirstStage();
+    const hasSecondStage = areRecords ? this.#hasOutbox : this.baseline.subscriptions.topics.length > 0;
+    if (hasSecondStage) await this.#awaitFirstStage();
     this.release();
     journal.markActive();
   }
@@ -79,20 +81,23 @@ export class Backlog {
   /** Lets the output of the released stage pile up at the other gate. That gate may block the stage itself. */
   async #awaitFirstStage(): Promise<void> {
     const { harness, baseline, limits } = this;
-    const sideEffects = followSideEffects(this);
-    const mayStart = () => sideEffects().length === 0 && harness.journal.timeline.every(({ kind }) => kind !== 'fault');
-    await harness.waitWhile(mayStart, limits.processing);
-    await harness.waitWhile(
-      async () => (await harness.state()) && harness.journal.idleFor < baseline.quietTime,
-      timing.gate,
-    );
+    const listSideEffects = followSideEffects(this);
+    const hasNotStarted = () =>
+      listSideEffects().length === 0 && harness.journal.timeline.every(({ kind }) => kind !== 'fault');
+    await harness.waitWhile(hasNotStarted, limits.processing);
+    const isWorking = async () => {
+      // Reading the state records any change as activity.
+      await harness.state();
+      return harness.journal.idleFor < baseline.quietTime;
+    };
+    await harness.waitWhile(isWorking, timing.gate);
   }
 
   /** Opens all gates. Call it before a restart, so that no gate blocks the start. */
   release(): void {
     if (!this.#isReleased) this.harness.journal.add({ kind: 'backlog', what: 'is-free' });
     this.#isReleased = true;
-    for (const gate of [this.harness.servers.fetches, this.#outbox]) gate.open();
+    for (const gate of [this.harness.servers.fetchGate, this.#outboxGate]) gate.open();
   }
 }
 
@@ -100,6 +105,8 @@ export class Backlog {
 function findRequestShapes({ runs: [{ checkpoints }] }: Baseline): Set<string> {
   const [idle, ...inputs] = checkpoints;
   const polls = new Set(idle?.statements.map(({ shape }) => shape));
-  const leading = inputs.flatMap(({ statements }) => statements.filter(({ changesBefore }) => changesBefore === 0));
-  return new Set(leading.map(({ shape }) => shape).filter((shape) => !polls.has(shape)));
+  const leadingStatements = inputs.flatMap(({ statements }) =>
+    statements.filter(({ sideEffectsBefore }) => sideEffectsBefore === 0),
+  );
+  return new Set(leadingStatements.map(({ shape }) => shape).filter((shape) => !polls.has(shape)));
 }

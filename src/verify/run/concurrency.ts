@@ -28,7 +28,7 @@ const sampleMilliseconds = 250;
 export function computeConcurrencyLimits(
   { resources, runs, subscriptions }: Baseline,
   workers: number | null,
-  reuses: boolean,
+  reusesInstances: boolean,
   { cores, freeBytes } = { cores: availableParallelism(), freeBytes: readFreeBytes() },
 ): ConcurrencyLimits {
   const { service, postgres } = resources;
@@ -40,7 +40,7 @@ export function computeConcurrencyLimits(
   const byMemory = freeBytes / (serviceBytes + backendBytes * sessions);
   const bySlots = subscriptions.slots.length > 0 ? maxReplicatingRuns : Number.POSITIVE_INFINITY;
   const live = Math.max(1, Math.floor(Math.min(workers ?? Math.min(bySlots, byMemory), byConnections)));
-  return { live, working: workers ?? (reuses ? 2 : 6) * cores, starting: cores };
+  return { live, working: workers ?? (reusesInstances ? 2 : 6) * cores, starting: cores };
 }
 
 /** macOS and containers count reclaimable cache as used memory, so a fixed share is assumed to be free there. */
@@ -52,16 +52,19 @@ function readFreeBytes(): number {
 /** Raises concurrency while the CPU is idle, and lowers it while this process is busy or memory is short. */
 export function adaptToLoad(queue: RunQueue): NodeJS.Timeout {
   const busyTime = () => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0);
-  let last = { own: performance.eventLoopUtilization(), busy: busyTime(), at: performance.now() };
-  let share = 1;
+  let previous = { eventLoop: performance.eventLoopUtilization(), cpuTime: busyTime(), at: performance.now() };
+  let smoothedCpuShare = 1;
   return setInterval(() => {
-    const now = { own: performance.eventLoopUtilization(), busy: busyTime(), at: performance.now() };
+    const sample = { eventLoop: performance.eventLoopUtilization(), cpuTime: busyTime(), at: performance.now() };
     // If the OS reports no CPU times, assume full load.
-    const recentCpuShare = now.busy === 0 ? 1 : (now.busy - last.busy) / (now.at - last.at) / availableParallelism();
-    share += (recentCpuShare - share) / 4;
-    queue.setSpareCapacity(share < idleUtilization);
-    const isOverloaded = performance.eventLoopUtilization(last.own).utilization > busyUtilization;
+    const recentCpuShare =
+      sample.cpuTime === 0
+        ? 1
+        : (sample.cpuTime - previous.cpuTime) / (sample.at - previous.at) / availableParallelism();
+    smoothedCpuShare += (recentCpuShare - smoothedCpuShare) / 4;
+    queue.setSpareCapacity(smoothedCpuShare < idleUtilization);
+    const isOverloaded = performance.eventLoopUtilization(previous.eventLoop).utilization > busyUtilization;
     queue.setBusy(isOverloaded || readFreeBytes() < processBytes);
-    last = now;
+    previous = sample;
   }, sampleMilliseconds);
 }

@@ -1,11 +1,12 @@
 import { present } from '../../common/base/assert.js';
 import { isConsumerFault } from '../model/consumer-fault.js';
+import { firstInputs } from '../model/inputs.js';
 import { isIntended } from '../model/policy.js';
 import { hasResumed } from '../model/resumption.js';
 import type { State } from '../model/state.js';
 import { type ConsumerReaction, classifyReaction, differsOnlyInValues } from './consumer-reaction.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
-import { buildFinding, type RecoveryResult, type UnconfirmedFinding, waitForRecovery } from './recovery.js';
+import { buildFinding, isFinding, type RecoveryResult, type UnconfirmedFinding, waitForRecovery } from './recovery.js';
 import { ScheduleDriver } from './schedule-driver.js';
 import { feedInOrder } from './without-fault.js';
 
@@ -22,17 +23,17 @@ export class ConsumerFaultDriver extends ScheduleDriver {
     const { harness, context } = this;
     const fault = this.#fault;
     const goal = this.#goal;
-    await feedInOrder(harness, context.baseline, [...Array(fault.input).keys()]);
+    await feedInOrder(harness, context.baseline, firstInputs(fault.input));
     // The service may still be busy with work that the state does not show.
     await new Goal(harness, context.baseline, fault.input - 1).reach(context.baseline.quietTime);
     await this.arm(goal, () => (this.#requestsBeforeFault = harness.journal.kafkaRequests));
     if (fault.kind === 'fetch') goal.mayBeUndone = !succeeded(await harness.feed(fault.input), goal);
     else goal.alsoAccept((state) => this.#isExplainedByRetention(state));
     await this.#awaitReaction();
-    let end = await this.#recover(await this.reach(goal, true));
+    let end = await this.#recover(await this.reach(goal));
     if (end === 'handled' || end === 'undone') end = await this.#recover((await this.watchForLateWork(goal)) ?? end);
-    if (typeof end === 'object') return end;
-    if (end === 'handled') await this.checkQuestionsAndOrder(goal, goal.after.state, false);
+    if (isFinding(end)) return end;
+    if (end === 'handled') await this.checkQuestionsAndOrder(goal, goal.after.state, { checksOrder: false });
     return 'same';
   }
 
@@ -115,7 +116,7 @@ export class ConsumerFaultDriver extends ScheduleDriver {
       name === 'skips'
         ? ({ name: 'lost' } as const)
         : ({ name: 'stuck', how: 'not-resumed', topic: this.#fault.topic } as const);
-    const finding = { ...buildFinding(goal, goal.before.state, state, false), diagnosis, mayIgnore: [] };
+    const finding = { ...buildFinding(goal, goal.before.state, state), diagnosis, mayIgnore: [] };
     return { finding, state, hasWaited: true, mayBeUndone: false };
   }
 }

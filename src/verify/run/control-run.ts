@@ -1,3 +1,5 @@
+import { beforeFirstInput } from '../model/checkpoint.js';
+import { firstInputs } from '../model/inputs.js';
 import type { State } from '../model/state.js';
 import { Backlog } from './backlog.js';
 import { Goal } from './goal.js';
@@ -8,6 +10,7 @@ import { feedInOrder, waitUntilIdle } from './without-fault.js';
 
 /** Bounds memory use if the state never stops changing. */
 const maxStates = 200;
+const pollInterval = 100;
 
 /**
  * Returns the states that the idle service passes through after an input, without faults. After a long wait, a schedule
@@ -17,12 +20,14 @@ export function runIdleControl(pool: InstancePool, permit: RunPermit, input: num
   const { baseline } = pool;
   const { checker } = baseline;
   return pool.runOnce(permit, async (harness): Promise<State[]> => {
-    await feedInOrder(harness, baseline, [...Array(input + 1).keys()]);
+    await feedInOrder(harness, baseline, firstInputs(input + 1));
     permit.markWaiting();
     const states = new Map<string, State>();
-    for (const end = harness.now + milliseconds; harness.now < end; await harness.pause(100)) {
+    const deadline = harness.now + milliseconds;
+    while (harness.now < deadline) {
       const state = await harness.state();
       if (states.size < maxStates) states.set(checker.fingerprint(state), state);
+      await harness.pause(pollInterval);
     }
     return [...states.values()];
   });
@@ -43,11 +48,10 @@ export function runOrderControl(pool: InstancePool, permit: RunPermit, { inputs,
       const limits = computeWaitLimits(
         backlog.map((input) => new Goal(harness, baseline, input)),
         harness.service,
-        false,
       );
       await new Backlog(harness, baseline, limits).build(backlog, (input) => harness.feed(input));
     }
-    await waitUntilIdle(harness, baseline, (backlog ?? inputs).at(-1) ?? -1, 'for-good');
+    await waitUntilIdle(harness, baseline, (backlog ?? inputs).at(-1) ?? beforeFirstInput, 'final');
     return harness.state();
   });
 }

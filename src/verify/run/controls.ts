@@ -13,7 +13,7 @@ import type { Priority, RunQueue } from './run-queue.js';
  * use.
  */
 export class ControlRuns {
-  paced: PacedControl | null = null;
+  pacedControl: PacedControl | null = null;
   readonly #runs = new Map<string, Promise<unknown>>();
   readonly #finalStates = new Map<string, State>();
 
@@ -27,7 +27,7 @@ export class ControlRuns {
    * Returns the states that the idle service passes through after the input. With `isLong`, the run waits for the full
    * recovery timeout.
    */
-  idleStatesAfter(input: number, isLong: boolean): Promise<State[]> {
+  idleStatesAfter(input: number, { isLong }: { isLong: boolean }): Promise<State[]> {
     const { baseline, pool } = this;
     const { recoveryTimeout } = baseline.resources.service;
     const milliseconds = (isLong ? recoveryTimeout : 0) + Math.min(recoveryTimeout, timing.tail);
@@ -52,10 +52,10 @@ export class ControlRuns {
     });
   }
 
-  /** Runs the control of a long backlog, and sets `paced`. */
+  /** Runs the control of a long backlog, and sets `pacedControl`. */
   async runPaced(priority: Priority): Promise<void> {
     const { queue, pool, baseline } = this;
-    this.paced = await this.#runCached('paced', () =>
+    this.pacedControl = await this.#runCached('paced', () =>
       queue.withPermit(priority, (permit) => pool.runOnce(permit, (harness) => runPacedControl(harness, baseline))),
     );
   }

@@ -18,9 +18,9 @@ function estimateWait(schedule: Schedule, baseline: Baseline): number {
 export function estimateDuration(schedule: Schedule, baseline: Baseline): number {
   const { runs, quietTime, resources } = baseline;
   const { checkpoints, startMilliseconds } = runs[0];
-  const work = checkpoints.slice(1).reduce((sum, { milliseconds }) => sum + milliseconds, 0);
-  const watching = quietTime + Math.max(quietTime, watchTimes(resources.service).schedule);
-  return startMilliseconds + work + estimateWait(schedule, baseline) + watching;
+  const workTime = checkpoints.slice(1).reduce((sum, { milliseconds }) => sum + milliseconds, 0);
+  const watchTime = quietTime + Math.max(quietTime, watchTimes(resources.service).schedule);
+  return startMilliseconds + workTime + estimateWait(schedule, baseline) + watchTime;
 }
 
 /**

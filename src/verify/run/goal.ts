@@ -32,10 +32,10 @@ export class Goal {
   mayBeUndone = false;
   /** For overlapping inputs, the final states of their other orders, which are also correct. */
   alternativeStates: readonly State[] = [];
-  #accepts: (state: State) => boolean = () => false;
+  #isAlsoCorrect: (state: State) => boolean = () => false;
   #lastComparison: { readonly state: State; readonly match: GoalResult } | null = null;
 
-  /** `input` is -1 for the state before the first input. */
+  /** `input` is `beforeFirstInput` for the state before the first input. */
   constructor(
     readonly harness: Harness,
     readonly baseline: Baseline,
@@ -55,7 +55,7 @@ export class Goal {
   }
 
   alsoAccept(isCorrect: (state: State) => boolean): void {
-    this.#accepts = isCorrect;
+    this.#isAlsoCorrect = isCorrect;
     this.#lastComparison = null;
   }
 
@@ -72,13 +72,13 @@ export class Goal {
   async match(): Promise<GoalResult> {
     const state = await this.harness.state();
     if (this.#lastComparison?.state !== state) {
-      const equals = (expected: State) =>
+      const matchesState = (expected: State) =>
         expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
         this.baseline.checker.compare(expected, state).length === 0;
-      const isCorrect = [this.after.state, ...this.alternativeStates].some(equals) || this.#accepts(state);
+      const isCorrect = [this.after.state, ...this.alternativeStates].some(matchesState) || this.#isAlsoCorrect(state);
       let match: 'handled' | 'undone' | 'stalled' = 'stalled';
       if (isCorrect) match = 'handled';
-      else if (equals(this.before.state)) match = 'undone';
+      else if (matchesState(this.before.state)) match = 'undone';
       this.#lastComparison = { state, match };
     }
     return this.#lastComparison.match === 'undone' && !this.mayBeUndone ? 'stalled' : this.#lastComparison.match;
@@ -93,33 +93,30 @@ export class Goal {
 
   /**
    * Waits until the state is correct, the service is ready, every record is committed, and there has been no activity
-   * for `quiet` milliseconds. Gives up after `stallTimeout` without progress, counted only while the service is ready.
+   * for `quietTime` milliseconds. Gives up after `stallTimeout` without progress, counted only while the service is
+   * ready.
    */
-  async reach(quiet: number, isBusy: () => boolean = () => false): Promise<GoalResult> {
+  async reach(quietTime: number, isBusy: () => boolean = () => false): Promise<GoalResult> {
     const { harness } = this;
     const { journal, service } = harness;
     let startedAt = journal.observedTime;
     let upSince = journal.observedTime;
     for (; ; await harness.pause()) {
       const match = await this.match();
-      const notReady = await harness.readinessProblem();
+      const readinessProblem = await harness.readinessProblem();
       const now = journal.observedTime;
       if (isBusy()) startedAt = now;
-      if (notReady || isBusy()) upSince = now;
-      const idle = Math.min(journal.idleFor, now - upSince);
+      if (readinessProblem || isBusy()) upSince = now;
+      const idleTime = Math.min(journal.idleFor, now - upSince);
       const isCommitted = this.lags().length === 0 && !journal.kafka.hasOpenTransaction;
       // If the consumer commits no offset, only a quiet period shows that it has handled the record.
-      const needed = journal.lags().length > 0 ? Math.max(quiet, this.baseline.quietTime) : quiet;
+      const requiredIdleTime = journal.lags().length > 0 ? Math.max(quietTime, this.baseline.quietTime) : quietTime;
       if (isBusy()) continue;
-      if (match !== 'stalled' && isCommitted && !notReady && idle >= needed) return match;
+      if (match !== 'stalled' && isCommitted && !readinessProblem && idleTime >= requiredIdleTime) return match;
       const hasTimedOut = now - startedAt > service.startTimeout + service.recoveryTimeout;
-      if (
-        idle <= this.stallTimeout &&
-        journal.idleFor <= service.startTimeout &&
-        !harness.detectCrashLoop() &&
-        !hasTimedOut
-      )
-        continue;
+      const isIdleTooLong = idleTime > this.stallTimeout || journal.idleFor > service.startTimeout;
+      const hasStalled = isIdleTooLong || harness.detectCrashLoop() !== null || hasTimedOut;
+      if (!hasStalled) continue;
       if (harness.isReused) throw new NeedsFreshStart();
       return 'stalled';
     }
@@ -133,5 +130,6 @@ export class Goal {
 export function succeeded(reply: Reply | null, { after: { status, hasError } }: Goal): boolean {
   if (reply === null) return true;
   if (hasError) return hasSuccessStatus(reply);
-  return status === null || hasSuccessStatus({ status }) ? isSuccess(reply) : reply.status === status;
+  const succeedsInBaseline = status === null || hasSuccessStatus({ status });
+  return succeedsInBaseline ? isSuccess(reply) : reply.status === status;
 }

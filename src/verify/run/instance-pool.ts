@@ -4,6 +4,7 @@ import type { Baseline } from '../baseline/baseline.js';
 import type { RowSnapshot } from '../database/row-snapshot.js';
 import { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
+import { beforeFirstInput } from '../model/checkpoint.js';
 import type { PipelineOptions } from '../model/result.js';
 import type { State } from '../model/state.js';
 import { timing } from '../model/timing.js';
@@ -50,9 +51,9 @@ export function mayReuse(
 /** Provides service instances, reusing an idle one if possible and otherwise starting a new one. */
 export class InstancePool {
   /** How many runs passed on a reused instance. */
-  reuses = 0;
+  reuseCount = 0;
   #failedReuses = 0;
-  readonly #idle: PooledInstance[] = [];
+  readonly #idleInstances: PooledInstance[] = [];
   /**
    * Whether a reset instance handles all inputs again as in the baseline. A service that deduplicates in memory would
    * skip them.
@@ -73,14 +74,14 @@ export class InstancePool {
     task: InstanceTask<Result>,
     freshResources: SharedResources | null,
   ): Promise<Result> {
-    const pooled = freshResources ? undefined : this.#idle.shift();
+    const pooled = freshResources ? undefined : this.#idleInstances.shift();
     const result = pooled && (await this.#runOnReused(pooled, permit, task));
     if (result) return result.value;
     // With fixed ports, only one instance can exist at a time.
     if (permit.isExclusive) await this.close();
     const { resources, checker, subscriptions } = this.baseline;
     const harness = new Harness(freshResources ?? resources, checker, subscriptions);
-    let kept: PooledInstance | null = null;
+    let instanceToKeep: PooledInstance | null = null;
     try {
       return await harness.run(async () => {
         await harness.open();
@@ -88,11 +89,11 @@ export class InstancePool {
         const reusable =
           this.isReuseEnabled && harness.resources === resources ? await captureStartState(harness) : null;
         const value = await task.run(harness, start);
-        if (task.isPlainPass(value)) kept = reusable;
+        if (task.isPlainPass(value)) instanceToKeep = reusable;
         return value;
       });
     } finally {
-      await (kept ? this.#returnToPool(kept) : harness.close());
+      await (instanceToKeep ? this.#returnToPool(instanceToKeep) : harness.close());
     }
   }
 
@@ -102,11 +103,11 @@ export class InstancePool {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#idle.splice(0).map(({ harness }) => harness.close()));
+    await Promise.all(this.#idleInstances.splice(0).map(({ harness }) => harness.close()));
   }
 
   async #returnToPool(pooled: PooledInstance): Promise<void> {
-    if (this.isReuseEnabled && !pooled.harness.resources.signal.aborted) this.#idle.push(pooled);
+    if (this.isReuseEnabled && !pooled.harness.resources.signal.aborted) this.#idleInstances.push(pooled);
     else await pooled.harness.close();
   }
 
@@ -119,18 +120,20 @@ export class InstancePool {
     permit: RunPermit,
     task: InstanceTask<Result>,
   ): Promise<{ value: Result } | null> {
+    // A reused instance needs no startup, so let another schedule start.
     await permit.starting(async () => {});
     this.#isResettable ??= this.#checkResettable(pooled).catch(() => false);
     const run = async () => ({ value: await task.run(pooled.harness, await this.#reset(pooled)) });
     const result = (await this.#isResettable) ? await run().catch(() => null) : null;
     if (result && task.isPlainPass(result.value)) {
-      this.reuses++;
+      this.reuseCount++;
       await this.#returnToPool(pooled);
       return result;
     }
-    if (!(await this.#isResettable) || ++this.#failedReuses > maxFailedReuses + this.reuses)
-      this.isReuseEnabled = false;
-    await Promise.all([pooled.harness.close(), this.isReuseEnabled || this.close()]);
+    const isResettable = await this.#isResettable;
+    if (isResettable) this.#failedReuses++;
+    if (!isResettable || this.#failedReuses > maxFailedReuses + this.reuseCount) this.isReuseEnabled = false;
+    await Promise.all([pooled.harness.close(), this.isReuseEnabled ? null : this.close()]);
     return null;
   }
 
@@ -152,7 +155,7 @@ export class InstancePool {
    */
   async #reset({ harness, rows, hadCommitted }: PooledInstance): Promise<State> {
     const { journal, servers } = harness;
-    const start = new Goal(harness, this.baseline, -1);
+    const start = new Goal(harness, this.baseline, beforeFirstInput);
     harness.isReused = true;
     if (harness.second) await harness.instances.stopSecond();
     await harness.waitWhile(async () => (await harness.readinessProblem()) !== null, start.stallTimeout);

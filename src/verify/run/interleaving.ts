@@ -7,7 +7,7 @@ import type { UnconfirmedFinding } from './recovery.js';
  * If the transactions of several inputs interleave, the final state may match no serial order, and the diagnosis
  * becomes `interleaved`. This does not apply to an event that was never published.
  */
-export function excuseInterleaving({ checker }: Baseline, candidate: UnconfirmedFinding): UnconfirmedFinding {
+export function diagnoseInterleaving({ checker }: Baseline, candidate: UnconfirmedFinding): UnconfirmedFinding {
   const { finding } = candidate;
   const { diagnosis, differences } = finding;
   const outboxes = checker.roles.tablesWithRole('outbox');
@@ -21,8 +21,8 @@ export function excuseInterleaving({ checker }: Baseline, candidate: Unconfirmed
 /** Whether one of an input's events triggers another, so that the events of several inputs may mix. */
 export function hasEventStages({ runs, subscriptions }: Baseline, inputs: readonly number[]): boolean {
   return inputs.some((input) => {
-    const topics = (runs[0].checkpoints[input + 1]?.changes ?? []).flatMap(({ change }) =>
-      change.kind === 'produce' ? change.topic : [],
+    const topics = (runs[0].checkpoints[input + 1]?.sideEffects ?? []).flatMap(({ effect }) =>
+      effect.kind === 'produce' ? effect.topic : [],
     );
     return topics.length > 1 && topics.some((topic) => subscriptions.topics.includes(topic));
   });

@@ -3,15 +3,15 @@ import { batchingQuestions } from '../compare/batching.js';
 import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import { extractCommits } from '../model/checkpoint.js';
-import { inputValues, isRequest, sharePartition, validOrders } from '../model/inputs.js';
+import { firstInputs, inputValues, isRequest, sharePartition, validOrders } from '../model/inputs.js';
 import { isDelay, isPoison, type OverlapFeed, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
 import { Backlog } from './backlog.js';
 import type { InputOrder } from './control-run.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
-import { excuseInterleaving, hasEventStages } from './interleaving.js';
+import { diagnoseInterleaving, hasEventStages } from './interleaving.js';
 import { awaitPoisonHandling } from './poison.js';
-import { buildFinding, type UnconfirmedFinding } from './recovery.js';
+import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.js';
 import { type DriverContext, ScheduleDriver } from './schedule-driver.js';
 import { addSecondInstance } from './second-instance.js';
 import { feedSpaced, recoverAfterRepeat } from './spaced-feed.js';
@@ -21,7 +21,7 @@ const maxOrders = 48;
 
 /** Returns the inputs that are sent one at a time before the overlapping ones. */
 function precedingInputs({ inputs }: OverlapFeed): number[] {
-  return [...Array(Math.max(...inputs)).keys()].filter((input) => !inputs.includes(input));
+  return firstInputs(Math.max(...inputs)).filter((input) => !inputs.includes(input));
 }
 
 /** Returns the control run's input order: the same inputs, without the rejected record. */
@@ -36,7 +36,7 @@ export class OverlapDriver extends ScheduleDriver {
   readonly #goal: Goal;
   readonly #before: State;
   /** The indexes of the requests that failed. */
-  readonly #failed = new Set<number>();
+  readonly #failedInputs = new Set<number>();
 
   constructor(
     harness: Harness,
@@ -54,18 +54,27 @@ export class OverlapDriver extends ScheduleDriver {
     const { baseline } = context;
     const goal = this.#goal;
     if (!(await feedInOrder(harness, baseline, precedingInputs(feed)))) return this.#abandon();
-    if (feed.copies === 2) await addSecondInstance({ harness, baseline, limits: this.limits }, 'is-in');
+    if (feed.copies === 2) await addSecondInstance({ harness, baseline, limits: this.limits }, 'ready');
     harness.journal.faultLog.begin(harness.first.instance);
     if (feed.way === 'backlog') await this.#feedBacklog();
-    else if (!(await (feed.way === 'race' ? this.#feedRace() : this.#feedSpaced()))) return 'same';
+    else {
+      const wasHeld = feed.way === 'race' ? await this.#feedRace() : await this.#feedSpaced();
+      if (!wasHeld) return 'same';
+    }
     this.hasVariedInput = true;
     const [fault] = this.schedule.faults;
     if (isPoison(fault)) {
       const expected =
         fault.kind === 'garbage' ? goal.after.state : context.finalStateFor(orderWithout(feed, fault.input));
-      const poisoned = { goal, feed, poison: fault, before: this.#before, isBusy: () => this.faults?.isBusy ?? false };
+      const poisonContext = {
+        goal,
+        feed,
+        poison: fault,
+        before: this.#before,
+        isBusy: () => this.faults?.isBusy ?? false,
+      };
       const end = await awaitPoisonHandling(
-        { ...poisoned, lastHitAt: () => this.faults?.lastHitAt ?? 0, expected: present(expected, 'control run') },
+        { ...poisonContext, lastHitAt: () => this.faults?.lastHitAt ?? 0, expected: present(expected, 'control run') },
         context.waitingAt(goal.input),
       );
       if (!this.faults?.firedCount) return goal.lags().length > 0 ? this.#abandon() : 'same';
@@ -73,8 +82,8 @@ export class OverlapDriver extends ScheduleDriver {
       this.poisonHandling = end;
       return 'same';
     }
-    for (const input of this.#failed)
-      if (await this.retryIfIdempotent(this.#goalAfter(input))) this.#failed.delete(input);
+    for (const input of this.#failedInputs)
+      if (await this.retryIfIdempotent(this.#goalAfter(input))) this.#failedInputs.delete(input);
     return this.#checkFinalState();
   }
 
@@ -93,7 +102,7 @@ export class OverlapDriver extends ScheduleDriver {
     const { journal } = this.harness;
     const { end, polled } = this.context.baseline.runs[0];
     const times = journal.statementTimesFor(end.tables.filter(({ name }) => !polled.includes(name)));
-    return times.some(({ last }) => last > journal.activeAt + this.limits.processing);
+    return times.some(({ lastRunAt }) => lastRunAt > journal.activeAt + this.limits.processing);
   }
 
   async #checkFinalState(): Promise<'same' | UnconfirmedFinding> {
@@ -102,41 +111,42 @@ export class OverlapDriver extends ScheduleDriver {
     const before = this.#before;
     const orders = this.#otherOrders();
     goal.alternativeStates = orders.flatMap((order) => context.finalStateFor(order) ?? []);
-    let goalResult = await this.reach(goal, true);
+    let goalResult = await this.reach(goal);
     // Unfinished work may look like a batch, so accept batching only after the service has become idle.
     goal.alsoAccept((state) => this.#batchingQuestions(state) !== null);
-    if (goalResult === 'stalled' && (await goal.match()) === 'handled') goalResult = await this.reach(goal, true);
+    if (goalResult === 'stalled' && (await goal.match()) === 'handled') goalResult = await this.reach(goal);
     goalResult = (await this.watchForLateWork(goal)) ?? goalResult;
     if (goalResult === 'stalled' && goal.alternativeStates.length < orders.length) {
       const state = await harness.state();
-      const finding = buildFinding(goal, before, state, (await harness.readinessProblem()) !== null);
+      const finding = buildFinding(goal, before, state, { isDown: (await harness.readinessProblem()) !== null });
       return { finding, state, hasWaited: false, mayBeUndone: false, neededControlRuns: orders };
     }
     const recover = (result: GoalResult) =>
-      result === 'stalled' ? this.attemptRecovery(goal, before, [...this.#failed]) : result;
-    const mayHaveDropped = goalResult === 'stalled' && context.definition.mayDropRecords && context.feedsAhead;
+      result === 'stalled' ? this.attemptRecovery(goal, before, [...this.#failedInputs]) : result;
+    const mayHaveDropped = goalResult === 'stalled' && context.definition.mayDropRecords && context.mayFeedAhead;
     let end = await (mayHaveDropped
       ? recoverAfterRepeat(goal, feed.inputs, async () => recover('stalled'))
       : recover(goalResult));
-    if (goalResult === 'stalled' && typeof end !== 'object')
-      end = await recover((await this.watchForLateWork(goal)) ?? end);
-    if (typeof end === 'object') return end;
-    await this.checkQuestionsAndOrder(goal, goal.after.state, feed.way !== 'race' && this.#keepsOrder());
+    if (goalResult === 'stalled' && !isFinding(end)) end = await recover((await this.watchForLateWork(goal)) ?? end);
+    if (isFinding(end)) return end;
+    await this.checkQuestionsAndOrder(goal, goal.after.state, {
+      checksOrder: feed.way !== 'race' && this.#keepsOrder(),
+    });
     const state = await harness.state();
     this.addQuestions(this.#batchingQuestions(state) ?? []);
-    return this.reordered ?? this.#findReorderedInputs(state) ?? 'same';
+    return this.reorderingFinding ?? this.#findReorderedInputs(state) ?? 'same';
   }
 
   /** Returns a warning if the state matches only another order, although each input was acknowledged in turn. */
   #findReorderedInputs(state: State): UnconfirmedFinding | null {
     const { checker } = this.context.baseline;
     const goal = this.#goal;
-    if (!this.feed.expectsOrder || this.#failed.size > 0) return null;
+    if (!this.feed.expectsOrder || this.#failedInputs.size > 0) return null;
     const differences = checker.compare(goal.after.state, state);
     const matchesOther = goal.alternativeStates.some((other) => checker.compare(other, state).length === 0);
     if (differences.length === 0 || !matchesOther) return null;
     const diagnosis = { name: 'reordered', isForbidden: false, isInputOrder: true } as const;
-    const finding = { ...buildFinding(goal, this.#before, state, false), diagnosis, differences };
+    const finding = { ...buildFinding(goal, this.#before, state), diagnosis, differences };
     return { finding, state, hasWaited: false, mayBeUndone: false };
   }
 
@@ -147,7 +157,10 @@ export class OverlapDriver extends ScheduleDriver {
     const armingInput = fault?.kind === 'garbage' ? fault.input : feed.inputs[0];
     const staysUp = fault?.kind === 'garbage' || fault?.kind === 'error' || fault?.kind === 'refusal';
     await backlog.build(feed.inputs, async (input) => {
-      if (input === armingInput) await this.arm(this.#goal, () => staysUp || backlog.release());
+      if (input === armingInput)
+        await this.arm(this.#goal, () => {
+          if (!staysUp) backlog.release();
+        });
       if (this.faults?.isBusy) await this.awaitService();
       await this.#feed(input);
     });
@@ -173,26 +186,31 @@ export class OverlapDriver extends ScheduleDriver {
     const [first = 0, second = 0] = this.feed.inputs;
     await this.arm(this.#goal);
     this.isFeeding = true;
-    let isOpen = true;
-    const held = this.#feed(first).finally(() => (isOpen = false));
+    let isFirstPending = true;
+    const firstResult = this.#feed(first).finally(() => (isFirstPending = false));
     // The rejection can be ignored here, because a failed run also interrupts the waits below.
-    held.catch(() => {});
+    firstResult.catch(() => {});
     const { limits } = this;
-    const isPending = () => isOpen || this.#goal.lags().length > 0;
+    const isPending = () => isFirstPending || this.#goal.lags().length > 0;
     const mayStillFire = async () => (await harness.state()) && (isPending() || harness.journal.idleFor < limits.stall);
     await harness.waitWhile(async () => !this.faults?.firedCount && (await mayStillFire()), limits.evidence);
     const isHeld = Boolean(this.faults?.firedCount);
-    const hasSucceeded = isHeld && (await this.#feed(second, first === second, harness.second));
+    const hasSucceeded = isHeld && (await this.#feed(second, { isRepeat: first === second, to: harness.second }));
     this.isFeeding = false;
     if (!isHeld && isPending()) this.#abandon();
     if (!isHeld) return false;
-    if (((await held) || hasSucceeded) && first === second) this.#failed.clear();
+    const hasFirstSucceeded = await firstResult;
+    // If the same request was sent twice, one success is enough.
+    if (first === second && (hasFirstSucceeded || hasSucceeded)) this.#failedInputs.clear();
     return true;
   }
 
-  async #feed(input: number, isRepeat = false, to = this.harness.first): Promise<boolean> {
-    const hasSucceeded = succeeded(await this.harness.feed(input, isRepeat, to), this.#goalAfter(input));
-    if (!hasSucceeded) this.#failed.add(input);
+  async #feed(
+    input: number,
+    { isRepeat = false, to = this.harness.first }: { isRepeat?: boolean; to?: Harness['second'] } = {},
+  ): Promise<boolean> {
+    const hasSucceeded = succeeded(await this.harness.feed(input, { isRepeat, to }), this.#goalAfter(input));
+    if (!hasSucceeded) this.#failedInputs.add(input);
     return hasSucceeded;
   }
 
@@ -208,28 +226,30 @@ export class OverlapDriver extends ScheduleDriver {
     const { feed, harness } = this;
     const earlier = precedingInputs(feed);
     const inputs = [...new Set(feed.inputs)].sort((one, other) => one - other);
-    const subsets = [...this.#failed].reduce(
-      (sets, failed) => sets.flatMap((set) => [set, set.filter((input) => input !== failed)]),
-      [inputs],
-    );
+    let subsets = [inputs];
+    for (const failed of this.#failedInputs)
+      subsets = subsets.flatMap((subset) => [subset, subset.filter((input) => input !== failed)]);
+    const baselineOrder = firstInputs(this.#goal.input + 1).join();
+    // Take the first order of every subset before the second of any, so that the limit cuts them evenly.
     const orders: InputOrder[] = subsets
-      .flatMap((set) => [...validOrders(harness.service, set).entries()])
-      .sort(([one], [other]) => one - other)
-      .map(([, order]) => ({ inputs: [...earlier, ...order] }))
-      .filter((order) => order.inputs.join() !== [...Array(this.#goal.input + 1).keys()].join());
+      .flatMap((subset) => validOrders(harness.service, subset).map((order, rank) => ({ order, rank })))
+      .sort((one, other) => one.rank - other.rank)
+      .map(({ order }) => ({ inputs: [...earlier, ...order] }))
+      .filter((order) => order.inputs.join() !== baselineOrder);
     // Also accept the result of the same backlog without faults. A separate schedule reports any problem with that.
-    const plain = feed.interleaves && !this.#onlyOverlaps ? [{ inputs: earlier, backlog: feed.inputs }] : [];
-    return [...plain, ...orders].slice(0, maxOrders);
+    const faultFreeBacklog =
+      feed.interleaves && !this.#hasOnlyDelays ? [{ inputs: earlier, backlog: feed.inputs }] : [];
+    return [...faultFreeBacklog, ...orders].slice(0, maxOrders);
   }
 
   /** Whether the schedule only makes inputs overlap, without injecting any failure. */
-  get #onlyOverlaps(): boolean {
+  get #hasOnlyDelays(): boolean {
     return this.schedule.faults.every(isDelay);
   }
 
   protected override refineDiagnosis(candidate: UnconfirmedFinding): UnconfirmedFinding {
-    const isExcused = this.feed.interleaves && this.#onlyOverlaps;
-    return isExcused ? excuseInterleaving(this.context.baseline, candidate) : candidate;
+    const isExcused = this.feed.interleaves && this.#hasOnlyDelays;
+    return isExcused ? diagnoseInterleaving(this.context.baseline, candidate) : candidate;
   }
 
   /**
@@ -239,10 +259,10 @@ export class OverlapDriver extends ScheduleDriver {
   #keepsOrder(): boolean {
     const { harness, feed } = this;
     const [first = 0] = feed.inputs;
-    const isQueue =
+    const areInputsOrdered =
       isRequest(harness.service.input[first]) ||
       feed.inputs.every((input) => sharePartition(harness.service, first, input));
-    return isQueue && !hasEventStages(this.context.baseline, feed.inputs);
+    return areInputsOrdered && !hasEventStages(this.context.baseline, feed.inputs);
   }
 
   /**
@@ -255,18 +275,18 @@ export class OverlapDriver extends ScheduleDriver {
     const differences = feed.way !== 'race' ? checker.compare(this.#goal.after.state, state) : [];
     if (differences.length === 0) return null;
     const baselineCommits = extractCommits(
-      runs[0].checkpoints.slice(1, this.#goal.input + 2).flatMap(({ changes }) => changes),
+      runs[0].checkpoints.slice(1, this.#goal.input + 2).flatMap(({ sideEffects }) => sideEffects),
     );
-    const found = harness.journal.timeline.flatMap((event) => (event.kind === 'commit' ? [event.rows] : []));
+    const actualCommits = harness.journal.timeline.flatMap((event) => (event.kind === 'commit' ? [event.rows] : []));
     const countIn = (commits: typeof baselineCommits, table: string) =>
       commits.filter((rows) => rows.some((row) => row.table === table)).length;
     const tables = differences.map(({ place }) => place.name);
     const questions = batchingQuestions(differences, {
       values: feed.inputs.flatMap((input) => inputValues(harness.service.input[input])),
       inputs: feed.inputs.length,
-      rarelyWritten: new Set(tables.filter((table) => countIn(found, table) < countIn(baselineCommits, table))),
+      rarelyWritten: new Set(tables.filter((table) => countIn(actualCommits, table) < countIn(baselineCommits, table))),
     });
-    const isSettled = questions?.some(({ entry }) => harness.service.compare.includes(entry));
-    return isSettled ? null : questions;
+    const isAnsweredByUser = questions?.some(({ entry }) => harness.service.compare.includes(entry));
+    return isAnsweredByUser ? null : questions;
   }
 }

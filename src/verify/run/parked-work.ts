@@ -1,9 +1,10 @@
-// Continues a run after the service has parked an input, because a later input may replay the dead letters.
+// Continues a run after the service has parked (dead-lettered) an input, because a later input may replay the dead
+// letters.
 
 import type { Place } from '../compare/difference.js';
 import { placeKey } from '../compare/entries.js';
 import type { Harness } from '../harness/harness.js';
-import { carriesInput, inputKindKey } from '../model/inputs.js';
+import { carriesInput, firstInputs, inputKindKey } from '../model/inputs.js';
 import type { State } from '../model/state.js';
 import type { InputOrder } from './control-run.js';
 import { Goal, succeeded } from './goal.js';
@@ -22,14 +23,14 @@ export async function continueAfterParking(
   if (diagnosis.name !== 'parked') return candidate;
   const { timeline } = harness.journal;
   const eventCount = timeline.length;
-  const end = await new ParkedWork(harness, context, {
+  const replayFinding = await new ParkedWork(harness, context, {
     input,
     place: diagnosis.place,
     candidate,
   }).sendRemainingInputs();
   // Recovery schedules are planned from the timeline, so it must end with the finding that it explains.
-  if (!end) timeline.length = eventCount;
-  return end ?? candidate;
+  if (!replayFinding) timeline.length = eventCount;
+  return replayFinding ?? candidate;
 }
 
 interface Parking {
@@ -56,13 +57,13 @@ class ParkedWork {
 
   async sendRemainingInputs(): Promise<UnconfirmedFinding | null> {
     const { harness, context, parking } = this;
-    const last = harness.service.input.findLastIndex((_, input) => this.#mayReplay(input));
-    for (let input = parking.input + 1; input <= last; input++) {
+    const lastReplayInput = harness.service.input.findLastIndex((_, input) => this.#mayReplay(input));
+    for (let input = parking.input + 1; input <= lastReplayInput; input++) {
       const goal = this.#goalAfter(input);
       const before = await harness.state();
       // A request may correctly be refused because it depends on the parked work.
       if (!succeeded(await harness.feed(input), goal)) return null;
-      await waitUntilIdle(harness, context.baseline, input, 'for-good');
+      await waitUntilIdle(harness, context.baseline, input, 'final');
       const after = await harness.state();
       if (this.#mayReplay(input)) {
         if (this.#hasReplayedAll(goal, before, after)) return this.#checkReplay(goal);
@@ -95,20 +96,20 @@ class ParkedWork {
   /** The state must match the baseline, or a fault-free run in which the parked inputs arrive just before the replay. */
   async #checkReplay(goal: Goal): Promise<UnconfirmedFinding | null> {
     const { harness, context, parking } = this;
-    const handled = [...Array(goal.input).keys()].filter((input) => !this.#parkedInputs.includes(input));
-    const order: InputOrder = { inputs: [...handled, ...this.#parkedInputs, goal.input] };
+    const handledInputs = firstInputs(goal.input).filter((input) => !this.#parkedInputs.includes(input));
+    const order: InputOrder = { inputs: [...handledInputs, ...this.#parkedInputs, goal.input] };
     const isBaselineOrder = order.inputs.every((input, at) => input === at);
-    const late = isBaselineOrder ? goal.after.state : context.finalStateFor(order);
-    goal.alternativeStates = late ? [late] : [];
+    const lateOrderState = isBaselineOrder ? goal.after.state : context.finalStateFor(order);
+    goal.alternativeStates = lateOrderState ? [lateOrderState] : [];
     goal.alsoAccept((state) =>
       [goal.after.state, ...goal.alternativeStates].some((expected) => !this.#hasDifferentWork(expected, state)),
     );
     if ((await goal.match()) === 'handled') return null;
-    if (!late) return { ...parking.candidate, neededControlRuns: [order] };
+    if (!lateOrderState) return { ...parking.candidate, neededControlRuns: [order] };
     await waitForRecovery(goal, context.waitingAt(goal.input));
     if ((await goal.match()) === 'handled') return null;
-    const state = withoutDeadLetters(context.baseline.checker, await harness.state(), late);
-    const finding = buildFinding(goal, this.#goalAfter(parking.input).before.state, state, false);
+    const state = withoutDeadLetters(context.baseline.checker, await harness.state(), lateOrderState);
+    const finding = buildFinding(goal, this.#goalAfter(parking.input).before.state, state);
     if (finding.pending || ['parked', 'stuck'].includes(finding.diagnosis.name)) return null;
     const isReordered = finding.differences.every(({ kind }) => kind === 'changed') && this.#hasWrittenOutOfOrder();
     // An older value that overwrites a newer one would otherwise look like lost or duplicated work.
@@ -123,12 +124,12 @@ class ParkedWork {
 
   #hasWrittenOutOfOrder(): boolean {
     const { journal, service } = this.harness;
-    const written = journal.timeline
+    const writtenRows = journal.timeline
       .slice(journal.timeline.findLastIndex(({ kind }) => kind === 'input'))
       .flatMap((event) => (event.kind === 'commit' ? event.rows : []))
       .filter(({ table }) => this.#workPlaces.has(placeKey({ kind: 'table', name: table })));
     const positions = this.#parkedInputs
-      .map((input) => written.findLastIndex(({ after }) => carriesInput(after ?? [], service, input)))
+      .map((input) => writtenRows.findLastIndex(({ after }) => carriesInput(after ?? [], service, input)))
       .filter((position) => position >= 0);
     return positions.some((position, at) => position < (positions[at - 1] ?? 0));
   }

@@ -9,7 +9,7 @@ import type { SideEffect } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import { isBackground } from '../plan/fault-points.js';
 
-const stepKey = ({ change }: InputStep): string => (change ? sideEffectKey(change) : 'record');
+const stepKey = ({ effect }: InputStep): string => (effect ? sideEffectKey(effect) : 'record');
 const countMatching = (steps: readonly InputStep[], step: InputStep): number =>
   steps.filter((otherStep) => stepKey(otherStep) === stepKey(step)).length;
 
@@ -36,23 +36,23 @@ function explainsFinding({ journal }: Harness, baseline: Baseline, index: number
   const { name } = finding.diagnosis;
   const expectedSteps = commandSteps(baseline, index);
   if (expectedSteps.length < 2 || !['lost', 'half-done', 'different', 'doubled'].includes(name)) return false;
-  const written = expectedSteps.flatMap(({ change }) =>
-    change?.kind === 'commit' ? change.writes.map(({ table }) => table) : [],
+  const writtenTables = expectedSteps.flatMap(({ effect }) =>
+    effect?.kind === 'commit' ? effect.writes.map(({ table }) => table) : [],
   );
   const lacksCommandWork = finding.differences.some(
-    ({ place }) => place.kind === 'table' && written.includes(place.name),
+    ({ place }) => place.kind === 'table' && writtenTables.includes(place.name),
   );
   // A relay must publish the events of completed requests, even if the command failed later.
   if (name === 'half-done' && hasRelay(baseline) && !lacksCommandWork) return false;
   const { steps: actualSteps, hasOtherInputs } = stepsSince(journal.timeline, index);
   // With side effects from other inputs mixed in, we cannot tell how far the command got.
   if (hasOtherInputs) return true;
-  const baselineEffects = baseline.runs[0].checkpoints[index + 1]?.changes ?? [];
+  const baselineEffects = baseline.runs[0].checkpoints[index + 1]?.sideEffects ?? [];
   // A deposit without its subsequent withdrawal also looks duplicated, but then no COMMIT occurred more often than in
   // the baseline.
   const isRepeat = (step: InputStep) =>
-    step.change?.kind === 'commit' &&
-    !isRelayUpdate(step.change, baseline) &&
+    step.effect?.kind === 'commit' &&
+    !isRelayUpdate(step.effect, baseline) &&
     countMatching(actualSteps, step) > countMatching(baselineEffects, step);
   if (name === 'doubled' && (!lacksCommandWork || actualSteps.some(isRepeat))) return false;
   return (
@@ -66,14 +66,16 @@ function explainsFinding({ journal }: Harness, baseline: Baseline, index: number
  * belong to a relay or a consumer.
  */
 function commandSteps(baseline: Baseline, index: number): InputStep[] {
-  const [first = [], second = []] = baseline.runs.map(({ checkpoints }) => checkpoints[index + 1]?.beforeReply ?? []);
+  const [first = [], second = []] = baseline.runs.map(
+    ({ checkpoints }) => checkpoints[index + 1]?.stepsBeforeReply ?? [],
+  );
   const inboxes = baseline.checker.roles.tablesWithRole('inbox');
-  const mayBeFromCommand = ({ change, followsFetch }: InputStep) => {
-    if (change === null) return true;
-    if (change.kind === 'produce') return !hasRelay(baseline);
-    if (change.kind === 'call') return !['GET', 'HEAD', 'OPTIONS'].includes(change.method);
-    if (change.kind !== 'commit' || isBackground(change, baseline) || isRelayUpdate(change, baseline)) return false;
-    return !(followsFetch && change.writes.some(({ table }) => inboxes.includes(table)));
+  const mayBeFromCommand = ({ effect, followsFetch }: InputStep) => {
+    if (effect === null) return true;
+    if (effect.kind === 'produce') return !hasRelay(baseline);
+    if (effect.kind === 'call') return !['GET', 'HEAD', 'OPTIONS'].includes(effect.method);
+    if (effect.kind !== 'commit' || isBackground(effect, baseline) || isRelayUpdate(effect, baseline)) return false;
+    return !(followsFetch && effect.writes.some(({ table }) => inboxes.includes(table)));
   };
   return first.filter(
     (step, at) => mayBeFromCommand(step) && countMatching(first.slice(0, at), step) < countMatching(second, step),

@@ -15,6 +15,7 @@ import {
   isDuplicatedWork,
   maxRecoveryTimeouts,
   type RecoveryWait,
+  recoveryPoll,
   type UnconfirmedFinding,
 } from './recovery.js';
 
@@ -41,24 +42,25 @@ export async function awaitPoisonHandling(
   const { goal, isBusy } = context;
   const { harness } = goal;
   const { journal, service } = harness;
-  const latest = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
-  const end = () =>
-    Math.min(journal.activeAt, latest) + goal.stallTimeout + Math.max(timing.stall, service.recoveryTimeout);
+  const latestDeadline = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
+  const getDeadline = () =>
+    Math.min(journal.activeAt, latestDeadline) + goal.stallTimeout + Math.max(timing.stall, service.recoveryTimeout);
   const quietTime = Math.max(goal.stallTimeout, watchTimes(service).schedule);
   let isWaitingLong = false;
-  for (; ; await harness.pause(isWaitingLong ? 250 : undefined)) {
+  for (; ; await harness.pause(isWaitingLong ? recoveryPoll : undefined)) {
     const state = await harness.state();
     if (isBusy()) continue;
-    if (journal.idleFor < quietTime && harness.now < latest) {
+    if (journal.idleFor < quietTime && harness.now < latestDeadline) {
       // A consumer that crashes on the record may repeat the earlier ones forever, and so never becomes idle.
-      const early = journal.exits.length >= crashLoopExits ? classifyHandling(context, state) : null;
-      if (early && 'finding' in early && isDuplicatedWork(goal, early.finding)) return { ...early, hasWaited: false };
+      const earlyHandling = journal.exits.length >= crashLoopExits ? classifyHandling(context, state) : null;
+      if (earlyHandling && 'finding' in earlyHandling && isDuplicatedWork(goal, earlyHandling.finding))
+        return { ...earlyHandling, hasWaited: false };
       continue;
     }
     const handling = classifyHandling(context, state);
     const hasMovedOn = 'name' in handling && handling.name !== 'blocks';
-    if (hasMovedOn || harness.now >= end()) return handling;
-    if (!isWaitingLong) waiting.onWaitStart(end);
+    if (hasMovedOn || harness.now >= getDeadline()) return handling;
+    if (!isWaitingLong) waiting.onWaitStart(getDeadline);
     isWaitingLong = true;
   }
 }
@@ -66,14 +68,14 @@ export async function awaitPoisonHandling(
 /** Removes dead letters from the state. Otherwise any missing work would be diagnosed as `parked`. */
 export function withoutDeadLetters(checker: StateChecker, state: State, expected: State): State {
   const topics = [...new Set(state.records.map(({ topic }) => topic))];
-  const usual = topics.filter((name) => checker.isTouched({ kind: 'topic', name }));
+  const baselineTopics = topics.filter((name) => checker.isTouched({ kind: 'topic', name }));
   const isUntouched = ({ name }: Table) => !checker.isTouched({ kind: 'table', name });
   return {
     ...state,
     tables: state.tables.map((table) =>
       isUntouched(table) ? (expected.tables.find(({ name }) => name === table.name) ?? table) : table,
     ),
-    records: state.records.filter(({ topic }) => usual.includes(topic)),
+    records: state.records.filter(({ topic }) => baselineTopics.includes(topic)),
   };
 }
 
@@ -98,37 +100,51 @@ function classifyHandling(
   const duplicates = differences.filter(
     (difference) => difference.kind === 'extra' && difference.isCopy && affectsOtherRecords(difference),
   );
-  const candidate = (diagnosis: Diagnosis, shown: readonly Difference[]): UnconfirmedFinding => {
-    const finding = { ...buildFinding(goal, before, state, false), diagnosis, differences: shown, mayIgnore: [] };
+  const toFinding = (diagnosis: Diagnosis, reportedDifferences: readonly Difference[]): UnconfirmedFinding => {
+    const finding = {
+      ...buildFinding(goal, before, state),
+      diagnosis,
+      differences: reportedDifferences,
+      mayIgnore: [],
+    };
     return { finding, state, hasWaited: true, mayBeUndone: false };
   };
   if (duplicates.length > 0 || (diagnosisName === 'doubled' && poison.kind === 'refusal'))
-    return candidate({ name: 'doubled' }, [...duplicates, ...changed]);
+    return toFinding({ name: 'doubled' }, [...duplicates, ...changed]);
   const lacksWork = missing.length > 0 || diagnosisName === 'lost';
   // Lag alone is unreliable: offsets may be committed ahead of the work, or stored elsewhere so that the group always
   // lags.
   const isWaiting =
     lastHitAt() > harness.journal.activeAt + goal.stallTimeout || harness.journal.kafka.lags().length > 0;
   if (harness.detectCrashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
-  const kept = differences.filter(
+  const storedItems = differences.filter(
     (difference) => difference.kind === 'extra' || (difference.kind === 'changed' && isInInbox(difference)),
   );
   if (!lacksWork) {
-    const containsGarbage = ({ item }: Difference) => item.some(([, text]) => text?.includes(malformedRecord.value));
+    const containsMalformedRecord = ({ item }: Difference) =>
+      item.some(([, text]) => text?.includes(malformedRecord.value));
     const place = (
-      kept.find((difference) => !checker.isTouched(difference.place)) ??
-      kept.find(isInInbox) ??
-      kept.find(containsGarbage)
+      storedItems.find((difference) => !checker.isTouched(difference.place)) ??
+      storedItems.find(isInInbox) ??
+      storedItems.find(containsMalformedRecord)
     )?.place;
     return place ? { name: 'parks', place } : { name: 'drops' };
   }
-  const others = feed.inputs.filter((input) => poison.kind === 'garbage' || input !== poison.input);
-  const values = others
+  const otherInputs = feed.inputs.filter((input) => poison.kind === 'garbage' || input !== poison.input);
+  const values = otherInputs
     .flatMap((input) => uniqueInputValues(harness.service, input))
     .filter((value) => Number.isNaN(Number(value)));
-  const forms = values.flatMap((value) => [value, Buffer.from(value).toString('hex')]);
-  const holder = kept.find(({ item }) => item.some(([, text]) => forms.some((value) => text?.includes(value))));
-  if (kept.some((difference) => difference.kind === 'changed') || (holder && isInInbox(holder)))
+  const encodings = values.flatMap((value) => [value, Buffer.from(value).toString('hex')]);
+  const itemWithOtherInput = storedItems.find(({ item }) =>
+    item.some(([, text]) => encodings.some((value) => text?.includes(value))),
+  );
+  if (
+    storedItems.some((difference) => difference.kind === 'changed') ||
+    (itemWithOtherInput && isInInbox(itemWithOtherInput))
+  )
     return { name: 'blocks' };
-  return candidate(holder ? { name: 'parked', place: holder.place } : { name: 'lost' }, [...missing, ...changed]);
+  return toFinding(itemWithOtherInput ? { name: 'parked', place: itemWithOtherInput.place } : { name: 'lost' }, [
+    ...missing,
+    ...changed,
+  ]);
 }

@@ -8,6 +8,7 @@ import type { Goal } from './goal.js';
 import {
   buildFinding,
   detectDuplicatedWork,
+  isFinding,
   type RecoveryResult,
   type RecoveryWait,
   restartAndWaitForRecovery,
@@ -34,15 +35,16 @@ interface RecoveryOptions {
  */
 export async function runRecoveryStages(goal: Goal, before: State, options: RecoveryOptions): Promise<RecoveryResult> {
   const { waiting, hasFired } = options;
-  const duplicated = hasFired() ? await detectDuplicatedWork(goal, before) : null;
-  if (duplicated) return duplicated;
+  const duplicatedWork = hasFired() ? await detectDuplicatedWork(goal, before) : null;
+  if (duplicatedWork) return duplicatedWork;
 
-  const currentFinding = async () => buildFinding(goal, before, await goal.harness.state(), false);
-  const stalled = await currentFinding();
+  const currentFinding = async () => buildFinding(goal, before, await goal.harness.state());
+  const stalledFinding = await currentFinding();
   const aging = new Aging(goal, options.lastFaultAt);
   const advanceAging = async () => (hasFired() ? aging.advance() : undefined);
   const conclude = async (result: RecoveryResult) => {
-    if (typeof result === 'object') return reviewAgedFinding(aging, goal, { before, stalled, candidate: result });
+    if (isFinding(result))
+      return reviewAgedFinding(aging, goal, { before, stalled: stalledFinding, candidate: result });
     await aging.restore();
     return result;
   };
@@ -55,15 +57,15 @@ export async function runRecoveryStages(goal: Goal, before: State, options: Reco
     if (result !== 'stalled') return conclude(result);
   }
 
-  const beforeRestart = hasFired() && (await goal.match()) === 'stalled' ? await currentFinding() : null;
+  const findingBeforeRestart = hasFired() && (await goal.match()) === 'stalled' ? await currentFinding() : null;
   const problem = aging.findProblem();
   // Work that only waits for a known sweeper is not a suspected bug.
   const onRecoveryWait = problem ? () => {} : options.onRecoveryWait;
   const result = await restartAndWaitForRecovery(goal, before, waiting, { onRecoveryWait, onPoll: advanceAging });
-  if (typeof result !== 'object' && beforeRestart) {
+  if (!isFinding(result) && findingBeforeRestart) {
     // The restart may only have made the sweeper run sooner.
     if (problem?.name === 'slow-sweeper') throw new NotTested(problem);
-    options.onFixedByRestart(beforeRestart);
+    options.onFixedByRestart(findingBeforeRestart);
   }
   return conclude(result);
 }

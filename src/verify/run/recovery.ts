@@ -28,8 +28,8 @@ export interface RecoveryWait {
    * wait for them.
    */
   readonly silentSignatures: Set<string>;
-  /** Call this when the long wait starts. `end()` returns its current deadline. */
-  onWaitStart(end: () => number): void;
+  /** Call this when the long wait starts. `getDeadline()` returns its current deadline. */
+  onWaitStart(getDeadline: () => number): void;
 }
 
 /** Activity extends the wait for recovery, but by at most this many recovery timeouts. */
@@ -54,11 +54,13 @@ export function findingSignature({ diagnosis, differences }: Finding): string {
 export async function waitForRecovery(goal: Goal, waiting: RecoveryWait): Promise<GoalResult> {
   const { harness, baseline } = goal;
   const { recoveryTimeout } = harness.service;
-  const latest = harness.now + maxRecoveryTimeouts * recoveryTimeout;
-  const end = () => Math.min(harness.journal.activeAt, latest) + recoveryTimeout;
-  waiting.onWaitStart(end);
-  for (; harness.now < end(); await harness.pause(recoveryPoll))
+  const latestDeadline = harness.now + maxRecoveryTimeouts * recoveryTimeout;
+  const getDeadline = () => Math.min(harness.journal.activeAt, latestDeadline) + recoveryTimeout;
+  waiting.onWaitStart(getDeadline);
+  while (harness.now < getDeadline()) {
     if ((await goal.match()) !== 'stalled') return goal.reach(baseline.quietTime);
+    await harness.pause(recoveryPoll);
+  }
   return 'stalled';
 }
 
@@ -76,12 +78,16 @@ export function isDuplicatedWork(goal: Goal, { diagnosis, differences }: Finding
 /** Reports duplicated work immediately, because waiting cannot undo it. */
 export async function detectDuplicatedWork(goal: Goal, before: State): Promise<UnconfirmedFinding | null> {
   const state = await goal.harness.state();
-  const finding = buildFinding(goal, before, state, false);
+  const finding = buildFinding(goal, before, state);
   const isFinal = isDuplicatedWork(goal, finding) && (await goal.match()) === 'stalled';
   return isFinal ? { finding, state, hasWaited: false, mayBeUndone: goal.mayBeUndone } : null;
 }
 
 export type RecoveryResult = Exclude<GoalResult, 'stalled'> | UnconfirmedFinding;
+
+/** Tells a finding from the string results, such as `handled`. */
+export const isFinding = (result: string | UnconfirmedFinding): result is UnconfirmedFinding =>
+  typeof result === 'object';
 
 interface RestartHooks {
   /** Called if the state still differs when the long wait starts. */
@@ -103,16 +109,16 @@ export async function restartAndWaitForRecovery(
   const { harness, baseline } = goal;
   const { journal, service } = harness;
   await harness.instances.restart('stopped');
-  const latest = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
-  const end = () => Math.min(journal.activeAt, latest) + service.recoveryTimeout;
-  const inspect = () => hooks.onPoll().then(() => inspectStall(goal, before, waiting, end));
+  const latestDeadline = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
+  const getDeadline = () => Math.min(journal.activeAt, latestDeadline) + service.recoveryTimeout;
+  const inspect = () => hooks.onPoll().then(() => inspectStall(goal, before, waiting, getDeadline));
 
   const afterRestart = await goal.reach(baseline.quietTime);
   if (afterRestart !== 'stalled') return afterRestart;
   let stall = await inspect();
   if (stall.kind === 'pending') {
-    if (stall.differs) hooks.onRecoveryWait(stall.result);
-    waiting.onWaitStart(end);
+    if (stall.hasDifference) hooks.onRecoveryWait(stall.result);
+    waiting.onWaitStart(getDeadline);
   }
 
   const waitingSince = stall.kind === 'pending' ? harness.now : 0;
@@ -124,19 +130,28 @@ export async function restartAndWaitForRecovery(
   }
 
   if (stall.kind === 'timed-out') {
-    const isSilent = journal.statementTimesFor(stall.result.state.tables).every(({ last }) => last < waitingSince);
+    const isSilent = journal
+      .statementTimesFor(stall.result.state.tables)
+      .every(({ lastRunAt }) => lastRunAt < waitingSince);
     if (isSilent) waiting.silentSignatures.add(findingSignature(stall.result.finding));
   }
   return stall.result;
 }
 
-/** `settled` means that waiting would change nothing. `differs` is false if only offsets or readiness are missing. */
+/**
+ * `settled` means that waiting would change nothing. `hasDifference` is false if only offsets or readiness are missing.
+ */
 type Stall =
   | { readonly kind: 'settled'; readonly result: RecoveryResult }
   | { readonly kind: 'timed-out'; readonly result: UnconfirmedFinding }
-  | { readonly kind: 'pending'; readonly result: UnconfirmedFinding; readonly differs: boolean };
+  | { readonly kind: 'pending'; readonly result: UnconfirmedFinding; readonly hasDifference: boolean };
 
-async function inspectStall(goal: Goal, before: State, waiting: RecoveryWait, end: () => number): Promise<Stall> {
+async function inspectStall(
+  goal: Goal,
+  before: State,
+  waiting: RecoveryWait,
+  getDeadline: () => number,
+): Promise<Stall> {
   const { harness, mayBeUndone } = goal;
   const { journal, service } = harness;
   const state = await harness.state();
@@ -145,20 +160,20 @@ async function inspectStall(goal: Goal, before: State, waiting: RecoveryWait, en
   const isCrashing = harness.detectCrashLoop() !== null;
   const isStarting = !isReady && !isCrashing && journal.idleFor <= service.startTimeout;
   const isIdle = isReady && !isCrashing && journal.idleFor >= goal.stallTimeout;
-  const hasTimedOut = harness.now >= end() && !isStarting;
+  const hasTimedOut = harness.now >= getDeadline() && !isStarting;
 
   // A consumer may skip a duplicate without a commit. The next record's commit covers it.
   const mayBeRetrying = journal.sqlErrors >= (hasTimedOut ? retryLoopErrors : 1);
   if (match !== 'stalled' && isIdle && !mayBeRetrying) return { kind: 'settled', result: match };
 
-  const finding = buildFinding(goal, before, state, !isReady);
+  const finding = buildFinding(goal, before, state, { isDown: !isReady });
   const result = { finding, state, hasWaited: false, mayBeUndone };
   if (isIdle && goal.lags().length === 0) {
     const wasSilentBefore = waiting.silentSignatures.has(findingSignature(finding));
     if (wasSilentBefore || hasNoPendingWork(goal, before, state)) return { kind: 'settled', result };
   }
   if (hasTimedOut) return { kind: 'timed-out', result: { ...result, hasWaited: true } };
-  return { kind: 'pending', result, differs: match === 'stalled' };
+  return { kind: 'pending', result, hasDifference: match === 'stalled' };
 }
 
 /**
@@ -167,12 +182,12 @@ async function inspectStall(goal: Goal, before: State, waiting: RecoveryWait, en
  * Redis.
  */
 function hasNoPendingWork({ harness, baseline, after }: Goal, before: State, state: State): boolean {
-  const equals = (baselineState: State) => baseline.checker.hasSameRows(baselineState, state);
-  const isInTables = hasNoExternalState(harness.service) && harness.journal.slots.lags().length === 0;
-  return isInTables && (equals(after.state) || equals(before));
+  const hasRowsOf = (baselineState: State) => baseline.checker.hasSameRows(baselineState, state);
+  const isAllStateInTables = hasNoExternalState(harness.service) && harness.journal.slots.lags().length === 0;
+  return isAllStateInTables && (hasRowsOf(after.state) || hasRowsOf(before));
 }
 
-export function buildFinding(goal: Goal, before: State, found: State, isDown: boolean): Finding {
+export function buildFinding(goal: Goal, before: State, found: State, { isDown = false } = {}): Finding {
   const { harness, baseline, input } = goal;
   const { expected, differences } = goal.compare(found);
   const stateDiagnosis = differences.length > 0 ? baseline.checker.diagnose({ before, expected, found }) : null;
@@ -185,9 +200,9 @@ export function buildFinding(goal: Goal, before: State, found: State, isDown: bo
   else if (lag) stuck = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
   // Missing work may just be a symptom of being stuck, so `stuck` takes precedence. Duplicated work is permanent, so it
   // takes precedence over `stuck`.
-  const baseDiagnosis = (stateDiagnosis?.name === 'doubled' ? stateDiagnosis : (stuck ?? stateDiagnosis)) ?? {
-    name: 'different',
-  };
+  const isDuplicated = stateDiagnosis?.name === 'doubled';
+  const mainDiagnosis = stuck && !isDuplicated ? stuck : stateDiagnosis;
+  const baseDiagnosis = mainDiagnosis ?? { name: 'different' };
   const { startsAtLatest, hasReadAborted } = harness.journal.kafka;
   const isPhantom = hasReadAborted && (baseDiagnosis.name === 'doubled' || baseDiagnosis.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : baseDiagnosis;

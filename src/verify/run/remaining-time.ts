@@ -20,13 +20,13 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
  */
 export class RemainingTime {
   /** The sum of the elapsed times of all runs. */
-  #spent = 0;
+  #spentTime = 0;
 
   constructor(private concurrency: number) {}
 
   /** `interval` is the time since the previous call. */
   update({ started, unstarted, exclusive, running }: Workload, interval: number): number {
-    this.#spent += running.length * interval;
+    this.#spentTime += running.length * interval;
     // The queue drains before an exclusive run, and fills up again afterward.
     if (exclusive.length === 0) {
       const weight = Math.min(1, interval / averagingMilliseconds);
@@ -36,7 +36,7 @@ export class RemainingTime {
     const remaining = running.map(({ predicted, elapsed, waitLeft }) =>
       waitLeft > 0 ? waitLeft : Math.max(predicted - elapsed, (elapsed - predicted) / 2),
     );
-    const scale = started.length > 0 ? (this.#spent + sum(remaining)) / sum(started) : 1;
+    const scale = started.length > 0 ? (this.#spentTime + sum(remaining)) / sum(started) : 1;
     const work = sum(remaining) + scale * sum(unstarted);
     const slowest = Math.max(0, ...remaining, scale * Math.max(0, ...unstarted));
     return sum(exclusive) + Math.max(slowest, work / Math.max(this.concurrency, running.length));

@@ -69,20 +69,25 @@ export class RunExecutor {
   async run(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
     const { feed, faults } = schedule;
     const { checker } = this.baseline;
-    const control = isOverlapFeed(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
+    const controlOrder =
+      isOverlapFeed(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
     // A run that already waited for a control run skips the queue.
-    const next: ExecutionOptions = { ...options, priority: options.priority === 'usual' ? 'first' : options.priority };
-    if (control) await this.controls.run(control, options.priority);
-    const isLong = feed.way === 'long-backlog';
-    if (isLong) await this.controls.runPaced(options.priority);
-    let run = await this.#runOnce(schedule, control || isLong ? next : options);
+    const prioritizedOptions: ExecutionOptions = {
+      ...options,
+      priority: options.priority === 'usual' ? 'first' : options.priority,
+    };
+    if (controlOrder) await this.controls.run(controlOrder, options.priority);
+    const isLongBacklog = feed.way === 'long-backlog';
+    if (isLongBacklog) await this.controls.runPaced(options.priority);
+    let run = await this.#runOnce(schedule, controlOrder || isLongBacklog ? prioritizedOptions : options);
     for (let round = 1; run.end !== 'same' && run.end.neededControlRuns; round++) {
       const { neededControlRuns, state, finding } = run.end;
-      const ends = await Promise.all(neededControlRuns.map((order) => this.controls.run(order)));
-      const isSettled = finding.diagnosis.name !== 'stuck' && !(isOverlapFeed(feed) && feed.expectsOrder);
-      if (isSettled && ends.some((end) => checker.compare(end, state).length === 0)) return { ...run, end: 'same' };
+      const controlStates = await Promise.all(neededControlRuns.map((order) => this.controls.run(order)));
+      const mayMatchControl = finding.diagnosis.name !== 'stuck' && !(isOverlapFeed(feed) && feed.expectsOrder);
+      if (mayMatchControl && controlStates.some((end) => checker.compare(end, state).length === 0))
+        return { ...run, end: 'same' };
       if (round === maxControlRounds) return { ...run, end: 'same', evidence: notTested({ name: 'no-control-run' }) };
-      run = await this.#runOnce(schedule, next);
+      run = await this.#runOnce(schedule, prioritizedOptions);
     }
     const { end, hasFired } = run;
     for (const { entry } of run.questions) this.#knownQuestions.add(entry);
@@ -92,7 +97,7 @@ export class RunExecutor {
       return { ...run, end: 'same', fixedByRestart: null, evidence };
     }
     options.onUnconfirmed?.(run);
-    if (end.finding.diagnosis.name === 'reordered' || (isLong && hasFired)) return run;
+    if (end.finding.diagnosis.name === 'reordered' || (isLongBacklog && hasFired)) return run;
     const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#occursWithoutFault(end);
     return isHarmless ? { ...run, end: 'same' } : run;
   }
@@ -102,47 +107,49 @@ export class RunExecutor {
     const { resources } = baseline;
     const { priority, signal, waitsBeforeRestart = false, isExtended = false } = options;
     const runResources = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
-    const tracked: UnfinishedRun = { schedule, isAlone: priority === 'alone', startedAt: null };
+    const trackedRun: UnfinishedRun = { schedule, isAlone: priority === 'alone', startedAt: null };
     const runWithPermit = async (permit: RunPermit) => {
       const startedAt = resources.clock.now();
-      const timed = (run: ScheduleRun) => ({ ...run, milliseconds: resources.clock.now() - startedAt });
-      tracked.startedAt = startedAt;
+      const withDuration = (run: ScheduleRun) => ({ ...run, milliseconds: resources.clock.now() - startedAt });
+      trackedRun.startedAt = startedAt;
       this.startedIds.add(schedule.id);
       const waitingAt = (input: number) => ({
         silentSignatures: this.#silentSignatures,
         onWaitStart: (end: () => number) => {
-          tracked.waitEnd = end;
+          trackedRun.waitEnd = end;
           if (queue.limits.live > 1 && !kindDefinitions[schedule.kind].hasOwnControl)
-            this.controls.idleStatesAfter(input, true).catch(() => {});
+            this.controls.idleStatesAfter(input, { isLong: true }).catch(() => {});
           permit.markWaiting();
         },
       });
       const context = {
         baseline,
         definition: kindDefinitions[schedule.kind],
-        copies: pool,
+        pool,
         permit,
         waitsBeforeRestart,
         isExtended,
-        feedsAhead: true,
+        mayFeedAhead: true,
         // With reuse, another schedule would have to start an instance instead of taking over this one.
-        onWatching: () => pool.isReuseEnabled || permit.markWaiting(),
+        onWatching: () => {
+          if (!pool.isReuseEnabled) permit.markWaiting();
+        },
         onLongFault: (timeLeft: number) => {
-          tracked.faultEnd = resources.clock.now() + timeLeft;
+          trackedRun.faultEnd = resources.clock.now() + timeLeft;
           // A long fault needs little CPU, and must not hold up a run that waits to be alone.
           if (priority === 'usual') permit.markWaiting();
         },
         waitingAt,
         knownQuestions: this.#knownQuestions,
-        fresh: priority === 'usual' ? null : runResources,
-        pacedControl: this.controls.paced,
+        freshResources: priority === 'usual' ? null : runResources,
+        pacedControl: this.controls.pacedControl,
         finalStateFor: this.controls.finalStateFor.bind(this.controls),
-        onUnconfirmed: (run: ScheduleRun) => options.onUnconfirmed?.(timed(run)),
+        onUnconfirmed: (run: ScheduleRun) => options.onUnconfirmed?.(withDuration(run)),
       };
-      return timed(await runSchedule(schedule, context));
+      return withDuration(await runSchedule(schedule, context));
     };
-    this.runs.add(tracked);
-    const run = queue.withPermit(priority, runWithPermit, options).finally(() => this.runs.delete(tracked));
+    this.runs.add(trackedRun);
+    const run = queue.withPermit(priority, runWithPermit, options).finally(() => this.runs.delete(trackedRun));
     this.#startedRuns.push(run.then(() => {}).catch(() => {}));
     return run;
   }
@@ -157,8 +164,8 @@ export class RunExecutor {
     mayBeUndone,
   }: UnconfirmedFinding): Promise<boolean> {
     const controls = [
-      this.controls.idleStatesAfter(input, hasWaited),
-      ...(mayBeUndone ? [this.controls.idleStatesAfter(input - 1, false)] : []),
+      this.controls.idleStatesAfter(input, { isLong: hasWaited }),
+      ...(mayBeUndone ? [this.controls.idleStatesAfter(input - 1, { isLong: false })] : []),
     ];
     return (await Promise.all(controls))
       .flat()

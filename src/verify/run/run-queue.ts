@@ -53,14 +53,14 @@ export class RunQueue {
    */
   setBusy(isBusy: boolean): void {
     this.#isBusy = isBusy;
-    this.#admit();
+    this.#admitQueued();
   }
 
   /** Adjusts concurrency: adds an extra slot while the CPU has spare capacity, and removes one otherwise. */
   setSpareCapacity(hasSpareCapacity: boolean): void {
     const isFull = this.#counts.working >= this.limits.working + this.#extraSlots;
     this.#extraSlots = hasSpareCapacity ? this.#extraSlots + Number(isFull) : Math.max(0, this.#extraSlots - 1);
-    this.#admit();
+    this.#admitQueued();
   }
 
   async withPermit<Result>(
@@ -68,14 +68,14 @@ export class RunQueue {
     use: (permit: RunPermit) => Promise<Result>,
     options: QueueOptions = {},
   ): Promise<Result> {
-    await this.#wait(priority, options);
-    const held = new Set(['live', 'working', 'starting'] as const);
+    await this.#waitForAdmission(priority, options);
+    const heldSlots = new Set(['live', 'working', 'starting'] as const);
     const release = (...names: (keyof ConcurrencyLimits)[]) => {
-      for (const name of names.filter((counter) => held.delete(counter))) {
+      for (const name of names.filter((counter) => heldSlots.delete(counter))) {
         this.#counts[name]--;
         if (name === 'working' && priority === 'alone') this.#isAlone = false;
       }
-      this.#admit();
+      this.#admitQueued();
     };
     try {
       return await use({
@@ -84,11 +84,11 @@ export class RunQueue {
         starting: (start) => start().finally(() => release('starting')),
       });
     } finally {
-      release(...held);
+      release(...heldSlots);
     }
   }
 
-  #wait(priority: Priority, options: QueueOptions): Promise<void> {
+  #waitForAdmission(priority: Priority, options: QueueOptions): Promise<void> {
     return new Promise<void>((admit, reject) => {
       const queued = { ...options, priority, admit };
       options.signal?.throwIfAborted();
@@ -96,25 +96,25 @@ export class RunQueue {
         if (!this.#queue.includes(queued)) return;
         this.#queue.splice(this.#queue.indexOf(queued), 1);
         reject(options.signal?.reason);
-        this.#admit();
+        this.#admitQueued();
       });
       this.#queue.push(queued);
-      this.#admit();
+      this.#admitQueued();
     });
   }
 
-  #next(): QueuedRun | undefined {
+  #peekNext(): QueuedRun | undefined {
     const queue = this.#queue;
     return (
       queue.find(({ priority }) => priority !== 'usual') ?? queue.find((run) => !run.canBeDeferred?.()) ?? queue[0]
     );
   }
 
-  #admit(): void {
+  #admitQueued(): void {
     const counts = this.#counts;
     const names = ['live', 'working', 'starting'] as const;
     const limits = { ...this.limits, working: this.limits.working + this.#extraSlots };
-    for (let next = this.#next(); next && !this.#isAlone; next = this.#next()) {
+    for (let next = this.#peekNext(); next && !this.#isAlone; next = this.#peekNext()) {
       if (names.some((name) => counts[name] >= limits[name])) return;
       if ((next.priority === 'alone' || this.#isBusy) && counts.working > 0) return;
       for (const name of names) counts[name]++;

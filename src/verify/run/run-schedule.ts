@@ -2,6 +2,7 @@ import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
 import { kindDefinitions } from '../kinds/kinds.js';
+import { beforeFirstInput } from '../model/checkpoint.js';
 import { type Evidence, NotTested, notTested } from '../model/evidence.js';
 import type { Finding, PoisonHandling } from '../model/result.js';
 import { isOverlapFeed, isPoison, type Schedule } from '../model/schedule.js';
@@ -16,10 +17,10 @@ import { type DriverContext, FedTooEarly, type ScheduleDriver } from './schedule
 import { SerialDriver } from './serial-driver.js';
 
 export interface ScheduleContext extends DriverContext {
-  readonly copies: InstancePool;
+  readonly pool: InstancePool;
   readonly permit: RunPermit;
   /** The resources for a fresh instance, or null if the run may reuse one. */
-  readonly fresh: SharedResources | null;
+  readonly freshResources: SharedResources | null;
   /** The `entry` of each question already raised by a run on a fresh instance. */
   readonly knownQuestions: ReadonlySet<string>;
   /** Called when the state still differs after the restart and the recovery timeout starts. */
@@ -33,7 +34,7 @@ export interface ScheduleRun {
   /** False if the run ended before it injected a fault or varied the input. */
   readonly hasFired: boolean;
   /** How many of the schedule's faults fired. */
-  readonly faults: number;
+  readonly firedCount: number;
   /** A difference that went away only when we restarted the service. */
   readonly fixedByRestart: Finding | null;
   readonly poisonHandling: PoisonHandling | null;
@@ -44,7 +45,7 @@ export interface ScheduleRun {
 
 /** Runs a schedule once: sends the inputs as it specifies, and injects its faults. */
 export async function runSchedule(schedule: Schedule, context: ScheduleContext): Promise<ScheduleRun> {
-  const { baseline, copies: pool, permit, fresh } = context;
+  const { baseline, pool, permit } = context;
   const runOnHarness = async (harness: Harness, start: State) => {
     const driver =
       kindDefinitions[schedule.kind].createDriver?.(harness, schedule, context) ??
@@ -59,22 +60,34 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
       return { ...toScheduleRun(driver, start, 'same'), fixedByRestart: null, evidence: notTested(error.reason) };
     }
   };
-  const isPlainPass = ({ end, evidence, hasFired, faults, fixedByRestart, poisonHandling, questions }: ScheduleRun) =>
+  const isPlainPass = ({
+    end,
+    evidence,
+    hasFired,
+    firedCount,
+    fixedByRestart,
+    poisonHandling,
+    questions,
+  }: ScheduleRun) =>
     end === 'same' &&
     evidence.kind !== 'not-tested' &&
     !(evidence.kind === 'tested' && evidence.warning) &&
     hasFired &&
-    faults === schedule.faults.length &&
+    firedCount === schedule.faults.length &&
     !fixedByRestart &&
     poisonHandling?.name !== 'blocks' &&
     questions.every(({ entry }) => context.knownQuestions.has(entry));
   // A run with a poison record never reaches its goal directly, so it always needs a fresh instance.
-  const freshResources = fresh ?? (isPoison(schedule.faults[0]) ? baseline.resources : null);
+  const freshResources = context.freshResources ?? (isPoison(schedule.faults[0]) ? baseline.resources : null);
   try {
     return await pool.runTask(permit, { run: runOnHarness, isPlainPass }, freshResources);
   } catch (error) {
     if (error instanceof FedTooEarly)
-      return runSchedule(schedule, { ...context, fresh: freshResources ?? baseline.resources, feedsAhead: false });
+      return runSchedule(schedule, {
+        ...context,
+        freshResources: freshResources ?? baseline.resources,
+        mayFeedAhead: false,
+      });
     throw error;
   }
 }
@@ -84,18 +97,18 @@ function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['e
   const { baseline } = context;
   // A difference that exists before the first input has nothing to do with the faults.
   const initialQuestions = baseline.checker
-    .questions(new Goal(harness, baseline, -1).after.state, start)
+    .questions(new Goal(harness, baseline, beforeFirstInput).after.state, start)
     .map(({ entry }) => entry);
   const questions = [...driver.questions.values()].filter(
     ({ entry }) => ![...initialQuestions, ...baseline.unstableEntries].includes(entry),
   );
-  const faults = driver.faults?.firedCount ?? 0;
+  const firedCount = driver.faults?.firedCount ?? 0;
   const { schedule } = driver;
   const timeline = [...harness.journal.timeline];
   const { observations } = harness.journal;
-  const record = { schedule, firedFaults: faults, timeline, observations, isExtended: context.isExtended };
+  const record = { schedule, firedFaults: firedCount, timeline, observations, isExtended: context.isExtended };
   // A run that differed before its fault did not finish its inputs, even if a control run explains the difference.
   const isCutShort = end !== 'same' && !hasFired;
   const evidence = isCutShort ? notTested({ name: 'not-fired' }) : kindDefinitions[schedule.kind].checkEvidence(record);
-  return { end, evidence, hasFired, faults, fixedByRestart, poisonHandling, questions, start, timeline };
+  return { end, evidence, hasFired, firedCount, fixedByRestart, poisonHandling, questions, start, timeline };
 }

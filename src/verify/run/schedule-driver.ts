@@ -13,7 +13,13 @@ import type { InjectionContext } from './faults/injection.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
 import type { PacedControl } from './long-backlog/paced-control.js';
 import { partialCommandQuestions } from './partial-command.js';
-import { buildFinding, type RecoveryResult, type RecoveryWait, type UnconfirmedFinding } from './recovery.js';
+import {
+  buildFinding,
+  isFinding,
+  type RecoveryResult,
+  type RecoveryWait,
+  type UnconfirmedFinding,
+} from './recovery.js';
 import { runRecoveryStages } from './recovery-stages.js';
 import { computeWaitLimits, type WaitLimits } from './wait-limits.js';
 import { reachWithRecoveryTimeout } from './without-fault.js';
@@ -38,7 +44,7 @@ export interface DriverContext {
   /** Whether this is a rerun with longer limits. */
   readonly isExtended: boolean;
   /** Whether a stalled consumer may get another record, to see whether it commits past the unfinished one. */
-  readonly feedsAhead: boolean;
+  readonly mayFeedAhead: boolean;
   /** Called when the run starts to watch for late work, which needs no CPU. */
   onWatching(): void;
   readonly onLongFault: InjectionContext['onLongFault'];
@@ -60,7 +66,7 @@ export abstract class ScheduleDriver {
   readonly questions = new Map<string, Question>();
   faults: FaultSequence | null = null;
   onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};
-  protected reordered: UnconfirmedFinding | null = null;
+  protected reorderingFinding: UnconfirmedFinding | null = null;
   /** Set once the input has been sent differently than in the baseline. */
   protected hasVariedInput = false;
   protected isFeeding = false;
@@ -107,17 +113,17 @@ export abstract class ScheduleDriver {
   protected async watchForLateWork(goal: Goal): Promise<GoalResult | null> {
     const { harness } = this;
     const countFired = () => this.faults?.firedCount ?? 0;
-    const fired = countFired();
+    const firedBefore = countFired();
     const match = await goal.match();
-    const faultTimeout = fired < this.schedule.faults.length ? this.limits.stall : 0;
+    const faultTimeout = firedBefore < this.schedule.faults.length ? this.limits.stall : 0;
     const duration = Math.max(watchTimes(harness.service).schedule, faultTimeout);
-    const hasChanged = async () => (await goal.match()) !== match || countFired() !== fired;
+    const hasChanged = async () => (await goal.match()) !== match || countFired() !== firedBefore;
     if (faultTimeout === 0 && match !== 'stalled') this.context.onWatching();
     await harness.waitWhile(async () => !(await hasChanged()) && harness.journal.idleFor < duration, 2 * duration);
-    return (await hasChanged()) ? this.reach(goal, true) : null;
+    return (await hasChanged()) ? this.reach(goal) : null;
   }
 
-  protected reach(goal: Goal, waitsForQuiet: boolean): Promise<GoalResult> {
+  protected reach(goal: Goal, { waitsForQuiet = true } = {}): Promise<GoalResult> {
     const reach = () => goal.reach(waitsForQuiet ? goal.baseline.quietTime : 0, () => this.faults?.isBusy ?? false);
     return reachWithRecoveryTimeout(goal, reach, () => this.hasFired);
   }
@@ -134,7 +140,7 @@ export abstract class ScheduleDriver {
     const findQuestions = ({ finding }: UnconfirmedFinding) =>
       this.hasFired ? partialCommandQuestions(this.harness, goal.baseline, failed, finding) : null;
     const end = await this.#restartAndWait(goal, before, (finding) => findQuestions(finding) !== null);
-    const questions = typeof end === 'object' ? findQuestions(end) : null;
+    const questions = isFinding(end) ? findQuestions(end) : null;
     this.addQuestions(questions ?? []);
     return questions ? 'undone' : end;
   }
@@ -150,19 +156,16 @@ export abstract class ScheduleDriver {
       waitsBeforeRestart: this.waitsBeforeRestart,
       hasFired: () => this.hasFired,
       lastFaultAt: () => this.faults?.lastHitAt ?? 0,
-      onRecoveryWait: (finding) =>
-        this.hasFired && !isExcused(finding) && this.onUnconfirmed(this.refineDiagnosis(finding)),
+      onRecoveryWait: (finding) => {
+        if (this.hasFired && !isExcused(finding)) this.onUnconfirmed(this.refineDiagnosis(finding));
+      },
       onFixedByRestart: (finding) => {
         this.fixedByRestart ??= finding;
       },
     });
-    if (typeof end !== 'object') return end;
-    if (
-      end.finding.diagnosis.name === 'stuck' &&
-      (await harness.readinessProblem()) &&
-      (await harness.hasExposedTriggers())
-    )
-      throw new CannotVerify({ kind: 'sees-triggers' });
+    if (!isFinding(end)) return end;
+    const failsToStart = end.finding.diagnosis.name === 'stuck' && (await harness.readinessProblem()) !== null;
+    if (failsToStart && (await harness.hasExposedTriggers())) throw new CannotVerify({ kind: 'sees-triggers' });
     return this.refineDiagnosis(end);
   }
 
@@ -172,20 +175,20 @@ export abstract class ScheduleDriver {
   }
 
   /** Checks an otherwise correct state for questions and reordered events. */
-  protected async checkQuestionsAndOrder(goal: Goal, expected: State, checksOrder = true): Promise<void> {
+  protected async checkQuestionsAndOrder(goal: Goal, expected: State, { checksOrder = true } = {}): Promise<void> {
     const { harness } = this;
     const { checker } = goal.baseline;
     const state = await harness.state();
     if (checker.compare(expected, state).length > 0) return;
     this.addQuestions(checker.questions(expected, state));
-    const differences = this.reordered || !checksOrder ? [] : checker.reorderings(expected, state);
+    const differences = this.reorderingFinding || !checksOrder ? [] : checker.reorderings(expected, state);
     if (differences.length === 0) return;
     const diagnosis = {
       name: 'reordered',
       isForbidden: differences.some(({ place }) => harness.service.ordered.includes(place.name)),
     } as const;
-    const finding = { ...buildFinding(goal, goal.before.state, state, false), diagnosis, differences };
-    this.reordered = { finding, state, hasWaited: false, mayBeUndone: false };
+    const finding = { ...buildFinding(goal, goal.before.state, state), diagnosis, differences };
+    this.reorderingFinding = { finding, state, hasWaited: false, mayBeUndone: false };
   }
 
   protected addQuestions(questions: readonly Question[]): void {
@@ -198,13 +201,10 @@ export abstract class ScheduleDriver {
    */
   protected async retryIfIdempotent(goal: Goal): Promise<boolean> {
     const input = this.harness.service.input[goal.input];
-    for (
-      let left = outageAttempts;
-      left > 0 && input && mayRepeat(input) && this.harness.client.canSend(input);
-      left--
-    ) {
+    if (!input || !mayRepeat(input)) return false;
+    for (let attempt = 0; attempt < outageAttempts && this.harness.client.canSend(input); attempt++) {
       await this.awaitService();
-      if (succeeded(await this.harness.feed(goal.input, true), goal)) return true;
+      if (succeeded(await this.harness.feed(goal.input, { isRepeat: true }), goal)) return true;
     }
     return false;
   }

@@ -18,7 +18,7 @@ import type { ScheduleRun } from './run-schedule.js';
 function toScheduleResult(schedule: Schedule, run: TimedRun, outcome: Outcome): ScheduleResult {
   const { start, timeline, milliseconds, questions } = run;
   // A backlog run can diverge from the baseline before its fault fires. Report only faults that fired.
-  const faults = 'finding' in outcome && run.hasFired ? schedule.faults.slice(0, run.faults) : schedule.faults;
+  const faults = 'finding' in outcome && run.hasFired ? schedule.faults.slice(0, run.firedCount) : schedule.faults;
   return { schedule: { ...schedule, faults }, outcome, questions, start, timeline, milliseconds };
 }
 
@@ -106,20 +106,22 @@ export class ScheduleRunner {
     );
     const completions = new Map(parallelSchedules.map((schedule) => [schedule, this.#runToOutcome(schedule)]));
     const serialSchedules = schedules.filter(needsSerialRun);
-    const before = parallelSchedules.filter((schedule) => serialSchedules.length > 0 || mayRecover(schedule));
+    const prerequisites = parallelSchedules.filter((schedule) => serialSchedules.length > 0 || mayRecover(schedule));
     const startLikelyRecoveries = () => {
       if (queue.hasRoom && !baseline.runs[0].readsSnapshots)
         for (const schedule of recoveryPlan?.predict() ?? []) this.#startFirstRun(schedule).catch(() => {});
     };
     for (const completion of completions.values()) completion.then(startLikelyRecoveries).catch(this.listener.fail);
-    const recoveries = Promise.all(before.map((schedule) => completions.get(schedule)))
+    const recoveries = Promise.all(prerequisites.map((schedule) => completions.get(schedule)))
       .then(async () => {
         for (const schedule of serialSchedules) await this.#runToOutcome(schedule);
-        const found = recoveryPlan?.finalize() ?? [];
+        const recoverySchedules = recoveryPlan?.finalize() ?? [];
         await Promise.all(
-          found.filter((schedule) => !needsSerialRun(schedule)).map((schedule) => this.#runToOutcome(schedule)),
+          recoverySchedules
+            .filter((schedule) => !needsSerialRun(schedule))
+            .map((schedule) => this.#runToOutcome(schedule)),
         );
-        for (const schedule of found.filter(needsSerialRun)) await this.#runToOutcome(schedule);
+        for (const schedule of recoverySchedules.filter(needsSerialRun)) await this.#runToOutcome(schedule);
       })
       .catch(this.listener.fail);
     await Promise.all([...completions.values(), recoveries]);
@@ -160,9 +162,9 @@ export class ScheduleRunner {
 
   /** Performs the first run. Returns null if the outcome was already reported. */
   async #runFirst(schedule: Schedule): Promise<TimedRun | null> {
-    const ruledOut = kindDefinitions[schedule.kind].checkService?.(this.executor.baseline.resources.service);
-    if (ruledOut) {
-      this.listener.onResult(notRunResult(schedule, excuseIfOptional(schedule, ruledOut)));
+    const inapplicableOutcome = kindDefinitions[schedule.kind].checkService?.(this.executor.baseline.resources.service);
+    if (inapplicableOutcome) {
+      this.listener.onResult(notRunResult(schedule, excuseIfOptional(schedule, inapplicableOutcome)));
       return null;
     }
     const options = {
@@ -179,7 +181,9 @@ export class ScheduleRunner {
     const secondMismatch = this.#mismatchBeforeFault(run);
     if (secondMismatch) throw secondMismatch;
     const hasVaried = firstMismatch?.setupError.kind === 'work-varies';
-    if (!hasVaried || !first || first.end === 'same' || !refutesFinding(run) || run.fixedByRestart) return run;
+    if (!hasVaried || !first || first.end === 'same') return run;
+    const passesAlone = refutesFinding(run) && !run.fixedByRestart;
+    if (!passesAlone) return run;
     this.#report(schedule, first, { kind: 'not-confirmed', finding: first.end.finding });
     return null;
   }
@@ -240,11 +244,12 @@ export class ScheduleRunner {
 
   async #confirm(schedule: Schedule, first: TimedRun, finding: Finding): Promise<void> {
     const secondRun = (await this.#confirmations.confirm(schedule, finding)) ?? first;
-    const found = secondRun.end !== 'same' && secondRun.hasFired ? secondRun.end.finding : null;
-    if (found) this.#confirmedTargets.add(faultTargetKey(schedule));
-    if (found) this.#repeats.onConfirmed(found);
-    if (found) this.#report(schedule, secondRun, { kind: 'finding', finding: found });
-    else if (refutesFinding(secondRun)) this.#report(schedule, first, { kind: 'not-confirmed', finding });
+    const reproducedFinding = secondRun.end !== 'same' && secondRun.hasFired ? secondRun.end.finding : null;
+    if (reproducedFinding) {
+      this.#confirmedTargets.add(faultTargetKey(schedule));
+      this.#repeats.onConfirmed(reproducedFinding);
+      this.#report(schedule, secondRun, { kind: 'finding', finding: reproducedFinding });
+    } else if (refutesFinding(secondRun)) this.#report(schedule, first, { kind: 'not-confirmed', finding });
     else this.#report(schedule, first, notTested({ name: 'not-refuted' }));
   }
 

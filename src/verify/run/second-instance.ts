@@ -4,28 +4,30 @@ import { requestTargets } from '../model/inputs.js';
 import type { InjectionContext } from './faults/injection.js';
 
 /**
- * Starts a second instance. With `is-in`, waits until it listens and has joined its groups. With `has-asked`, waits
+ * Starts a second instance. With `ready`, waits until it listens and has joined its groups. With `joining`, waits
  * only for its join request. An instance that exits is removed.
  */
 export async function addSecondInstance(
   context: Pick<InjectionContext, 'harness' | 'baseline' | 'limits'>,
-  until: 'is-in' | 'has-asked',
+  until: 'ready' | 'joining',
 ) {
   const { harness } = context;
   const { subscriptions } = context.baseline;
   const { servers, journal, service } = harness;
-  const { members } = servers;
-  await harness.instances.startSecond(false);
+  const { memberCount: membersBefore } = servers;
+  await harness.instances.startSecond({ takesOver: false });
   const hasJoined = () =>
-    until === 'has-asked'
-      ? servers.members > members
-      : servers.members >= 2 * members && subscriptions.readers.every(({ group }) => journal.kafka.isStable(group));
-  const listens = async () => {
-    for (const name of until === 'is-in' ? requestTargets(service) : [])
+    until === 'joining'
+      ? servers.memberCount > membersBefore
+      : servers.memberCount >= 2 * membersBefore &&
+        subscriptions.readers.every(({ group }) => journal.kafka.isStable(group));
+  const isListening = async () => {
+    if (until !== 'ready') return true;
+    for (const name of requestTargets(service))
       if (harness.second && !(await acceptsConnections(harness.second.instance, name))) return false;
     return true;
   };
-  await awaitSecondInstance(context, async () => hasJoined() && (await listens()));
+  await awaitSecondInstance(context, async () => hasJoined() && (await isListening()));
 }
 
 /** Waits for the instance that was just started, and records how the wait ended. Returns whether it joined. */
@@ -35,8 +37,8 @@ export async function awaitSecondInstance(
 ): Promise<boolean> {
   const { journal } = harness;
   const startedAt = harness.now;
-  const exits = journal.exits.length;
-  const hasExited = () => journal.exits.length > exits;
+  const exitsBefore = journal.exits.length;
+  const hasExited = () => journal.exits.length > exitsBefore;
   const startTime = 2 * Math.max(...baseline.runs.map(({ startMilliseconds }) => startMilliseconds));
   const end = await harness.waitWhile(async () => !hasExited() && !(await hasJoined()), startTime + limits.evidence);
   const hasJoinedGroup = end === 'event' && !hasExited();
@@ -49,7 +51,9 @@ export async function awaitSecondInstance(
 async function explainAbsence({ second, journal, servers }: Harness, startedAt: number) {
   const log = second?.instance.log(Number.POSITIVE_INFINITY) ?? [];
   if (log.some((line) => /EADDRINUSE|already in use/i.test(line))) return 'port-taken';
-  const shapes = [...journal.statements].flatMap(([shape, { last }]) => (last > startedAt ? shape.toLowerCase() : []));
+  const shapes = [...journal.statementTimes].flatMap(([shape, { lastRunAt }]) =>
+    lastRunAt > startedAt ? shape.toLowerCase() : [],
+  );
   const hasCalled = (name: string) => shapes.some((shape) => shape.includes(`${name}(`));
   // A migration also takes an advisory lock, but releases it.
   const isRefused = hasCalled('pg_try_advisory_lock') && !hasCalled('pg_advisory_unlock');

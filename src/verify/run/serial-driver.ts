@@ -2,7 +2,7 @@ import { inputKindKey, mayRepeat } from '../model/inputs.js';
 import { faultedInput } from '../model/schedule.js';
 import { Goal, type GoalResult, succeeded } from './goal.js';
 import { continueAfterParking } from './parked-work.js';
-import { buildFinding, type UnconfirmedFinding } from './recovery.js';
+import { buildFinding, isFinding, type UnconfirmedFinding } from './recovery.js';
 import { FedTooEarly, ScheduleDriver } from './schedule-driver.js';
 
 /** Sends one input at a time. The service must reach each baseline checkpoint. */
@@ -16,26 +16,27 @@ export class SerialDriver extends ScheduleDriver {
       const isVaried = this.#isFaulted(index) || this.#isRepeated(index);
       let goalResult = await this.#sendInput(goal);
       if (goalResult === 'stalled' && this.hasFired && this.#mayFeedAhead(goal)) {
-        goal = new Goal(harness, baseline, ++index);
+        index++;
+        goal = new Goal(harness, baseline, index);
         if (!succeeded(await harness.feed(index), goal)) throw new FedTooEarly();
-        goalResult = await this.reach(goal, true);
+        goalResult = await this.reach(goal);
       }
       const recover = (result: GoalResult) => {
         if (result === 'stalled') return this.attemptRecovery(goal, before, goal.mayBeUndone ? [index] : []);
         return result;
       };
       let end = await recover(goalResult);
-      if (typeof end === 'object') return this.#continueIfParked(end);
+      if (isFinding(end)) return this.#continueIfParked(end);
       if (this.faults && !this.hasFired) break;
       // The later inputs may depend on a request that had no effect.
       const isLast = end === 'undone' || !this.#canSend(index + 1);
       if (isLast) end = await recover((await this.watchForLateWork(goal)) ?? end);
-      if (typeof end === 'object') return end;
+      if (isFinding(end)) return end;
       if (this.hasFired && (isVaried || isLast))
         await this.checkQuestionsAndOrder(goal, (end === 'handled' ? goal.after : goal.before).state);
       if (isLast) break;
     }
-    return this.reordered ?? 'same';
+    return this.reorderingFinding ?? 'same';
   }
 
   async #continueIfParked(end: UnconfirmedFinding): Promise<UnconfirmedFinding> {
@@ -75,13 +76,14 @@ export class SerialDriver extends ScheduleDriver {
     this.isFeeding = false;
     // If the restart cuts off the reply to the last COMMIT, it triggers a retry, which may hide a dead connection.
     const mustBecomeIdle = dropsConnections && this.#isFaulted(index + 1);
-    let result = await this.reach(goal, isFaulted || mustBecomeIdle || !this.#canSend(index + 1));
+    const waitsForQuiet = isFaulted || mustBecomeIdle || !this.#canSend(index + 1);
+    let result = await this.reach(goal, { waitsForQuiet });
     if (isFaulted && !this.hasFired && result !== 'stalled') result = (await this.watchForLateWork(goal)) ?? result;
     if (this.#isRepeated(index) && result === 'handled') {
       this.hasVariedInput = true;
       harness.journal.faultLog.begin(harness.first.instance);
-      await harness.feed(index, true);
-      result = await this.reach(goal, true);
+      await harness.feed(index, { isRepeat: true });
+      result = await this.reach(goal);
     }
     if (result !== 'undone' || !retriesFailedRequest) return result;
     // The service may still retry the request by itself, and our retry would then duplicate it.
@@ -103,20 +105,20 @@ export class SerialDriver extends ScheduleDriver {
    */
   async #repeatUntilHandled(goal: Goal): Promise<GoalResult> {
     const { harness } = this;
-    const end = harness.now + (this.waitsBeforeRestart ? harness.service.recoveryTimeout : goal.stallTimeout);
+    const deadline = harness.now + (this.waitsBeforeRestart ? harness.service.recoveryTimeout : goal.stallTimeout);
     let sentAt = harness.now;
     const wasHitAgain = () => (this.faults?.lastHitAt ?? 0) > sentAt;
     const retry = async () => {
       await this.awaitService();
       sentAt = harness.now;
-      goal.mayBeUndone = !succeeded(await harness.feed(goal.input, true), goal);
-      const result = await this.reach(goal, true);
+      goal.mayBeUndone = !succeeded(await harness.feed(goal.input, { isRepeat: true }), goal);
+      const result = await this.reach(goal);
       return result === 'undone' ? ((await this.watchForLateWork(goal)) ?? result) : result;
     };
     let goalResult = await retry();
-    while (goalResult === 'undone' && (sentAt < end || wasHitAgain())) goalResult = await retry();
+    while (goalResult === 'undone' && (sentAt < deadline || wasHitAgain())) goalResult = await retry();
     if (goalResult !== 'undone') return goalResult;
-    const finding = buildFinding(goal, goal.before.state, await harness.state(), false);
+    const finding = buildFinding(goal, goal.before.state, await harness.state());
     await harness.instances.restart('stopped');
     goalResult = await retry();
     if (goalResult === 'handled') this.fixedByRestart ??= finding;
@@ -132,21 +134,10 @@ export class SerialDriver extends ScheduleDriver {
     const { harness } = this;
     const [input, next] = harness.service.input.slice(goal.input);
     const lags = goal.lags();
-    if (
-      !this.context.feedsAhead ||
-      goal.mayBeUndone ||
-      lags.length === 0 ||
-      !input ||
-      !next ||
-      inputKindKey(input) !== inputKindKey(next)
-    )
-      return false;
-    if (
-      input.kind === 'send' &&
-      next.kind === 'send' &&
-      harness.client.partitionOf(input) !== harness.client.partitionOf(next)
-    )
-      return false;
+    if (!this.context.mayFeedAhead || goal.mayBeUndone || lags.length === 0) return false;
+    if (!input || !next || inputKindKey(input) !== inputKindKey(next)) return false;
+    const areRecords = input.kind === 'send' && next.kind === 'send';
+    if (areRecords && harness.client.partitionOf(input) !== harness.client.partitionOf(next)) return false;
     const isInputTopic = (topic: string) => input.kind === 'send' && input.topic === topic;
     return lags.every(
       ({ topic, isSlot }) => isSlot || isInputTopic(topic) || harness.journal.kafka.partitionCount(topic) === 1,

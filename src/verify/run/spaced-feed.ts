@@ -22,23 +22,24 @@ export interface SpacedFeedContext {
  * Returns false if nothing was held.
  */
 export async function feedSpaced(
-  [head = 0, ...later]: readonly number[],
+  [firstInput = 0, ...laterInputs]: readonly number[],
   context: SpacedFeedContext,
 ): Promise<boolean> {
   const { harness, baseline, limits } = context;
   const { journal, service } = harness;
-  const gap = Math.min(Math.max(timing.inputGap, baseline.quietTime), timing.hold / later.length);
+  const gap = Math.min(Math.max(timing.inputGap, baseline.quietTime), timing.hold / laterInputs.length);
   journal.observations.backlog = 'built';
-  await sendDuringHold(head, context);
+  await sendDuringHold(firstInput, context);
   if ((await harness.waitWhile(() => !context.hasFired(), limits.evidence)) === 'timeout') return false;
-  for (const input of later) {
-    const since = journal.timeline.length;
+  for (const input of laterInputs) {
+    const timelineLength = journal.timeline.length;
     await sendDuringHold(input, context);
-    if (input === later.at(-1)) break;
+    if (input === laterInputs.at(-1)) break;
     // The pause starts when the service has the input. A sequential consumer does not fetch it during the hold.
     const isUnread = () =>
-      !isRequest(service.input[input]) && journal.timeline.slice(since).every(({ kind }) => kind !== 'fetched');
-    if ((await harness.waitWhile(isUnread, gap)) === 'event') await harness.waitWhile(() => true, gap);
+      !isRequest(service.input[input]) &&
+      journal.timeline.slice(timelineLength).every(({ kind }) => kind !== 'fetched');
+    if ((await harness.waitWhile(isUnread, gap)) === 'event') await harness.waitFor(gap);
   }
   return true;
 }
@@ -70,11 +71,11 @@ export async function recoverAfterRepeat(
   const { harness, baseline } = goal;
   const repeated = (await goal.match()) === 'stalled' ? findInputsToRepeat(goal, inputs) : [];
   if (repeated.length === 0) return recover();
-  const stalled = await harness.state();
+  const stalledState = await harness.state();
   const requireSameState = async () => {
-    if (baseline.checker.compare(stalled, await harness.state()).length > 0) throw new FedTooEarly();
+    if (baseline.checker.compare(stalledState, await harness.state()).length > 0) throw new FedTooEarly();
   };
-  for (const input of repeated) await harness.feed(input, true);
+  for (const input of repeated) await harness.feed(input, { isRepeat: true });
   await goal.reach(baseline.quietTime);
   await requireSameState();
   const end = await recover();
@@ -85,12 +86,14 @@ export async function recoverAfterRepeat(
 /** Returns the last committed input of each partition that ends in fetched but uncommitted records. */
 function findInputsToRepeat(goal: Goal, inputs: readonly number[]): number[] {
   const { service, client } = goal.harness;
-  const found = goal.lags().flatMap(({ topic, partition, records, isFetched }) => {
+  const toRepeat = goal.lags().flatMap(({ topic, partition, records, isFetched }) => {
     const inPartition = inputs.filter((index) => {
       const input = service.input[index];
       return input?.kind === 'send' && input.topic === topic && client.partitionOf(input) === partition;
     });
-    return isFetched ? (inPartition.at(-records - 1) ?? []) : [];
+    // The last `records` inputs of the partition are uncommitted.
+    const lastCommitted = inPartition.at(-records - 1);
+    return isFetched ? (lastCommitted ?? []) : [];
   });
-  return [...new Set(found)];
+  return [...new Set(toRepeat)];
 }

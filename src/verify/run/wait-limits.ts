@@ -18,7 +18,7 @@ export interface WaitLimits {
 export function computeWaitLimits(
   goals: readonly Goal[],
   { recoveryTimeout }: Service,
-  isExtended: boolean,
+  isExtended = false,
 ): WaitLimits {
   const processing = Math.max(0, ...goals.map(({ processingTime }) => processingTime));
   const stall = Math.max(0, ...goals.map(({ stallTimeout }) => stallTimeout));

@@ -26,7 +26,7 @@ export function contentToBytes(text: string, isBinary = false): Uint8Array {
  * Decodes standard or URL-safe Base64, ignoring line breaks. Returns null for invalid input, which `Buffer` would
  * silently accept.
  */
-export function fromBase64(written: string): Uint8Array | null {
-  const text = written.replace(/\s+/g, '').replace(/={1,2}$/, '');
+export function fromBase64(base64: string): Uint8Array | null {
+  const text = base64.replace(/\s+/g, '').replace(/={1,2}$/, '');
   return /^[\w+/-]*$/.test(text) && text.length % 4 !== 1 ? Buffer.from(text, 'base64') : null;
 }

@@ -5,6 +5,11 @@ import type { HttpInput, Input, SendInput, Template } from './service.js';
 
 export const counterNames: readonly string[] = ['n', 'n.uuid'];
 
+/** `${n}` or `${n.uuid}`, unless it is escaped as `$${n}`. */
+const counterReference = /(?<!\$)\$\{n(\.uuid)?\}/g;
+/** `"${n}"` as a whole JSON string that is not a key. */
+const quotedCounter = /(?<!\\)"(\$\{n\})"(?!\s*:)/g;
+
 export const counterUuid = (counter: number): string => `00000000-0000-4000-8000-${String(counter).padStart(12, '0')}`;
 
 /** How many copies a long backlog has of this input; 0 if it does not repeat. */
@@ -16,20 +21,22 @@ export function createCopy<Copy extends SendInput | HttpInput>(template: Copy, c
 export function createCopy(template: SendInput | HttpInput, counter: number): SendInput | HttpInput {
   const filled = fillCounter(template, counter);
   const { syntax: _, ...withoutSyntax } = filled;
-  return filled.uses ? filled : fillSavedValues(withoutSyntax, new Map());
+  const needsSavedValues = filled.savedValueNames !== undefined;
+  // Filling in no values only unescapes the templates.
+  return needsSavedValues ? filled : fillSavedValues(withoutSyntax, new Map());
 }
 
 function fillCounter(input: SendInput | HttpInput, counter: number): SendInput | HttpInput {
-  const text = (template: Template) =>
-    template.replace(/(?<!\$)\$\{n(\.uuid)?\}/g, (_, isUuid) => (isUuid ? counterUuid(counter) : String(counter)));
+  const fillText = (template: Template) =>
+    template.replace(counterReference, (_, isUuid) => (isUuid ? counterUuid(counter) : String(counter)));
   // As with a saved number, a JSON value that consists of the counter alone loses its quotes.
-  const unquote = (json: Template) => json.replace(/(?<!\\)"(\$\{n\})"(?!\s*:)/g, '$1');
-  const content = (template: Template | null) =>
-    template && text(input.syntax === 'json' ? unquote(template) : template);
+  const unquote = (json: Template) => json.replace(quotedCounter, '$1');
+  const fillContent = (template: Template | null) =>
+    template && fillText(input.syntax === 'json' ? unquote(template) : template);
   if (input.kind === 'send') {
-    const headers = input.headers.map(([name, value]) => [text(name), value && text(value)] as const);
-    return { ...input, key: input.key && text(input.key), value: content(input.value), headers };
+    const headers = input.headers.map(([name, value]) => [fillText(name), value && fillText(value)] as const);
+    return { ...input, key: input.key && fillText(input.key), value: fillContent(input.value), headers };
   }
-  const headers = Object.entries(input.headers).map(([name, value]) => [name, text(value)]);
-  return { ...input, path: text(input.path), headers: Object.fromEntries(headers), body: content(input.body) };
+  const headers = Object.entries(input.headers).map(([name, value]) => [name, fillText(value)]);
+  return { ...input, path: fillText(input.path), headers: Object.fromEntries(headers), body: fillContent(input.body) };
 }

@@ -30,7 +30,7 @@ export const databaseProblems = {
       en: `a name from "databases", but the file has no such key; add "databases: {${name}: {}}", or remove "database"`,
       ru: `база из ключа "databases", а его в файле нет; добавьте "databases: {${name}: {}}" или уберите "database"`,
     }),
-  whose: (names: readonly string[]) =>
+  unspecifiedDatabase: (names: readonly string[]) =>
     expectedText({
       en: `the key "database" in this process, because there are several databases: ${names.join(', ')}; write "database: none" if it uses none`,
       ru: `ключ "database" у этого процесса, потому что баз несколько: ${names.join(', ')}; если база ему не нужна, напишите "database: none"`,
@@ -43,7 +43,7 @@ export const databaseTemplateProblems = {
     en: `the file has no "databases"; for its only database, write \${postgres.${part}}`,
     ru: `в файле нет "databases"; для единственной базы напишите \${postgres.${part}}`,
   }),
-  whose: (name: string, part: string): LocalText => ({
+  unspecifiedDatabase: (name: string, part: string): LocalText => ({
     en: `no database is selected here; specify one, as in \${databases.${name}.${part}}`,
     ru: `здесь база не выбрана; укажите её, например \${databases.${name}.${part}}`,
   }),

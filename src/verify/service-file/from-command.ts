@@ -20,28 +20,28 @@ export function serviceFromCommand(
   host: LoaderHost,
 ): LoadedService & { readonly text: string } {
   const reader = new Reader('', () => 1);
-  const write = (before: string, value: string): Located<string> => {
-    reader.text += before + value;
+  const appendArgument = (prefix: string, value: string): Located<string> => {
+    reader.text += prefix + value;
     return { value, span: { start: reader.text.length - value.length, end: reader.text.length } };
   };
-  const run = write('', command);
-  const steps = setup.map((path) => write(' --setup ', path));
+  const run = appendArgument('', command);
+  const steps = setup.map((path) => appendArgument(' --setup ', path));
   const input = send.map(({ topic: name, path }) => {
-    const topic = write(' --send ', name);
-    const file = write('=', path);
+    const topic = appendArgument(' --send ', name);
+    const file = appendArgument('=', path);
     if (!topicNamePattern.test(name)) reader.wrongValue(topic.span, 'topic-name', name);
     return { span: file.span, send: { span: file.span, topic, file } } as ParsedInput;
   });
   const { span } = run;
   const process = { name: { value: 'service', span }, value: { run, span } };
   // The other keys are undefined, as if a file had omitted them.
-  const read = {
+  const parsed = {
     span,
     setup: steps,
     processes: { value: [process], span },
     input: { value: input, span },
     'recovery-timeout': recoveryTimeout,
   };
-  const service = new ServiceLinker(read as ParsedService, reader, host).link(null);
+  const service = new ServiceLinker(parsed as ParsedService, reader, host).link(null);
   return { ...toLoadResult(service, reader), text: reader.text };
 }

@@ -54,6 +54,7 @@ const helper = key(
   trueOrFalse,
 );
 
+/** A relative path of up to 200 characters that has no `..` segment, and does not end in an empty or `.` segment. */
 const filePath = textMatching(/^(?!(?:.*\/)?\.{0,2}$)(?!\/)(?!(?:.*\/)?\.\.\/).{1,200}$/, expected.filePath);
 const file = scalarOr(
   anyText,

@@ -26,12 +26,13 @@ export class DatabaseLinker {
     const { databases, setup = [], postgres } = this.#parsed;
     const reader = this.#reader;
     if (!databases) return setup.map((step) => ({ step, database: undefined }));
-    const [first = 'shop'] = this.names;
+    const [exampleName = 'shop'] = this.names;
     const isEmpty = this.names.length === 0 && !reader.hasReportedIn(databases.span);
     if (isEmpty || this.names.length > serviceLimits.databases)
       reader.wrongValue(databases.span, databaseProblems.count);
-    if (setup[0]) reader.wrongValue(setup[0].span, databaseProblems.ownSetup(first));
-    if (postgres && 'value' in postgres) reader.wrongValue(postgres.span, databaseProblems.noPostgres);
+    if (setup[0]) reader.wrongValue(setup[0].span, databaseProblems.ownSetup(exampleName));
+    const isPostgresNone = postgres && 'value' in postgres;
+    if (isPostgresNone) reader.wrongValue(postgres.span, databaseProblems.noPostgres);
     return databases.value.flatMap(({ name, value }) => {
       if (name.value === noDatabase) reader.wrongValue(name.span, databaseProblems.reserved, noDatabase);
       return (value?.setup ?? []).map((step) => ({ step, database: name.value }));
@@ -43,15 +44,15 @@ export class DatabaseLinker {
    * applies if the command names no database.
    */
   resolveForCommand(database: Located<string> | undefined, fallback?: string): string | null | undefined {
-    const [only, second] = this.names;
-    if (!database) return fallback ?? (second === undefined ? only : null);
+    const [firstName] = this.names;
+    if (!database) return fallback ?? (this.names.length > 1 ? null : firstName);
     if (this.names.includes(database.value)) return database.value;
-    if (only !== undefined && database.value === noDatabase) return null;
-    if (only !== undefined) this.#reader.unknownName('database', database, this.names);
+    if (firstName !== undefined && database.value === noDatabase) return null;
+    if (firstName !== undefined) this.#reader.unknownName('database', database, this.names);
     else if (!this.#parsed.databases && !this.#reader.isBroken(database.value))
       this.#reader.wrongValue(database.span, databaseProblems.undeclared(database.value));
     // Fall back to the first database, so that the command's templates cause no follow-up errors.
-    return only;
+    return firstName;
   }
 
   /** With several databases, a process must specify one, unless its templates refer to databases by name. */
@@ -60,7 +61,8 @@ export class DatabaseLinker {
     const texts = [run, ...env.map(({ value }) => value)];
     const isUnspecified = !database && !texts.some(({ value }) => /(?<!\$)\$\{databases\./.test(value));
     if (!isUnspecified || this.names.length < 2) return this.resolveForCommand(database);
-    if (!this.#reader.hasReportedIn(span)) this.#reader.wrongValue(name.span, databaseProblems.whose(this.names));
+    if (!this.#reader.hasReportedIn(span))
+      this.#reader.wrongValue(name.span, databaseProblems.unspecifiedDatabase(this.names));
     return this.names[0];
   }
 }

@@ -21,8 +21,8 @@ export function linkExpectation(parsed: ParsedExpectation, scope: ExpectationSco
   if (reader.hasErrorIn(span)) return undefined;
   const line = reader.lineOf(parsed);
   if (topic && !sql) {
-    const misplaced = rows ?? database;
-    if (misplaced || !count) return reader.wrongValue(misplaced?.span ?? span, expectationProblems.eventCount);
+    const queryOnlyKey = rows ?? database;
+    if (queryOnlyKey || !count) return reader.wrongValue(queryOnlyKey?.span ?? span, expectationProblems.eventCount);
     return { kind: 'events', line, topic: topic.value, count: count.value };
   }
   if (topic || !sql) return reader.wrongValue(span, expected.oneOf(['topic', 'sql']));

@@ -22,29 +22,32 @@ export interface InputScope extends Pick<Service, 'topics' | 'processes' | 'help
 /** The input scope plus the names saved by earlier inputs. */
 type Scope = InputScope & { readonly saved: Set<string> };
 
+/** A value such as `{base64: ...}`, which was probably meant for the `bytes` key. */
+const bytesWrittenAsJson = /^\{"(?:\$?base64|\$file)":"[^"]*"\}$/;
+
 const commandKeys = ['cwd', 'env', 'database', 'save', 'idempotent', 'atomic'] as const;
 
 export function linkInput(items: Located<readonly ParsedInput[]>, inputScope: InputScope): Input[] {
   const scope = { ...inputScope, saved: new Set<string>() };
   const { reader } = scope;
-  const all: Input[] = [];
+  const inputs: Input[] = [];
   if (items.value.length === 0 && !reader.hasReportedIn(items.span)) reader.wrongValue(items.span, expected.someInput);
   for (const item of items.value) {
     if (!hasOneOf(item, ['send', 'http', 'run'], reader)) continue;
-    const misplaced = item.run ? undefined : commandKeys.find((key) => item[key] !== undefined);
-    if (misplaced) reader.wrongValue(item.span, expected.besideRun(misplaced));
-    if (item.send) all.push(...linkSend(item.send, scope));
-    if (item.http) all.push(...linkHttp(item.http, scope));
-    if (item.run) all.push(linkRun({ ...item, run: item.run }, scope));
+    const commandOnlyKey = item.run ? undefined : commandKeys.find((key) => item[key] !== undefined);
+    if (commandOnlyKey) reader.wrongValue(item.span, expected.besideRun(commandOnlyKey));
+    if (item.send) inputs.push(...linkSend(item.send, scope));
+    if (item.http) inputs.push(...linkHttp(item.http, scope));
+    if (item.run) inputs.push(linkRun({ ...item, run: item.run }, scope));
     const repeat = (item.send ?? item.http)?.repeat;
-    const copies = all.reduce((sum, input) => sum + repeatCount(input), 0);
+    const copies = inputs.reduce((sum, input) => sum + repeatCount(input), 0);
     if (repeat && copies > serviceLimits.copies && !reader.hasReportedIn(repeat.span))
       reader.wrongValue(repeat.span, expected.fewerCopies, String(copies));
-    if (all.length <= serviceLimits.inputs) continue;
+    if (inputs.length <= serviceLimits.inputs) continue;
     reader.wrongValue(item.send?.file?.span ?? item.span, expected.fewerInputs);
     break;
   }
-  return all;
+  return inputs;
 }
 
 /** Returns the names of the saved values that the templates use, and reports undefined ones. */
@@ -57,9 +60,9 @@ function findSavedReferences(
     texts.flatMap((text) => templateNames(text ?? '')).filter((name) => /^saved(?:\.|$)/.test(name)),
   );
   return [...names].map((name) => {
-    const used = name.slice('saved.'.length);
-    if (!saved.has(used)) reportTemplate(name, templateProblems.notSaved([...saved]), parsed.span, reader);
-    return used;
+    const savedName = name.slice('saved.'.length);
+    if (!saved.has(savedName)) reportTemplate(name, templateProblems.notSaved([...saved]), parsed.span, reader);
+    return savedName;
   });
 }
 
@@ -76,10 +79,10 @@ function linkSaves(save: ParsedSave | undefined, { saved, reader }: Scope): Pick
 function linkFirstCopy<Linked extends SendInput | HttpInput>(
   input: Linked,
   { repeat }: ParsedSend | ParsedHttp,
-  uses: string[],
+  savedValueNames: string[],
   syntax?: 'json' | 'form',
 ): Linked {
-  const template = { ...input, ...(uses.length > 0 && { uses }), ...(syntax && { syntax }) };
+  const template = { ...input, ...(savedValueNames.length > 0 && { savedValueNames }), ...(syntax && { syntax }) };
   return { ...createCopy(template, 1), ...(repeat && { repeat: { count: repeat.value, template } }) };
 }
 
@@ -102,7 +105,7 @@ function textOrBytes(parsed: Located<string | null> | ParsedBytes | undefined, s
 function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
   const { topics, files, reader } = scope;
   if (!hasOneOf(send, ['value', 'bytes', 'file'], reader)) return [];
-  if (send.value?.isJson && /^\{"(?:\$?base64|\$file)":"[^"]*"\}$/.test(send.value.value ?? ''))
+  if (send.value?.isJson && bytesWrittenAsJson.test(send.value.value ?? ''))
     reader.report('bytes-as-json', send.value.span, {});
   if (send.file && send.repeat) reader.wrongValue(send.repeat.span, expected.atMostOneOf(['file', 'repeat']));
   const topic = send.topic.value;
@@ -111,7 +114,7 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
   const headers = (send.headers ?? [])
     .flat()
     .map((entry) => [entry.name.value, textOrBytes(entry.value, scope)] as const);
-  const shared = {
+  const commonFields = {
     kind: 'send',
     topic,
     partition: send.partition?.value ?? null,
@@ -121,23 +124,23 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
   const lines: readonly RecordLine[] = send.file
     ? readRecordFile(send.file, files, reader)
     : [{ value: value?.text ?? null }];
-  const texts = [shared.key, value?.text ?? null, ...shared.headers.flat()];
+  const texts = [commonFields.key, value?.text ?? null, ...commonFields.headers.flat()];
   checkCounter(texts, send, scope);
-  const uses = findSavedReferences(texts, send, scope);
+  const savedValueNames = findSavedReferences(texts, send, scope);
   const records = lines.map((line) => {
-    const binary = [
-      ...(key?.isBinary && line.key === undefined ? (['key'] as const) : []),
-      ...(value?.isBinary ? (['content'] as const) : []),
-      ...(line.headers ? [] : headers.flatMap(([, content], at) => (content?.isBinary ? at : []))),
-    ];
-    const record: SendInput = { ...shared, ...line, ...(binary.length > 0 && { binary }) };
-    return linkFirstCopy(record, send, uses, send.value?.isJson && 'json');
+    // A key or headers in the line replace those from the service file.
+    const binary: ('key' | 'content' | number)[] = [];
+    if (key?.isBinary && line.key === undefined) binary.push('key');
+    if (value?.isBinary) binary.push('content');
+    if (!line.headers) binary.push(...headers.flatMap(([, content], at) => (content?.isBinary ? at : [])));
+    const record: SendInput = { ...commonFields, ...line, ...(binary.length > 0 && { binary }) };
+    return linkFirstCopy(record, send, savedValueNames, send.value?.isJson && 'json');
   });
-  const count = topics.find(({ name }) => name === topic)?.partitions ?? serviceDefaults.partitions;
-  const outOfRange = records.find(({ partition }) => partition !== null && partition >= count);
+  const partitionCount = topics.find(({ name }) => name === topic)?.partitions ?? serviceDefaults.partitions;
+  const outOfRange = records.find(({ partition }) => partition !== null && partition >= partitionCount);
   if (outOfRange && !reader.isBroken(topic)) {
-    const { span } = (outOfRange.partition === shared.partition ? send.partition : send.file) ?? send;
-    reader.wrongValue(span, expected.partitionOf(topic, count), String(outOfRange.partition));
+    const { span } = (outOfRange.partition === commonFields.partition ? send.partition : send.file) ?? send;
+    reader.wrongValue(span, expected.partitionOf(topic, partitionCount), String(outOfRange.partition));
   }
   return records;
 }
@@ -146,14 +149,17 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
 function readRecordFile(path: Located<string>, files: ServiceFiles, reader: Reader): readonly RecordLine[] {
   const text = files.text(path);
   const lines = text === undefined ? [] : parseRecordLines(text, serviceLimits.inputs);
-  if (!Array.isArray(lines)) return files.reject(path, lines) ?? [];
+  if (!Array.isArray(lines)) {
+    files.reject(path, lines);
+    return [];
+  }
   if (text !== undefined && isJsonArray(text)) reader.report('array-as-record', path.span, { file: path.value });
-  const escaped = (text: string | null) => text && escapeTemplate(text);
+  const escapeOrNull = (text: string | null) => text && escapeTemplate(text);
   return lines.map(({ key, value, headers, ...rest }) => ({
     ...rest,
-    value: escaped(value),
-    ...(key !== undefined && { key: escaped(key) }),
-    ...(headers && { headers: headers.map(([name, header]) => [escapeTemplate(name), escaped(header)] as const) }),
+    value: escapeOrNull(value),
+    ...(key !== undefined && { key: escapeOrNull(key) }),
+    ...(headers && { headers: headers.map(([name, header]) => [escapeTemplate(name), escapeOrNull(header)] as const) }),
   }));
 }
 
@@ -164,8 +170,8 @@ function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
   if (path && !/^(?:\/|\$\{saved\.)/.test(path.value)) reader.wrongValue(path.span, expected.requestPath, path.value);
   const to = resolveTarget(http, scope);
   const kinds = ['json', 'form', 'body', 'bytes'] as const;
-  const [kind, second] = kinds.filter((candidate) => http[candidate]);
-  if (second) reader.wrongValue((http[second] ?? http).span, expected.atMostOneOf(kinds));
+  const [kind, secondKind] = kinds.filter((candidate) => http[candidate]);
+  if (secondKind) reader.wrongValue((http[secondKind] ?? http).span, expected.atMostOneOf(kinds));
   const headers = (http.headers ?? []).map(({ name, value }) => {
     if (/[^\t -~]/.test(value.value)) reader.wrongValue(value.span, expected.headerValue, value.value);
     return [name.value, value.value] as const;
@@ -177,7 +183,7 @@ function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
   const body = content?.text ?? form?.join('&') ?? null;
   const texts = [path?.value ?? null, body, ...headers.map(([, value]) => value)];
   checkCounter(texts, http, scope);
-  const uses = findSavedReferences(texts, http, scope);
+  const savedValueNames = findSavedReferences(texts, http, scope);
   const saves = linkSaves(http.save, scope);
   if (!path) return [];
   const request: HttpInput = {
@@ -191,7 +197,7 @@ function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
     ...(content?.isBinary && { binary: ['content'] }),
     ...saves,
   };
-  return [linkFirstCopy(request, http, uses, kind === 'json' || kind === 'form' ? kind : undefined)];
+  return [linkFirstCopy(request, http, savedValueNames, kind === 'json' || kind === 'form' ? kind : undefined)];
 }
 
 /** Returns the process that receives a request. A helper, such as a token issuer, must be named explicitly. */
@@ -213,20 +219,22 @@ function linkRun(parsed: ParsedInput & ParsedCommand, scope: Scope): RunInput {
   const command = scope.command(parsed);
   const texts = [command.run, command.cwd, ...Object.values(command.env)];
   const usedNames = texts.flatMap(templateNames);
-  const shared = Object.values(scope.env).flatMap(templateNames);
+  const sharedEnvNames = Object.values(scope.env).flatMap(templateNames);
   const isNamedIn = (names: readonly string[]) => (process: { readonly name: string }) =>
     names.some((name) => name.startsWith(`processes.${process.name}.`) || (name === 'port' && processes.length === 1));
-  const named = processes.filter(isNamedIn(usedNames));
-  const to =
-    named.length > 0 ? named : processes.filter((process) => process.port !== null || isNamedIn(shared)(process));
-  const uses = findSavedReferences(texts, parsed, scope);
+  const namedProcesses = processes.filter(isNamedIn(usedNames));
+  const targets =
+    namedProcesses.length > 0
+      ? namedProcesses
+      : processes.filter((process) => process.port !== null || isNamedIn(sharedEnvNames)(process));
+  const savedValueNames = findSavedReferences(texts, parsed, scope);
   return {
     kind: 'run',
     ...command,
-    to: to.map(({ name }) => name),
+    to: targets.map(({ name }) => name),
     idempotent: parsed.idempotent?.value ?? false,
     atomic: parsed.atomic?.value ?? null,
-    ...(uses.length > 0 && { uses }),
+    ...(savedValueNames.length > 0 && { savedValueNames }),
     ...linkSaves(parsed.save, scope),
   };
 }

@@ -41,6 +41,6 @@ export function linkBytes(parsed: ParsedBytes, files: ServiceFiles, reader: Read
 export function reportTemplate(name: string, why: LocalText, span: Span, reader: Reader): void {
   const found = `\${${name}}`;
   const at = reader.text.slice(span.start, span.end).indexOf(found);
-  const place = at < 0 ? span : { start: span.start + at, end: span.start + at + found.length };
-  reader.report('wrong-template', place, { found, why });
+  const templateSpan = at < 0 ? span : { start: span.start + at, end: span.start + at + found.length };
+  reader.report('wrong-template', templateSpan, { found, why });
 }

@@ -19,6 +19,7 @@ const bodyKeys = ['json', 'body', 'file'] as const;
 /** The stub's top-level response becomes a final catch-all route. A stub without routes always gets one. */
 export function linkRoutes(stub: ParsedStub | null, scope: StubScope): Route[] {
   const routes = (stub?.routes ?? []).map(({ name, value }) => {
+    // The name is `/path` or `METHOD /path`.
     const [path = '', method = null] = name.value.split(' ').reverse();
     return { method, path, ...linkResponse(value, scope) };
   });
@@ -31,14 +32,14 @@ function linkResponse(
   parsed: ParsedStubResponse | null,
   { templates, files, reader }: StubScope,
 ): Omit<Route, 'method' | 'path'> {
-  const [, second] = bodyKeys.flatMap((key) => parsed?.[key] ?? []);
-  if (second) reader.wrongValue(second.span, expected.atMostOneOf(bodyKeys));
-  const written = parsed?.json ?? parsed?.body;
-  for (const name of new Set(templateNames(written?.value ?? '')))
+  const [, secondBody] = bodyKeys.flatMap((key) => parsed?.[key] ?? []);
+  if (secondBody) reader.wrongValue(secondBody.span, expected.atMostOneOf(bodyKeys));
+  const inlineBody = parsed?.json ?? parsed?.body;
+  for (const name of new Set(templateNames(inlineBody?.value ?? '')))
     for (const { why } of findTemplateProblems(`\${${name}}`, templates, 'file'))
-      if (written) reportTemplate(name, why, written.span, reader);
+      if (inlineBody) reportTemplate(name, why, inlineBody.span, reader);
   const bytes = parsed?.file && files.bytes(parsed.file);
-  const { text, isBinary } = bytes ? bytesToContent(bytes) : { text: written?.value ?? '{}', isBinary: false };
+  const { text, isBinary } = bytes ? bytesToContent(bytes) : { text: inlineBody?.value ?? '{}', isBinary: false };
   const isJson = parsed?.file ? /\.json$/i.test(parsed.file.value) : !parsed?.body;
   let format: 'json' | 'bytes' | 'body' = 'body';
   if (isJson) format = 'json';

@@ -42,12 +42,13 @@ export class ServiceLinker {
     this.#folder = host.absolutePath('.');
     this.#databases = new DatabaseLinker(parsed, reader);
     this.#setupSteps = this.#databases.setup();
+    const isPostgresNone = parsed.postgres !== undefined && 'value' in parsed.postgres;
     this.#scope = {
       databases: this.#databases.names,
       processes: parsed.processes.value.map(({ name }) => name.value),
       helpers: parsed.processes.value.flatMap(({ name, value }) => (value.helper?.value ? name.value : [])),
       stubs: (parsed.stubs?.value ?? []).map(({ name }) => name.value),
-      hasPostgres: parsed.databases !== undefined || !(parsed.postgres && 'value' in parsed.postgres),
+      hasPostgres: parsed.databases !== undefined || !isPostgresNone,
       hasVariable: (name) => host.hasVariable(name),
       isBroken: (name) => reader.isBroken(name),
     };
@@ -61,11 +62,8 @@ export class ServiceLinker {
     if (parsed.stubs && stubs.length > serviceLimits.stubs) return reader.wrongValue(parsed.stubs.span, expected.stubs);
     if (processes.length === 0 && !reader.hasReportedIn(parsed.processes.span))
       reader.wrongValue(parsed.processes.span, expected.processes);
-    if (
-      processes.length > 0 &&
-      this.#scope.helpers.length === processes.length &&
-      !reader.hasReportedIn(parsed.processes.span)
-    )
+    const hasOnlyHelpers = processes.length > 0 && this.#scope.helpers.length === processes.length;
+    if (hasOnlyHelpers && !reader.hasReportedIn(parsed.processes.span))
       reader.wrongValue(parsed.processes.span, expected.underTest);
     const topics = (parsed.topics ?? []).map(({ name, value }) => ({
       name: name.value,
@@ -121,8 +119,8 @@ export class ServiceLinker {
     const scope = { files: this.#files, reader: this.#reader };
     const setup = this.#linkSetup();
     const env = this.#linkEnv(parsed.env);
-    const files = this.#configFiles();
-    const all = parsed.processes.value.map(
+    const files = this.#linkConfigFiles();
+    const allProcesses = parsed.processes.value.map(
       ({ name, value }): ServiceProcess => ({
         name: name.value,
         ...this.#linkCommand(
@@ -139,29 +137,29 @@ export class ServiceLinker {
       port: this.#linkPort(value?.port),
       routes: linkRoutes(value, { ...scope, templates: this.#scope }),
     }));
-    const processes = all.filter(({ name }) => !this.#scope.helpers.includes(name));
-    const others = all
+    const processes = allProcesses.filter(({ name }) => !this.#scope.helpers.includes(name));
+    const declaredHelpers = allProcesses
       .filter((process) => !processes.includes(process))
       .map((process) => ({ ...process, listens: false }));
     const command = (command: ParsedCommand) =>
       this.#linkCommand(command, this.#databases.resolveForCommand(command.database), 'input');
-    const input = linkInput(parsed.input, { ...scope, topics, processes, helpers: others, env, command });
-    const listens = ({ name, port, run, env: own }: ServiceProcess) =>
+    const input = linkInput(parsed.input, { ...scope, topics, processes, helpers: declaredHelpers, env, command });
+    const listens = ({ name, port, run, env: processEnv }: ServiceProcess) =>
       port !== null ||
-      [run, ...Object.values(own)].flatMap(templateNames).includes('port') ||
+      [run, ...Object.values(processEnv)].flatMap(templateNames).includes('port') ||
       [...this.#templateNames].some((otherName) => otherName.startsWith(`processes.${name}.`)) ||
       input.some((item) => item.kind === 'http' && item.to === name);
-    const helpers = others.map((process) => ({ ...process, listens: listens(process) }));
+    const helpers = declaredHelpers.map((process) => ({ ...process, listens: listens(process) }));
     return { setup, env, files, processes, helpers, stubs, input };
   }
 
   #linkSetup(): SetupStep[] {
-    const listed = this.#setupSteps.flatMap(({ step }) => ('run' in step ? [] : step.value));
+    const listedPaths = this.#setupSteps.flatMap(({ step }) => ('run' in step ? [] : step.value));
     return this.#setupSteps.flatMap(({ step, database }): SetupStep | [] => {
       if ('run' in step)
         return { kind: 'run', ...this.#linkCommand(step, this.#databases.resolveForCommand(step.database, database)) };
       if (!this.#scope.hasPostgres) return this.#reader.wrongValue(step.span, expected.database) ?? [];
-      const sql = this.#files.sql(step, listed);
+      const sql = this.#files.sql(step, listedPaths);
       return sql ? { ...sql, ...(database !== undefined && { database }) } : [];
     });
   }
@@ -169,7 +167,7 @@ export class ServiceLinker {
   #linkCommand(
     { run, cwd, env }: ParsedCommand,
     database: Command['database'],
-    place: TemplateContext = 'command',
+    context: TemplateContext = 'command',
   ): Command {
     if (run.value.trim() === '') this.#reader.wrongValue(run.span, expected.command);
     // A setup command may create the folder.
@@ -180,9 +178,9 @@ export class ServiceLinker {
     if (mustExist) this.#files.requireFolder(cwd);
     const lacksDatabase = database === null;
     return {
-      run: this.#linkTemplate(run, place, lacksDatabase),
-      cwd: cwd ? this.#linkTemplate(cwd, place, lacksDatabase) : '.',
-      env: this.#linkEnv(env, lacksDatabase, place),
+      run: this.#linkTemplate(run, context, lacksDatabase),
+      cwd: cwd ? this.#linkTemplate(cwd, context, lacksDatabase) : '.',
+      env: this.#linkEnv(env, lacksDatabase, context),
       ...(database !== undefined && { database }),
     };
   }
@@ -190,43 +188,43 @@ export class ServiceLinker {
   #linkEnv(
     variables: ParsedVariables = [],
     lacksDatabase = false,
-    place: TemplateContext = 'command',
+    context: TemplateContext = 'command',
   ): Record<string, Template> {
     return Object.fromEntries(
-      variables.map(({ name, value }) => [name.value, this.#linkTemplate(value, place, lacksDatabase)]),
+      variables.map(({ name, value }) => [name.value, this.#linkTemplate(value, context, lacksDatabase)]),
     );
   }
 
   #linkTemplate(
     text: Located<string>,
-    place: TemplateContext,
+    context: TemplateContext,
     lacksDatabase = this.#scope.databases.length > 1,
   ): Template {
     for (const name of templateNames(text.value)) this.#templateNames.add(name);
-    for (const { span, found, why } of findTemplateProblems(text.value, { ...this.#scope, lacksDatabase }, place)) {
+    for (const { span, found, why } of findTemplateProblems(text.value, { ...this.#scope, lacksDatabase }, context)) {
       if (this.#reader.isAtLimit('wrong-template')) break;
       this.#reader.report('wrong-template', this.#reader.spanWithin(text, span), { found, why });
     }
     return text.value;
   }
 
-  #configFiles(): Service['files'] {
-    const all = (this.#parsed.files ?? []).map(({ name, value }) => ({
+  #linkConfigFiles(): Service['files'] {
+    const files = (this.#parsed.files ?? []).map(({ name, value }) => ({
       span: name.span,
       parts: name.value.split('/').filter((part) => part !== '' && part !== '.'),
-      text: 'from' in value ? this.#templateFile(value.from) : this.#linkTemplate(value, 'file'),
+      text: 'from' in value ? this.#linkTemplateFile(value.from) : this.#linkTemplate(value, 'file'),
     }));
-    const byPath = new Map(all.toReversed().map((file) => [file.parts.join('/'), file]));
-    return all.map((file) => {
+    const byPath = new Map(files.toReversed().map((file) => [file.parts.join('/'), file]));
+    return files.map((file) => {
       const { span, parts, text } = file;
       const paths = parts.map((_, index) => parts.slice(0, index + 1).join('/'));
-      const taken = paths.find((path) => (byPath.get(path) ?? file) !== file);
-      if (taken !== undefined) this.#reader.wrongValue(span, expected.otherPath(taken));
+      const conflictingPath = paths.find((path) => byPath.has(path) && byPath.get(path) !== file);
+      if (conflictingPath !== undefined) this.#reader.wrongValue(span, expected.otherPath(conflictingPath));
       return { path: parts.join('/'), text };
     });
   }
 
-  #templateFile(path: Located<string>): Template {
+  #linkTemplateFile(path: Located<string>): Template {
     const text = this.#files.text(path) ?? '';
     const file = this.#reader.append(path, text);
     return this.#linkTemplate({ value: text, span: { start: file.offset, end: file.offset + text.length } }, 'file');

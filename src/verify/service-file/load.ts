@@ -21,10 +21,10 @@ export function loadService(file: string, source: string, host: LoaderHost): Loa
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics')
     return { ...opened, diagnostics: opened.diagnostics.map((diagnostic) => improveDiagnostic(diagnostic, text)) };
-  const { root, reader, lost } = opened;
+  const { root, reader, lost: parserDiagnostics } = opened;
   const parsed = serviceFileGrammar.read(root, reader);
   const service = parsed && new ServiceLinker(parsed, reader, host).link(file);
-  reader.diagnostics.push(...lost);
+  reader.diagnostics.push(...parserDiagnostics);
   if (reader.errorCount > 0) reportOddCharacters(text, reader);
   return toLoadResult(service, reader);
 }
@@ -36,12 +36,16 @@ export function toLoadResult(service: Service | undefined, reader: Reader): Load
     : { kind: 'diagnostics', diagnostics };
 }
 
+const leadingTemplate = /^\$\{[^}\n]{1,200}\}/;
+
 /** Replaces generic parser errors with more helpful ones for service files. */
 function improveDiagnostic(diagnostic: Diagnostic, text: string): Diagnostic {
   const { code, span } = diagnostic;
   if (code === 'empty') return { code: 'wrong-type', span, args: { expected: expected.service, found: null } };
+  if (code !== 'yaml-syntax') return diagnostic;
+  // YAML reports the brace of an unquoted template, which follows the `$`.
   const start = span.start - 1;
-  const [found] = (code === 'yaml-syntax' && /^\$\{[^}\n]{1,200}\}/.exec(text.slice(start, start + 300))) || [];
+  const found = leadingTemplate.exec(text.slice(start))?.[0];
   if (found === undefined) return diagnostic;
   return {
     code: 'wrong-template',

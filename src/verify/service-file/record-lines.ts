@@ -11,6 +11,7 @@ export interface RecordLine {
   readonly partition?: number;
 }
 
+const stringOrPunctuation = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]/gs;
 const envelopeNames = ['$key', '$headers', '$partition', '$value'];
 
 /** Returns the records of a JSONL file, or an error message. Stops after `maxRecords` + 1 records. */
@@ -22,7 +23,8 @@ export function parseRecordLines(text: string, maxRecords: number): RecordLine[]
     if (parsed === undefined) return isJsonArray(text) ? otherFileProblems.array : otherFileProblems.notJson(index + 1);
     const record = isJsonObject(parsed) && isEnvelope(Object.keys(parsed)) ? fromEnvelope(line) : { value: line };
     if (!record) return otherFileProblems.envelope(index + 1);
-    if (records.push(record) > maxRecords) break;
+    records.push(record);
+    if (records.length > maxRecords) break;
   }
   return records.length > 0 ? records : otherFileProblems.noLines;
 }
@@ -68,13 +70,13 @@ function jsonToText(json: string): string | null {
 function splitJsonMembers(object: string): [name: string, json: string][] {
   const members: [string, string][] = [];
   let depth = 0;
-  let start = 0;
+  let valueStart = 0;
   let name: string | null = null;
-  for (const { 0: token, index } of object.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]/gs)) {
+  for (const { 0: token, index } of object.matchAll(stringOrPunctuation)) {
     if (depth === 1 && name === null && token.startsWith('"')) name = JSON.parse(token);
-    else if (depth === 1 && token === ':') start = index + 1;
+    else if (depth === 1 && token === ':') valueStart = index + 1;
     else if (depth === 1 && name !== null && (token === ',' || token === '}')) {
-      members.push([name, object.slice(start, index).trim()]);
+      members.push([name, object.slice(valueStart, index).trim()]);
       name = null;
     }
     if (token === '{' || token === '[') depth++;

@@ -2,6 +2,7 @@
 
 import type { Input, SavedPart } from './service.js';
 
+/** `auth` also matches `authorization`, but not `author`. */
 const credentialName = /token|secret|passw|credential|cookie|session|jwt|bearer|[cx]srf|api.?key|auth(?!or(?!i[sz]))/i;
 const longToken = /[\w.~+/=-]{40}/;
 const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;

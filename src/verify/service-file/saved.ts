@@ -12,6 +12,7 @@ export interface SavedValue {
 
 export type SavedValues = ReadonlyMap<string, SavedValue>;
 
+const jsonStringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 /** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
 const numberMark = '\u0000#';
 
@@ -40,9 +41,10 @@ function getMember(value: unknown, name: string): unknown {
 
 function parseKeepingNumbers(text: string): unknown {
   try {
+    // Throws for invalid JSON, which quoting the numbers could make valid.
     JSON.parse(text);
     const mark = (token: string) => (token.startsWith('"') ? token : JSON.stringify(numberMark + token));
-    return JSON.parse(text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, mark));
+    return JSON.parse(text.replace(jsonStringOrNumber, mark));
   } catch {
     return null;
   }
@@ -51,15 +53,15 @@ function parseKeepingNumbers(text: string): unknown {
 /** Fills in the templates of a record or request, escaping each value for its context. */
 export function fillSavedValues<Filled extends SendInput | HttpInput>(input: Filled, values: SavedValues): Filled;
 export function fillSavedValues(input: SendInput | HttpInput, values: SavedValues): SendInput | HttpInput {
-  const text = (template: Template) => fill(template, values, 'text');
-  const content = (template: Template | null) => template && fill(template, values, input.syntax ?? 'text');
+  const fillText = (template: Template) => fill(template, values, 'text');
+  const fillContent = (template: Template | null) => template && fill(template, values, input.syntax ?? 'text');
   if (input.kind === 'send') {
-    const headers = input.headers.map(([name, value]) => [text(name), value && text(value)] as const);
-    return { ...input, key: input.key && text(input.key), value: content(input.value), headers };
+    const headers = input.headers.map(([name, value]) => [fillText(name), value && fillText(value)] as const);
+    return { ...input, key: input.key && fillText(input.key), value: fillContent(input.value), headers };
   }
-  const headers = Object.entries(input.headers).map(([name, value]) => [name, text(value)]);
+  const headers = Object.entries(input.headers).map(([name, value]) => [name, fillText(value)]);
   const path = fill(input.path, values, 'path').replace(/[^!-~]+/g, encodeText);
-  return { ...input, path, headers: Object.fromEntries(headers), body: content(input.body) };
+  return { ...input, path, headers: Object.fromEntries(headers), body: fillContent(input.body) };
 }
 
 /** Half of a surrogate pair would make `encodeURIComponent` throw. */
@@ -78,9 +80,17 @@ function fill(template: Template, values: SavedValues, syntax: 'text' | 'json' |
     // At the start of a path, the value is a whole path or URL, such as a Location header.
     else if (syntax === 'path' && at === 0) texts[at] = text.replace(/^(?:https?:\/\/[^/]*)?\/?/, '/');
     else if (syntax !== 'json') texts[at] = encodeText(text);
-    else if (isString || !/(?<!\\)"$/.test(before) || !/^"(?!\s*:)/.test(after))
-      texts[at] = JSON.stringify(text).slice(1, -1);
-    else texts.splice(at - 1, 3, before.slice(0, -1), text, after.slice(1));
+    else if (!isString && isWholeJsonValue(before, after)) {
+      // A number or boolean replaces the whole string, including its quotes.
+      texts[at - 1] = before.slice(0, -1);
+      texts[at] = text;
+      texts[at + 1] = after.slice(1);
+    } else texts[at] = JSON.stringify(text).slice(1, -1);
   }
   return texts.join('');
+}
+
+/** Whether a template between these two texts is a whole JSON string, and not a key. */
+function isWholeJsonValue(before: string, after: string): boolean {
+  return /(?<!\\)"$/.test(before) && /^"(?!\s*:)/.test(after);
 }

@@ -22,7 +22,7 @@ export class ServiceFiles {
   readonly #host: LoaderHost;
   readonly #reader: Reader;
   readonly #sources = new Set<string>();
-  #chars = 0;
+  #totalChars = 0;
 
   constructor(host: LoaderHost, reader: Reader) {
     this.#host = host;
@@ -35,8 +35,8 @@ export class ServiceFiles {
   }
 
   reject({ value, span }: Located<string>, why: FileProblem | LocalText): undefined {
-    const own = typeof why === 'string' ? fileProblems[why] : undefined;
-    return this.#reader.report('unusable-file', span, { file: value, why: own ?? why });
+    const override = typeof why === 'string' ? fileProblems[why] : undefined;
+    return this.#reader.report('unusable-file', span, { file: value, why: override ?? why });
   }
 
   /** Reads a text file. `ifMissing` overrides the error message for a missing file. */
@@ -54,12 +54,12 @@ export class ServiceFiles {
     ifMissing?: LocalText,
   ): File | undefined {
     // The error was already reported for the file that exceeded the limit.
-    if (this.#chars > serviceLimits.filesChars) return undefined;
+    if (this.#totalChars > serviceLimits.filesChars) return undefined;
     const file = read(path.value);
-    if ('problem' in file) return this.reject(path, (file.problem === 'missing' && ifMissing) || file.problem);
+    if ('problem' in file) return this.reject(path, file.problem === 'missing' && ifMissing ? ifMissing : file.problem);
     this.#sources.add(path.value);
-    this.#chars += 'text' in file ? file.text.length : file.bytes.length;
-    return this.#chars > serviceLimits.filesChars ? this.reject(path, otherFileProblems.tooMuch) : file;
+    this.#totalChars += 'text' in file ? file.text.length : file.bytes.length;
+    return this.#totalChars > serviceLimits.filesChars ? this.reject(path, otherFileProblems.tooMuch) : file;
   }
 
   /** Reads an SQL file or a migrations folder. `listed` contains all paths in the setup. */

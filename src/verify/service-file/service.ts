@@ -80,7 +80,7 @@ export const policies = {
 
 export type PolicyName = keyof typeof policies;
 
-/** The outcomes allowed in a `known` entry. */
+/** The outcomes allowed in a `known` entry. `doubled` means duplicated, and `parked` means dead-lettered. */
 export const knownOutcomes = [
   'lost',
   'doubled',
@@ -181,7 +181,7 @@ interface InputBase {
   /** Set if a long backlog has `count` copies of this input. The input itself is the first copy. */
   readonly repeat?: { readonly count: number; readonly template: SendInput | HttpInput };
   /** The saved values that this input uses. If there are any, its strings are still templates. */
-  readonly uses?: readonly string[];
+  readonly savedValueNames?: readonly string[];
   /** How saved values are escaped in the value or body. By default they are inserted verbatim. */
   readonly syntax?: 'json' | 'form';
   /** The parts that are not UTF-8 and are stored as `\x` followed by hexadecimal digits. A number is a header index. */
@@ -227,7 +227,7 @@ export interface RunInput extends Command {
   readonly idempotent: boolean;
   /** Whether the command must take effect completely or not at all. Null if unspecified. */
   readonly atomic: boolean | null;
-  readonly uses?: readonly string[];
+  readonly savedValueNames?: readonly string[];
   readonly saves?: readonly SavedPart[];
 }
 

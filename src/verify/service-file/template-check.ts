@@ -31,33 +31,35 @@ export interface TemplateProblem {
   readonly why: LocalText;
 }
 
+/** An unescaped `${`, up to its `}` or, if it is not closed, up to the next `${` or the end of the line. */
+const templateCandidate = /(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g;
 const maxShownChars = 60;
-const roots =
+const availableExamples =
   '${postgres.url}, ${kafka.brokers}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
 
 /** The templates in a text that cannot be filled in. */
 export function* findTemplateProblems(
   text: string,
   scope: TemplateScope,
-  place: TemplateContext,
+  context: TemplateContext,
 ): Generator<TemplateProblem> {
   const known = availableNames(scope);
-  for (const { 0: written, index } of text.matchAll(/(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g)) {
-    const isName = parseTemplate(written).kind === 'template';
-    const why = isName ? checkTemplateName(written.slice(2, -1), known, scope, place) : templateProblems.syntax;
-    const found = written.length > maxShownChars ? `${written.slice(0, maxShownChars - 1)}…` : written;
-    if (why) yield { span: { start: index, end: index + written.length }, found, why };
+  for (const { 0: source, index } of text.matchAll(templateCandidate)) {
+    const isName = parseTemplate(source).kind === 'template';
+    const why = isName ? checkTemplateName(source.slice(2, -1), known, scope, context) : templateProblems.syntax;
+    const found = source.length > maxShownChars ? `${source.slice(0, maxShownChars - 1)}…` : source;
+    if (why) yield { span: { start: index, end: index + source.length }, found, why };
   }
 }
 
 function availableNames({ processes, stubs, databases }: TemplateScope): string[] {
-  const under = (prefix: string, parts: readonly string[]) => parts.map((part) => `${prefix}.${part}`);
+  const withPrefix = (prefix: string, parts: readonly string[]) => parts.map((part) => `${prefix}.${part}`);
   return [
-    ...under('postgres', POSTGRES_PARTS),
-    ...databases.flatMap((name) => under(`databases.${name}`, POSTGRES_PARTS)),
-    ...under('kafka', KAFKA_PARTS),
-    ...processes.flatMap((name) => under(`processes.${name}`, PROCESS_PARTS)),
-    ...stubs.flatMap((name) => under(`stubs.${name}`, STUB_PARTS)),
+    ...withPrefix('postgres', POSTGRES_PARTS),
+    ...databases.flatMap((name) => withPrefix(`databases.${name}`, POSTGRES_PARTS)),
+    ...withPrefix('kafka', KAFKA_PARTS),
+    ...processes.flatMap((name) => withPrefix(`processes.${name}`, PROCESS_PARTS)),
+    ...stubs.flatMap((name) => withPrefix(`stubs.${name}`, STUB_PARTS)),
     'port',
     'files',
     'folder',
@@ -68,24 +70,26 @@ function checkTemplateName(
   name: string,
   known: readonly string[],
   scope: TemplateScope,
-  place: TemplateContext,
+  context: TemplateContext,
 ): LocalText | null {
   const [root = '', second = '', ...rest] = name.split('.');
-  const [first = '', ...others] = scope.processes.filter((process) => !scope.helpers.includes(process));
-  if (root === 'saved') return place === 'input' ? null : templateProblems.savedElsewhere;
+  const [firstProcess = '', ...otherProcesses] = scope.processes.filter((process) => !scope.helpers.includes(process));
+  if (root === 'saved') return context === 'input' ? null : templateProblems.savedElsewhere;
   if (root === 'env' && second !== '' && rest.length === 0)
     return scope.hasVariable(second) ? null : templateProblems.unset(second);
   if (root === 'postgres' && !scope.hasPostgres) return templateProblems.noPostgres;
   if (root === 'postgres' && scope.lacksDatabase && DATABASE_PARTS.includes(second))
-    return databaseTemplateProblems.whose(scope.databases[0] ?? '', second);
-  if (name === 'port' && place !== 'command' && others.length > 0) return templateProblems.whosePort(first);
-  if (known.includes(name) || (['processes', 'stubs', 'databases'].includes(root) && scope.isBroken(second)))
-    return null;
+    return databaseTemplateProblems.unspecifiedDatabase(scope.databases[0] ?? '', second);
+  if (name === 'port' && context !== 'command' && otherProcesses.length > 0)
+    return templateProblems.ambiguousPort(firstProcess);
+  if (known.includes(name)) return null;
+  const isAlreadyReported = ['processes', 'stubs', 'databases'].includes(root) && scope.isBroken(second);
+  if (isAlreadyReported) return null;
   if (/^[A-Z_][A-Z\d_]*$/.test(name)) return templateProblems.shellVariable(name);
   if (root === 'stubs' && scope.stubs.length === 0) return templateProblems.noStubs;
   if (root === 'databases' && scope.databases.length === 0)
     return databaseTemplateProblems.noDatabases(POSTGRES_PARTS.find((part) => part === rest[0]) ?? 'url');
-  const listed = (names: readonly string[]) => names.map((variable) => `\${${variable}}`).join(', ');
+  const formatNames = (names: readonly string[]) => names.map((variable) => `\${${variable}}`).join(', ');
   const siblings = known.filter((variable) => variable.startsWith(`${root}.`));
   // Ignore the shared prefix when suggesting a name, because it would make all candidates look similar.
   const prefix = siblings.some((sibling) => sibling.startsWith(`${root}.${second}.`))
@@ -96,6 +100,8 @@ function checkTemplateName(
     parts.length > 0
       ? findSimilarNames(name.slice(prefix.length), parts).map((part) => prefix + part)
       : findSimilarNames(name, known);
-  if (similar !== undefined) return templateProblems.misspelt(listed([similar]));
-  return templateProblems.unknown(parts.length > 0 ? listed(parts.map((part) => prefix + part)) : roots);
+  if (similar !== undefined) return templateProblems.misspelt(formatNames([similar]));
+  return templateProblems.unknown(
+    parts.length > 0 ? formatNames(parts.map((part) => prefix + part)) : availableExamples,
+  );
 }

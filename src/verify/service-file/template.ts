@@ -60,6 +60,8 @@ export function fillTemplate(template: Template, lookup: Lookup): string {
     .join('');
 }
 
+const shellSafeWord = /^[\w@%+:,./-]+$/;
+
 /**
  * Fills in a command for a POSIX shell. A value with special characters never becomes part of the command's text: the
  * command reads it from one of `variables`, so it stays one word, with or without quotes around the expression.
@@ -72,7 +74,7 @@ export function fillCommand(
   let command = '';
   for (const piece of expandTemplate(template, lookup)) {
     if (typeof piece === 'string') command += piece;
-    else if (/^[\w@%+:,./-]+$/.test(piece.value)) command += piece.value;
+    else if (shellSafeWord.test(piece.value)) command += piece.value;
     else {
       const name = `INBOX_SIM_VALUE_${Object.keys(variables).length + 1}`;
       variables[name] = piece.value;
@@ -87,20 +89,25 @@ export function fillCommand(
 
 /** Returns the quote that is open at the end of a command. `$(` and a backquote start a new, unquoted context. */
 function quotingAtEnd(command: string): { readonly quote: '' | '"' | "'"; readonly isEscaped: boolean } {
-  const open: string[] = [];
+  // The open quotes and parentheses. A comment is stored as the newline that closes it.
+  const openContexts: string[] = [];
   let at = 0;
   for (; at < command.length; at++) {
     const character = command.charAt(at);
-    const last = open.at(-1);
-    if (character === (last === '(' ? ')' : last)) open.pop();
-    else if (last === "'" || last === '\n') continue;
+    const previous = command.charAt(at - 1);
+    const innermost = openContexts.at(-1);
+    const closingCharacter = innermost === '(' ? ')' : innermost;
+    const isLiteralContext = innermost === "'" || innermost === '\n';
+    const opensSubshell = character === '`' || (character === '(' && (innermost !== '"' || previous === '$'));
+    const opensComment = character === '#' && /^[\s;&|(]?$/.test(previous);
+    if (character === closingCharacter) openContexts.pop();
+    else if (isLiteralContext) continue;
     else if (character === '\\') at++;
-    else if (character === '`' || (character === '(' && (last !== '"' || command[at - 1] === '$')))
-      open.push(character);
-    else if (last === '"') continue;
-    else if (character === '"' || character === "'") open.push(character);
-    else if (character === '#' && /^[\s;&|(]?$/.test(command.charAt(at - 1))) open.push('\n');
+    else if (opensSubshell) openContexts.push(character);
+    else if (innermost === '"') continue;
+    else if (character === '"' || character === "'") openContexts.push(character);
+    else if (opensComment) openContexts.push('\n');
   }
-  const last = open.at(-1);
-  return { quote: last === '"' || last === "'" ? last : '', isEscaped: at > command.length };
+  const innermost = openContexts.at(-1);
+  return { quote: innermost === '"' || innermost === "'" ? innermost : '', isEscaped: at > command.length };
 }

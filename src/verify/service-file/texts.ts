@@ -115,20 +115,23 @@ export const expected = {
   command: expectedText({ en: 'a command that starts the service', ru: 'команда, которая запускает сервис' }),
 };
 
-const literal = { en: `write $\${ for a literal \${`, ru: `чтобы оставить \${ как есть, напишите $\${` };
+const escapeAdvice = { en: `write $\${ for a literal \${`, ru: `чтобы оставить \${ как есть, напишите $\${` };
 
 /** Why a template cannot be filled in. */
 export const templateProblems = {
   syntax: {
-    en: `a template is a name in braces, such as \${postgres.url}; ${literal.en}`,
-    ru: `шаблон — это имя в фигурных скобках, например \${postgres.url}; ${literal.ru}`,
+    en: `a template is a name in braces, such as \${postgres.url}; ${escapeAdvice.en}`,
+    ru: `шаблон — это имя в фигурных скобках, например \${postgres.url}; ${escapeAdvice.ru}`,
   },
   unquoted: {
     en: 'inside braces or brackets, YAML needs quotes around the whole value',
     ru: 'внутри скобок YAML требует взять всё значение в кавычки',
   },
   misspelt: (names: string) => ({ en: `did you mean ${names}?`, ru: `возможно, имелось в виду ${names}?` }),
-  unknown: (names: string) => ({ en: `available: ${names}; ${literal.en}`, ru: `доступны: ${names}; ${literal.ru}` }),
+  unknown: (names: string) => ({
+    en: `available: ${names}; ${escapeAdvice.en}`,
+    ru: `доступны: ${names}; ${escapeAdvice.ru}`,
+  }),
   shellVariable: (name: string) => ({
     en: `write \${env.${name}} for a variable from your environment, or $\${${name}} to pass it to the service unexpanded`,
     ru: `напишите \${env.${name}}, чтобы взять переменную из вашего окружения, или $\${${name}}, чтобы оставить её сервису`,
@@ -138,7 +141,7 @@ export const templateProblems = {
     en: 'the file says "postgres: none"; remove one of the two',
     ru: 'в файле указано "postgres: none"; уберите одно из двух',
   },
-  whosePort: (process: string) => ({
+  ambiguousPort: (process: string) => ({
     en: `each process has its own port; specify the process, as in \${processes.${process}.port}`,
     ru: `у каждого процесса свой порт; укажите процесс, например \${processes.${process}.port}`,
   }),
@@ -148,12 +151,12 @@ export const templateProblems = {
   }),
   inData: {
     saved: {
-      en: `a record or a request can reference only \${saved.NAME}, a value from an earlier response, and \${n}, the counter of "repeat"; a command in "run" can reference addresses too; ${literal.en}`,
-      ru: `в записи или запросе доступны только \${saved.NAME} (часть одного из прошлых ответов) и \${n} (счётчик "repeat"); адреса доступны команде в "run"; ${literal.ru}`,
+      en: `a record or a request can reference only \${saved.NAME}, a value from an earlier response, and \${n}, the counter of "repeat"; a command in "run" can reference addresses too; ${escapeAdvice.en}`,
+      ru: `в записи или запросе доступны только \${saved.NAME} (часть одного из прошлых ответов) и \${n} (счётчик "repeat"); адреса доступны команде в "run"; ${escapeAdvice.ru}`,
     },
     stubs: {
-      en: `a stub response can reference only a stub address, as in \${stubs.NAME.url}; ${literal.en}`,
-      ru: `в ответе заглушки доступен только адрес заглушки, например \${stubs.NAME.url}; ${literal.ru}`,
+      en: `a stub response can reference only a stub address, as in \${stubs.NAME.url}; ${escapeAdvice.en}`,
+      ru: `в ответе заглушки доступен только адрес заглушки, например \${stubs.NAME.url}; ${escapeAdvice.ru}`,
     },
   },
   notSaved: (names: readonly string[]) =>
@@ -187,21 +190,21 @@ export const fileProblems: Partial<Record<FileProblem, LocalText>> = {
   },
 };
 
-const asCommand = {
+const commandAdvice = {
   en: 'a service file runs a command as "setup: [{run: ...}]"',
   ru: 'команду записывают в файле сервиса как "setup: [{run: ...}]"',
 };
 
 export const otherFileProblems = {
   notSql: {
-    en: `there is no such SQL file or folder; check the path; ${asCommand.en}`,
-    ru: `такого файла SQL или папки нет; проверьте путь; ${asCommand.ru}`,
+    en: `there is no such SQL file or folder; check the path; ${commandAdvice.en}`,
+    ru: `такого файла SQL или папки нет; проверьте путь; ${commandAdvice.ru}`,
   },
-  program: { en: `it is a program, not SQL; ${asCommand.en}`, ru: `это программа, а не SQL; ${asCommand.ru}` },
+  program: { en: `it is a program, not SQL; ${commandAdvice.en}`, ru: `это программа, а не SQL; ${commandAdvice.ru}` },
   noFolder: { en: 'there is no such folder; check the path', ru: 'такой папки нет; проверьте путь' },
   tooMuch: {
-    en: `the service's files exceed ${mebibytes(serviceLimits.filesChars)} MiB in total; ${asCommand.en}`,
-    ru: `файлы сервиса в сумме больше ${mebibytes(serviceLimits.filesChars)} MiB; ${asCommand.ru}`,
+    en: `the service's files exceed ${mebibytes(serviceLimits.filesChars)} MiB in total; ${commandAdvice.en}`,
+    ru: `файлы сервиса в сумме больше ${mebibytes(serviceLimits.filesChars)} MiB; ${commandAdvice.ru}`,
   },
   noLines: {
     en: 'it has no records; write one JSON value on each line',
@@ -234,7 +237,10 @@ export const skipAdvice: Readonly<Record<SkipReason, LocalText>> = {
     en: 'it looks like a down migration; if it must run, rename it or list it in "setup"',
     ru: 'он похож на down-миграцию; если он нужен, переименуйте его или перечислите в "setup"',
   },
-  'not-sql': { en: `only .sql files run; ${asCommand.en}`, ru: `выполняются только файлы .sql; ${asCommand.ru}` },
+  'not-sql': {
+    en: `only .sql files run; ${commandAdvice.en}`,
+    ru: `выполняются только файлы .sql; ${commandAdvice.ru}`,
+  },
 };
 
 /** The same kind of fragments as in `expected`, for the items of `expect`. */

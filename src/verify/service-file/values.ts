@@ -34,14 +34,14 @@ export function dataRules(root: 'saved' | 'stubs') {
   const data: Text = {
     ...anyText,
     read: (node, reader) => {
-      const read = anyText.read(node, reader);
-      if (!read) return undefined;
-      const parsed = parseTemplate(read.value);
-      const others =
+      const located = anyText.read(node, reader);
+      if (!located) return undefined;
+      const parsed = parseTemplate(located.value);
+      const forbidden =
         parsed.kind === 'wrong' ? [] : referencesOf(parsed.template).filter((reference) => !isAllowed(reference));
-      const found = parsed.kind === 'wrong' ? parsed.text : others.map(referenceText)[0];
-      if (found === undefined) return read;
-      return reader.report('wrong-template', read.span, { found, why: templateProblems.inData[root] });
+      const found = parsed.kind === 'wrong' ? parsed.text : forbidden.map(referenceText)[0];
+      if (found === undefined) return located;
+      return reader.report('wrong-template', located.span, { found, why: templateProblems.inData[root] });
     },
   };
   /** A record's key or header; YAML's null stays null. */
@@ -65,8 +65,8 @@ export function dataRules(root: 'saved' | 'stubs') {
     schema: payload.schema,
     read: (node, reader) => {
       if (!isScalar(node)) return asJson(node, reader);
-      const read = data.read(node, reader);
-      return read && parseLossless(read.value) === undefined ? reader.wrongType(node, expected.json) : read;
+      const located = data.read(node, reader);
+      return located && parseLossless(located.value) === undefined ? reader.wrongType(node, expected.json) : located;
     },
   };
   return { data, dataOrNull, payload, json };
@@ -96,8 +96,8 @@ function toJson(node: Node, reader: Reader, data: Text): string {
  * Parses `recovery-timeout` or `start-timeout` into milliseconds. Returns null if it is not a duration within the
  * limit.
  */
-export function parseTimeoutValue(written: string): number | null {
-  const milliseconds = parseDuration(written);
+export function parseTimeoutValue(source: string): number | null {
+  const milliseconds = parseDuration(source);
   return milliseconds && milliseconds <= serviceLimits.waitMilliseconds ? milliseconds : null;
 }
 

@@ -9,7 +9,7 @@ import { type StressProblem, StressUndecided } from '../model/stress.js';
 import type { TimelineEvent } from '../model/timeline.js';
 import { findDeferredWork } from '../plan/deferred-work.js';
 import { interleaves } from '../plan/footprint.js';
-import { excuseInterleaving } from '../run/interleaving.js';
+import { diagnoseInterleaving } from '../run/interleaving.js';
 import type { UnconfirmedFinding } from '../run/recovery.js';
 import type { RunExecutor, UnfinishedRun } from '../run/run-executor.js';
 import { checkStressState } from './checker.js';
@@ -42,7 +42,7 @@ export interface AttemptOptions {
 }
 
 export class AttemptRunner {
-  readonly #started: Promise<unknown>[] = [];
+  readonly #startedAttempts: Promise<unknown>[] = [];
 
   constructor(
     readonly executor: RunExecutor,
@@ -52,19 +52,19 @@ export class AttemptRunner {
 
   run(schedule: Schedule, plan: StressPlan, options: AttemptOptions = {}): Promise<Attempt> {
     const attempt = this.#run(schedule, plan, options);
-    this.#started.push(attempt.then(() => {}).catch(() => {}));
+    this.#startedAttempts.push(attempt.then(() => {}).catch(() => {}));
     return attempt;
   }
 
   /** Waits for all attempts and control runs. Abort the verification's signal first. */
   async close(): Promise<void> {
-    await Promise.all(this.#started);
+    await Promise.all(this.#startedAttempts);
     await this.controls.close();
   }
 
   async #run(schedule: Schedule, plan: StressPlan, options: AttemptOptions): Promise<Attempt> {
     const { baseline, queue, runs, startedIds } = this.executor;
-    const tracked: UnfinishedRun = { schedule, isAlone: false, startedAt: baseline.resources.clock.now() };
+    const trackedRun: UnfinishedRun = { schedule, isAlone: false, startedAt: baseline.resources.clock.now() };
     let attempt: Omit<Attempt, 'verdict'> = {
       plan,
       firedFaults: [],
@@ -72,7 +72,7 @@ export class AttemptRunner {
       start: null,
       timeline: [],
     };
-    runs.add(tracked);
+    runs.add(trackedRun);
     startedIds.add(schedule.id);
     try {
       const inputs = listInputs(plan);
@@ -80,7 +80,7 @@ export class AttemptRunner {
       // The control run is known beforehand if all inputs are records, which cannot fail.
       else if (!baseline.runs[0].readsSnapshots && inputs.every(({ content }) => content.kind === 'send'))
         void this.controls.run(inputs);
-      const end = await this.#drive(plan, options, tracked, (record) => {
+      const end = await this.#drive(plan, options, trackedRun, (record) => {
         attempt = { plan, ...record };
       });
       return { ...attempt, verdict: await this.#decide(end) };
@@ -88,14 +88,14 @@ export class AttemptRunner {
       baseline.resources.signal.throwIfAborted();
       return { ...attempt, verdict: { kind: 'undecided', problem: classifyError(error, options) } };
     } finally {
-      runs.delete(tracked);
+      runs.delete(trackedRun);
     }
   }
 
   #drive(
     plan: StressPlan,
     { signal, recoveryTimeout = Number.POSITIVE_INFINITY }: AttemptOptions,
-    tracked: UnfinishedRun,
+    trackedRun: UnfinishedRun,
     onEnd: (record: Omit<Attempt, 'plan' | 'verdict'>) => void,
   ): Promise<StressEnd> {
     const { baseline, queue, pool } = this.executor;
@@ -106,7 +106,7 @@ export class AttemptRunner {
       signal: AbortSignal.any([baseline.resources.signal, ...(signal ? [signal] : [])]),
     };
     const onWaitStart = (end: () => number) => {
-      tracked.waitEnd = end;
+      trackedRun.waitEnd = end;
     };
     return queue.withPermit(
       'first',
@@ -116,7 +116,7 @@ export class AttemptRunner {
             baseline,
             inputs: this.inputs,
             controls: this.controls,
-            runsControlsMeanwhile: !permit.isExclusive,
+            canRunControlsInParallel: !permit.isExclusive,
             onFaultsEnd: permit.markWaiting,
             waiting: { silentSignatures: new Set(), onWaitStart },
           });
@@ -155,7 +155,7 @@ export class AttemptRunner {
     const { sources } = this.inputs;
     const queues = [...baseline.checker.roles.tablesWithRole('queue'), ...findDeferredWork(baseline).queues];
     if (candidate.finding.pending || !interleaves(baseline, [...sources, ...sources], queues)) return false;
-    return excuseInterleaving(baseline, candidate) !== candidate;
+    return diagnoseInterleaving(baseline, candidate) !== candidate;
   }
 }
 

@@ -6,8 +6,8 @@ import type { State } from '../model/state.js';
 import { StressUndecided } from '../model/stress.js';
 import { batchedShare } from '../run/long-backlog/driver.js';
 import type { ControlResult, StressControls } from './control.js';
-import { findStableDifferences, hasParkedWork } from './evidence.js';
-import { type StressInput, shareLane } from './input-source.js';
+import { findStableDifferences, hasMoreDeadLetters } from './evidence.js';
+import { type StressInput, shareOrderingKey } from './input-source.js';
 import type { ObservedCommits } from './observed-order.js';
 import { closestOrder, listAllOrders, listExtremeOrders } from './orders.js';
 
@@ -33,38 +33,39 @@ export async function checkStressState(
   { state, applied, commits }: { state: State; applied: readonly StressInput[]; commits: ObservedCommits },
 ): Promise<StressVerdict> {
   const { checker } = baseline;
-  const matches = (control: ControlResult) => checker.compare(control.state, state).length === 0;
-  const sent = await controls.run(applied);
-  const differences = checker.compare(sent.state, state);
+  const matchesControl = (control: ControlResult) => checker.compare(control.state, state).length === 0;
+  const sentOrderControl = await controls.run(applied);
+  const differences = checker.compare(sentOrderControl.state, state);
   if (differences.length === 0) return { kind: 'same' };
-  if (hasParkedWork(checker, sent.state, state)) throw new StressUndecided('stress-parked');
+  if (hasMoreDeadLetters(checker, sentOrderControl.state, state)) throw new StressUndecided('stress-parked');
 
   const tables = [...new Set(differences.flatMap(({ place }) => (place.kind === 'table' ? place.name : [])))];
   const orderedTables = tables.slice(0, maxOrderedTables);
-  const observed = [
+  const observedOrders = [
     commits.order(applied, 'first'),
     commits.order(applied, 'last'),
     ...orderedTables.map((table) => commits.order(applied, 'last', table)),
-  ].map((order) => closestOrder(order, applied, shareLane));
-  const all = listAllOrders(applied);
-  const orders = all ?? [...observed, ...listExtremeOrders(applied)];
-  const others = await Promise.all(orders.map((order) => controls.run(order)));
-  if (others.some(matches)) return { kind: 'same' };
-  if (mayBeBatched(baseline, differences, { applied, commits, control: sent }))
+  ].map((order) => closestOrder(order, applied, shareOrderingKey));
+  const allOrders = listAllOrders(applied);
+  const orders = allOrders ?? [...observedOrders, ...listExtremeOrders(applied)];
+  const otherControls = await Promise.all(orders.map((order) => controls.run(order)));
+  if (otherControls.some(matchesControl)) return { kind: 'same' };
+  if (mayBeBatched(baseline, differences, { applied, commits, control: sentOrderControl }))
     throw new StressUndecided('stress-batching');
 
-  const stable = findStableDifferences(
+  const stableDifferences = findStableDifferences(
     checker,
-    [sent, ...others].map((control) => control.state),
+    [sentOrderControl, ...otherControls].map((control) => control.state),
     state,
   );
-  if (all) return { kind: 'differs', differences: stable.length > 0 ? stable : differences };
-  if (stable.length === 0) return { kind: 'order-dependent' };
+  if (allOrders)
+    return { kind: 'differs', differences: stableDifferences.length > 0 ? stableDifferences : differences };
+  if (stableDifferences.length === 0) return { kind: 'order-dependent' };
   const isOrderKnown = ({ place }: Difference) =>
     place.kind === 'table'
       ? orderedTables.includes(place.name) && commits.showsOrderOf(place.name)
       : commits.showsOrderOf(null);
-  return { kind: stable.some(isOrderKnown) ? 'differs' : 'suspect', differences: stable };
+  return { kind: stableDifferences.some(isOrderKnown) ? 'differs' : 'suspect', differences: stableDifferences };
 }
 
 function mayBeBatched(
@@ -73,7 +74,7 @@ function mayBeBatched(
   { applied, commits, control }: { applied: readonly StressInput[]; commits: ObservedCommits; control: ControlResult },
 ): boolean {
   const countInControl = (table: string) =>
-    control.changes.filter(({ rows }) => rows.some((row) => row.table === table)).length;
+    control.sideEffects.filter(({ rows }) => rows.some((row) => row.table === table)).length;
   const tables = differences.map(({ place }) => place.name);
   const rarelyWritten = new Set(
     tables.filter((table) => commits.countCommits(table) < batchedShare * countInControl(table)),

@@ -19,14 +19,14 @@ import { keepSteps } from './plan-parts.js';
 /** A control run sends one input at a time. It should take about this long, but a plan keeps `minInputs`. */
 const controlLimit = { milliseconds: 25_000, minInputs: 8 };
 
-export function findChoices(planning: PlanningContext, inputs: InputSource, hasCopies: boolean): StressChoices {
+export function findChoices(planning: PlanningContext, inputs: InputSource, canUseCopies: boolean): StressChoices {
   const { baseline, faultPoints, deferredWork, canAddInstance } = planning;
   const sites = distinctFaultPoints(
     sortFaultPoints(inputs.sources.flatMap((source) => faultPoints.byInput[source] ?? [])),
   );
   return {
     inputs,
-    hasCopies,
+    canUseCopies,
     sites,
     deferredSites: sites.filter(({ change }) => isDeferred(deferredWork, change)),
     // A read-only session would stay that way after the faults have stopped, and so would a silent connection.
@@ -49,11 +49,15 @@ export function fitToSpeed(plan: StressPlan, { runs }: Baseline): StressPlan {
   const times = checkpoints.slice(1).map(({ milliseconds }) => milliseconds);
   const inputTime = Math.max(1, ...times, runs[0].longestPause);
   const maxInputs = Math.max(controlLimit.minInputs, controlLimit.milliseconds / inputTime);
-  const countBefore = (index: number) => plan.steps.slice(0, index).flatMap(({ inputs }) => inputs).length;
-  const cut = keepSteps(plan, (index) => countBefore(index) < maxInputs);
-  if (runs.some(({ startMilliseconds }) => startMilliseconds < timing.slowStart)) return cut;
-  const restarts = cut.steps.filter(({ fault }) => fault?.kind === 'kill' || fault?.kind === 'sigterm');
-  return { ...cut, steps: cut.steps.map((step) => (restarts.indexOf(step) > 0 ? { ...step, fault: null } : step)) };
+  const countInputsBefore = (index: number) => plan.steps.slice(0, index).flatMap(({ inputs }) => inputs).length;
+  const shortenedPlan = keepSteps(plan, (index) => countInputsBefore(index) < maxInputs);
+  if (runs.some(({ startMilliseconds }) => startMilliseconds < timing.slowStart)) return shortenedPlan;
+  const restarts = shortenedPlan.steps.filter(({ fault }) => fault?.kind === 'kill' || fault?.kind === 'sigterm');
+  const laterRestarts = restarts.slice(1);
+  return {
+    ...shortenedPlan,
+    steps: shortenedPlan.steps.map((step) => (laterRestarts.includes(step) ? { ...step, fault: null } : step)),
+  };
 }
 
 /** Whether the result is a bug that a stress schedule would only show again. */
@@ -62,11 +66,11 @@ export const isBug = (result: ScheduleResult): boolean =>
 
 /** Returns the kinds of fault that already expose a found or known bug. */
 export function findExposingTriggers(results: readonly ScheduleResult[], { known }: Service): Set<Trigger> {
-  const entries = known.filter(({ is }) =>
+  const knownFailures = known.filter(({ is }) =>
     is.some((name) => severityByOutcome[name] === 'failed' || name === 'needs-restart'),
   );
   return new Set([
     ...results.filter(isBug).map(({ schedule }) => scheduleTrigger(schedule)),
-    ...entries.flatMap(({ after }) => after),
+    ...knownFailures.flatMap(({ after }) => after),
   ]);
 }

@@ -8,7 +8,7 @@ import type { Attempt, AttemptRunner } from './attempt.js';
 import type { StressPlan } from './plan.js';
 import { shrinkPlan } from './shrink.js';
 
-const shrinking = {
+const shrinkLimits = {
   milliseconds: 90_000,
   /** The search only needs a hint. The plan that it finds is run again with the full recovery timeout. */
   recoveryTimeout: 5000,
@@ -29,19 +29,19 @@ export class StressConfirmation {
     private readonly attempts: AttemptRunner,
     private readonly schedule: Schedule,
     /** How many attempts may run at once. */
-    private readonly width: number,
+    private readonly concurrency: number,
   ) {}
 
   /** A failure must occur twice. If the shrunk plan does not confirm the first run, the first run's plan gets a chance. */
   async confirm(first: Attempt): Promise<CountedAttempt> {
     const timerPlaces = this.#findTimerPlaces();
-    const small = await this.#shrink(first);
-    const earlier = Number(isFailure(first));
-    const isConfirmed = ({ reproduced }: CountedAttempt) => (reproduced?.times ?? 0) + earlier >= 2;
-    let counted = await this.#repeat(small, runCounts.confirmation);
-    if (!isConfirmed(counted) && isFailure(first) && small !== first.plan)
-      counted = await this.#repeat(first.plan, runCounts.confirmation);
-    if (isConfirmed(counted)) return excuseTimers(counted, await timerPlaces);
+    const shrunkPlan = await this.#shrink(first);
+    const earlierFailures = isFailure(first) ? 1 : 0;
+    const isConfirmed = ({ reproduced }: CountedAttempt) => (reproduced?.times ?? 0) + earlierFailures >= 2;
+    let repeatedAttempt = await this.#repeat(shrunkPlan, runCounts.confirmation);
+    if (!isConfirmed(repeatedAttempt) && isFailure(first) && shrunkPlan !== first.plan)
+      repeatedAttempt = await this.#repeat(first.plan, runCounts.confirmation);
+    if (isConfirmed(repeatedAttempt)) return discountTimerEffects(repeatedAttempt, await timerPlaces);
     return {
       ...first,
       verdict: { kind: 'undecided', problem: isFailure(first) ? 'stress-not-reproduced' : 'stress-order' },
@@ -49,41 +49,46 @@ export class StressConfirmation {
   }
 
   async replay(plan: StressPlan): Promise<CountedAttempt> {
-    const counted = await this.#repeat(plan, runCounts.replay);
-    const times = counted.reproduced?.times ?? 0;
-    if (times >= 2) return excuseTimers(counted, await this.#findTimerPlaces());
-    if (!findingOf(counted)) return counted;
+    const repeatedAttempt = await this.#repeat(plan, runCounts.replay);
+    const times = repeatedAttempt.reproduced?.times ?? 0;
+    if (times >= 2) return discountTimerEffects(repeatedAttempt, await this.#findTimerPlaces());
+    if (!findingOf(repeatedAttempt)) return repeatedAttempt;
     return {
-      ...counted,
+      ...repeatedAttempt,
       verdict: { kind: 'undecided', problem: times > 0 ? 'stress-not-reproduced' : 'stress-order' },
     };
   }
 
   /** Returns a failed attempt if there is one, and otherwise one that did not pass if there is one. */
   async #repeat(plan: StressPlan, runs: number): Promise<CountedAttempt> {
-    const done: Attempt[] = [];
-    while (done.length < runs) {
-      const length = Math.min(this.width, runs - done.length);
-      done.push(...(await Promise.all(Array.from({ length }, () => this.attempts.run(this.schedule, plan)))));
+    const finishedAttempts: Attempt[] = [];
+    while (finishedAttempts.length < runs) {
+      const length = Math.min(this.concurrency, runs - finishedAttempts.length);
+      finishedAttempts.push(
+        ...(await Promise.all(Array.from({ length }, () => this.attempts.run(this.schedule, plan)))),
+      );
     }
-    const failures = done.filter(isFailure);
-    const shown = failures[0] ?? done.find(({ verdict }) => verdict.kind !== 'same') ?? (done[0] as Attempt);
-    return { ...shown, reproduced: { times: failures.length, runs } };
+    const failures = finishedAttempts.filter(isFailure);
+    const representative =
+      failures[0] ??
+      finishedAttempts.find(({ verdict }) => verdict.kind !== 'same') ??
+      (finishedAttempts[0] as Attempt);
+    return { ...representative, reproduced: { times: failures.length, runs } };
   }
 
   async #shrink(first: Attempt): Promise<StressPlan> {
-    const signal = AbortSignal.timeout(shrinking.milliseconds);
-    const { recoveryTimeout } = shrinking;
-    const isAlike = (attempt: Attempt) =>
+    const signal = AbortSignal.timeout(shrinkLimits.milliseconds);
+    const { recoveryTimeout } = shrinkLimits;
+    const failsTheSameWay = (attempt: Attempt) =>
       findingOf(attempt)?.diagnosis.name === findingOf(first)?.diagnosis.name &&
       (attempt.verdict.kind === 'needs-restart') === (first.verdict.kind === 'needs-restart') &&
       (attempt.verdict.kind !== 'order-dependent' || first.verdict.kind === 'order-dependent');
     return shrinkPlan(withFiredFaults(first), {
-      width: this.width,
+      concurrency: this.concurrency,
       hasTime: () => !signal.aborted,
-      fails: async (plan) => {
+      reproduce: async (plan) => {
         const attempt = await this.attempts.run(this.schedule, plan, { signal, recoveryTimeout });
-        return isAlike(attempt) ? withFiredFaults(attempt) : null;
+        return failsTheSameWay(attempt) ? withFiredFaults(attempt) : null;
       },
     });
   }
@@ -92,7 +97,9 @@ export class StressConfirmation {
   #findTimerPlaces(): Promise<Set<string>> {
     const { baseline, controls } = this.attempts.executor;
     const { checkpoints, end } = baseline.runs[0];
-    const places = controls.idleStatesAfter(checkpoints.length - 2, true).then((states) => {
+    // The first checkpoint precedes the first input.
+    const lastInput = checkpoints.length - 2;
+    const places = controls.idleStatesAfter(lastInput, { isLong: true }).then((states) => {
       const differences = states.flatMap((state) => baseline.checker.compare(end, state));
       return new Set(differences.map(({ place }) => placeKey(place)));
     });
@@ -109,7 +116,7 @@ function withFiredFaults({ plan, firedFaults }: Attempt): StressPlan {
   return { ...plan, steps };
 }
 
-function excuseTimers(attempt: CountedAttempt, timerPlaces: ReadonlySet<string>): CountedAttempt {
+function discountTimerEffects(attempt: CountedAttempt, timerPlaces: ReadonlySet<string>): CountedAttempt {
   const { differences = [] } = findingOf(attempt) ?? {};
   const isExplained = differences.length > 0 && differences.every(({ place }) => timerPlaces.has(placeKey(place)));
   return isExplained ? { ...attempt, verdict: { kind: 'undecided', problem: 'stress-timers' } } : attempt;

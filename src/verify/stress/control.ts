@@ -15,11 +15,11 @@ import { type InputSource, inputKey, type StressInput } from './input-source.js'
 
 export interface ControlResult {
   readonly state: State;
-  readonly changes: readonly RecordedSideEffect[];
+  readonly sideEffects: readonly RecordedSideEffect[];
   /** The amount of work that each input caused. */
-  readonly work: readonly number[];
+  readonly workPerInput: readonly number[];
   /** How many SQL errors the service got for each input. */
-  readonly errors: readonly number[];
+  readonly errorsPerInput: readonly number[];
 }
 
 /** Runs each order once. A run throws `StressUndecided` if the service does not finish the inputs. */
@@ -55,12 +55,13 @@ export class StressControls {
   /** Whether a second round of copies does new work, without errors that the first round does not cause. */
   async doCopiesWork(): Promise<boolean> {
     if (this.inputs.maxRounds < 2) return false;
-    const first = this.inputs.round(1);
+    const firstRound = this.inputs.round(1);
     try {
-      const { work, errors } = await this.run([...first, ...this.inputs.round(2)]);
+      const { workPerInput, errorsPerInput } = await this.run([...firstRound, ...this.inputs.round(2)]);
       const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
-      const hasNewErrors = sum(errors.slice(first.length)) > sum(errors.slice(0, first.length));
-      return sum(work.slice(first.length)) > 0 && !hasNewErrors;
+      const hasNewErrors =
+        sum(errorsPerInput.slice(firstRound.length)) > sum(errorsPerInput.slice(0, firstRound.length));
+      return sum(workPerInput.slice(firstRound.length)) > 0 && !hasNewErrors;
     } catch (error) {
       if (error instanceof StressUndecided || error instanceof CannotVerify) return false;
       throw error;
@@ -73,11 +74,11 @@ export class StressControls {
 }
 
 /** Counts rows, produce requests and calls. */
-function countWork(changes: readonly RecordedSideEffect[], { idleWrites }: Baseline): number {
-  const sizes = changes.map(({ change, rows }) =>
-    change.kind === 'commit'
+function countWork(sideEffects: readonly RecordedSideEffect[], { idleWrites }: Baseline): number {
+  const sizes = sideEffects.map(({ effect, rows }) =>
+    effect.kind === 'commit'
       ? rows.filter(({ table }) => !idleWrites.includes(table)).length
-      : Number(isBusinessEffect(change)),
+      : Number(isBusinessEffect(effect)),
   );
   return sizes.reduce((sum, size) => sum + size, 0);
 }
@@ -85,37 +86,42 @@ function countWork(changes: readonly RecordedSideEffect[], { idleWrites }: Basel
 /** An input is done when it has caused as much work as in the baseline, so it usually needs no quiet period. */
 async function sendPaced(harness: Harness, baseline: Baseline, order: readonly StressInput[]): Promise<ControlResult> {
   const { journal, service } = harness;
-  const changes: RecordedSideEffect[] = [];
-  const work: number[] = [];
-  const errors: number[] = [];
-  journal.takeChanges();
+  const sideEffects: RecordedSideEffect[] = [];
+  const workPerInput: number[] = [];
+  const errorsPerInput: number[] = [];
+  journal.drainSideEffects();
   for (const { source, round, content } of order) {
     const goal = new Goal(harness, baseline, source);
-    const usual = countWork(goal.after.changes, baseline);
+    const baselineWork = countWork(goal.after.sideEffects, baseline);
     const errorsBefore = journal.sqlErrors;
-    let done = 0;
+    let workDone = 0;
     const isWorking = () => {
-      const recent = journal.takeChanges();
-      changes.push(...recent);
-      if (countWork(recent, baseline) > 0) journal.markActive();
-      done += countWork(recent, baseline);
-      return (done < usual || usual === 0) && journal.idleFor < goal.processingTime;
+      const newEffects = journal.drainSideEffects();
+      sideEffects.push(...newEffects);
+      if (countWork(newEffects, baseline) > 0) journal.markActive();
+      workDone += countWork(newEffects, baseline);
+      return (workDone < baselineWork || baselineWork === 0) && journal.idleFor < goal.processingTime;
     };
     const reply = await harness.feedCopy({ index: source, isRepeat: false, copy: round }, content);
     if (reply && (reply.status === null || reply.status >= 500)) throw new StressUndecided('stress-control-unfinished');
     await harness.waitWhile(isWorking, 2 * goal.stallTimeout);
-    work.push(done);
-    errors.push(journal.sqlErrors - errorsBefore);
+    workPerInput.push(workDone);
+    errorsPerInput.push(journal.sqlErrors - errorsBefore);
   }
-  const last = new Goal(harness, baseline, service.input.length - 1);
-  const quietTime = Math.max(last.stallTimeout, watchTimes(service).schedule);
+  const lastGoal = new Goal(harness, baseline, service.input.length - 1);
+  const quietTime = Math.max(lastGoal.stallTimeout, watchTimes(service).schedule);
   const lagTime = Math.max(quietTime, watchTimes(service).baseline);
   const isBusy = async () => {
     await harness.state();
-    return journal.idleFor < (last.lags().length > 0 ? lagTime : quietTime);
+    return journal.idleFor < (lastGoal.lags().length > 0 ? lagTime : quietTime);
   };
   const end = await harness.waitWhile(isBusy, 2 * lagTime + service.recoveryTimeout);
-  if (end === 'timeout' || last.lags().length > 0 || journal.exits.length > 0)
+  if (end === 'timeout' || lastGoal.lags().length > 0 || journal.exits.length > 0)
     throw new StressUndecided('stress-control-unfinished');
-  return { state: await harness.state(), changes: [...changes, ...journal.takeChanges()], work, errors };
+  return {
+    state: await harness.state(),
+    sideEffects: [...sideEffects, ...journal.drainSideEffects()],
+    workPerInput,
+    errorsPerInput,
+  };
 }

@@ -16,6 +16,7 @@ import { isBackground } from '../plan/fault-points.js';
 import { workQueues } from '../run/aging/waiting-times.js';
 import { Goal } from '../run/goal.js';
 import type { RecoveryWait, UnconfirmedFinding } from '../run/recovery.js';
+import { isFinding } from '../run/recovery.js';
 import { runRecoveryStages } from '../run/recovery-stages.js';
 import { computeWaitLimits } from '../run/wait-limits.js';
 import { feedInOrder } from '../run/without-fault.js';
@@ -33,7 +34,7 @@ export interface StressContext {
   readonly inputs: InputSource;
   readonly controls: StressControls;
   /** Whether a control run can start while this run's service is up. A fixed port rules that out. */
-  readonly runsControlsMeanwhile: boolean;
+  readonly canRunControlsInParallel: boolean;
   /** Called when the faults have stopped. */
   onFaultsEnd(): void;
   readonly waiting: RecoveryWait;
@@ -56,7 +57,7 @@ export class StressDriver {
   readonly #faults: StressFaults;
   readonly #feeder: StressFeeder;
   /** The baseline's goal for its slowest input, which gives the waits their lengths. */
-  readonly #slowest: Goal;
+  readonly #slowestGoal: Goal;
   hadSecondInstance = false;
 
   constructor(
@@ -65,13 +66,15 @@ export class StressDriver {
   ) {
     const { baseline, inputs } = context;
     const goals = inputs.sources.map((source) => new Goal(harness, baseline, source));
-    this.#slowest = goals.reduce((slowest, goal) => (goal.processingTime > slowest.processingTime ? goal : slowest));
+    this.#slowestGoal = goals.reduce((slowest, goal) =>
+      goal.processingTime > slowest.processingTime ? goal : slowest,
+    );
     this.#faults = new StressFaults({
       harness,
       baseline,
-      limits: computeWaitLimits(goals, harness.service, false),
+      limits: computeWaitLimits(goals, harness.service),
       feed: serialFeed,
-      hasLag: () => this.#slowest.lags().length > 0,
+      hasLag: () => this.#slowestGoal.lags().length > 0,
       isFeeding: () => false,
       onLongFault() {},
     });
@@ -79,7 +82,7 @@ export class StressDriver {
   }
 
   get firedFaults(): readonly Fault[] {
-    return this.#faults.fired;
+    return this.#faults.firedFaults;
   }
 
   get timeline(): readonly TimelineEvent[] {
@@ -98,12 +101,12 @@ export class StressDriver {
     servers.maxFetchBytes = plan.maxFetchBytes;
     for (const step of plan.steps) await this.#feeder.send(step);
     // The last faults may still hit the work that is queued.
-    await this.#awaitQuiet(this.#slowest.processingTime);
+    await this.#awaitQuiet(this.#slowestGoal.processingTime);
     servers.disarmFaults();
     await harness.waitWhile(() => this.#faults.isBusy, 2 * service.startTimeout + timing.outage);
     context.onFaultsEnd();
     await this.#feeder.retryIdempotent();
-    await this.#awaitQuiet(this.#slowest.processingTime);
+    await this.#awaitQuiet(this.#slowestGoal.processingTime);
     try {
       return await this.#awaitRecovery(before);
     } catch (error) {
@@ -133,11 +136,11 @@ export class StressDriver {
     const { baseline, controls } = context;
     const { applied } = await this.#observe();
     const watchTime = watchTimes(harness.service).schedule;
-    if (!context.runsControlsMeanwhile && !controls.has(applied)) {
+    if (!context.canRunControlsInParallel && !controls.has(applied)) {
       await this.#awaitQuiet(Math.max(watchTime, timing.tail));
       return this.#observe();
     }
-    const goal = new StressGoal(harness, baseline, (await controls.run(applied)).state, this.#slowest);
+    const goal = new StressGoal(harness, baseline, (await controls.run(applied)).state, this.#slowestGoal);
     const hasRecovered = async () => {
       if ((await goal.reach(baseline.quietTime)) === 'stalled') return false;
       await this.#awaitQuiet(watchTime);
@@ -145,7 +148,7 @@ export class StressDriver {
     };
     for (let checks = 0; checks < maxEarlyChecks; checks++) {
       if (await hasRecovered()) return this.#observe();
-      if (!context.runsControlsMeanwhile) break;
+      if (!context.canRunControlsInParallel) break;
       const mayBeWaiting = async () =>
         harness.journal.idleFor < timing.tail && goal.hasPendingWork(goal.compare(await harness.state()).differences);
       await harness.waitWhile(mayBeWaiting, harness.service.recoveryTimeout);
@@ -174,13 +177,13 @@ export class StressDriver {
     const end = await this.#observe();
     // The service finished a failed request only now, so the run was compared with the wrong control run.
     if (end.applied.length !== applied.length) return end;
-    return typeof result === 'object' ? { ...end, state: result.state, candidate: result } : { ...end, fixedByRestart };
+    return isFinding(result) ? { ...end, state: result.state, candidate: result } : { ...end, fixedByRestart };
   }
 }
 
 function findFirstCommit(baseline: Baseline, source: number): SideEffect | null {
-  const changes = baseline.runs[0].checkpoints[source + 1]?.changes.map(({ change }) => change) ?? [];
-  return changes.find((change) => change.kind === 'commit' && !isBackground(change, baseline)) ?? null;
+  const sideEffects = baseline.runs[0].checkpoints[source + 1]?.sideEffects.map(({ effect }) => effect) ?? [];
+  return sideEffects.find((effect) => effect.kind === 'commit' && !isBackground(effect, baseline)) ?? null;
 }
 
 /** The state of a control run, in place of the baseline's last checkpoint. */
@@ -189,7 +192,8 @@ class StressGoal extends Goal {
     const [first, second] = baseline.runs;
     const last = present(first.checkpoints.at(-1), 'checkpoint');
     const checkpoints = first.checkpoints.with(-1, { ...last, state, milliseconds: slowest.after.milliseconds });
-    super(harness, { ...baseline, runs: [{ ...first, checkpoints }, second] }, checkpoints.length - 2);
+    const lastInput = checkpoints.length - 2;
+    super(harness, { ...baseline, runs: [{ ...first, checkpoints }, second] }, lastInput);
   }
 
   hasPendingWork(differences: readonly Difference[]): boolean {

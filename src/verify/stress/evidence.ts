@@ -8,9 +8,9 @@ import { workQueues } from '../run/aging/waiting-times.js';
 
 /** What varies in one table, topic or stub between the control runs. */
 interface Variation {
-  count: boolean;
+  hasDifferentCount: boolean;
   /** Set if different items exist, so that only their number can be compared. */
-  items: boolean;
+  hasDifferentItems: boolean;
   readonly fields: Set<string>;
 }
 
@@ -20,19 +20,19 @@ export function findStableDifferences(checker: StateChecker, controls: readonly 
   const variations = new Map<string, Variation>();
   for (const difference of others.flatMap((other) => checker.compare(first, other))) {
     const key = placeKey(difference.place);
-    const variation = variations.get(key) ?? { count: false, items: false, fields: new Set() };
+    const variation = variations.get(key) ?? { hasDifferentCount: false, hasDifferentItems: false, fields: new Set() };
     variations.set(key, variation);
-    variation.count ||= difference.count.found !== difference.count.expected;
-    variation.items ||= difference.kind !== 'changed';
+    variation.hasDifferentCount ||= difference.count.found !== difference.count.expected;
+    variation.hasDifferentItems ||= difference.kind !== 'changed';
     for (const field of changedFields(difference)) variation.fields.add(field);
   }
   return checker.compare(first, found).filter((difference) => {
     const variation = variations.get(placeKey(difference.place));
     if (!variation || isStuckWork(checker, controls, difference)) return true;
-    if (variation.count) return false;
+    if (variation.hasDifferentCount) return false;
     // Where values vary, a row with several of them changed looks like a missing row and an extra one.
     if (difference.kind !== 'changed') return difference.count.found !== difference.count.expected;
-    return !variation.items && changedFields(difference).some((field) => !variation.fields.has(field));
+    return !variation.hasDifferentItems && changedFields(difference).some((field) => !variation.fields.has(field));
   });
 }
 
@@ -55,12 +55,12 @@ function isStuckWork({ roles }: StateChecker, controls: readonly State[], differ
 }
 
 /** Whether the service gave up on more messages than in the control run. It may do that after many faults. */
-export function hasParkedWork(checker: StateChecker, control: State, found: State): boolean {
+export function hasMoreDeadLetters(checker: StateChecker, control: State, found: State): boolean {
   const places = checker.compare(control, found).map(({ place }) => place);
-  const countParked = (state: State, place: Place) =>
-    listEntries(state, place).filter((entry) => checker.roles.isDeadLettered(entry, false)).length;
+  const countDeadLetters = (state: State, place: Place) =>
+    listEntries(state, place).filter((entry) => checker.roles.isDeadLettered(entry, { isWaiting: false })).length;
   const distinct = new Map(places.map((place) => [placeKey(place), place]));
-  return [...distinct.values()].some((place) => countParked(found, place) > countParked(control, place));
+  return [...distinct.values()].some((place) => countDeadLetters(found, place) > countDeadLetters(control, place));
 }
 
 function listEntries({ tables, records }: State, { kind, name }: Place) {

@@ -17,7 +17,7 @@ const rebalanceHold = 3500;
 
 export class StressFaults {
   /** The faults that fired, in that order. */
-  readonly fired: Fault[] = [];
+  readonly firedFaults: Fault[] = [];
   /** Whether a second instance runs, or is started again after each restart. */
   hasSecondInstance = false;
   readonly #injections: Injection[] = [];
@@ -39,14 +39,14 @@ export class StressFaults {
 
   /** An instance that exits or stays on standby is not started again. */
   async startSecond(): Promise<void> {
-    await addSecondInstance(this.context, 'is-in');
+    await addSecondInstance(this.context, 'ready');
     this.hasSecondInstance = this.context.harness.journal.observations.secondInstance === 'joined';
   }
 
   async arm(fault: Fault): Promise<void> {
     // Shrinking may have removed the second instance, or it may have failed to start.
     if (fault.kind === 'leave' && !this.hasSecondInstance) return;
-    const injection = this.#inject(fault, { ...this.context, onFired: () => this.fired.push(fault) });
+    const injection = this.#inject(fault, { ...this.context, onFired: () => this.firedFaults.push(fault) });
     this.#injections.push(injection);
     await injection.prepare();
   }
@@ -63,16 +63,17 @@ export class StressFaults {
     const { harness } = this.context;
     if (stall)
       return {
-        wire: stall.holds === 'request' ? 'delay' : 'late-reply',
+        wireFault: stall.holds === 'request' ? 'delay' : 'late-reply',
         milliseconds: stall.milliseconds,
-        afterHit: () => harness.sessionExpiry.disableDuring(() => harness.waitWhile(() => true, stall.milliseconds)),
+        afterHit: () => harness.sessionExpiry.disableDuring(() => harness.waitFor(stall.milliseconds)),
       };
-    if (kind === 'kill') return { wire: 'late-reply', afterHit: () => this.#restart('killed') };
+    if (kind === 'kill') return { wireFault: 'late-reply', afterHit: () => this.#restart('killed') };
     if (kind === 'sigterm')
-      return { wire: 'delay', milliseconds: timing.signal, afterHit: () => this.#restart('terminated') };
-    if (kind === 'leave') return { wire: 'delay', milliseconds: rebalanceHold, afterHit: () => this.#replaceSecond() };
-    if (kind === 'outage') return { wire: 'error', isPersistent: true };
-    return { wire: kind === 'lost-reply' || kind === 'lost-request' ? kind : 'error' };
+      return { wireFault: 'delay', milliseconds: timing.signal, afterHit: () => this.#restart('terminated') };
+    if (kind === 'leave')
+      return { wireFault: 'delay', milliseconds: rebalanceHold, afterHit: () => this.#replaceSecond() };
+    if (kind === 'outage') return { wireFault: 'error', isPersistent: true };
+    return { wireFault: kind === 'lost-reply' || kind === 'lost-request' ? kind : 'error' };
   }
 
   /** The group rebalances twice: when the second instance leaves, and when its successor joins. */
@@ -110,12 +111,12 @@ class BurstInjection extends SideEffectInjection {
     super(fault, context, action);
   }
 
-  protected override hits(change: SideEffect): boolean {
-    return this.#hitCount < briefOutageAttempts && !this.isPaused() && includesWork(change, this.fault.site.change);
+  protected override hits(effect: SideEffect): boolean {
+    return this.#hitCount < briefOutageAttempts && !this.isPaused() && includesWork(effect, this.fault.site.change);
   }
 
-  protected override onHit(change: SideEffect): void {
+  protected override onHit(effect: SideEffect): void {
     this.#hitCount++;
-    super.onHit(change);
+    super.onHit(effect);
   }
 }

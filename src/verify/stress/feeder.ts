@@ -11,12 +11,13 @@ import type { StressStep } from './plan.js';
 
 /** Long enough for a few fetches to find the transaction open. */
 const openTransactionTime = 4 * timing.fetchWait;
+const retryDelay = 100;
 
 /** Sends the bursts of a stress schedule, and arms their faults. */
 export class StressFeeder {
   /** The inputs in the order of their last attempts. */
   sent: SentInput[] = [];
-  #requests = 0;
+  #requestCount = 0;
 
   constructor(
     private readonly harness: Harness,
@@ -34,10 +35,9 @@ export class StressFeeder {
     );
     if (sending !== 'single' && records.length === inputs.length)
       await this.#produce(inputs, records, sending === 'transaction');
-    else if (sending !== 'single' && areIndependent)
-      await Promise.all(inputs.map((input) => this.#sendOne(input, false)));
-    else for (const input of inputs) await this.#awaitService().then(() => this.#sendOne(input, false));
-    await this.harness.waitWhile(() => true, pause * Math.min(this.baseline.quietTime, timing.inputGap));
+    else if (sending !== 'single' && areIndependent) await Promise.all(inputs.map((input) => this.#sendOne(input)));
+    else for (const input of inputs) await this.#awaitService().then(() => this.#sendOne(input));
+    await this.harness.waitFor(pause * Math.min(this.baseline.quietTime, timing.inputGap));
   }
 
   /** Retries the failed requests that are idempotent, as their client would. No other request is ever sent twice. */
@@ -46,8 +46,8 @@ export class StressFeeder {
       for (let attempt = 0; attempt < outageAttempts; attempt++) {
         this.sent = this.sent.filter(({ input }) => input !== failed.input);
         await this.#awaitService();
-        if (await this.#sendOne(failed.input, true)) break;
-        await this.harness.pause(100);
+        if (await this.#sendOne(failed.input, { isRepeat: true })) break;
+        await this.harness.pause(retryDelay);
       }
     }
   }
@@ -64,14 +64,22 @@ export class StressFeeder {
     journal.markActive();
   }
 
-  async #sendOne(input: StressInput, isRepeat: boolean): Promise<boolean> {
-    const { harness, faults } = this;
+  async #sendOne(input: StressInput, { isRepeat = false } = {}): Promise<boolean> {
+    const { harness } = this;
     const sent = { input, isAcknowledged: false, sentAt: harness.journal.timeline.length };
     this.sent.push(sent);
-    const second = faults.hasSecondInstance && this.#requests++ % 2 === 1 ? harness.second : undefined;
-    const reply = await harness.feedCopy({ index: input.source, isRepeat, copy: input.round }, input.content, second);
+    const instance = this.#pickInstance();
+    const reply = await harness.feedCopy({ index: input.source, isRepeat, copy: input.round }, input.content, instance);
     sent.isAcknowledged = succeeded(reply, new Goal(harness, this.baseline, input.source));
     return sent.isAcknowledged;
+  }
+
+  /** Alternates between the instances if there are two. Undefined stands for the first. */
+  #pickInstance(): Harness['second'] {
+    if (!this.faults.hasSecondInstance) return undefined;
+    const isOddRequest = this.#requestCount % 2 === 1;
+    this.#requestCount++;
+    return isOddRequest ? this.harness.second : undefined;
   }
 
   async #awaitService(): Promise<void> {

@@ -12,6 +12,15 @@ export type CopyableInput = SendInput | HttpInput;
 /** Keeps the copies of a numeric id apart from amounts and sequence values. */
 export const numericIdStep = 1_000_003;
 
+/** A UUID or a similar hexadecimal id, with or without dashes. */
+const hexId = /^[\da-f]{8}-?[\da-f-]{16,28}$/i;
+/** A JSON string or number. The groups are its key with the colon, if any, the string's content, and the number. */
+const jsonScalar = /("(?:[^"\\]|\\.)*"\s*:\s*)?(?:"((?:[^"\\]|\\.)*)"|(-?[\d.]+))/g;
+/** A path segment or a form value. The groups are its key with the `=`, if any, and the value. */
+const formValue = /([^/?&=]*=)?([^/?&=]+)/g;
+/** The quotes and the separator around a key that `jsonScalar` or `formValue` captured. */
+const keyPunctuation = /^"|"?\s*[:=]\s*$/g;
+
 const isInteger = (text: string): boolean => /^\d{1,18}$/.test(text);
 
 /** Returns the values in an input's content, key, path and headers. Copies of an input list them in the same order. */
@@ -37,26 +46,26 @@ export function inferIds(
 ): string[] {
   const checkpoint = checkpoints[index + 1];
   if (!checkpoint || input.binary) return [];
-  const seeded = new Set(checkpoints[0]?.state.tables.flatMap(({ rows }) => rows.flat()));
+  const seedValues = new Set(checkpoints[0]?.state.tables.flatMap(({ rows }) => rows.flat()));
   // A number may equal a seed row's key or an amount by chance, so its name must say that it is an id.
   const values = listValues(input).filter(({ name, text }) =>
-    text !== null && isInteger(text) ? roles.mayHoldId(name) : text !== '' && !seeded.has(text),
+    text !== null && isInteger(text) ? roles.mayHoldId(name) : text !== '' && !seedValues.has(text),
   );
-  const found = listNewKeys(checkpoint).map(({ table, keys }) => {
-    const stored = values.filter(({ text }) => keys.includes(text));
+  const idsByTable = listNewKeys(checkpoint).map(({ table, keys }) => {
+    const storedValues = values.filter(({ text }) => keys.includes(text));
     // The other columns of a composite key hold a tenant or a type.
-    const named = stored.filter(({ name }) => roles.mayHoldId(name));
-    return { table, ids: (named.length > 0 ? named : stored).flatMap(({ text }) => text ?? []) };
+    const namedLikeIds = storedValues.filter(({ name }) => roles.mayHoldId(name));
+    return { table, ids: (namedLikeIds.length > 0 ? namedLikeIds : storedValues).flatMap(({ text }) => text ?? []) };
   });
   // Copies that share an upserted row, such as a balance, compete for it.
   const upserts = checkpoint.statements.filter(({ shape }) => /\bon conflict\b.*\bdo update\b/i.test(shape));
   const isUpserted = (table: string) => upserts.some(({ shape }) => referencedTables(shape, [table]).length > 0);
-  const required = found.flatMap(({ table, ids }) => (isUpserted(table) ? [] : ids));
-  return [...new Set(required.length > 0 ? required : found.flatMap(({ ids }) => ids))];
+  const insertedIds = idsByTable.flatMap(({ table, ids }) => (isUpserted(table) ? [] : ids));
+  return [...new Set(insertedIds.length > 0 ? insertedIds : idsByTable.flatMap(({ ids }) => ids))];
 }
 
-function listNewKeys({ changes, state }: Checkpoint): { table: string; keys: (string | null)[] }[] {
-  return changes
+function listNewKeys({ sideEffects, state }: Checkpoint): { table: string; keys: (string | null)[] }[] {
+  return sideEffects
     .flatMap(({ rows }) => rows)
     .flatMap(({ table: name, kind, after }) => {
       const table = state.tables.find((candidate) => candidate.name === name);
@@ -71,7 +80,7 @@ function listNewKeys({ changes, state }: Checkpoint): { table: string; keys: (st
 /** Returns the id for one round of copies, in the same format. */
 export function freshId(id: string, round: number): string {
   if (isInteger(id)) return String(BigInt(id) + BigInt(round * numericIdStep));
-  if (!/^[\da-f]{8}-?[\da-f-]{16,28}$/i.test(id)) return `${id}-${round}`;
+  if (!hexId.test(id)) return `${id}-${round}`;
   const prefix = (Number.parseInt(id.slice(0, 4), 16) + round) % 0x10000;
   return prefix.toString(16).padStart(4, '0') + id.slice(4);
 }
@@ -79,21 +88,27 @@ export function freshId(id: string, round: number): string {
 /** Replaces the ids wherever they are a whole value. All inputs of a round get the same replacements. */
 export function replaceIds(input: CopyableInput, ids: ReadonlySet<string>, round: number, roles: Roles): CopyableInput {
   if (input.binary) return input;
-  const whole = (text: string) => (ids.has(text) ? freshId(text, round) : text);
-  const named = (name: string, text: string) =>
-    isInteger(text) && !roles.mayHoldId(name.replace(/^"|"?\s*[:=]\s*$/g, '')) ? text : whole(text);
-  const inJson = (json: string) =>
-    json.replace(/("(?:[^"\\]|\\.)*"\s*:\s*)?(?:"((?:[^"\\]|\\.)*)"|(-?[\d.]+))/g, (all, key = '', text, number) => {
-      if (text !== undefined) return `${key}"${named(key, text)}"`;
-      return number === undefined ? all : key + named(key, number);
+  const replaceValue = (text: string) => (ids.has(text) ? freshId(text, round) : text);
+  const replaceInField = (name: string, text: string) =>
+    isInteger(text) && !roles.mayHoldId(name.replace(keyPunctuation, '')) ? text : replaceValue(text);
+  const replaceInJson = (json: string) =>
+    json.replace(jsonScalar, (all, key = '', text, number) => {
+      if (text !== undefined) return `${key}"${replaceInField(key, text)}"`;
+      return number === undefined ? all : key + replaceInField(key, number);
     });
-  const inForm = (form: string) =>
-    form.replace(/([^/?&=]*=)?([^/?&=]+)/g, (_, key, text) => (key ? key + named(key, text) : whole(text)));
-  const content = (text: string | null) => text && (/^\s*[[{]/.test(text) ? inJson(text) : inForm(text));
+  const replaceInForm = (form: string) =>
+    form.replace(formValue, (_, key, text) => (key ? key + replaceInField(key, text) : replaceValue(text)));
+  const replaceInContent = (text: string | null) =>
+    text && (/^\s*[[{]/.test(text) ? replaceInJson(text) : replaceInForm(text));
   if (input.kind === 'send') {
-    const headers = input.headers.map(([name, value]) => [name, value && named(name, value)] as const);
-    return { ...input, key: input.key && whole(input.key), value: content(input.value), headers };
+    const headers = input.headers.map(([name, value]) => [name, value && replaceInField(name, value)] as const);
+    return { ...input, key: input.key && replaceValue(input.key), value: replaceInContent(input.value), headers };
   }
-  const headers = Object.entries(input.headers).map(([name, value]) => [name, named(name, value)]);
-  return { ...input, path: inForm(input.path), headers: Object.fromEntries(headers), body: content(input.body) };
+  const headers = Object.entries(input.headers).map(([name, value]) => [name, replaceInField(name, value)]);
+  return {
+    ...input,
+    path: replaceInForm(input.path),
+    headers: Object.fromEntries(headers),
+    body: replaceInContent(input.body),
+  };
 }

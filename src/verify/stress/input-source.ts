@@ -16,8 +16,8 @@ export interface StressInput {
   readonly markers: readonly string[];
   /** The ids that it shares with other inputs of its round, such as the order that it creates or pays. */
   readonly sharedIds: readonly string[];
-  /** Equal for the records whose order Kafka guarantees and a consumer must keep; null for a request. */
-  readonly lane: string | null;
+  /** The topic, partition and key of a record, within which a consumer must keep the order. Null without a key. */
+  readonly orderingKey: string | null;
 }
 
 export const inputKey = ({ source, round }: StressInput): string => `${source}.${round}`;
@@ -36,12 +36,14 @@ export class InputSource {
     const { input } = baseline.resources.service;
     const indexes = [...input.keys()];
     const repeated = indexes.filter((index) => repeatCount(input[index]) > 0);
-    const lastSetup = input.findLastIndex((given) => given.kind === 'run' || (given.kind === 'http' && given.saves));
+    const lastSetup = input.findLastIndex(
+      (original) => original.kind === 'run' || (original.kind === 'http' && original.saves),
+    );
     const start = repeated[0] ?? lastSetup + 1;
     this.prelude = indexes.slice(0, start);
     this.sources = repeated.length > 0 ? repeated : indexes.slice(start);
     this.maxRounds = Math.min(...repeated.map((index) => repeatCount(input[index])));
-    this.#ids = new Set(this.sources.flatMap((source) => inferIds(baseline, this.#given(source), source)));
+    this.#ids = new Set(this.sources.flatMap((source) => inferIds(baseline, this.#original(source), source)));
   }
 
   /** Returns one copy of each source, in the order of the service file. Round 0 has the inputs as they are. */
@@ -50,49 +52,54 @@ export class InputSource {
     const texts = contents.map((content) => listValues(content).map(({ text }) => text));
     return this.sources.map((source, at) => {
       const content = this.#copy(source, round);
-      const others = new Set(texts.toSpliced(at, 1).flat());
-      const varying = this.#findVaryingValues(source, round);
-      const uniqueValues = varying.filter(({ text, isStored }) => isStored && !others.has(text) && isDistinctive(text));
+      const otherValues = new Set(texts.toSpliced(at, 1).flat());
+      const varyingValues = this.#findVaryingValues(source, round);
+      const uniqueValues = varyingValues.filter(
+        ({ text, isStored }) => isStored && !otherValues.has(text) && isDistinctive(text),
+      );
       return {
         source,
         round,
         content,
         markers: uniqueValues.map(({ text }) => text),
-        sharedIds: varying.flatMap(({ text }) => (others.has(text) ? text : [])),
-        lane: this.#findLane(content),
+        sharedIds: varyingValues.flatMap(({ text }) => (otherValues.has(text) ? text : [])),
+        orderingKey: this.#findOrderingKey(content),
       };
     });
   }
 
-  #given(source: number): CopyableInput {
+  #original(source: number): CopyableInput {
     return this.baseline.resources.service.input[source] as CopyableInput;
   }
 
   #copy(source: number, round: number): CopyableInput {
-    const given = this.#given(source);
-    if (round === 0) return given;
-    return given.repeat
-      ? createCopy(given.repeat.template, round)
-      : replaceIds(given, this.#ids, round, this.baseline.checker.roles);
+    const original = this.#original(source);
+    if (round === 0) return original;
+    return original.repeat
+      ? createCopy(original.repeat.template, round)
+      : replaceIds(original, this.#ids, round, this.baseline.checker.roles);
   }
 
   /** Returns the values that differ from round to round. `isStored` is set if the input's first commit has the value. */
   #findVaryingValues(source: number, round: number): { text: string; isStored: boolean }[] {
-    const commit = this.baseline.runs[0].checkpoints[source + 1]?.changes.find(({ rows }) =>
+    const commit = this.baseline.runs[0].checkpoints[source + 1]?.sideEffects.find(({ rows }) =>
       rows.some(({ table }) => !this.baseline.idleWrites.includes(table)),
     );
-    const stored = new Set(
+    const storedValues = new Set(
       rowTexts(commit?.rows ?? []).flatMap((text) => flattenValue('', text).map((leaf) => leaf.text)),
     );
-    const given = listValues(this.#given(source));
-    const later = listValues(this.#copy(source, round + 2));
+    const original = listValues(this.#original(source));
+    // Compare with two rounds later, because the original input may be the same as its first copy.
+    const laterValues = listValues(this.#copy(source, round + 2));
     return listValues(this.#copy(source, round)).flatMap(({ text }, at) =>
-      text === null || text === later[at]?.text ? [] : { text, isStored: stored.has(given[at]?.text ?? '') },
+      text === null || text === laterValues[at]?.text
+        ? []
+        : { text, isStored: storedValues.has(original[at]?.text ?? '') },
     );
   }
 
   /** A consumer may handle the records of different keys in parallel. */
-  #findLane(content: CopyableInput): string | null {
+  #findOrderingKey(content: CopyableInput): string | null {
     if (content.kind !== 'send') return null;
     const partitions = this.baseline.resources.service.topics.find(({ name }) => name === content.topic)?.partitions;
     const partition = choosePartition(content, partitions ?? 1);
@@ -105,8 +112,8 @@ const isDistinctive = (text: string): boolean => !(Math.abs(Number(text)) < nume
 
 /** Whether the order of the two inputs is fixed, or part of their meaning. */
 export function areRelated(one: StressInput, other: StressInput): boolean {
-  return shareLane(one, other) || one.sharedIds.some((id) => other.sharedIds.includes(id));
+  return shareOrderingKey(one, other) || one.sharedIds.some((id) => other.sharedIds.includes(id));
 }
 
-export const shareLane = (one: StressInput, other: StressInput): boolean =>
-  one.lane !== null && one.lane === other.lane;
+export const shareOrderingKey = (one: StressInput, other: StressInput): boolean =>
+  one.orderingKey !== null && one.orderingKey === other.orderingKey;

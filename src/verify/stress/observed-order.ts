@@ -19,7 +19,7 @@ export interface SentInput {
 interface ObservedCommit {
   /** Its index in the timeline. */
   readonly at: number;
-  readonly change: SideEffect & { readonly kind: 'commit' };
+  readonly sideEffect: SideEffect & { readonly kind: 'commit' };
   /** The inputs whose markers it wrote, in the order of its rows. */
   readonly owners: readonly StressInput[];
 }
@@ -36,7 +36,7 @@ export class ObservedCommits {
       if (event.kind !== 'commit') return [];
       const values = rowTexts(event.rows).flatMap((text) => flattenValue('', text));
       const owners = values.flatMap(({ text }) => byMarker.get(text ?? '') ?? []);
-      return { at, change: toCommitEffect(event.rows), owners: [...new Set(owners)] };
+      return { at, sideEffect: toCommitEffect(event.rows), owners: [...new Set(owners)] };
     });
   }
 
@@ -49,9 +49,11 @@ export class ObservedCommits {
     const isApplied = ({ input, isAcknowledged }: SentInput) => {
       if (isAcknowledged) return true;
       const effect = firstEffectOf(input);
+      if (!effect) throw new StressUndecided('stress-unknown-request');
       const hasCommitted =
-        effect &&
-        (input.markers.length > 0 ? this.#findByMarker(input, effect) : this.#findByTime(input, effect, firstEffectOf));
+        input.markers.length > 0
+          ? this.#hasCommittedByMarker(input, effect)
+          : this.#hasCommittedByTime(input, effect, firstEffectOf);
       if (hasCommitted === null) throw new StressUndecided('stress-unknown-request');
       return hasCommitted;
     };
@@ -59,31 +61,31 @@ export class ObservedCommits {
   }
 
   /** Returns null if the request left some other trace, such as a row that records its failure. */
-  #findByMarker(input: StressInput, effect: SideEffect): boolean | null {
+  #hasCommittedByMarker(input: StressInput, effect: SideEffect): boolean | null {
     const inputCommits = this.#commits.filter(({ owners }) => owners.includes(input));
     if (inputCommits.length === 0) return false;
-    return inputCommits.some(({ change }) => includesWork(change, effect)) ? true : null;
+    return inputCommits.some(({ sideEffect }) => includesWork(sideEffect, effect)) ? true : null;
   }
 
   /**
    * Requests without markers are sent one at a time. If every acknowledged one has exactly one such commit before the
    * next is sent, no commit was late, and the same test works for the failed one.
    */
-  #findByTime(
+  #hasCommittedByTime(
     input: StressInput,
     effect: SideEffect,
     firstEffectOf: (input: StressInput) => SideEffect | null,
   ): boolean | null {
-    const alike = this.#commits.filter(({ change }) => includesWork(change, effect));
-    const counts = this.sent.map(({ sentAt }, index) => {
+    const similarCommits = this.#commits.filter(({ sideEffect }) => includesWork(sideEffect, effect));
+    const commitCounts = this.sent.map(({ sentAt }, index) => {
       const end = this.sent[index + 1]?.sentAt ?? Number.POSITIVE_INFINITY;
-      return alike.filter(({ at }) => at >= sentAt && at < end).length;
+      return similarCommits.filter(({ at }) => at >= sentAt && at < end).length;
     });
     const isRegular = this.sent.every(({ input: other, isAcknowledged }, index) => {
       const otherEffect = firstEffectOf(other);
-      const usual = Number(otherEffect !== null && includesWork(otherEffect, effect));
-      const count = counts[index] ?? 0;
-      return isAcknowledged ? count === usual : count <= usual;
+      const expectedCount = Number(otherEffect !== null && includesWork(otherEffect, effect));
+      const count = commitCounts[index] ?? 0;
+      return isAcknowledged ? count === expectedCount : count <= expectedCount;
     });
     const index = this.sent.findIndex((sent) => sent.input === input);
     // A commit after the failure of two requests in a row could belong to either.
@@ -91,16 +93,16 @@ export class ObservedCommits {
       (at) =>
         this.sent[at]?.isAcknowledged === false &&
         this.sent[at + 1]?.isAcknowledged === false &&
-        counts[at] === 0 &&
-        counts[at + 1] === 1,
+        commitCounts[at] === 0 &&
+        commitCounts[at + 1] === 1,
     );
-    return isRegular && !isAmbiguous ? counts[index] === 1 : null;
+    return isRegular && !isAmbiguous ? commitCounts[index] === 1 : null;
   }
 
   /** Whether each commit that wrote the table shows its input. With null, whether each input has a marker. */
   showsOrderOf(table: string | null): boolean {
     if (this.sent.some(({ input }) => input.markers.length === 0)) return false;
-    return table === null || this.#writing(table).every(({ owners }) => owners.length > 0);
+    return table === null || this.#commitsTo(table).every(({ owners }) => owners.length > 0);
   }
 
   /**
@@ -108,7 +110,7 @@ export class ObservedCommits {
    * input without such a commit comes last, because it may have been rejected for lack of what the others took.
    */
   order(inputs: readonly StressInput[], by: 'first' | 'last', table: string | null = null): StressInput[] {
-    const owners = (table === null ? this.#commits : this.#writing(table)).flatMap((commit) => commit.owners);
+    const owners = (table === null ? this.#commits : this.#commitsTo(table)).flatMap((commit) => commit.owners);
     const position = (input: StressInput) => {
       const at = by === 'first' ? owners.indexOf(input) : owners.lastIndexOf(input);
       return at < 0 ? owners.length : at;
@@ -116,11 +118,11 @@ export class ObservedCommits {
     return inputs.toSorted((one, other) => position(one) - position(other));
   }
 
-  #writing(table: string): ObservedCommit[] {
-    return this.#commits.filter(({ change }) => change.writes.some((write) => write.table === table));
+  #commitsTo(table: string): ObservedCommit[] {
+    return this.#commits.filter(({ sideEffect }) => sideEffect.writes.some((write) => write.table === table));
   }
 
   countCommits(table: string): number {
-    return this.#writing(table).length;
+    return this.#commitsTo(table).length;
   }
 }

@@ -1,6 +1,6 @@
 // The orders of a stress run's inputs that get control runs.
 
-import { areRelated, type StressInput, shareLane } from './input-source.js';
+import { areRelated, type StressInput, shareOrderingKey } from './input-source.js';
 
 /** Each order costs a control run. Three independent inputs have six. */
 const maxOrders = 6;
@@ -12,7 +12,7 @@ export function listAllOrders(inputs: readonly StressInput[]): StressInput[][] |
   const heads = new Set<string>();
   for (const [at, head] of inputs.entries()) {
     const content = JSON.stringify(head.content);
-    if (heads.has(content) || inputs.slice(0, at).some((earlier) => shareLane(earlier, head))) continue;
+    if (heads.has(content) || inputs.slice(0, at).some((earlier) => shareOrderingKey(earlier, head))) continue;
     heads.add(content);
     const tails = listAllOrders(inputs.toSpliced(at, 1));
     if (!tails || orders.length + tails.length > maxOrders) return null;

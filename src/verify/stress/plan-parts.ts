@@ -5,49 +5,55 @@ import type { StressPlan } from './plan.js';
 
 const bitsPerDigit = 5;
 const radix = 2 ** bitsPerDigit;
+/** In the size of a plan, a fault counts as this many inputs. */
+const faultWeight = 2;
 
 /** Returns null if `plan` is the whole plan. */
-export function encodeParts(plan: StressPlan, whole: StressPlan): string | null {
+export function encodeParts(plan: StressPlan, fullPlan: StressPlan): string | null {
   const bits = [
-    plan.instances === whole.instances,
-    plan.maxFetchBytes === whole.maxFetchBytes,
-    ...whole.steps.flatMap((step, at) => {
-      const kept = plan.steps[at];
+    plan.instances === fullPlan.instances,
+    plan.maxFetchBytes === fullPlan.maxFetchBytes,
+    ...fullPlan.steps.flatMap((step, at) => {
+      const keptStep = plan.steps[at];
       return [
-        kept?.fault === step.fault,
-        kept?.sending === step.sending,
-        ...step.inputs.map((input) => kept?.inputs.includes(input) ?? false),
+        keptStep?.fault === step.fault,
+        keptStep?.sending === step.sending,
+        ...step.inputs.map((input) => keptStep?.inputs.includes(input) ?? false),
       ];
     }),
   ];
   if (bits.every(Boolean)) return null;
+  // The first flag becomes the lowest bit.
   return bits.reduceRight((number, bit) => 2n * number + BigInt(bit), 0n).toString(radix);
 }
 
-export function decodeParts(parts: string | null, whole: StressPlan): StressPlan {
-  if (parts === null) return whole;
-  let rest = [...parts].reduce((number, digit) => number * BigInt(radix) + BigInt(Number.parseInt(digit, radix)), 0n);
-  const isKept = () => {
-    const bit = rest % 2n === 1n;
-    rest /= 2n;
+export function decodeParts(parts: string | null, fullPlan: StressPlan): StressPlan {
+  if (parts === null) return fullPlan;
+  let unreadBits = [...parts].reduce(
+    (number, digit) => number * BigInt(radix) + BigInt(Number.parseInt(digit, radix)),
+    0n,
+  );
+  const readNextBit = () => {
+    const bit = unreadBits % 2n === 1n;
+    unreadBits /= 2n;
     return bit;
   };
   return {
-    instances: isKept() ? whole.instances : 1,
-    maxFetchBytes: isKept() ? whole.maxFetchBytes : null,
-    steps: whole.steps.map((step) => ({
-      fault: isKept() ? step.fault : null,
-      sending: isKept() ? step.sending : 'single',
-      inputs: step.inputs.filter(isKept),
+    instances: readNextBit() ? fullPlan.instances : 1,
+    maxFetchBytes: readNextBit() ? fullPlan.maxFetchBytes : null,
+    steps: fullPlan.steps.map((step) => ({
+      fault: readNextBit() ? step.fault : null,
+      sending: readNextBit() ? step.sending : 'single',
+      inputs: step.inputs.filter(readNextBit),
       pause: step.pause,
     })),
   };
 }
 
-/** Empties the steps for which `keeps` returns false. */
-export function keepSteps(plan: StressPlan, keeps: (index: number) => boolean): StressPlan {
+/** Empties the steps for which `shouldKeep` returns false. */
+export function keepSteps(plan: StressPlan, shouldKeep: (index: number) => boolean): StressPlan {
   const steps = plan.steps.map((step, at) =>
-    keeps(at) ? step : { ...step, fault: null, inputs: [], sending: 'single' as const },
+    shouldKeep(at) ? step : { ...step, fault: null, inputs: [], sending: 'single' as const },
   );
   return { ...plan, steps };
 }
@@ -56,8 +62,11 @@ export const listInputs = ({ steps }: StressPlan) => steps.flatMap(({ inputs }) 
 
 /** Counts the inputs, the faults and the variations of the environment. */
 export function measurePlan({ instances, maxFetchBytes, steps }: StressPlan): number {
-  const sizes = steps.map(
-    ({ fault, inputs, sending }) => inputs.length + 2 * Number(fault !== null) + Number(sending === 'transaction'),
-  );
-  return sizes.reduce((sum, size) => sum + size, instances + Number(maxFetchBytes !== null));
+  let size = instances + (maxFetchBytes === null ? 0 : 1);
+  for (const { fault, inputs, sending } of steps) {
+    size += inputs.length;
+    if (fault !== null) size += faultWeight;
+    if (sending === 'transaction') size += 1;
+  }
+  return size;
 }

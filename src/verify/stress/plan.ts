@@ -7,8 +7,8 @@ import type { InputSource, StressInput } from './input-source.js';
 /** What a plan can vary for one service. */
 export interface StressChoices {
   readonly inputs: Pick<InputSource, 'round' | 'maxRounds'>;
-  /** False if copies of the inputs do no new work. */
-  readonly hasCopies: boolean;
+  /** Whether copies of the inputs, made with fresh ids, cause new work. If not, a plan sends only the originals. */
+  readonly canUseCopies: boolean;
   /** The distinct side effects of the inputs, and those of them that follow the acknowledgment. */
   readonly sites: readonly FaultPoint[];
   readonly deferredSites: readonly FaultPoint[];
@@ -38,11 +38,12 @@ export interface StressPlan {
 const planSize = { inputs: 36, burst: 5 };
 /** The long stall outlasts a lease of a few seconds. */
 const stallTimes = { short: 1000, long: 6000 };
+/** Fetch limits in bytes: none, one batch at a time, and a few batches. */
 const fetchSizes = [null, 1, 400];
 const sendModes = ['single', 'together', 'transaction'] as const;
 
 type Random = ReturnType<typeof seededRandom>;
-type Card =
+type FaultChoice =
   | 'kill'
   | 'short-stall'
   | 'long-request'
@@ -56,8 +57,8 @@ type Card =
   | 'outage'
   | 'leave';
 
-/** The faults are dealt from a deck, so that even one seed has most kinds. */
-const deck: readonly Card[] = [
+/** A plan shuffles this list and cycles through it, so that even one seed has most kinds of fault. */
+const faultPool: readonly FaultChoice[] = [
   'kill',
   'kill',
   'short-stall',
@@ -73,36 +74,38 @@ const deck: readonly Card[] = [
 ];
 
 /** These faults take several seconds, so the seed of a default run has none. */
-const slowCards: readonly Card[] = ['outage', 'outage', 'leave', 'leave'];
+const slowFaults: readonly FaultChoice[] = ['outage', 'outage', 'leave', 'leave'];
 
 export function planStress(seed: number, choices: StressChoices): StressPlan {
   const random = seededRandom(seed);
   const inputs = drawInputs(choices, random);
   // One kind of fault can hide the effect of another, as a restart does, so later seeds leave some kinds out.
   const isDefaultSeed = seed === 1;
-  const allCards = isDefaultSeed ? deck : [...deck, ...slowCards];
-  const kinds = [...new Set(allCards)].filter(() => isDefaultSeed || random(2) === 0);
-  const cards = shuffle(
-    allCards.filter((card) => kinds.includes(card)),
+  const candidates = isDefaultSeed ? faultPool : [...faultPool, ...slowFaults];
+  const enabledKinds = [...new Set(candidates)].filter(() => isDefaultSeed || random(2) === 0);
+  const faultOrder = shuffle(
+    candidates.filter((choice) => enabledKinds.includes(choice)),
     random,
   );
-  const instances = (isDefaultSeed || random(3) > 0) && choices.canAddInstance ? 2 : 1;
+  const wantsSecondInstance = isDefaultSeed || random(3) > 0;
+  const instances = wantsSecondInstance && choices.canAddInstance ? 2 : 1;
   const maxFetchBytes = pick(fetchSizes, random);
-  const maxBurst = choices.hasCopies ? planSize.burst : 2;
+  const maxBurst = choices.canUseCopies ? planSize.burst : 2;
   const readsRecords = inputs.some(({ content }) => content.kind === 'send');
   const canRebalance = instances === 2 && readsRecords;
   const steps: StressStep[] = [];
   while (inputs.length > 0) {
-    const card = cards[steps.length % cards.length];
+    const choice = faultOrder[steps.length % faultOrder.length];
     const sending = pick(sendModes, random);
     // A separate generator keeps the other steps the same if a service gains a side effect.
-    const fault = card ? dealFault(card, choices, seededRandom(random(2 ** 31))) : null;
+    const fault = choice ? createFault(choice, choices, seededRandom(random(2 ** 31))) : null;
     const burst = inputs.splice(0, 1 + random(maxBurst));
-    const hasRecords = burst.every(({ content }) => content.kind === 'send');
+    const hasOnlyRecords = burst.every(({ content }) => content.kind === 'send');
+    const canUseTransaction = hasOnlyRecords && choices.allowsTransactions;
     steps.push({
-      fault: card === 'leave' && !canRebalance ? null : fault,
+      fault: choice === 'leave' && !canRebalance ? null : fault,
       inputs: burst,
-      sending: sending === 'transaction' && !(hasRecords && choices.allowsTransactions) ? 'together' : sending,
+      sending: sending === 'transaction' && !canUseTransaction ? 'together' : sending,
       pause: random(4) / 2,
     });
   }
@@ -110,30 +113,30 @@ export function planStress(seed: number, choices: StressChoices): StressPlan {
 }
 
 /** Mixes neighboring rounds. An input never precedes an earlier one with which it shares an id. */
-function drawInputs({ inputs, hasCopies }: StressChoices, random: Random): StressInput[] {
-  if (!hasCopies) return inputs.round(0).slice(0, planSize.inputs);
+function drawInputs({ inputs, canUseCopies }: StressChoices, random: Random): StressInput[] {
+  if (!canUseCopies) return inputs.round(0).slice(0, planSize.inputs);
   const waiting: StressInput[] = [];
   for (let round = 1; waiting.length < planSize.inputs && round <= inputs.maxRounds; round++)
     waiting.push(...inputs.round(round));
   waiting.splice(planSize.inputs);
   const drawn: StressInput[] = [];
   while (waiting.length > 0) {
-    const next = waiting.slice(0, planSize.burst);
-    const free = next.filter((input, at) =>
-      next.slice(0, at).every(({ sharedIds }) => !sharedIds.some((id) => input.sharedIds.includes(id))),
+    const window = waiting.slice(0, planSize.burst);
+    const unblocked = window.filter((input, at) =>
+      window.slice(0, at).every(({ sharedIds }) => !sharedIds.some((id) => input.sharedIds.includes(id))),
     );
-    drawn.push(...waiting.splice(waiting.indexOf(pick(free, random)), 1));
+    drawn.push(...waiting.splice(waiting.indexOf(pick(unblocked, random)), 1));
   }
   return drawn;
 }
 
-function dealFault(card: Card, choices: StressChoices, random: Random): Fault | null {
+function createFault(choice: FaultChoice, choices: StressChoices, random: Random): Fault | null {
   const { sites, deferredSites, statementFaults, serverFaults } = choices;
-  if (card === 'statement' || card === 'server') {
-    const faults = card === 'statement' ? statementFaults : serverFaults;
+  if (choice === 'statement' || choice === 'server') {
+    const faults = choice === 'statement' ? statementFaults : serverFaults;
     return faults.length > 0 ? pick(faults, random) : null;
   }
-  const isLong = card === 'long-request' || card === 'long-reply';
+  const isLong = choice === 'long-request' || choice === 'long-reply';
   const targets = isLong && deferredSites.length > 0 ? deferredSites : [...sites, ...deferredSites];
   if (targets.length === 0) return null;
   const site = { ...pick(targets, random), occurrence: 1, next: null };
@@ -141,9 +144,9 @@ function dealFault(card: Card, choices: StressChoices, random: Random): Fault | 
     return {
       kind: 'stall',
       site,
-      stall: { milliseconds: stallTimes.long, holds: card === 'long-reply' ? 'reply' : 'request' },
+      stall: { milliseconds: stallTimes.long, holds: choice === 'long-reply' ? 'reply' : 'request' },
     };
-  if (card !== 'short-stall') return { kind: card, site };
+  if (choice !== 'short-stall') return { kind: choice, site };
   return {
     kind: 'stall',
     site,

@@ -16,7 +16,7 @@ export function createStressSchedule(seed: number, parts: string | null = null):
 }
 
 /** Whether `--replay` names a stress schedule with this word. */
-export const namesStress = (name: string): boolean => name === 'stress' || parseStressId(name) !== null;
+export const isStressName = (name: string): boolean => name === 'stress' || parseStressId(name) !== null;
 
 /** Returns the schedules that are known at the start. With a duration, {@link nextSeed} follows them. */
 export function selectStressSchedules({ replay, shard, isQuick, picks, stress }: StressSelection): StressSchedule[] {
@@ -26,9 +26,10 @@ export function selectStressSchedules({ replay, shard, isQuick, picks, stress }:
     );
     return feeds.flatMap((feed) => (feed ? createStressSchedule(feed.seed, feed.parts) : []));
   }
-  const index = shard?.index ?? 1;
-  if (stress === 0 || (stress === undefined && (isQuick || index > 1))) return [];
-  if (!picks || stress !== undefined) return [createStressSchedule(index)];
+  const shardIndex = shard?.index ?? 1;
+  const isOffByDefault = isQuick || shardIndex > 1;
+  if (stress === 0 || (stress === undefined && isOffByDefault)) return [];
+  if (!picks || stress !== undefined) return [createStressSchedule(shardIndex)];
   for (let seed = 1; seed <= maxPickedSeed; seed++)
     if (picks(createStressSchedule(seed))) return [createStressSchedule(seed)];
   return [];

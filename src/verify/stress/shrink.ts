@@ -5,45 +5,49 @@ import { encodeParts, keepSteps, listInputs, measurePlan } from './plan-parts.js
 
 export interface ShrinkOptions {
   /** How many candidates run at once. */
-  readonly width: number;
+  readonly concurrency: number;
   hasTime(): boolean;
-  /** Runs the plan. If it fails alike, returns it without the faults that did not fire. */
-  fails(plan: StressPlan): Promise<StressPlan | null>;
+  /** Runs the plan. If it fails in the same way, returns it without the faults that did not fire. */
+  reproduce(plan: StressPlan): Promise<StressPlan | null>;
 }
 
-export async function shrinkPlan(start: StressPlan, { width, hasTime, fails }: ShrinkOptions): Promise<StressPlan> {
-  const tried = new Set<string | null>([null]);
+export async function shrinkPlan(
+  start: StressPlan,
+  { concurrency, hasTime, reproduce }: ShrinkOptions,
+): Promise<StressPlan> {
+  // The start plan itself is encoded as null.
+  const triedKeys = new Set<string | null>([null]);
   let smallest = start;
-  let combined: StressPlan[] = [];
+  let intersections: StressPlan[] = [];
   while (hasTime()) {
     const batch: StressPlan[] = [];
-    for (const candidate of [...combined, ...listCandidates(smallest)]) {
+    for (const candidate of [...intersections, ...listCandidates(smallest)]) {
       const key = encodeParts(candidate, start);
       const isSmaller = measurePlan(candidate) < measurePlan(smallest) && listInputs(candidate).length > 0;
-      if (batch.length === width || !isSmaller || tried.has(key)) continue;
-      tried.add(key);
+      if (batch.length === concurrency || !isSmaller || triedKeys.has(key)) continue;
+      triedKeys.add(key);
       batch.push(candidate);
     }
     if (batch.length === 0) break;
-    const failing = (await Promise.all(batch.map(fails))).filter((plan) => plan !== null);
+    const failing = (await Promise.all(batch.map(reproduce))).filter((plan) => plan !== null);
     smallest = failing.toSorted((one, other) => measurePlan(one) - measurePlan(other))[0] ?? smallest;
-    combined = failing.length > 1 ? [failing.reduce(intersect)] : [];
+    intersections = failing.length > 1 ? [failing.reduce(intersect)] : [];
   }
   return smallest;
 }
 
 /** Lists the largest cuts first. */
 function listCandidates(plan: StressPlan): StressPlan[] {
-  const used = [...plan.steps.keys()].filter((at) => plan.steps[at]?.inputs.length || plan.steps[at]?.fault);
+  const usedSteps = [...plan.steps.keys()].filter((at) => plan.steps[at]?.inputs.length || plan.steps[at]?.fault);
   const mapSteps = (change: (step: StressStep, at: number) => Partial<StressStep>): StressPlan => ({
     ...plan,
     steps: plan.steps.map((step, at) => ({ ...step, ...change(step, at) })),
   });
-  const windows = [4, 2].flatMap((count) => {
-    const size = Math.ceil(used.length / count);
+  const windows = [4, 2].flatMap((windowCount) => {
+    const size = Math.ceil(usedSteps.length / windowCount);
     // A fault may hit the work of the next step, so the windows of a long plan overlap.
-    const length = used.length > count ? size + 1 : size;
-    return Array.from({ length: count }, (_, at) => used.slice(at * size, at * size + length));
+    const length = usedSteps.length > windowCount ? size + 1 : size;
+    return Array.from({ length: windowCount }, (_, at) => usedSteps.slice(at * size, at * size + length));
   });
   const withoutFaults = mapSteps(() => ({ fault: null }));
   return [
@@ -53,8 +57,8 @@ function listCandidates(plan: StressPlan): StressPlan[] {
     withoutFaults,
     { ...plan, instances: 1 },
     { ...plan, maxFetchBytes: null },
-    ...used.map((index) => keepSteps(plan, (at) => at !== index)),
-    ...used.map((index) => mapSteps((_, at) => (at === index ? { fault: null } : {}))),
+    ...usedSteps.map((index) => keepSteps(plan, (at) => at !== index)),
+    ...usedSteps.map((index) => mapSteps((_, at) => (at === index ? { fault: null } : {}))),
     ...listInputs(plan).map((dropped) =>
       mapSteps(({ inputs }) => ({ inputs: inputs.filter((input) => input !== dropped) })),
     ),

@@ -18,7 +18,7 @@ import { createStressSchedule, nextSeed, type StressSchedule } from './selection
 export interface OtherSchedules {
   readonly finished: Promise<void>;
   /** Aborted when one of them shows a difference. */
-  readonly differed: AbortSignal;
+  readonly bugFound: AbortSignal;
   results(): readonly ScheduleResult[];
 }
 
@@ -28,14 +28,14 @@ export interface StressListener {
 }
 
 /** An attempt needs room for two instances and several control runs. */
-const attemptLimits = { permits: 4, width: 4 };
+const attemptLimits = { permits: 4, concurrency: 4 };
 
 /** Runs the stress schedules of a verification. */
 export class StressRunner {
   readonly #inputs: InputSource;
   readonly #attempts: AttemptRunner;
   /** How many attempts may run at once. */
-  readonly #width: number;
+  readonly #concurrency: number;
   #choices: Promise<StressChoices> | null = null;
   #confirmations: Promise<unknown> = Promise.resolve();
   #hasFailed = false;
@@ -51,15 +51,17 @@ export class StressRunner {
   ) {
     this.#inputs = new InputSource(planning.baseline);
     this.#attempts = new AttemptRunner(executor, this.#inputs, new StressControls(executor, this.#inputs));
-    const room = Math.floor(executor.queue.limits.live / attemptLimits.permits);
-    this.#width = planning.baseline.runs[0].readsSnapshots ? 1 : Math.max(1, Math.min(attemptLimits.width, room));
+    const attemptsThatFit = Math.floor(executor.queue.limits.live / attemptLimits.permits);
+    this.#concurrency = planning.baseline.runs[0].readsSnapshots
+      ? 1
+      : Math.max(1, Math.min(attemptLimits.concurrency, attemptsThatFit));
   }
 
   /** Runs the schedules, and then new seeds until the requested time is over or one of them fails. */
   async run(schedules: readonly StressSchedule[]): Promise<void> {
     const { baseline, queue } = this.executor;
     const { clock } = baseline.resources;
-    const [last] = schedules.slice(-1);
+    const last = schedules.at(-1);
     if (!last) return;
     // A stall would hold back the snapshots of the other schedules, and a fixed port allows only one run.
     if (baseline.runs[0].readsSnapshots || queue.limits.live < attemptLimits.permits) await this.others.finished;
@@ -77,7 +79,7 @@ export class StressRunner {
         await this.#runAndReport(schedule);
       }
     };
-    const extraWorkers = Array.from({ length: this.#width - 1 }, () => this.others.finished.then(runMore));
+    const extraWorkers = Array.from({ length: this.#concurrency - 1 }, () => this.others.finished.then(runMore));
     await Promise.all([runSelected().then(runMore), ...extraWorkers]);
   }
 
@@ -93,10 +95,10 @@ export class StressRunner {
     const startedAt = clock.now();
     this.#choices ??= this.#findChoices();
     const choices = await this.#choices;
-    const whole = planStress(schedule.feed.seed, choices);
+    const fullPlan = planStress(schedule.feed.seed, choices);
     const toResult = (attempt: CountedAttempt) =>
-      toStressResult(schedule, attempt, { whole, hasCopies: choices.hasCopies });
-    const attempt = await this.#runSeed(schedule, whole, toResult);
+      toStressResult(schedule, attempt, { fullPlan, hasCopies: choices.canUseCopies });
+    const attempt = await this.#runSeed(schedule, fullPlan, toResult);
     this.listener.onResult({ ...toResult(attempt), milliseconds: clock.now() - startedAt });
   }
 
@@ -106,26 +108,32 @@ export class StressRunner {
 
   async #runSeed(
     schedule: StressSchedule,
-    whole: StressPlan,
+    fullPlan: StressPlan,
     toResult: (attempt: Attempt) => ScheduleResult,
   ): Promise<CountedAttempt> {
     const { baseline, service } = this.planning;
-    const confirmation = new StressConfirmation(this.#attempts, schedule, this.#width);
+    const confirmation = new StressConfirmation(this.#attempts, schedule, this.#concurrency);
     if (schedule.feed.parts !== null) {
       await this.others.finished;
-      return confirmation.replay(decodeParts(schedule.feed.parts, whole));
+      return confirmation.replay(decodeParts(schedule.feed.parts, fullPlan));
     }
     const findTriggers = () => findExposingTriggers(this.others.results(), service);
     const run = (signal?: AbortSignal) =>
-      this.#attempts.run(schedule, withoutTriggers(fitToSpeed(whole, baseline), findTriggers()), signal && { signal });
+      this.#attempts.run(
+        schedule,
+        withoutTriggers(fitToSpeed(fullPlan, baseline), findTriggers()),
+        signal && { signal },
+      );
     // Most services pass, so the run starts at once. It is repeated if the other schedules rule out some of its faults.
     const triggers = findTriggers();
-    const early = this.others.differed.aborted ? null : await run(this.others.differed);
-    if (early?.verdict.kind === 'same') return early;
-    const wasStopped = !early || (early.verdict.kind === 'undecided' && early.verdict.problem === 'stress-out-of-time');
-    if (!wasStopped && !findingOf(early)) return early;
+    const earlyAttempt = this.others.bugFound.aborted ? null : await run(this.others.bugFound);
+    if (earlyAttempt?.verdict.kind === 'same') return earlyAttempt;
+    const wasStopped =
+      !earlyAttempt ||
+      (earlyAttempt.verdict.kind === 'undecided' && earlyAttempt.verdict.problem === 'stress-out-of-time');
+    if (!wasStopped && !findingOf(earlyAttempt)) return earlyAttempt;
     await this.others.finished;
-    const attempt = wasStopped || findTriggers().size > triggers.size ? await run() : early;
+    const attempt = wasStopped || findTriggers().size > triggers.size ? await run() : earlyAttempt;
     if (!findingOf(attempt) || (isFailure(attempt) && this.#showsKnownBug(toResult(attempt)))) return attempt;
     return this.#confirmInTurn(confirmation, attempt);
   }
@@ -135,7 +143,7 @@ export class StressRunner {
    * order is usually correct, so it is shrunk only within the time that the user gave.
    */
   #confirmInTurn(confirmation: StressConfirmation, attempt: Attempt): Promise<CountedAttempt> {
-    const confirmed = this.#confirmations.then(async (): Promise<CountedAttempt> => {
+    const confirmationResult = this.#confirmations.then(async (): Promise<CountedAttempt> => {
       const isLate =
         attempt.verdict.kind === 'order-dependent' && this.executor.baseline.resources.clock.now() > this.endsAt;
       if (isLate) return attempt;
@@ -144,21 +152,21 @@ export class StressRunner {
       this.#hasFailed ||= isFailure(result);
       return result;
     });
-    this.#confirmations = confirmed.catch(() => {});
-    return confirmed;
+    this.#confirmations = confirmationResult.catch(() => {});
+    return confirmationResult;
   }
 
   /** Such a finding needs no second run, because it is itself one. */
   #showsKnownBug(result: ScheduleResult): boolean {
-    const found = this.others.results().flatMap((other) => (isBug(other) ? (toKnownBug([other]) ?? []) : []));
-    return [...this.planning.service.known, ...found].some((entry) => isCoveredBy(entry, result));
+    const foundBugs = this.others.results().flatMap((other) => (isBug(other) ? (toKnownBug([other]) ?? []) : []));
+    return [...this.planning.service.known, ...foundBugs].some((entry) => isCoveredBy(entry, result));
   }
 }
 
 function toStressResult(
   schedule: StressSchedule,
   { plan, verdict, firedFaults, hadSecondInstance, start, timeline, reproduced }: CountedAttempt,
-  { whole, hasCopies }: { whole: StressPlan; hasCopies: boolean },
+  { fullPlan, hasCopies }: { fullPlan: StressPlan; hasCopies: boolean },
 ): ScheduleResult {
   const summary: StressSummary = {
     inputs: listInputs(plan).length,
@@ -166,11 +174,11 @@ function toStressResult(
     instances: hadSecondInstance ? 2 : 1,
     hasTransactions: plan.steps.some(({ sending, inputs }) => sending === 'transaction' && inputs.length > 0),
     hasSmallFetches: plan.maxFetchBytes !== null,
-    replayId: formatStressId(schedule.feed.seed, encodeParts(plan, whole)),
+    replayId: formatStressId(schedule.feed.seed, encodeParts(plan, fullPlan)),
     ...(reproduced && { reproduced }),
   };
-  const ran = { ...schedule, feed: { ...schedule.feed, summary }, faults: firedFaults };
-  return { schedule: ran, outcome: toOutcome(verdict), questions: [], start, timeline, milliseconds: 0 };
+  const executedSchedule = { ...schedule, feed: { ...schedule.feed, summary }, faults: firedFaults };
+  return { schedule: executedSchedule, outcome: toOutcome(verdict), questions: [], start, timeline, milliseconds: 0 };
 }
 
 function toOutcome(verdict: Attempt['verdict']): Outcome {

@@ -89,8 +89,8 @@ export class Confirmations<Run extends ScheduleRun> {
     ]);
     if (isConfirmedAlone && isConfirmed) return null;
     const mustBeAlone = !isConfirmedAlone;
-    const early = this.#earlyRuns.get(schedule);
-    if (early && (early.isAlone || !mustBeAlone)) return early.run;
+    const earlyRun = this.#earlyRuns.get(schedule);
+    if (earlyRun && (earlyRun.isAlone || !mustBeAlone)) return earlyRun.run;
     this.cancel(schedule);
     return this.rerun(schedule, mustBeAlone ? 'alone' : 'first', new AbortController().signal);
   }

@@ -38,29 +38,31 @@ const knownNameByOutcome: Readonly<Record<OutcomeName, KnownBug['is'][number] | 
 
 /** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */
 export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null {
-  const is = knownOutcomes.filter((name) => results.some((result) => knownNameByOutcome[impactName(result)] === name));
+  const outcomes = knownOutcomes.filter((name) =>
+    results.some((result) => knownNameByOutcome[impactName(result)] === name),
+  );
   const after = triggers.filter((name) => results.some(({ schedule }) => scheduleTrigger(schedule) === name));
-  if (is.length === 0) return null;
+  if (outcomes.length === 0) return null;
   const places = [...new Set(results.flatMap(differingPlaces))].sort();
   // `in` also accepts a subset of its places. So an entry for work that is stuck in a queue would accept its loss too.
   const pending = places.filter((table) =>
     results.every((result) => scheduleFinding(result)?.pending?.includes(table)),
   );
-  return { is, in: places, ...(pending.length > 0 && { pending }), after };
+  return { is: outcomes, in: places, ...(pending.length > 0 && { pending }), after };
 }
 
 /**
  * Scores how closely a `known` entry matches the schedules: the fraction of the entry that they use, or 0 if it does
  * not cover all their symptoms.
  */
-export function matchScore(line: KnownBug, results: readonly ScheduleResult[]): number {
-  const needed = toKnownBug(results);
-  if (line.pending?.some((table) => !needed?.pending?.includes(table))) return 0;
+export function matchScore(entry: KnownBug, results: readonly ScheduleResult[]): number {
+  const narrowest = toKnownBug(results);
+  if (entry.pending?.some((table) => !narrowest?.pending?.includes(table))) return 0;
   const keys = ['is', 'in', 'after'] as const;
   const covers = (key: (typeof keys)[number]) =>
-    needed?.[key].every((item) => (line[key] as readonly string[]).includes(item));
+    narrowest?.[key].every((item) => (entry[key] as readonly string[]).includes(item));
   const size = (known: KnownBug) => keys.reduce((sum, key) => sum + new Set(known[key]).size, 0);
-  return needed && keys.every(covers) ? size(needed) / size(line) : 0;
+  return narrowest && keys.every(covers) ? size(narrowest) / size(entry) : 0;
 }
 
 /**
@@ -68,31 +70,33 @@ export function matchScore(line: KnownBug, results: readonly ScheduleResult[]): 
  * match.
  */
 export function matchKnownBugs(
-  lines: readonly KnownBug[],
+  entries: readonly KnownBug[],
   bugs: readonly (readonly ScheduleResult[])[],
 ): (KnownBug | null)[] {
   const accepted: (KnownBug | null)[] = bugs.map(() => null);
-  const pairs = lines.flatMap((line) => bugs.map((results, at) => ({ line, at, fit: matchScore(line, results) })));
-  for (const { line, at, fit } of pairs.sort((one, other) => other.fit - one.fit))
-    if (fit > 0 && accepted[at] === null && !accepted.includes(line)) accepted[at] = line;
+  const pairs = entries.flatMap((entry) =>
+    bugs.map((results, bugIndex) => ({ entry, bugIndex, score: matchScore(entry, results) })),
+  );
+  for (const { entry, bugIndex, score } of pairs.sort((one, other) => other.score - one.score))
+    if (score > 0 && accepted[bugIndex] === null && !accepted.includes(entry)) accepted[bugIndex] = entry;
   return accepted;
 }
 
 /** Whether the entry has the result's outcome and places, whatever its triggers. */
-export function isCoveredBy(line: KnownBug, result: ScheduleResult): boolean {
-  return matchScore({ ...line, after: triggers }, [result]) > 0;
+export function isCoveredBy(entry: KnownBug, result: ScheduleResult): boolean {
+  return matchScore({ ...entry, after: triggers }, [result]) > 0;
 }
 
 /**
  * Returns an entry that accepts the schedule on its own: under the alias of its diagnosis or, for a mix of random
  * faults, whatever its triggers.
  */
-export function matchAlone(lines: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
-  if (result.schedule.feed.way === 'stress') return lines.find((line) => isCoveredBy(line, result)) ?? null;
+export function matchAlone(entries: readonly KnownBug[], result: ScheduleResult): KnownBug | null {
+  if (result.schedule.feed.way === 'stress') return entries.find((entry) => isCoveredBy(entry, result)) ?? null;
   const diagnosis = scheduleFinding(result)?.diagnosis;
   if (diagnosis?.name !== 'half-done' || !diagnosis.alias) return null;
   const alias = knownNameByOutcome[diagnosis.alias];
-  const accepts = (line: KnownBug) =>
-    line.is.some((name) => name === alias) && matchScore({ ...line, is: [diagnosis.name] }, [result]) > 0;
-  return lines.find(accepts) ?? null;
+  const accepts = (entry: KnownBug) =>
+    entry.is.some((name) => name === alias) && matchScore({ ...entry, is: [diagnosis.name] }, [result]) > 0;
+  return entries.find(accepts) ?? null;
 }

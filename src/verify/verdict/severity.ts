@@ -5,6 +5,10 @@ import type { PolicyWarning } from '../model/policy.js';
 import type { Finding, Outcome, PoisonHandling, ScheduleResult } from '../model/result.js';
 import { isUndecided } from '../model/stress.js';
 
+/**
+ * The outcome names are stored in result files, so they keep their original spellings: `doubled` means duplicated,
+ * `parked` and `kept` mean dead-lettered, `no-occasion` means not triggered, and `same` means equal to the baseline.
+ */
 export type OutcomeName =
   | Exclude<Outcome['kind'], 'finding' | 'poison' | 'policy'>
   | PolicyWarning['name']

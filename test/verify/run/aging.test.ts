@@ -81,7 +81,7 @@ describe('unfinished work waits on', () => {
       expected,
       differences: checker.compare(expected, found),
       roles: checker.roles,
-      journal: { timeline, statements: new Map([[text, { text, last: 0, longestPause: 0 }]]) },
+      journal: { timeline, statementTimes: new Map([[text, { text, lastRunAt: 0, longestPause: 0 }]]) },
       baselineValues: new Set(),
     });
     expect(Object.fromEntries(waiting.map(({ column, isLease }) => [column, isLease ? 'lease' : 'other']))).toEqual(
@@ -108,9 +108,9 @@ test('a table that holds only timers is recognized', () => {
 
 test('a sweep counts only if it ran after the aging and after the last fault', () => {
   const history = { now: 200_000, movedAt: 100_000, lastFaultAt: 0, hasRestarted: false };
-  const sweep = { last: 120_000, longestPause: 0 };
+  const sweep = { lastRunAt: 120_000, longestPause: 0 };
   expect({
-    beforeAging: isStillToCome({ ...sweep, last: 90_000 }, history),
+    beforeAging: isStillToCome({ ...sweep, lastRunAt: 90_000 }, history),
     afterAging: isStillToCome(sweep, history),
     rejectedByFault: isStillToCome(sweep, { ...history, lastFaultAt: 120_005 }),
     loopDied: isStillToCome({ ...sweep, longestPause: 2000 }, { ...history, lastFaultAt: 120_005 }),

@@ -25,7 +25,7 @@ const same: ScheduleRun = {
   end: 'same',
   evidence: { kind: 'tested' },
   hasFired: true,
-  faults: 0,
+  firedCount: 0,
   fixedByRestart: null,
   poisonHandling: null,
   questions: [],

@@ -72,7 +72,12 @@ async function verdictOf(model: Model, sent: readonly StressInput[], done: reado
   );
   const baseline = { checker: createChecker({}), resources: { service: shop('') } } as Baseline;
   const controls = {
-    run: async (order: readonly StressInput[]) => ({ state: model(order), changes: [], work: [], errors: [] }),
+    run: async (order: readonly StressInput[]) => ({
+      state: model(order),
+      sideEffects: [],
+      workPerInput: [],
+      errorsPerInput: [],
+    }),
   };
   return (await checkStressState(baseline, controls, { state: found, applied: sent, commits })).kind;
 }
@@ -110,7 +115,7 @@ test.each<[string, keyof typeof models, StressInput[], (sent: StressInput[]) => 
   [
     'records of one key out of order',
     'last writer wins',
-    jobs(5, { lane: 'key' }),
+    jobs(5, { orderingKey: 'key' }),
     (sent) => sent.toReversed(),
     'differs',
   ],

@@ -5,7 +5,7 @@ import { request } from '../shop.js';
 export function job(source: number, round: number, changed: Partial<StressInput> = {}): StressInput {
   const id = `${'abc'[source]}${round}`;
   const content = request(id) as StressInput['content'];
-  return { source, round, content, markers: [id], sharedIds: [], lane: null, ...changed };
+  return { source, round, content, markers: [id], sharedIds: [], orderingKey: null, ...changed };
 }
 
 export const nameOf = ({ source, round }: StressInput): string => `${'abc'[source]}${round}`;

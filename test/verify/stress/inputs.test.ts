@@ -21,7 +21,7 @@ const withUniqueKeys = (given: Table): Table => ({
 function sourceOf(input: Input[], inserted: Table[][], { shapes = [] as string[], seed = [] as Table[] } = {}) {
   const checkpoints = inserted.map((tables) => ({
     state: state(...tables.map(withUniqueKeys)),
-    changes: [{ rows: commit([], tables) }],
+    sideEffects: [{ rows: commit([], tables) }],
     statements: shapes.map((shape) => ({ shape })),
   }));
   return new InputSource({

@@ -16,7 +16,7 @@ const choices: StressChoices = {
     maxRounds: Number.POSITIVE_INFINITY,
     round: (round) => [0, 1].map((source) => job(source, round, { sharedIds: [`order-${round}`] })),
   },
-  hasCopies: true,
+  canUseCopies: true,
   sites: [site],
   deferredSites: [],
   statementFaults: [],
@@ -77,7 +77,7 @@ test('an input never precedes an earlier one with which it shares an id', () => 
 });
 
 test('only the given inputs are sent if their copies do no new work', () => {
-  expect(listInputs(planStress(1, { ...choices, hasCopies: false })).map(nameOf)).toEqual(['a0', 'b0']);
+  expect(listInputs(planStress(1, { ...choices, canUseCopies: false })).map(nameOf)).toEqual(['a0', 'b0']);
 });
 
 test('the faults that expose a found or known bug are left out', () => {
@@ -98,16 +98,18 @@ test('a failure shrinks to its cause, and its id replays exactly that', async ()
   const whole = planStress(1, choices);
   const step = whole.steps.find(({ fault }) => fault?.kind === 'kill')!;
   const needed = step.inputs.at(-1)!;
-  const fails = async (plan: StressPlan) =>
+  const reproduce = async (plan: StressPlan) =>
     listInputs(plan).includes(needed) && plan.steps.some(({ fault }) => fault === step.fault) ? plan : null;
-  const small = await shrinkPlan(whole, { width: 4, hasTime: () => true, fails });
+  const small = await shrinkPlan(whole, { concurrency: 4, hasTime: () => true, reproduce });
   expect([small.instances, ...describePlan(small)]).toEqual([1, `kill ${nameOf(needed)}`]);
   expect(decodeParts(encodeParts(small, whole), planStress(1, choices))).toEqual(small);
 });
 
 test('shrinking stops when its time is over', async () => {
   const whole = planStress(1, choices);
-  expect(await shrinkPlan(whole, { width: 4, hasTime: () => false, fails: async (plan) => plan })).toBe(whole);
+  expect(await shrinkPlan(whole, { concurrency: 4, hasTime: () => false, reproduce: async (plan) => plan })).toBe(
+    whole,
+  );
 });
 
 test.each<[Partial<PipelineOptions>, string[]]>([

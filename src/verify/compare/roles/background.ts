@@ -15,8 +15,8 @@ function changedColumns({ before, after }: RowChange): number[] {
  */
 export class BackgroundWrites {
   /** The row changes from commits that resemble no background commit. */
-  private readonly work: readonly RowChange[];
-  private readonly idle: readonly RowChange[];
+  private readonly inputChanges: readonly RowChange[];
+  private readonly idleChanges: readonly RowChange[];
 
   constructor(private readonly observed: BaselineAnalysis) {
     const { commits, idleCommits } = observed.observations;
@@ -24,38 +24,42 @@ export class BackgroundWrites {
       JSON.stringify([...new Set(commit.map((row) => `${row.table} ${row.kind} ${changedColumns(row)}`))].sort());
     const idleSignatures = new Set(idleCommits.map(commitSignature));
     const idleDeltas = new Set(idleCommits.flat().flatMap(columnDeltas));
-    const addsInput = (row: RowChange) =>
+    const addsInputAmount = (row: RowChange) =>
       columnDeltas(row).some((step) => !idleDeltas.has(step) && observed.knownValues.isInput(step));
-    this.work = commits
-      .filter((commit) => !idleSignatures.has(commitSignature(commit)) || commit.some(addsInput))
+    this.inputChanges = commits
+      .filter((commit) => !idleSignatures.has(commitSignature(commit)) || commit.some(addsInputAmount))
       .flat();
-    this.idle = idleCommits.flat();
+    this.idleChanges = idleCommits.flat();
   }
 
   /** Whether the table receives only background writes. */
   hasTable({ name }: Table): boolean {
     const { observations, entries } = this.observed;
-    if (!observations.background.includes(name) || this.work.some(({ table }) => table === name)) return false;
+    if (!observations.background.includes(name) || this.inputChanges.some(({ table }) => table === name)) return false;
     return !entries.flat().some((entry) => entry.table?.name === name && this.holdsInput(entry));
   }
 
   hasColumn({ name, columns }: Table, column: string): boolean {
     const at = columns.findIndex((candidate) => candidate.name === column);
-    const changes = (row: RowChange) => row.table === name && changedColumns(row).includes(at);
-    return this.observed.observations.background.includes(name) && this.idle.some(changes) && !this.work.some(changes);
+    const changesColumn = (row: RowChange) => row.table === name && changedColumns(row).includes(at);
+    return (
+      this.observed.observations.background.includes(name) &&
+      this.idleChanges.some(changesColumn) &&
+      !this.inputChanges.some(changesColumn)
+    );
   }
 
   /** Whether the row resembles those inserted in the background, in a table that the input also writes. */
   hasRow(entry: Entry): boolean {
     const { name } = entry.place;
     if (!this.observed.observations.background.includes(name) || this.holdsInput(entry)) return false;
+    // Values with digits, such as counters and times, differ from one background row to the next.
+    const hasDigit = (text: string | null | undefined) => /\d/.test(text ?? '');
     const isSimilarChange = ({ table, kind, after }: RowChange) =>
       table === name &&
       kind === 'insert' &&
-      entry.item.every(
-        ([, text], at) => text === after?.[at] || (/\d/.test(text ?? '') && /\d/.test(after?.[at] ?? '')),
-      );
-    return this.idle.some(isSimilarChange) && !this.work.some(isSimilarChange);
+      entry.item.every(([, text], at) => text === after?.[at] || (hasDigit(text) && hasDigit(after?.[at])));
+    return this.idleChanges.some(isSimilarChange) && !this.inputChanges.some(isSimilarChange);
   }
 
   /**

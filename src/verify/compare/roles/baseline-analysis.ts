@@ -58,7 +58,7 @@ export class BaselineAnalysis {
   readonly tables: readonly Table[];
   readonly newRows = new Map<string, NewRow[]>();
   /** The tables, topics and stubs that the input changes. */
-  readonly written = new Set<string>();
+  readonly writtenPlaces = new Set<string>();
   /** For each field, the amounts by which inputs have changed it in existing rows. NaN if the value is not a number. */
   readonly deltas = new Map<string, number[]>();
   private readonly values = new Map<string, Leaf[]>();
@@ -73,12 +73,15 @@ export class BaselineAnalysis {
     this.entries = observations.runs.map((run) => distinctEntries(run, seed));
     this.tables = first.at(-1)?.tables ?? [];
     for (const entry of this.entries.flat()) {
-      if (entry.table === null) this.written.add(placeKey(entry.place));
+      if (entry.table === null) this.writtenPlaces.add(placeKey(entry.place));
       for (const leaf of entry.leaves) addTo(this.values, fieldKey(entry, leaf), leaf);
     }
-    for (const run of observations.runs)
-      for (const [index, state] of run.entries())
-        for (const table of index > 0 ? state.tables : []) this.learnDeltas(run[index - 1], table, index - 1);
+    for (const run of observations.runs) {
+      for (const [input, stateAfter] of run.slice(1).entries()) {
+        const stateBefore = run[input];
+        for (const table of stateAfter.tables) this.learnDeltas(stateBefore, table, input);
+      }
+    }
     this.indexCommits();
     for (const table of this.tables) this.addUnseenRows(table, first[0]);
   }
@@ -95,9 +98,13 @@ export class BaselineAnalysis {
 
   /** Whether the field has numbers that differ from row to row, and are too large to be the same in every run by chance. */
   isComputed(entry: Entry, leaf: Leaf): boolean {
-    const counts = groupBy(this.fieldValues(entry, leaf), ({ text }) => Number(text));
-    const isSteady = [...counts.values()].every(({ length }) => length % this.entries.length === 0);
-    return isSteady && counts.size > 1 && [...counts.keys()].some((number) => Math.abs(number) >= LARGE_NUMBER);
+    const leavesByNumber = groupBy(this.fieldValues(entry, leaf), ({ text }) => Number(text));
+    const isSameInEveryRun = [...leavesByNumber.values()].every(({ length }) => length % this.entries.length === 0);
+    return (
+      isSameInEveryRun &&
+      leavesByNumber.size > 1 &&
+      [...leavesByNumber.keys()].some((number) => Math.abs(number) >= LARGE_NUMBER)
+    );
   }
 
   /** Whether a row had this value before an update. For example, an order is `new` before it is `paid`. */
@@ -112,7 +119,7 @@ export class BaselineAnalysis {
 
   private learnDeltas(before: State | undefined, table: Table, input: number): void {
     const { added, removed } = diffRows(before?.tables.find(({ name }) => name === table.name)?.rows ?? [], table.rows);
-    if (added.length > 0 || removed.size > 0) this.written.add(`table ${table.name}`);
+    if (added.length > 0 || removed.size > 0) this.writtenPlaces.add(`table ${table.name}`);
     // Skip a repeated input: an inbox may count its deliveries.
     if (this.knownValues.messages[input]?.isRepeat) return;
     const oldRows = groupBy(
@@ -123,39 +130,44 @@ export class BaselineAnalysis {
       const old =
         oldRows.get(rowKey(table, row))?.[0] ?? (table.rows.length === 1 ? singleRow(oldRows, table) : undefined);
       if (old === undefined) continue;
-      const texts = new Map(rowEntry(table, old).leaves.map(({ path, text }) => [path, text]));
+      const oldTexts = new Map(rowEntry(table, old).leaves.map(({ path, text }) => [path, text]));
       const entry = rowEntry(table, row);
-      for (const leaf of entry.leaves.filter(({ path, text }) => texts.get(path) !== text))
-        addTo(this.deltas, fieldKey(entry, leaf), Number(leaf.text ?? Number.NaN) - Number(texts.get(leaf.path) ?? 0));
+      for (const leaf of entry.leaves) {
+        const oldText = oldTexts.get(leaf.path);
+        if (oldText === leaf.text) continue;
+        const delta = Number(leaf.text ?? Number.NaN) - Number(oldText ?? 0);
+        addTo(this.deltas, fieldKey(entry, leaf), delta);
+      }
     }
   }
 
   private indexCommits(): void {
-    const current = new Map<string, NewRow>();
+    const newRowsByContent = new Map<string, NewRow>();
     const { commits, producedBefore = [] } = this.observations;
-    const produced = new Map<Commit | undefined, number | undefined>(
+    const produceCounts = new Map<Commit | undefined, number | undefined>(
       commits.map((commit, at) => [commit, producedBefore[at]]),
     );
     for (const commit of commits) {
-      const names = [...new Set(commit.map(({ table }) => table))];
+      const tableNames = [...new Set(commit.map(({ table }) => table))];
       for (const { table: name, before, after } of commit) {
         const table = this.tables.find((candidate) => candidate.name === name);
         if (!table || !(before || after)) continue;
-        this.written.add(`table ${name}`);
+        this.writtenPlaces.add(`table ${name}`);
         const last = rowEntry(table, after ?? before ?? []);
-        let known = before ? current.get(JSON.stringify([name, before])) : undefined;
+        let newRow = before ? newRowsByContent.get(JSON.stringify([name, before])) : undefined;
         if (!before) {
-          const insertedWith = names.filter((otherName) => otherName !== name);
-          known = { first: last, last, commit, insertedWith, isMarked: false, isDeleted: false };
-          addTo(this.newRows, name, known);
+          const insertedWith = tableNames.filter((otherName) => otherName !== name);
+          newRow = { first: last, last, commit, insertedWith, isMarked: false, isDeleted: false };
+          addTo(this.newRows, name, newRow);
         } else {
           const old = rowEntry(table, before);
           for (const leaf of old.leaves) this.intermediateValues.add(`${fieldKey(old, leaf)} ${leaf.text}`);
         }
-        if (!known) continue;
-        Object.assign(known, { last, isMarked: known.commit !== commit, isDeleted: after === null });
-        known.isMarkedAfterProduce ||= names.length === 1 && produced.get(commit) !== produced.get(known.commit);
-        current.set(JSON.stringify([name, after]), known);
+        if (!newRow) continue;
+        Object.assign(newRow, { last, isMarked: newRow.commit !== commit, isDeleted: after === null });
+        const hasProducedSinceInsert = produceCounts.get(commit) !== produceCounts.get(newRow.commit);
+        newRow.isMarkedAfterProduce ||= tableNames.length === 1 && hasProducedSinceInsert;
+        newRowsByContent.set(JSON.stringify([name, after]), newRow);
       }
     }
   }
@@ -165,7 +177,8 @@ export class BaselineAnalysis {
     if (this.newRows.has(table.name)) return;
     const old = start?.tables.find(({ name }) => name === table.name)?.rows ?? [];
     const { added, removed } = diffRows(old, table.rows);
-    for (const row of removed.size > 0 ? [] : added) {
+    if (removed.size > 0) return;
+    for (const row of added) {
       const first = rowEntry(table, row);
       addTo(this.newRows, table.name, { first, last: first, insertedWith: [], isMarked: false, isDeleted: false });
     }
@@ -189,8 +202,9 @@ function singleRow(oldRows: ReadonlyMap<string, Row[]>, { columns }: Table): Row
 export function distinctEntries(run: readonly State[], seed: Seed): Entry[] {
   const entries = new Map<unknown, Entry>();
   for (const state of run) {
-    const own = state === run.at(-1) ? state : { ...state, records: [], calls: [] };
-    for (const entry of seed.entries(own, [], () => true))
+    // Records and calls accumulate, so the last checkpoint has them all.
+    const checkpoint = state === run.at(-1) ? state : { ...state, records: [], calls: [] };
+    for (const entry of seed.entries(checkpoint, () => true))
       entries.set(entry.call ?? JSON.stringify([entry.place, entry.item]), entry);
   }
   return [...entries.values()];

@@ -1,13 +1,16 @@
 import type { Entry } from '../entries.js';
 import { isIdempotencyKey, isTokenRequest } from './libraries.js';
 import { isKeyName, isLoginPath } from './names.js';
-import type { DuplicatesRole } from './role.js';
+import type { DuplicatesRole, InferredRole } from './role.js';
 import type { RoleEvidence } from './role-evidence.js';
+
+/** A path segment with a digit, other than a version such as `v1` or `oauth2`. */
+const ID_SEGMENT = /\/(?!v\d+\b|oauth2\b)[^/]*\d[^/]*/g;
 
 /** Replaces path segments that contain a digit, and so may be ids, with a wildcard: `/orders/*`. */
 export function pathPattern(pathWithQuery: string): string {
   const [path = ''] = pathWithQuery.split('?');
-  return path.replace(/\/(?!v\d+\b|oauth2\b)[^/]*\d[^/]*/g, '/*');
+  return path.replace(ID_SEGMENT, '/*');
 }
 
 /** Returns the stub, method and path pattern of a call, such as `bank POST /orders/*`. */
@@ -15,24 +18,24 @@ export function callSignature({ place, call }: Entry): string {
   return `${place.name} ${call?.method.toUpperCase()} ${pathPattern(call?.path ?? '')}`;
 }
 
-export function inferCallRole(
-  entry: Entry,
-  evidence: RoleEvidence,
-): readonly [DuplicatesRole['kind'], DuplicatesRole['source']] {
+export function inferCallRole(entry: Entry, evidence: RoleEvidence): InferredRole<DuplicatesRole> {
   const method = entry.call?.method.toUpperCase() ?? '';
   // RFC 9110 says which methods are safe, and which are idempotent.
-  if (['GET', 'HEAD', 'OPTIONS'].includes(method)) return ['read', 'library'];
-  if (['PUT', 'DELETE'].includes(method)) return ['replacing', 'library'];
-  const names = entry.leaves.flatMap(({ name, text }) => (text ? name : []));
-  if (names.some(isIdempotencyKey)) return ['keyed', 'library'];
-  if (isTokenRequest(entry)) return ['login', 'library'];
-  const kind = callSignature(entry);
-  const calls = evidence.messages.sent.filter((sent) => sent.call && callSignature(sent) === kind);
-  const isEmpty = [entry, ...calls].every((call) => hasNoBusinessData(call, evidence));
-  if (isEmpty && calls.length > 0 && (isOncePerProcess(entry, evidence) || fetchesToken(calls, evidence)))
-    return ['login', 'observation'];
-  if (isEmpty && isLoginPath(kind.slice(kind.indexOf('/')))) return ['login', 'name'];
-  return names.some(isKeyName) ? ['keyed', 'name'] : ['each', 'observation'];
+  if (['GET', 'HEAD', 'OPTIONS'].includes(method)) return { kind: 'read', source: 'library' };
+  if (['PUT', 'DELETE'].includes(method)) return { kind: 'replacing', source: 'library' };
+  const fieldNames = entry.leaves.flatMap(({ name, text }) => (text ? name : []));
+  if (fieldNames.some(isIdempotencyKey)) return { kind: 'keyed', source: 'library' };
+  if (isTokenRequest(entry)) return { kind: 'login', source: 'library' };
+  const signature = callSignature(entry);
+  const baselineCalls = evidence.messages.sent.filter((sent) => sent.call && callSignature(sent) === signature);
+  if ([entry, ...baselineCalls].every((call) => hasNoBusinessData(call, evidence))) {
+    const behavesLikeLogin =
+      baselineCalls.length > 0 && (isOncePerProcess(entry, evidence) || fetchesToken(baselineCalls, evidence));
+    if (behavesLikeLogin) return { kind: 'login', source: 'observation' };
+    const path = signature.slice(signature.indexOf('/'));
+    if (isLoginPath(path)) return { kind: 'login', source: 'name' };
+  }
+  return fieldNames.some(isKeyName) ? { kind: 'keyed', source: 'name' } : { kind: 'each', source: 'observation' };
 }
 
 /**
@@ -57,12 +60,12 @@ function hasNoBusinessData(call: Entry, evidence: RoleEvidence): boolean {
  * do.
  */
 function fetchesToken(calls: readonly Entry[], { observed, messages }: RoleEvidence): boolean {
-  const all = messages.sent.filter(({ call }) => call !== null);
+  const allCalls = messages.sent.filter(({ call }) => call !== null);
   const hasToken = (entry: Entry | undefined) =>
     Object.values(entry?.call?.headers ?? {}).some((value) =>
       value.split(/[\s=;]+/).some((word) => /\D/.test(word) && observed.knownValues.isStubResponse(word)),
     );
-  return calls.every((call) => !hasToken(call) && hasToken(all[all.indexOf(call) + 1]));
+  return calls.every((call) => !hasToken(call) && hasToken(allCalls[allCalls.indexOf(call) + 1]));
 }
 
 /**
@@ -71,13 +74,17 @@ function fetchesToken(calls: readonly Entry[], { observed, messages }: RoleEvide
  */
 function isOncePerProcess(entry: Entry, { observed }: RoleEvidence): boolean {
   const [run = []] = observed.observations.runs;
-  const kinds = run.map(({ calls }, at) =>
-    calls
-      .slice(run[at - 1]?.calls.length ?? 0)
-      .map((call) => callSignature({ ...entry, place: { kind: 'stub', name: call.stub }, call })),
-  );
-  const kind = callSignature(entry);
-  const [first = -1, ...later] = kinds.flatMap((group, at) => (group.includes(kind) ? at : []));
-  if (first < 0 || later.length > 0) return false;
-  return first === 0 || kinds.slice(first + 1).some((group) => group.some((other) => kinds[first]?.includes(other)));
+  // The signatures of the calls made since the previous checkpoint. Checkpoint 0 is before the first input.
+  const callsByCheckpoint = run.map(({ calls }, index) => {
+    const earlierCallCount = run[index - 1]?.calls.length ?? 0;
+    return calls
+      .slice(earlierCallCount)
+      .map((call) => callSignature({ ...entry, place: { kind: 'stub', name: call.stub }, call }));
+  });
+  const signature = callSignature(entry);
+  const firstCheckpoint = callsByCheckpoint.findIndex((signatures) => signatures.includes(signature));
+  const laterCalls = callsByCheckpoint.slice(firstCheckpoint + 1).flat();
+  if (firstCheckpoint < 0 || laterCalls.includes(signature)) return false;
+  if (firstCheckpoint === 0) return true;
+  return laterCalls.some((other) => callsByCheckpoint[firstCheckpoint]?.includes(other));
 }

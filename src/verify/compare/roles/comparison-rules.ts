@@ -24,11 +24,11 @@ export function ignoreEntriesFor(difference: Difference): string[] {
  * them.
  */
 export class ComparisonRules {
-  private readonly used = new Set<string>();
-  private readonly hasValues: boolean;
+  private readonly usedEntries = new Set<string>();
+  private readonly hasValueRules: boolean;
 
   constructor(private readonly entries: readonly string[]) {
-    this.hasValues = entries.some((entry) => entry.includes('='));
+    this.hasValueRules = entries.some((entry) => entry.includes('='));
   }
 
   hasPlace(place: Place): boolean {
@@ -50,30 +50,30 @@ export class ComparisonRules {
 
   /** Whether a value rule, such as `attempts.status=failed`, matches the row or record. */
   matchesValue({ place, leaves }: Entry): boolean {
-    if (!this.hasValues) return false;
+    if (!this.hasValueRules) return false;
     const values = leaves.flatMap((leaf) => (leaf.text ? [leaf, { ...leaf, text: anyValue }] : []));
     return this.match(
       values.map((leaf) => valueEntry(place, leaf)),
-      (entry, own) => entry === own,
+      (entry, name) => entry === name,
     );
   }
 
   /** Whether a `copies of` rule matches any of `names`. Each is a place, or a stub with a method and a path. */
   matchesDuplicates(...names: string[]): boolean {
-    return this.match(names.map(duplicatesEntry), (entry, own) => entry === own);
+    return this.match(names.map(duplicatesEntry), (entry, name) => entry === name);
   }
 
   hasEntry(name: string): boolean {
-    return this.match([name], (entry, own) => entry === own);
+    return this.match([name], (entry, name) => entry === name);
   }
 
   unusedEntries(): string[] {
-    return this.entries.filter((entry) => !this.used.has(entry));
+    return this.entries.filter((entry) => !this.usedEntries.has(entry));
   }
 
   private match(names: readonly string[], matches: (entry: string, name: string) => boolean): boolean {
     const matching = this.entries.filter((entry) => names.some((name) => matches(withoutIndexes(entry), name)));
-    for (const entry of matching) this.used.add(entry);
+    for (const entry of matching) this.usedEntries.add(entry);
     return matching.length > 0;
   }
 }

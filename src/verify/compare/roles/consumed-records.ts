@@ -19,19 +19,19 @@ export class ConsumedRecords {
     const { commits, fetchedBefore, runs } = observed.observations;
     if (!fetchedBefore) return;
     const byKey = new Map(sent.map((entry) => [entryKey(entry), entry]));
-    const records = (runs[0]?.at(-1)?.records ?? []).map(
-      (record) => [record, byKey.get(entryKey(recordEntry(record)))] as const,
-    );
+    const records = runs[0]?.at(-1)?.records ?? [];
+    const recordEntries = records.map((record) => ({ record, entry: byKey.get(entryKey(recordEntry(record))) }));
     const byCommit = new Map(
       commits.map((commit, at) => {
         const isFetched = ({ topic, partition, offset }: LogRecord) =>
           offset <= (fetchedBefore[at]?.get(`${topic} ${partition}`) ?? -1);
-        return [commit, new Set(records.flatMap(([record, entry]) => (entry && isFetched(record) ? entry : [])))];
+        const fetched = recordEntries.filter(({ record }) => isFetched(record)).flatMap(({ entry }) => entry ?? []);
+        return [commit, new Set(fetched)];
       }),
     );
     for (const { first, last, commit } of [...observed.newRows.values()].flat()) {
-      const arrived = commit && byCommit.get(commit);
-      if (arrived) this.byRow.set(first, arrived).set(last, arrived);
+      const fetchedRecords = commit && byCommit.get(commit);
+      if (fetchedRecords) this.byRow.set(first, fetchedRecords).set(last, fetchedRecords);
     }
   }
 

@@ -1,4 +1,4 @@
-import { type Entry, type Leaf, placeKey } from '../entries.js';
+import { type Entry, isWholeColumn, type Leaf, placeKey } from '../entries.js';
 import { isTrivialValue } from '../known-values.js';
 import { payloadLeaves } from './messages.js';
 import { isFailureText } from './names.js';
@@ -8,38 +8,53 @@ import type { RoleEvidence } from './role-evidence.js';
 /** The minimum attempt count that suggests that the service gave up. */
 const MANY_ATTEMPTS = 3;
 
+/** The roles that apply to one entry. The last two are inferred only on demand. */
 interface EntryRoles {
-  readonly place: PlaceRole['kind'];
-  entry(): IgnoredKind | undefined;
-  field(leaf: Leaf): FieldRole['kind'];
+  readonly placeKind: PlaceRole['kind'];
+  entryKind(): IgnoredKind | undefined;
+  fieldKind(leaf: Leaf): FieldRole['kind'];
 }
 
+/** Whether the entry holds a message that the service gave up on. `isWaiting` means that it is not marked as done. */
 export function holdsDeadLetter(entry: Entry, isWaiting: boolean, evidence: RoleEvidence, roles: EntryRoles): boolean {
-  const { observed } = evidence;
-  const kind = roles.place;
-  if (kind === 'dead-letters') return true;
-  const content = entry.table
-    ? entry.leaves.filter(({ field, column }) => field !== column?.name)
-    : payloadLeaves(entry);
-  const isWhole = evidence.messages.containsWholeMessage(content, true);
-  if (!observed.written.has(placeKey(entry.place))) return isWhole && !entry.call && roles.entry() !== 'retries';
-  if (!entry.table || !(isWhole || kind === 'outbox' || kind === 'queue' || (kind === 'inbox' && content.length > 0)))
-    return false;
-  const columns = entry.leaves.filter(({ field, column }) => field === column?.name);
-  const isNew = (leaf: Leaf) => !observed.fieldValues(entry, leaf).some(({ text }) => text === leaf.text);
-  const isStatus = (leaf: Leaf) => observed.fieldValues(entry, leaf).some(({ text }) => text !== null && text !== '');
-  const saysFailed = (leaf: Leaf) => isStatus(leaf) && isFailureText(leaf.text === 't' ? leaf.name : (leaf.text ?? ''));
+  const { observed, messages } = evidence;
+  const { placeKind } = roles;
+  if (placeKind === 'dead-letters') return true;
+
+  const payload = entry.table ? entry.leaves.filter((leaf) => !isWholeColumn(leaf)) : payloadLeaves(entry);
+  const holdsWholeMessage = messages.containsWholeMessage(payload, { includeSent: true });
+  const isWrittenInBaseline = observed.writtenPlaces.has(placeKey(entry.place));
+  if (!isWrittenInBaseline) return holdsWholeMessage && !entry.call && roles.entryKind() !== 'retries';
+
+  // In a table that the baseline writes too, a dead letter is a message row with a new value that reports the failure.
+  const isInboxWithPayload = placeKind === 'inbox' && payload.length > 0;
+  const isMessageRow = holdsWholeMessage || placeKind === 'outbox' || placeKind === 'queue' || isInboxWithPayload;
+  if (!entry.table || !isMessageRow) return false;
+
+  return entry.leaves.filter(isWholeColumn).some((leaf) => {
+    const baselineValues = observed.fieldValues(entry, leaf);
+    if (baselineValues.some(({ text }) => text === leaf.text)) return false;
+    if (isFailureStatus(leaf, baselineValues)) return true;
+    return isWaiting && isExhaustedAttemptCount(entry, leaf, evidence, roles);
+  });
+}
+
+/** Whether a column that the baseline fills now reports a failure, as `status = 'failed'` or `is_dead = true` does. */
+function isFailureStatus(leaf: Leaf, baselineValues: readonly Leaf[]): boolean {
+  const isFilledInBaseline = baselineValues.some(({ text }) => text !== null && text !== '');
+  const isTrueFlag = leaf.text === 't';
+  return isFilledInBaseline && isFailureText(isTrueFlag ? leaf.name : (leaf.text ?? ''));
+}
+
+/** A relay that selects `WHERE attempts < 5` abandons the row without changing its status. */
+function isExhaustedAttemptCount(entry: Entry, leaf: Leaf, { observed }: RoleEvidence, roles: EntryRoles): boolean {
+  const isHighCount =
+    leaf.type === 'number' && roles.fieldKind(leaf) === 'bookkeeping' && Number(leaf.text) >= MANY_ATTEMPTS;
+  if (!isHighCount) return false;
+
   // A setting such as `max_attempts` is there from the start, also in the baseline rows that were deleted.
-  const isInitial = (leaf: Leaf) =>
-    observed.newRows
-      .get(entry.place.name)
-      ?.some(({ first }) => first.leaves.some(({ path, text }) => path === leaf.path && text === leaf.text));
-  // A relay that selects `WHERE attempts < 5` abandons the row without changing its status.
-  const isExhausted = (leaf: Leaf) =>
-    leaf.type === 'number' &&
-    roles.field(leaf) === 'bookkeeping' &&
-    Number(leaf.text) >= MANY_ATTEMPTS &&
-    !isInitial(leaf) &&
-    observed.fieldValues(entry, leaf).every(({ text }) => isTrivialValue(text));
-  return columns.some((leaf) => isNew(leaf) && (saysFailed(leaf) || (isWaiting && isExhausted(leaf))));
+  const isSameValue = ({ path, text }: Leaf) => path === leaf.path && text === leaf.text;
+  const baselineRows = observed.newRows.get(entry.place.name) ?? [];
+  const isInitialValue = baselineRows.some(({ first }) => first.leaves.some(isSameValue));
+  return !isInitialValue && observed.fieldValues(entry, leaf).every(({ text }) => isTrivialValue(text));
 }

@@ -1,6 +1,7 @@
 // Inspects the structured documents, such as JSON, in a row's columns.
 
 import type { Entry, Leaf } from '../entries.js';
+import { isWholeColumn } from '../entries.js';
 import { groupBy } from '../groups.js';
 import { isTrivialValue } from '../known-values.js';
 import type { NewRow } from './baseline-analysis.js';
@@ -8,21 +9,22 @@ import { type MessageIndex, payloadLeaves } from './messages.js';
 
 export const groupByColumn = ({ leaves }: Entry): Leaf[][] => [...groupBy(leaves, ({ column }) => column).values()];
 
-export const isDocument = ([first]: readonly Leaf[]): boolean =>
-  first !== undefined && first.field !== first.column?.name;
+export const isDocument = ([first]: readonly Leaf[]): boolean => first !== undefined && !isWholeColumn(first);
 
 /** Whether each row has a document that contains the whole payload of a different sent message. */
-export function wrapSentMessages(rows: readonly NewRow[], messages: MessageIndex): boolean {
+export function allRowsWrapSentMessages(rows: readonly NewRow[], messages: MessageIndex): boolean {
   const matched = new Set<Entry>();
   for (const { last } of rows) {
-    const message = messages.findRelatedMessages(last).find((entry) => !matched.has(entry) && wraps(last, entry));
+    const message = messages
+      .findRelatedMessages(last)
+      .find((entry) => !matched.has(entry) && wrapsMessage(last, entry));
     if (!message) return false;
     matched.add(message);
   }
   return true;
 }
 
-function wraps(row: Entry, message: Entry): boolean {
+function wrapsMessage(row: Entry, message: Entry): boolean {
   const content = payloadLeaves(message).filter(({ text }) => !isTrivialValue(text));
   const hasContent = (document: readonly Leaf[]) =>
     content.every(({ text }) => document.some((leaf) => leaf.text === text));

@@ -1,6 +1,7 @@
 // Decides whether an event is about a row.
 
 import type { Entry, Leaf } from '../entries.js';
+import { isWholeColumn } from '../entries.js';
 import { isIdName } from './names.js';
 
 /**
@@ -8,7 +9,7 @@ import { isIdName } from './names.js';
  * column, as in a table with a surrogate key.
  */
 export function findRowReference(event: Entry, row: Entry): string | null {
-  const cells = row.leaves.filter(({ field, column, text }) => field === column?.name && text !== null);
+  const cells = row.leaves.filter((leaf) => isWholeColumn(leaf) && leaf.text !== null);
   // A number may equal an amount or a version by chance.
   const isIdField = ({ name }: Leaf, cell: Leaf) =>
     isIdName(name) || name === cell.name || row.place.name.includes(name);
@@ -18,12 +19,9 @@ export function findRowReference(event: Entry, row: Entry): string | null {
     const at = row.table?.columns.findIndex((column) => column.name === name) ?? -1;
     return (row.table?.rows ?? []).filter((cells) => cells[at] === text).length <= 1;
   };
-  const key = cells.filter(({ column }) => column?.isKey);
-  const id = key.every(isInEvent)
-    ? key
-    : cells
-        .filter((cell) => !key.includes(cell) && !cell.column?.references && isIdName(cell.name))
-        .filter((cell) => isInEvent(cell) && isUnique(cell))
-        .slice(0, 1);
-  return id.length > 0 ? id.map(({ name, text }) => `${name}=${text}`).join(', ') : null;
+  const primaryKey = cells.filter(({ column }) => column?.isKey);
+  const isOwnIdColumn = (cell: Leaf) => !primaryKey.includes(cell) && !cell.column?.references && isIdName(cell.name);
+  const isAlternateKey = (cell: Leaf) => isOwnIdColumn(cell) && isInEvent(cell) && isUnique(cell);
+  const idCells = primaryKey.every(isInEvent) ? primaryKey : cells.filter(isAlternateKey).slice(0, 1);
+  return idCells.length > 0 ? idCells.map(({ name, text }) => `${name}=${text}`).join(', ') : null;
 }

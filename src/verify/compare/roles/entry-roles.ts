@@ -12,26 +12,25 @@ export function inferEntryRole(entry: Entry, evidence: RoleEvidence): Role<Ignor
   const role = (kind: IgnoredKind, source: Role['source'], name = place.name) => ({ kind, source, entry: name });
   if (table && evidence.background.hasRow(entry)) return role('background', 'observation');
   const isNew = (leaf: Leaf) => leaf.text && !observed.fieldValues(entry, leaf).some(({ text }) => text === leaf.text);
-  const words = entry.leaves.filter(
+  const newValues = entry.leaves.filter(
     (leaf) => leaf.type !== 'number' && isNew(leaf) && !observed.knownValues.isFromInput(leaf),
   );
-  const failure = words.find(({ text }) => isFailureText(text ?? ''));
-  const duplicate = words.find(({ text }) => isDuplicateText(text ?? ''));
-  if (observed.written.has(placeKey(place))) {
-    if (!table || !isLogName(observed.unqualifiedName(place)))
-      return table && duplicate ? role('note', 'name', valueEntry(place, duplicate)) : null;
+  const failureText = newValues.find(({ text }) => isFailureText(text ?? ''));
+  const duplicateText = newValues.find(({ text }) => isDuplicateText(text ?? ''));
+  const hasLogName = isLogName(observed.unqualifiedName(place));
+
+  if (observed.writtenPlaces.has(placeKey(place))) {
+    if (!table) return null;
+    if (!hasLogName) return duplicateText ? role('note', 'name', valueEntry(place, duplicateText)) : null;
     // In an attempt log, a failed attempt has a different status, or fills a column that is empty in the baseline.
-    const filled = words.find((leaf) => observed.fieldValues(entry, leaf).every(({ text }) => !text));
-    const status = duplicate ?? failure ?? words.find(({ type }) => type === 'word');
-    if (filled) return role('note', 'name', valueEntry(place, { ...filled, text: anyValue }));
+    const newlyFilledColumn = newValues.find((leaf) => observed.fieldValues(entry, leaf).every(({ text }) => !text));
+    const status = duplicateText ?? failureText ?? newValues.find(({ type }) => type === 'word');
+    if (newlyFilledColumn) return role('note', 'name', valueEntry(place, { ...newlyFilledColumn, text: anyValue }));
     return status ? role('note', 'name', valueEntry(place, status)) : null;
   }
   if (isSpringRetry(entry)) return role('retries', 'library');
-  if (
-    !table &&
-    observed.observations.readTopics.includes(place.name) &&
-    evidence.messages.containsWholeMessage(entry.leaves)
-  )
-    return role('retries', 'observation');
-  return isLogName(observed.unqualifiedName(place)) || (table && (failure || duplicate)) ? role('note', 'name') : null;
+  const isConsumedTopic = !table && observed.observations.readTopics.includes(place.name);
+  if (isConsumedTopic && evidence.messages.containsWholeMessage(entry.leaves)) return role('retries', 'observation');
+  const isRowAboutAttempt = table !== null && (failureText !== undefined || duplicateText !== undefined);
+  return hasLogName || isRowAboutAttempt ? role('note', 'name') : null;
 }

@@ -18,7 +18,8 @@ export function valueWithoutFault(entry: Entry, leaf: Leaf, observed: BaselineAn
   const { text, column, field } = leaf;
   if (!text || !column || column.isKey || column.references || field !== column.name) return null;
   const isCount = /^int/.test(column.type) && Number(text) > 0 && Number(text) < MAX_COUNT;
-  if (!(isCount || isSentence(leaf) || isTime(leaf)) || observed.knownValues.isFromInput(leaf)) return null;
+  const hasMarkFormat = isCount || isSentence(leaf) || isTime(leaf);
+  if (!hasMarkFormat || observed.knownValues.isFromInput(leaf)) return null;
   const values = observed.fieldValues(entry, leaf);
   const isUnused = (value: Leaf) => (isCount ? value.text === '0' : !value.text);
   if (observed.deltas.has(fieldKey(entry, leaf)) || !values.every(isUnused)) return null;
@@ -29,5 +30,6 @@ export function valueWithoutFault(entry: Entry, leaf: Leaf, observed: BaselineAn
 
 const isTime = ({ column }: Leaf): boolean => column?.type.startsWith('timestamp') ?? false;
 
+/** Whether a text column holds several words, as an error message does. */
 export const isSentence = ({ column, text }: Leaf): boolean =>
   /^(text|varchar)/.test(column?.type ?? '') && /\p{L}:? \S/u.test(text ?? '');

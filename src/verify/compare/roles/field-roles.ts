@@ -2,52 +2,55 @@
 // applies.
 
 import type { Entry, Leaf } from '../entries.js';
-import { fieldKey } from '../entries.js';
+import { fieldKey, isInArray, isWholeColumn } from '../entries.js';
 import { isTrivialValue } from '../known-values.js';
 import { isServerPosition, isToolField } from './libraries.js';
 import type { MessageTable } from './message-tables.js';
 import { isInputLink } from './messages.js';
 import { isBareIdName, isBookkeepingName, isEventIdName, isIdName, isSendTimeName, isVersionName } from './names.js';
-import type { FieldRole } from './role.js';
+import type { FieldRole, InferredRole } from './role.js';
 import type { RoleEvidence } from './role-evidence.js';
 import { wordsIn } from './words.js';
 
-type InferredRole = readonly [FieldRole['kind'], FieldRole['source']];
+type InferredFieldRole = InferredRole<FieldRole>;
 
-const businessRole: InferredRole = ['work', 'observation'];
+const businessRole: InferredFieldRole = { kind: 'work', source: 'observation' };
 
-export function inferFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence): InferredRole {
-  const { observed, generated } = evidence;
+export function inferFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence): InferredFieldRole {
+  const { observed } = evidence;
   const values = observed.fieldValues(entry, leaf);
   const isFromInput = values.some((value) => observed.knownValues.isFromInput(value));
-  if (leaf.column && isServerPosition(leaf.column.type)) return ['tooling', 'schema'];
-  if (isToolField(leaf, entry)) return ['tooling', 'library'];
-  const found = entry.table ? inferColumnRole(entry, leaf, evidence) : inferMessageFieldRole(entry, leaf, evidence);
-  if (found) return found;
-  const steps = observed.deltas.get(fieldKey(entry, leaf)) ?? [];
+  if (leaf.column && isServerPosition(leaf.column.type)) return { kind: 'tooling', source: 'schema' };
+  if (isToolField(leaf, entry)) return { kind: 'tooling', source: 'library' };
+  const specificRole = entry.table
+    ? inferColumnRole(entry, leaf, evidence)
+    : inferMessageFieldRole(entry, leaf, evidence);
+  if (specificRole) return specificRole;
+  const deltas = observed.deltas.get(fieldKey(entry, leaf)) ?? [];
   // A row version increases with every update, even one that changes nothing else.
-  if (
+  const isRowVersion =
     isVersionName(leaf.name) &&
     !isFromInput &&
-    entry.table &&
-    steps.every((step) => step === 1) &&
+    entry.table !== null &&
+    deltas.every((delta) => delta === 1) &&
     hasOtherDataColumn(entry, leaf) &&
-    !isReferencedElsewhere(entry, values, evidence)
-  )
-    return ['bookkeeping', 'name'];
+    !isReferencedElsewhere(entry, values, evidence);
+  if (isRowVersion) return { kind: 'bookkeeping', source: 'name' };
   if (isFromInput || leaf.column?.isKey) return businessRole;
-  if (steps.length === 0 && !observed.isComputed(entry, leaf) && isBookkeepingName(leaf.name))
-    return ['bookkeeping', 'name'];
-  const [word, second] = wordsIn(entry, values[0] ?? leaf);
-  const isUnexplained =
-    word &&
-    !leaf.column?.references &&
-    !second &&
-    (generated.sequences.hasUnshiftedKeys || !generated.sequences.isKnown(word));
-  if (isUnexplained && /^\d+$/.test(word.leaf.text ?? '') && isIdName(leaf.name)) return ['number-id', 'name'];
-  return steps.length === 0 && values.every(({ text }) => text === null || text === '')
-    ? ['unset', 'observation']
-    : businessRole;
+
+  const isNeverUpdated = deltas.length === 0;
+  if (isNeverUpdated && !observed.isComputed(entry, leaf) && isBookkeepingName(leaf.name))
+    return { kind: 'bookkeeping', source: 'name' };
+  if (isIdName(leaf.name) && !leaf.column?.references && isIntegerOfUnknownOrigin(entry, values[0] ?? leaf, evidence))
+    return { kind: 'number-id', source: 'name' };
+  const isAlwaysEmpty = values.every(({ text }) => text === null || text === '');
+  return isNeverUpdated && isAlwaysEmpty ? { kind: 'unset', source: 'observation' } : businessRole;
+}
+
+function isIntegerOfUnknownOrigin(entry: Entry, leaf: Leaf, { generated: { sequences } }: RoleEvidence): boolean {
+  const [word, secondWord] = wordsIn(entry, leaf);
+  if (!word || secondWord || !/^\d+$/.test(leaf.text ?? '')) return false;
+  return sequences.hasUnshiftedKeys || !sequences.isKnown(word);
 }
 
 /**
@@ -65,12 +68,13 @@ function hasOtherDataColumn({ table }: Entry, { column }: Leaf): boolean {
   return table?.columns.some((other) => other !== column && !other.isKey && !/^(time|date)/.test(other.type)) ?? false;
 }
 
-function inferColumnRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence): InferredRole | null {
+function inferColumnRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence): InferredFieldRole | null {
   const { table } = entry;
   if (!table || !leaf.column) return null;
-  if (evidence.background.hasColumn(table, leaf.column.name)) return ['background', 'observation'];
+  if (evidence.background.hasColumn(table, leaf.column.name)) return { kind: 'background', source: 'observation' };
   const messageTable = evidence.messageTables.tables.get(table.name);
-  if (!messageTable || (messageTable.kind === 'unsent-outbox' && messageTable.source !== 'observation')) return null;
+  const isGuessedOutbox = messageTable?.kind === 'unsent-outbox' && messageTable.source !== 'observation';
+  if (!messageTable || isGuessedOutbox) return null;
   return inferMessageColumnRole(entry, leaf, messageTable, evidence);
 }
 
@@ -83,7 +87,7 @@ function inferMessageColumnRole(
   leaf: Leaf,
   table: MessageTable,
   evidence: RoleEvidence,
-): InferredRole | null {
+): InferredFieldRole | null {
   const { messages, generated, observed } = evidence;
   const versions = table.rows.map(({ first, last }) => ({
     row: last,
@@ -95,34 +99,32 @@ function inferMessageColumnRole(
   const hasOwnId = versions.some(
     ({ row, last }) => last && evidence.messageIdsIn(row, last).some((link) => evidence.isShared(link, row)),
   );
-  if (table.kind === 'outbox' && !leaf.column?.sequence && hasOwnId) return ['message-id', 'observation'];
+  if (table.kind === 'outbox' && !leaf.column?.sequence && hasOwnId)
+    return { kind: 'message-id', source: 'observation' };
   const isChanged = versions.some(({ first, last }) => first?.text !== last?.text);
-  const isContent = leaf.field !== leaf.column?.name && lastValues.length > 0 && !isChanged;
+  const isInPayload = !isWholeColumn(leaf) && lastValues.length > 0;
+  const isFromInput = lastValues.some((value) => observed.knownValues.isFromInput(value));
   const isPassedOn = links.some((link) => isInputLink(link) || evidence.isShared(link, entry));
-  if (
-    leaf.column?.isKey ||
-    isContent ||
-    (!isChanged && lastValues.some((leaf) => observed.knownValues.isFromInput(leaf))) ||
-    (isPassedOn && !isChanged)
-  )
-    return null;
+  const isMessageData = !isChanged && (isInPayload || isFromInput || isPassedOn);
+  if (leaf.column?.isKey || isMessageData) return null;
+
   // If the table also holds business data, only the columns that its relay changes are certainly bookkeeping.
   const source = table.source === 'observation' && (table.holdsOnlyMessages || isChanged) ? 'observation' : 'likeness';
   const parts = versions.flatMap(({ row, last }) => (last ? generated.splitValue(row, last) : []));
-  if (/^time/.test(leaf.column?.type ?? '') || parts.some(({ kind }) => kind === 'time'))
-    return [isChanged || parts.length > 0 ? 'stamp' : 'bookkeeping', source];
+  const isTime = /^time/.test(leaf.column?.type ?? '') || parts.some(({ kind }) => kind === 'time');
+  if (isTime) return { kind: isChanged || parts.length > 0 ? 'stamp' : 'bookkeeping', source };
   // A status shows whether the work is still pending, so it is always compared.
-  if (isChanged && lastValues.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? '')))
-    return businessRole;
-  if (parts.some(({ kind }) => kind !== 'text') || lastValues.every(({ text }) => isTrivialValue(text)))
-    return ['bookkeeping', source];
+  const isStatus = isChanged && lastValues.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? ''));
+  if (isStatus) return businessRole;
+  const isGenerated = parts.some(({ kind }) => kind !== 'text');
+  if (isGenerated || lastValues.every(({ text }) => isTrivialValue(text))) return { kind: 'bookkeeping', source };
   // A value that differs from row to row is computed from the input.
   if (new Set(lastValues.map(({ text }) => text)).size > 1 && !isChanged) return null;
   if (!table.holdsOnlyMessages) return null;
-  return ['bookkeeping', table.kind === 'inbox' && !isChanged ? 'likeness' : source];
+  return { kind: 'bookkeeping', source: table.kind === 'inbox' && !isChanged ? 'likeness' : source };
 }
 
-function inferMessageFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence): InferredRole | null {
+function inferMessageFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence): InferredFieldRole | null {
   const { messages, generated } = evidence;
   if (entry.place.kind !== 'topic') return null;
   // Ids differ from run to run and links are known only for the first run, so use a record of that run as the sample.
@@ -133,28 +135,30 @@ function inferMessageFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence)
   const sampleLeaf = sample?.leaves.find(({ field }) => field === leaf.field);
   if (!sample || !sampleLeaf) return null;
   const links = messages.leafLinks(sample, sampleLeaf);
-  const others = sample.leaves.filter((other) => other !== sampleLeaf && !other.path.includes('['));
+  const otherLeaves = sample.leaves.filter((other) => other !== sampleLeaf && !isInArray(other));
   const isStoredId = (candidate: Leaf) =>
     evidence.messageIdsIn(sample, candidate).some((link) => isInputLink(link) || evidence.isStored(link));
-  const isFresh =
+  const isUnstoredId =
     links.length > 0 &&
     links.every((link) => !isInputLink(link) && !evidence.isStored(link)) &&
     !generated.splitValue(sample, sampleLeaf).some(({ kind }) => kind === 'sequence');
-  if (isFresh) {
-    const isOutside = !leaf.field.startsWith('value');
+  if (isUnstoredId) {
+    const isInKeyOrHeader = !leaf.field.startsWith('value');
     const isNamedId = isEventIdName(leaf.name) || isBareIdName(leaf.name);
-    const hasNamedId = others.some(({ name }) => isEventIdName(name));
+    const hasNamedId = otherLeaves.some(({ name }) => isEventIdName(name));
     // A consumer deduplicates by the stored id. So a new id in the key or a header is harmless, unless its name marks
     // it as the event id.
-    if (isOutside && !isNamedId && others.some(isStoredId)) return ['transport', 'observation'];
-    if (isOutside && hasNamedId) return ['transport', 'name'];
-    return isBookkeepingName(leaf.name) ? ['transport', 'name'] : ['message-id', 'observation'];
+    if (isInKeyOrHeader && !isNamedId && otherLeaves.some(isStoredId))
+      return { kind: 'transport', source: 'observation' };
+    if (isInKeyOrHeader && hasNamedId) return { kind: 'transport', source: 'name' };
+    return isBookkeepingName(leaf.name)
+      ? { kind: 'transport', source: 'name' }
+      : { kind: 'message-id', source: 'observation' };
   }
-  if (evidence.messageIdsIn(sample, sampleLeaf).length > 0 && !leaf.path.includes('['))
-    return ['message-id', 'observation'];
-  if (links.some((link) => evidence.isRowKey(link))) return ['row-key', 'observation'];
+  if (evidence.messageIdsIn(sample, sampleLeaf).length > 0 && !isInArray(leaf))
+    return { kind: 'message-id', source: 'observation' };
+  if (links.some((link) => evidence.isRowKey(link))) return { kind: 'row-key', source: 'observation' };
   const isTime = generated.splitValue(sample, sampleLeaf).some(({ kind }) => kind === 'time');
-  return isTime && (isSendTimeName(leaf.name) || others.some(({ name, field }) => field !== 'key' && isIdName(name)))
-    ? ['stamp', 'name']
-    : null;
+  const hasIdField = otherLeaves.some(({ name, field }) => field !== 'key' && isIdName(name));
+  return isTime && (isSendTimeName(leaf.name) || hasIdField) ? { kind: 'stamp', source: 'name' } : null;
 }

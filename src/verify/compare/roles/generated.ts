@@ -12,6 +12,22 @@ import { allWords, type Word, wordsIn, wordText } from './words.js';
 
 type ParsedWord = Word & { readonly parts: readonly ValuePart[] };
 
+const MINUTE = 60_000;
+const HOUR = 60 * MINUTE;
+/** The digits of a compact date such as `20261003`, and of Unix time in milliseconds. */
+const COMPACT_DATE_LENGTH = 8;
+const EPOCH_MILLIS_LENGTH = 13;
+/** A shorter random value could repeat by chance. */
+const MIN_ID_LENGTH = 6;
+
+const SNOWFLAKE_ID = /^\d{15,}$/;
+const DECIMAL_NUMBER = /^-?[\d.]+(e[+-]?\d+)?$/i;
+/** A measurement such as `12ms`. */
+const NUMBER_WITH_UNIT = /^[\d.]+\p{L}{1,2}\.?$/u;
+/** The letters before the number in an id such as `order_1790000000000`. */
+const ID_PREFIX = /\p{L}{1,20}[_-]?$/u;
+
+/** Whether the word is spelled like an enum constant: `PAID`, `paid` or `PaymentFailed`. */
 const isEnumWord = (word: string): boolean =>
   /^\P{L}?([\p{Lu}_.-]+|(\p{Lu}?[\p{Ll}_.-]{2,})+|\p{Ll})\P{L}?$/u.test(word) && !/\d/.test(word);
 
@@ -60,10 +76,10 @@ export class GeneratedValues {
     const { knownValues } = this.observed;
     return word.tokens.map((token, at) => {
       const { text } = token;
-      if (token.kind === 'time') return this.timePart(word, text, token.instant, token.isDate);
+      if (token.kind === 'time') return this.timePart(word, token);
       if (token.kind === 'id') return knownValues.has(token.id) ? literalPart(text) : idPart('id', text, token.id);
       if (token.kind === 'text') return literalPart(text);
-      const isLong = text.length >= 8 && !knownValues.has(text);
+      const isLong = text.length >= COMPACT_DATE_LENGTH && !knownValues.has(text);
       return this.sequences.classifyToken(word, at) ?? (isLong ? this.longNumberPart(word, at) : literalPart(text));
     });
   }
@@ -74,24 +90,30 @@ export class GeneratedValues {
    */
   private longNumberPart(word: Word, at: number): ValuePart {
     const { text = '' } = word.tokens[at] ?? {};
-    const instant = compactInstant(text) ?? parseEpoch(text);
+    const instant = parseCompactDate(text) ?? parseEpoch(text);
     if (instant === null || this.fixedTimes.has(fieldKey(word.entry, word.leaf))) return literalPart(text);
     const distance = Math.abs(instant - this.startedAt);
     const isRecent = distance < 2 * DAY;
-    if (text.length === 8) return isRecent ? this.timePart(word, text, instant, true) : literalPart(text);
-    const prefix = /\p{L}{1,20}[_-]?$/u.exec(word.tokens[at - 1]?.text ?? '')?.[0] ?? '';
+    if (text.length === COMPACT_DATE_LENGTH)
+      return isRecent ? this.timePart(word, { text, instant, isDate: true }) : literalPart(text);
+    const prefix = ID_PREFIX.exec(word.tokens[at - 1]?.text ?? '')?.[0] ?? '';
     if (isRecent && (prefix !== '' || word.leaf.column?.isKey || isIdName(word.leaf.name))) {
       // Time-based ids may collide if they have second precision, or millisecond precision and no prefix.
-      const isUnique = text.length > 13 || (prefix !== '' && text.length === 13);
-      return { ...idPart('id', text, prefix + text), ...(!isUnique && { id: null }) };
+      const isUnique = text.length > EPOCH_MILLIS_LENGTH || (prefix !== '' && text.length === EPOCH_MILLIS_LENGTH);
+      const part = idPart('id', text, prefix + text);
+      return isUnique ? part : { ...part, id: null };
     }
     // A Snowflake id also parses as micro- or nanoseconds. Treat such a number as a time only if it is recent or a
     // whole number of days from now.
-    const isTime = isRecent || !/^\d{15,}$/.test(text) || (distance + 60_000) % DAY < 120_000;
-    return isTime ? this.timePart(word, text, instant, false) : literalPart(text);
+    const isWholeDaysAway = (distance + MINUTE) % DAY < 2 * MINUTE;
+    const isTime = isRecent || !SNOWFLAKE_ID.test(text) || isWholeDaysAway;
+    return isTime ? this.timePart(word, { text, instant, isDate: false }) : literalPart(text);
   }
 
-  private timePart({ entry, leaf }: Word, text: string, instant: number, isDate: boolean): ValuePart {
+  private timePart(
+    { entry, leaf }: Word,
+    { text, instant, isDate }: { text: string; instant: number; isDate: boolean },
+  ): ValuePart {
     const { knownValues } = this.observed;
     if (Number.isNaN(instant)) return knownValues.has(text) ? literalPart(text) : anyTimePart(text);
     // Go uses the zero time in place of null.
@@ -103,7 +125,7 @@ export class GeneratedValues {
 
   /** Whether the date has changed since the baseline runs, in UTC or in the local time zone. */
   private hasMidnightPassed(): boolean {
-    const from = new Date(this.startedAt - 3_600_000);
+    const from = new Date(this.startedAt - HOUR);
     const to = new Date(this.clock());
     return from.getUTCDate() !== to.getUTCDate() || from.getDate() !== to.getDate();
   }
@@ -114,61 +136,65 @@ export class GeneratedValues {
    */
   private learnFixedTimes(runs: readonly (readonly Word[])[]): void {
     const { knownValues, deltas } = this.observed;
-    const [first, ...others] = runs.map((words) => {
+    const [firstRun, ...otherRuns] = runs.map((words) => {
       const tokens = new Map<string, Token[]>();
       for (const word of words)
-        for (const token of word.tokens)
-          if (token.kind === 'time' ? !token.isDate : token.kind === 'digits' && parseEpoch(token.text) !== null)
-            addTo(tokens, fieldKey(word.entry, word.leaf), token);
+        for (const token of word.tokens) if (isTimestamp(token)) addTo(tokens, fieldKey(word.entry, word.leaf), token);
       return tokens;
     });
     const textsOf = (tokens: readonly Token[] = []) => tokens.map(({ text }) => text);
-    for (const [field, tokens] of first ?? []) {
+    for (const [field, tokens] of firstRun ?? []) {
       const isFarFromStart = (instant: number) => Math.abs(instant - this.startedAt) > DAY;
-      const isAddedTo = deltas.get(field)?.some((step) => knownValues.isInput(String(Math.abs(step))));
+      const isIncrementedByInput = deltas.get(field)?.some((step) => knownValues.isInput(String(Math.abs(step))));
       // The runs send their input at different seconds, but the minute may be the same, and one timestamp may match by
       // chance.
-      const isSteady = (instant: number) =>
-        isFarFromStart(instant) || (new Set(textsOf(tokens)).size > 1 && instant % 60_000 !== 0);
+      const cannotMatchByChance = (instant: number) =>
+        isFarFromStart(instant) || (new Set(textsOf(tokens)).size > 1 && instant % MINUTE !== 0);
       const isFixed = (token: Token) =>
         token.kind === 'time'
           ? knownValues.isMinuteAligned(token.instant) && isFarFromStart(token.instant)
-          : isAddedTo || isSteady(compactInstant(token.text) ?? parseEpoch(token.text) ?? 0);
-      if (tokens.every(isFixed) && others.every((other) => isSameMultiset(textsOf(other.get(field)), textsOf(tokens))))
+          : isIncrementedByInput || cannotMatchByChance(parseCompactDate(token.text) ?? parseEpoch(token.text) ?? 0);
+      if (
+        tokens.every(isFixed) &&
+        otherRuns.every((other) => isSameMultiset(textsOf(other.get(field)), textsOf(tokens)))
+      )
         this.fixedTimes.add(field);
     }
   }
 
   private learnWords(runs: readonly (readonly Word[])[]): void {
-    const timed = runs.map((words, run) => {
+    const timedRuns = runs.map((words, run) => {
       const period = this.observed.observations.runs[run]?.at(-1)?.period ?? { from: 0, to: 0 };
       return words.map((word) => ({ ...word, field: word.slot, period, parts: this.splitByFormat(word) }));
     });
-    const matched = matchTimes(timed.flat());
-    const bySlot = timed.map((words) =>
+    const labelTime = matchTimes(timedRuns.flat());
+    const bySlot = timedRuns.map((words) =>
       groupBy(
-        words.map((word): ParsedWord => ({ ...word, parts: word.parts.map(matched) })),
+        words.map((word): ParsedWord => ({ ...word, parts: word.parts.map(labelTime) })),
         ({ slot }) => slot,
       ),
     );
-    const keys = new Set(runs.flat().flatMap((word) => (word.leaf.column?.isKey ? wordText(word) : [])));
-    for (const [slot, first] of bySlot[0] ?? []) {
-      const all = bySlot.map((slots) => slots.get(slot) ?? []);
-      const differ = (of: (word: ParsedWord) => string) =>
-        all.some((samples) => !isSameMultiset(samples.map(of), first.map(of)));
-      if (all.some(({ length }) => length !== first.length) || !differ(wordText)) continue;
+    const rowKeys = new Set(runs.flat().flatMap((word) => (word.leaf.column?.isKey ? wordText(word) : [])));
+    for (const [slot, firstRunWords] of bySlot[0] ?? []) {
+      const wordsByRun = bySlot.map((slots) => slots.get(slot) ?? []);
+      const differsBetweenRuns = (toText: (word: ParsedWord) => string) =>
+        wordsByRun.some((samples) => !isSameMultiset(samples.map(toText), firstRunWords.map(toText)));
+      if (wordsByRun.some(({ length }) => length !== firstRunWords.length) || !differsBetweenRuns(wordText)) continue;
       // A value that is constant within a run and is not a row key identifies the process, so it changes on restart.
       const identifiesProcess =
-        all.every((words) => new Set(words.map(wordText)).size === 1) &&
-        this.spansInputs(first) &&
-        !all.flat().some((word) => keys.has(wordText(word)) || word.parts.some(({ kind }) => kind === 'sequence'));
-      if (differ(normalizeCell)) {
-        const kind = this.classifyVaryingWord(all);
+        wordsByRun.every((words) => new Set(words.map(wordText)).size === 1) &&
+        this.spansInputs(firstRunWords) &&
+        !wordsByRun
+          .flat()
+          .some((word) => rowKeys.has(wordText(word)) || word.parts.some(({ kind }) => kind === 'sequence'));
+      if (differsBetweenRuns(normalizeCell)) {
+        const kind = this.classifyVaryingWord(wordsByRun);
         if (kind !== null) this.kindBySlot.set(slot, identifiesProcess ? 'varies' : kind);
         continue;
       }
-      if (identifiesProcess && first.some((word) => cellIds(word).length > 0)) this.kindBySlot.set(slot, 'varies');
-      for (const { parts } of first)
+      if (identifiesProcess && firstRunWords.some((word) => cellIds(word).length > 0))
+        this.kindBySlot.set(slot, 'varies');
+      for (const { parts } of firstRunWords)
         if (parts.length === 1 && parts[0]?.kind === 'id') this.idLengths.add(`${slot} ${parts[0].text.length}`);
     }
   }
@@ -194,31 +220,33 @@ export class GeneratedValues {
     if (!word || texts.length === 0 || word.leaf.type === 'word') return null;
     const { name, column } = word.leaf;
     const isId = isIdName(name) || Boolean(column?.isKey || column?.references);
-    const isLong = texts.every((text) => text.length >= 6);
-    if (texts.every((text) => /^\d{15,}$/.test(text))) return 'id';
-    if (
-      words.some(({ parts }) => parts.some(({ kind }) => kind === 'time')) &&
-      words.every(({ parts }) => parts.length === 1)
-    )
-      return isId ? 'id' : 'varies';
-    if (texts.every((text) => /^-?[\d.]+(e[+-]?\d+)?$/i.test(text))) {
-      const isAddedTo = deltas
+    const isLong = texts.every((text) => text.length >= MIN_ID_LENGTH);
+    if (texts.every((text) => SNOWFLAKE_ID.test(text))) return 'id';
+    const hasTime = words.some(({ parts }) => parts.some(({ kind }) => kind === 'time'));
+    if (hasTime && words.every(({ parts }) => parts.length === 1)) return isId ? 'id' : 'varies';
+    if (texts.every((text) => DECIMAL_NUMBER.test(text))) {
+      const isIncrementedByInput = deltas
         .get(fieldKey(word.entry, word.leaf))
         ?.some((step) => step !== 0 && knownValues.isInput(String(Math.abs(step))));
-      const isCopied = runs.some((run) => run.every(({ leaf }) => knownValues.isFromInput(leaf)));
-      if (isAddedTo || isCopied) return null;
+      const isCopiedFromInput = runs.some((run) => run.every(({ leaf }) => knownValues.isFromInput(leaf)));
+      if (isIncrementedByInput || isCopiedFromInput) return null;
       if (isId && isLong) return 'id';
       return column?.isKey || column?.references ? null : 'varies';
     }
     if (texts.every(isEnumWord) && !(isId && isLong)) return null;
-    return isLong && !texts.some((text) => /^[\d.]+\p{L}{1,2}\.?$/u.test(text)) ? 'id' : 'varies';
+    return isLong && !texts.some((text) => NUMBER_WITH_UNIT.test(text)) ? 'id' : 'varies';
   }
 }
 
+function isTimestamp(token: Token): boolean {
+  if (token.kind === 'time') return !token.isDate;
+  return token.kind === 'digits' && parseEpoch(token.text) !== null;
+}
+
 /** Parses a compact date such as `20261003`, optionally followed by the time of day. */
-function compactInstant(digits: string): number | null {
+function parseCompactDate(digits: string): number | null {
   const match = /^(20\d\d)([01]\d)([0-3]\d)(?:([0-2]\d)([0-5]\d)([0-5]\d)\d*)?$/.exec(digits);
   if (match === null) return null;
-  const [year = 0, month = 1, day = 1, ...clock] = match.slice(1).map((number) => Number(number ?? 0));
-  return Date.UTC(year, month - 1, day, ...clock);
+  const [year = 0, month = 1, day = 1, ...timeOfDay] = match.slice(1).map((number) => Number(number ?? 0));
+  return Date.UTC(year, month - 1, day, ...timeOfDay);
 }

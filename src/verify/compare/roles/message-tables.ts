@@ -2,9 +2,10 @@
 
 import type { Table } from '../../model/state.js';
 import type { Entry, Leaf } from '../entries.js';
+import { isWholeColumn } from '../entries.js';
 import { isTrivialValue } from '../known-values.js';
 import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
-import { groupByColumn, isDocument, wrapSentMessages } from './documents.js';
+import { allRowsWrapSentMessages, groupByColumn, isDocument } from './documents.js';
 import type { GeneratedValues } from './generated.js';
 import { isInputLink, type MessageIndex, payloadLeaves } from './messages.js';
 import { isOutboxName } from './names.js';
@@ -43,26 +44,27 @@ export class MessageTables {
       const rows = observed.newRows.get(table.name) ?? [];
       return rows.length > 0 ? [{ table, rows }] : [];
     });
-    const stored = candidates.map(({ rows }) => rows.map(({ last }) => this.payloadsIn(last)));
+    const payloadsByTable = candidates.map(({ rows }) => rows.map(({ last }) => this.payloadsIn(last)));
     // An order may store the same list of items as its event. So the column with the largest part of the event is the
     // payload.
-    const largest = new Map<Entry, number>();
-    for (const { message, size } of stored.flat(2)) largest.set(message, Math.max(size, largest.get(message) ?? 0));
+    const largestSizes = new Map<Entry, number>();
+    for (const { message, size } of payloadsByTable.flat(2))
+      largestSizes.set(message, Math.max(size, largestSizes.get(message) ?? 0));
     for (const [index, { table, rows }] of candidates.entries()) {
-      const payloads = stored[index]?.map((matches) =>
-        matches.find(({ message, size }) => size === largest.get(message)),
+      const payloads = payloadsByTable[index]?.map((matches) =>
+        matches.find(({ message, size }) => size === largestSizes.get(message)),
       );
-      const found =
-        this.detectOutbox(table, rows, payloads ?? [], largest) ?? this.detectOtherKind(table, rows, largest);
+      const detected =
+        this.detectOutbox(table, rows, payloads ?? [], largestSizes) ?? this.detectOtherKind(table, rows, largestSizes);
       const targets = [...new Set(payloads?.flatMap((payload) => payload?.message.place.name ?? []))];
-      if (found) this.tables.set(table.name, { ...found, rows, targets });
+      if (detected) this.tables.set(table.name, { ...detected, rows, targets });
     }
   }
 
   /** Returns the topics and stubs whose messages no table stores. Empty if some outbox row has an unknown target. */
   findDirectTargets(): string[] {
-    const relayed = [...this.tables.values()].filter(({ kind }) => kind !== 'inbox');
-    const payloads = relayed.flatMap(({ rows }) => rows.map(({ last }) => this.payloadsIn(last)));
+    const sendingTables = [...this.tables.values()].filter(({ kind }) => kind !== 'inbox');
+    const payloads = sendingTables.flatMap(({ rows }) => rows.map(({ last }) => this.payloadsIn(last)));
     if (payloads.some(({ length }) => length === 0)) return [];
     const targets = new Set(payloads.flat().map(({ message }) => message.place.name));
     return [...new Set(this.messages.sent.map(({ place }) => place.name))].filter((name) => !targets.has(name));
@@ -71,7 +73,7 @@ export class MessageTables {
   /** Returns the outboxes with rows that were never published, not even from inside an envelope. */
   findUnpublished(): string[] {
     const isUnpublished = ({ kind, rows }: MessageTable) =>
-      kind === 'unsent-outbox' && !wrapSentMessages(rows, this.messages);
+      kind === 'unsent-outbox' && !allRowsWrapSentMessages(rows, this.messages);
     return [...this.tables].flatMap(([name, table]) => (isUnpublished(table) ? name : []));
   }
 
@@ -81,19 +83,20 @@ export class MessageTables {
    */
   private payloadsIn(row: Entry): Payload[] {
     const { messages } = this;
-    const inRow = messages.entryLinks(row);
+    const rowLinks = messages.entryLinks(row);
     return messages.findRelatedMessages(row).flatMap((message) => {
       const content = payloadLeaves(message);
       const texts = new Set(message.leaves.map(({ text }) => text));
-      const needed = [...messages.entryLinks(message, content)].filter(isInputLink);
-      if (!needed.every((link) => inRow.has(link))) return [];
-      const isPlain = ([leaf]: readonly Leaf[]) =>
+      const inputLinks = [...messages.entryLinks(message, content)].filter(isInputLink);
+      if (!inputLinks.every((link) => rowLinks.has(link))) return [];
+      // A payload that is a plain string, not a document, is stored as it is in a column other than the key.
+      const isPlainPayload = ([leaf]: readonly Leaf[]) =>
         !leaf?.column?.isKey && !content[0]?.field.includes('.') && content[0]?.text === leaf?.text;
       return groupByColumn(row).flatMap((column) => {
         const links = messages.entryLinks(row, column);
         const hasAllFields = column.length >= content.length;
         const isPayload =
-          (isDocument(column) || isPlain(column)) &&
+          (isDocument(column) || isPlainPayload(column)) &&
           (links.size > 0 || hasAllFields) &&
           column.every(({ text }) => text === null || texts.has(text));
         if (!isPayload || column.every(({ text }) => isTrivialValue(text))) return [];
@@ -101,21 +104,21 @@ export class MessageTables {
           message,
           size: column.length,
           hasAllFields,
-          hasAllInputFields: needed.every((link) => links.has(link)),
+          hasAllInputFields: inputLinks.every((link) => links.has(link)),
         };
       });
     });
   }
 
   /**
-   * Detects an outbox, or returns null if the table is not one. `taken` contains the messages that some row already
+   * Detects an outbox, or returns null if the table is not one. `storedSizes` has the messages that some row already
    * stores as its payload.
    */
   private detectOutbox(
     table: Table,
     rows: readonly NewRow[],
     payloads: readonly (Payload | undefined)[],
-    taken: ReadonlyMap<Entry, number>,
+    storedSizes: ReadonlyMap<Entry, number>,
   ) {
     const { observed, messages } = this;
     const isPolled = observed.observations.polled.includes(table.name);
@@ -124,74 +127,72 @@ export class MessageTables {
     // values occur in the message.
     const isInMessage = ({ last }: NewRow) =>
       messages.findRelatedMessages(last).some((message) => {
-        const own = [...messages.entryLinks(last)];
-        const sent = messages.entryLinks(message);
+        const rowLinks = [...messages.entryLinks(last)];
+        const messageLinks = messages.entryLinks(message);
         return (
-          !taken.has(message) &&
-          own.some((link) => sent.has(link)) &&
-          own.filter(isInputLink).every((link) => sent.has(link))
+          !storedSizes.has(message) &&
+          rowLinks.some((link) => messageLinks.has(link)) &&
+          rowLinks.filter(isInputLink).every((link) => messageLinks.has(link))
         );
       });
-    const holdsAll = payloads.some(
+    const storesWholePayload = payloads.some(
       (payload) => payload?.hasAllFields || (payload?.hasAllInputFields && (isPolled || isMarked)),
     );
     const isRelayed = isPolled && isMarked && !observed.isUpdated(table);
-    const isSent = rows.every((row, at) => payloads[at] || isInMessage(row));
+    const isRowSent = (row: NewRow, at: number) => payloads[at] !== undefined || isInMessage(row);
+    const areAllRowsSent = rows.every(isRowSent);
     const isInsertedWithWork = rows.every(({ insertedWith }) =>
       insertedWith.some((name) => !this.looksLikeInbox(name)),
     );
-    if (!holdsAll && !(isRelayed && rows.some((row, at) => payloads[at] || isInMessage(row)))) {
-      // A relay that stores its position elsewhere marks no rows, either in this table or in a joined table.
-      const isQueue = (name: string) =>
-        observed.observations.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
-      const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
-      const isTailed = isPolled && !isMarked && !isJoined && isInsertedWithWork && !observed.isUpdated(table);
-      let source: 'likeness' | 'name' | null = null;
-      if (isTailed) source = 'likeness';
-      else if (this.isNamedOutbox(table)) source = 'name';
-      const isPointer = isRelayed && rows.every((row) => this.referencesSentRow(row, taken));
-      return (isSent || isPointer) && source ? ({ kind: 'outbox', source, holdsOnlyMessages: false } as const) : null;
+
+    if (storesWholePayload || (isRelayed && rows.some(isRowSent))) {
+      const holdsOnlyMessages = storesWholePayload
+        ? rows.every(({ last }) => !this.hasAmountColumn(last)) || (isRelayed && isInsertedWithWork)
+        : isInsertedWithWork;
+      return { kind: areAllRowsSent ? 'outbox' : 'unsent-outbox', source: 'observation', holdsOnlyMessages } as const;
     }
-    const holdsOnlyMessages = holdsAll
-      ? rows.every(({ last }) => !this.hasAmountColumn(last)) || (isRelayed && isInsertedWithWork)
-      : isInsertedWithWork;
-    return {
-      kind: isSent ? 'outbox' : 'unsent-outbox',
-      source: 'observation',
-      holdsOnlyMessages: holdsOnlyMessages,
-    } as const;
+
+    // A relay that stores its position elsewhere marks no rows, either in this table or in a joined table.
+    const isQueue = (name: string) =>
+      observed.observations.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
+    const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
+    const isTailed = isPolled && !isMarked && !isJoined && isInsertedWithWork && !observed.isUpdated(table);
+    if (!isTailed && !this.isNamedOutbox(table)) return null;
+    const pointsToSentRows = isRelayed && rows.every((row) => this.referencesSentRow(row, storedSizes));
+    if (!areAllRowsSent && !pointsToSentRows) return null;
+    return { kind: 'outbox', source: isTailed ? 'likeness' : 'name', holdsOnlyMessages: false } as const;
   }
 
   /** Whether the row refers to another row of the same commit, and that row shares a value with a sent message. */
-  private referencesSentRow({ last, insertedWith }: NewRow, taken: ReadonlyMap<Entry, number>): boolean {
+  private referencesSentRow({ last, insertedWith }: NewRow, storedSizes: ReadonlyMap<Entry, number>): boolean {
     const { messages, observed } = this;
-    const share = (one: Entry, other: Entry) =>
+    const shareLink = (one: Entry, other: Entry) =>
       [...messages.entryLinks(one)].some((link) => messages.entryLinks(other).has(link));
-    const subject = insertedWith.flatMap(
-      (name) => observed.newRows.get(name)?.find((row) => share(last, row.last)) ?? [],
+    const referencedRows = insertedWith.flatMap(
+      (name) => observed.newRows.get(name)?.find((row) => shareLink(last, row.last)) ?? [],
     );
-    return subject.some((row) =>
-      messages.findRelatedMessages(row.last).some((sent) => !taken.has(sent) && share(row.last, sent)),
+    return referencedRows.some((row) =>
+      messages.findRelatedMessages(row.last).some((sent) => !storedSizes.has(sent) && shareLink(row.last, sent)),
     );
   }
 
   private detectOtherKind(
     table: Table,
     rows: readonly NewRow[],
-    taken: ReadonlyMap<Entry, number>,
+    storedSizes: ReadonlyMap<Entry, number>,
   ): Omit<MessageTable, 'rows' | 'targets'> | null {
     const { observed, messages } = this;
-    const inbox = this.isNamedOutbox(table) ? null : this.detectInbox(table, rows);
-    if (inbox !== 'observation' && this.isRelayedInPart(table, rows, taken))
+    const inboxSource = this.isNamedOutbox(table) ? null : this.detectInbox(table, rows);
+    if (inboxSource !== 'observation' && this.isRelayedInPart(table, rows, storedSizes))
       return { kind: 'outbox', source: 'likeness', holdsOnlyMessages: false };
     if (this.isNamedOutbox(table)) return { kind: 'unsent-outbox', source: 'name', holdsOnlyMessages: false };
-    if (inbox === 'observation') return { kind: 'inbox', source: inbox, holdsOnlyMessages: true };
+    if (inboxSource === 'observation') return { kind: 'inbox', source: inboxSource, holdsOnlyMessages: true };
     const isPolled = observed.observations.polled.includes(table.name);
     const isMarked = rows.some((row) => row.isMarked);
     const hasDocuments = rows.every(({ last }) => groupByColumn(last).some(isDocument));
     if (messages.sent.length === 0 && hasDocuments && isPolled && !this.isFollowedByWork(table))
       return { kind: 'unsent-outbox', source: 'likeness', holdsOnlyMessages: false };
-    if (inbox) return { kind: 'inbox', source: inbox, holdsOnlyMessages: false };
+    if (inboxSource) return { kind: 'inbox', source: inboxSource, holdsOnlyMessages: false };
     return isPolled && isMarked ? { kind: 'queue', source: 'likeness', holdsOnlyMessages: false } : null;
   }
 
@@ -199,10 +200,10 @@ export class MessageTables {
    * Recognizes a relay whose events carry too little of their rows to be matched by content. It polls the table, and
    * for each row produces an event with one of the row's values and then marks the row.
    */
-  private isRelayedInPart(table: Table, rows: readonly NewRow[], taken: ReadonlyMap<Entry, number>): boolean {
+  private isRelayedInPart(table: Table, rows: readonly NewRow[], storedSizes: ReadonlyMap<Entry, number>): boolean {
     const { observed, messages } = this;
     if (!observed.observations.polled.includes(table.name) || observed.isUpdated(table)) return false;
-    const events = messages.sent.filter((entry) => entry.place.kind === 'topic' && !taken.has(entry));
+    const events = messages.sent.filter((entry) => entry.place.kind === 'topic' && !storedSizes.has(entry));
     const values = new Set(events.flatMap(({ leaves }) => leaves.map(({ text }) => text)));
     const isSent = ({ first }: NewRow) => first.leaves.some(({ text }) => text !== null && values.has(text));
     return events.length >= rows.length && rows.every((row) => row.isMarkedAfterProduce && isSent(row));
@@ -210,10 +211,10 @@ export class MessageTables {
 
   /** Whether a separate commit writes another table, as the worker of a queue does. */
   private isFollowedByWork({ name }: Table): boolean {
-    const inserts = (commit: BaselineAnalysis['observations']['commits'][number]) =>
+    const insertsIntoTable = (commit: BaselineAnalysis['observations']['commits'][number]) =>
       commit.some(({ table, kind }) => table === name && kind === 'insert');
     return this.observed.observations.commits.some(
-      (commit) => !inserts(commit) && commit.some(({ table }) => table !== name),
+      (commit) => !insertsIntoTable(commit) && commit.some(({ table }) => table !== name),
     );
   }
 
@@ -230,44 +231,55 @@ export class MessageTables {
   private detectInbox(table: Table, rows: readonly NewRow[]): RoleSource | null {
     const { messages, observed } = this;
     if (observed.isUpdated(table) || !rows.every(({ last }) => messages.hasWorkElsewhere(last))) return null;
-    const sources = rows.map(({ first: row }): RoleSource | null => {
-      const isWhole = groupByColumn(row).some((column) => isDocument(column) && messages.containsWholeMessage(column));
-      if (isWhole) return this.hasAmountColumn(row) ? null : 'observation';
-      // An offset in a single row may be the stored position of a partition instead.
-      const isOffset = (leaf: Leaf) =>
-        (leaf.column?.isKey || rows.length > 1) &&
-        this.generated.splitValue(row, leaf).some(({ kind }) => kind === 'offset');
-      const isId = (leaf: Leaf) =>
-        messages.isInputId(leaf) || messages.leafLinks(row, leaf).some((link) => messages.isReceivedId(row, link));
-      const ids = row.leaves.filter((leaf) => isOffset(leaf) || isId(leaf));
-      const isGiven = (link: string) => isInputLink(link) || messages.findSourceRecord(row, link) !== undefined;
-      const others = row.leaves.filter((leaf) => !ids.includes(leaf) && messages.leafLinks(row, leaf).some(isGiven));
-      // If another table has the id too, it may be the id of an order and not of the message.
-      const isBare = (leaf: Leaf) =>
-        (messages.isInputId(leaf) && messages.hasBareId(leaf.text)) ||
-        messages.leafLinks(row, leaf).some((link) => messages.isReceivedAsBareId(row, link));
-      const isEntityId = (leaf: Leaf) => isBare(leaf) && this.isInOtherTable(row, leaf);
-      if (ids.length > 0 && others.length === 0) return ids.some(isEntityId) ? 'likeness' : 'observation';
-      // If the input has no id, a key that is unique to each input and is used nowhere else serves to detect
-      // duplicates.
-      const [key, second] = others;
-      if (ids.length === 0 && !second && key?.column?.isKey && messages.isOnlyId(key) && !this.isInOtherTable(row, key))
-        return 'observation';
-      if (ids.length > 0 && groupByColumn(row).some(isDocument) && !this.hasAmountColumn(row)) return 'likeness';
-      return others.length === 1 && (ids.length === 0 ? others[0]?.column?.isKey : others[0]?.type !== 'number')
-        ? 'likeness'
-        : null;
-    });
+    const sources = rows.map(({ first }) => this.detectInboxRow(first, rows.length));
     if (sources.includes(null)) return null;
     return sources.includes('likeness') ? 'likeness' : 'observation';
   }
 
+  private detectInboxRow(row: Entry, rowCount: number): RoleSource | null {
+    const { messages } = this;
+    const documents = groupByColumn(row).filter(isDocument);
+    if (documents.some((document) => messages.containsWholeMessage(document)))
+      return this.hasAmountColumn(row) ? null : 'observation';
+
+    // An offset in a single row may be the stored position of a partition instead.
+    const isOffset = (leaf: Leaf) =>
+      (leaf.column?.isKey || rowCount > 1) &&
+      this.generated.splitValue(row, leaf).some(({ kind }) => kind === 'offset');
+    const isId = (leaf: Leaf) =>
+      messages.isInputId(leaf) || messages.leafLinks(row, leaf).some((link) => messages.isReceivedId(row, link));
+    const ids = row.leaves.filter((leaf) => isOffset(leaf) || isId(leaf));
+    const isReceived = (link: string) => isInputLink(link) || messages.findSourceRecord(row, link) !== undefined;
+    const receivedValues = row.leaves.filter(
+      (leaf) => !ids.includes(leaf) && messages.leafLinks(row, leaf).some(isReceived),
+    );
+    const onlyValue = receivedValues.length === 1 ? receivedValues[0] : undefined;
+
+    if (ids.length === 0) {
+      // If the input has no id, a key that is unique to each input and is used nowhere else serves to detect
+      // duplicates.
+      if (!onlyValue?.column?.isKey) return null;
+      return messages.isOnlyId(onlyValue) && !this.isInOtherTable(row, onlyValue) ? 'observation' : 'likeness';
+    }
+    if (receivedValues.length === 0) return ids.some((id) => this.mayBeEntityId(row, id)) ? 'likeness' : 'observation';
+    if (documents.length > 0 && !this.hasAmountColumn(row)) return 'likeness';
+    return onlyValue && onlyValue.type !== 'number' ? 'likeness' : null;
+  }
+
+  /** If the message calls it just `id` and another table has it too, it may identify an order and not the message. */
+  private mayBeEntityId(row: Entry, leaf: Leaf): boolean {
+    const { messages } = this;
+    const isBareId =
+      (messages.isInputId(leaf) && messages.hasBareId(leaf.text)) ||
+      messages.leafLinks(row, leaf).some((link) => messages.isReceivedAsBareId(row, link));
+    return isBareId && this.isInOtherTable(row, leaf);
+  }
+
   private isInOtherTable({ place }: Entry, { text }: Leaf): boolean {
-    const has = ({ last }: NewRow) =>
-      last.leaves.some((leaf) => leaf.text === text && leaf.field === leaf.column?.name);
+    const hasValue = ({ last }: NewRow) => last.leaves.some((leaf) => leaf.text === text && isWholeColumn(leaf));
     const isOtherTableInDatabase = (name: string) =>
       name !== place.name && this.messages.consumed.areInOneDatabase(name, place.name);
-    return [...this.observed.newRows].some(([name, rows]) => isOtherTableInDatabase(name) && rows.some(has));
+    return [...this.observed.newRows].some(([name, rows]) => isOtherTableInDatabase(name) && rows.some(hasValue));
   }
 
   private isNamedOutbox({ name }: Table): boolean {

@@ -1,4 +1,4 @@
-import { type Entry, type Leaf, placeKey } from '../entries.js';
+import { type Entry, isInArray, type Leaf, placeKey } from '../entries.js';
 import { cellIds } from '../facts.js';
 import { addTo, groupBy } from '../groups.js';
 import { type InputMessage, isTrivialValue } from '../known-values.js';
@@ -39,7 +39,8 @@ export class MessageIndex {
     this.received = [...knownValues.messages.map(({ content }) => content), ...consumedByService.map(payloadLeaves)];
     for (const entry of this.sent) for (const value of this.entryLinks(entry)) addTo(this.sentByValue, value, entry);
     const ids = knownValues.messages.flatMap((message) => (message.isRepeat ? [] : (findMessageId(message) ?? [])));
-    this.inputIds = new Set([...groupBy(ids, (id) => id)].flatMap(([id, { length }]) => (length === 1 ? id : [])));
+    const occurrences = groupBy(ids, (id) => id);
+    this.inputIds = new Set(ids.filter((id) => occurrences.get(id)?.length === 1));
   }
 
   /** Returns the generated ids in a leaf, or its text if it comes from the input. */
@@ -61,9 +62,9 @@ export class MessageIndex {
   /** Whether the value is the id of an input. A small number may be an amount, so its field must also look like an id. */
   isInputId({ text, name, column }: Leaf): boolean {
     if (text === null || !this.inputIds.has(text)) return false;
-    return (
-      !/^\d{1,3}$/.test(text) || (column?.isKey ? column.sequence === null : isEventIdName(name) || isBareIdName(name))
-    );
+    const isSmallNumber = /^\d{1,3}$/.test(text);
+    if (!isSmallNumber) return true;
+    return column?.isKey ? column.sequence === null : isEventIdName(name) || isBareIdName(name);
   }
 
   /**
@@ -71,15 +72,15 @@ export class MessageIndex {
    * message has it.
    */
   isOnlyId({ text }: Leaf): boolean {
-    const owners = this.observed.knownValues.messages.filter(
+    const inputsWithValue = this.observed.knownValues.messages.filter(
       (message) => !message.isRepeat && scalarLeaves(message).some((leaf) => leaf.text === text),
     );
-    const isKeyOfRecord = owners.some(({ envelope }) =>
+    const isKeyOfRecord = inputsWithValue.some(({ envelope }) =>
       envelope.some((leaf) => leaf.name === 'key' && leaf.text === text),
     );
     return (
-      owners.length === 1 &&
-      owners.every((owner) => findMessageId(owner) === null) &&
+      inputsWithValue.length === 1 &&
+      inputsWithValue.every((owner) => findMessageId(owner) === null) &&
       !isKeyOfRecord &&
       !this.sentByValue.has(inputLink(text ?? ''))
     );
@@ -94,20 +95,21 @@ export class MessageIndex {
 
   /** Returns the sent messages that share a value with the row and may originate from it, rarest shared value first. */
   findRelatedMessages(row: Entry): Entry[] {
-    const arrived = this.consumed.fetchedBefore(row);
-    const later = (sent: readonly Entry[] = []) =>
-      arrived.size > 0 ? sent.filter((entry) => !arrived.has(entry)) : sent;
-    const groups = [...this.entryLinks(row)].map((value) => later(this.sentByValue.get(value)));
-    const rarest = groups
+    const fetchedRecords = this.consumed.fetchedBefore(row);
+    const withoutFetched = (sent: readonly Entry[] = []) =>
+      fetchedRecords.size > 0 ? sent.filter((entry) => !fetchedRecords.has(entry)) : sent;
+    const groups = [...this.entryLinks(row)].map((value) => withoutFetched(this.sentByValue.get(value)));
+    const rarestFirst = groups
       .sort((one, other) => one.length - other.length)
       .flatMap((group) => group.slice(0, MAX_CANDIDATES));
-    return [...new Set(groups.length > 0 && rarest.length > 0 ? rarest : later(this.sent))].slice(0, MAX_CANDIDATES);
+    const candidates = rarestFirst.length > 0 ? rarestFirst : withoutFetched(this.sent);
+    return [...new Set(candidates)].slice(0, MAX_CANDIDATES);
   }
 
   /** Finds the consumed record from which the row got this generated id. Applies only with several databases. */
   findSourceRecord(row: Entry, link: string): Entry | undefined {
-    const arrived = this.consumed.fetchedBefore(row);
-    return isInputLink(link) ? undefined : this.sentByValue.get(link)?.find((entry) => arrived.has(entry));
+    const fetchedRecords = this.consumed.fetchedBefore(row);
+    return isInputLink(link) ? undefined : this.sentByValue.get(link)?.find((entry) => fetchedRecords.has(entry));
   }
 
   /** Whether the id came from a record that names it just `id`, so that it may identify an entity such as an order. */
@@ -131,18 +133,20 @@ export class MessageIndex {
     return !isInputLink(link) && (this.sentByValue.get(link)?.some(isRead) ?? false);
   }
 
-  /** Whether the leaves hold a whole received message, or with `orSent` any message. Generated values may differ. */
-  containsWholeMessage(leaves: readonly Leaf[], orSent = false): boolean {
+  /**
+   * Whether the leaves hold a whole received message, or with `includeSent` any message. Generated values may differ.
+   */
+  containsWholeMessage(leaves: readonly Leaf[], { includeSent = false } = {}): boolean {
     const { knownValues } = this.observed;
     const names = new Set(leaves.map(({ name }) => name));
     const texts = new Set(leaves.map(({ text }) => text));
-    const isThere = (leaf: Leaf) =>
+    const isContained = (leaf: Leaf) =>
       leaf.name === '' || leaf.field === 'value'
         ? texts.has(leaf.text)
         : names.has(leaf.name) && (!knownValues.isFromInput(leaf) || texts.has(leaf.text));
-    const sent = orSent ? this.sent.slice(0, MAX_CANDIDATES).map(payloadLeaves) : [];
+    const sent = includeSent ? this.sent.slice(0, MAX_CANDIDATES).map(payloadLeaves) : [];
     return [...this.received, ...sent].some(
-      (content) => content.some(({ text }) => text !== null) && content.every(isThere),
+      (content) => content.some(({ text }) => text !== null) && content.every(isContained),
     );
   }
 
@@ -159,20 +163,21 @@ export class MessageIndex {
     const sources = [...consumed.fetchedBefore(first)].filter((entry) =>
       links.some((link) => this.entryLinks(entry).has(link)),
     );
-    const others = [
+    const excludedPlaces = [
       row.place,
       ...sources.map(({ place }) => place),
       ...otherDatabaseTables.map(({ name }) => ({ kind: 'table', name }) as const),
     ].map(placeKey);
-    return [...observed.written].some((place) => !others.includes(place));
+    return [...observed.writtenPlaces].some((place) => !excludedPlaces.includes(place));
   }
 }
 
+/** A link to an input value starts with `=`, unlike a generated id. Decimals are normalized: `30.00` equals `30`. */
 const inputLink = (text: string): string => `=${/^-?\d+\.\d+$/.test(text) ? Number(text) : text}`;
 export const isInputLink = (link: string): boolean => link.startsWith('=');
 
 const scalarLeaves = ({ content, envelope }: InputMessage): Leaf[] =>
-  [...envelope, ...content].filter(({ text, path }) => text !== null && !path.includes('['));
+  [...envelope, ...content].filter((leaf) => leaf.text !== null && !isInArray(leaf));
 
 /** Finds the message id. `isTopLevel` distinguishes the message's fields from those of nested objects. */
 function findIdLeaf(leaves: readonly Leaf[], isTopLevel: (path: string) => boolean): Leaf | undefined {

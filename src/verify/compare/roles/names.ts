@@ -4,6 +4,9 @@
 
 import { splitName } from '../entries.js';
 
+const MAX_NAME_LENGTH = 300;
+const MAX_CACHED_NAMES = 10_000;
+
 /**
  * Returns a predicate that tests a name, converted to snake_case, against the pattern. Results are cached, because
  * every row repeats the names.
@@ -11,24 +14,24 @@ import { splitName } from '../entries.js';
 function nameMatcher(pattern: RegExp): (name: string) => boolean {
   const cache = new Map<string, boolean>();
   return (name) => {
-    let answer = cache.get(name);
-    if (answer === undefined) {
-      answer = pattern.test(splitName(name.slice(0, 300)).join('_'));
-      if (cache.size < 10_000) cache.set(name, answer);
+    let isMatch = cache.get(name);
+    if (isMatch === undefined) {
+      isMatch = pattern.test(splitName(name.slice(0, MAX_NAME_LENGTH)).join('_'));
+      if (cache.size < MAX_CACHED_NAMES) cache.set(name, isMatch);
     }
-    return answer;
+    return isMatch;
   };
 }
 
 /** Returns a predicate for names in which a word starts with one of the stems. */
-const withStem = (stems: string) => nameMatcher(new RegExp(`(^|_)(${stems})`));
+const stemMatcher = (stems: string) => nameMatcher(new RegExp(`(^|_)(${stems})`));
 
 /** Matches fields that may be just processing metadata: attempts, errors, leases, traces, offsets and durations. */
-export const isBookkeepingName = withStem(
+export const isBookkeepingName = stemMatcher(
   'attempt|retr[yi]|error|locked_|lease|worker|instance|host|trace|span_?id|correlation|request_id|offset|' +
     'elapsed|latency|duration|processing_time|popyt|попыт|oshibk|ошибк',
 );
-export const isVersionName = withStem('versi|верси');
+export const isVersionName = stemMatcher('versi|верси');
 export const isIdName = nameMatcher(
   /(^|_)(ids?|uu?id|guid|key|ref|no|number|code|token|nomer|номер|ид)$|^(id|ид|nomer|номер)_/,
 );
@@ -37,20 +40,20 @@ export const isEventIdName = nameMatcher(
 );
 /** Matches a field named just `id`, which may identify either the message or the entity that it describes. */
 export const isBareIdName = nameMatcher(/^(id|uuid|ид)$/);
-export const isSendTimeName = withStem('sent|send|published|otprav|отправ');
+export const isSendTimeName = stemMatcher('sent|send|published|otprav|отправ');
 
-export const isToolTableName = withStem('migration|lock|lease|leader|heartbeat|offset');
-export const isLogName = withStem(
+export const isToolTableName = stemMatcher('migration|lock|lease|leader|heartbeat|offset');
+export const isLogName = stemMatcher(
   'logs?(_|$)|attempt|retr[yi]|error|duplicate|zhurnal|журнал|popyt|попыт|oshibk|ошибк',
 );
-export const isOutboxName = withStem('out_?box|outgoing|ishod|iskhod|исходящ');
-export const isDeadLetterName = withStem('dlq|dlt|dead|parked|poison|quarantine');
+export const isOutboxName = stemMatcher('out_?box|outgoing|ishod|iskhod|исходящ');
+export const isDeadLetterName = stemMatcher('dlq|dlt|dead|parked|poison|quarantine');
 
-export const isLoginPath = withStem('token|login|auth|session');
-export const isKeyName = withStem('idempoten|идемпотент|dedup|client_token');
+export const isLoginPath = stemMatcher('token|login|auth|session');
+export const isKeyName = stemMatcher('idempoten|идемпотент|dedup|client_token');
 
 /** Matches a status or message that reports a failed attempt. Driver messages are always in English. */
-export const isFailureText = withStem(
+export const isFailureText = stemMatcher(
   'fail|error|exception|dead|parked|timeout|terminated|refused|oshibk|ошибк|sbo[iyj]|сбо[йя]',
 );
-export const isDuplicateText = withStem('duplicate|already|dubl|дубл|povtor|повтор');
+export const isDuplicateText = stemMatcher('duplicate|already|dubl|дубл|povtor|повтор');

@@ -4,7 +4,7 @@ import { type Entry, placeKey } from '../entries.js';
 import { isToolTable } from './libraries.js';
 import { isDeadLetterName, isToolTableName } from './names.js';
 import { isRequestLog } from './request-log.js';
-import type { PlaceRole } from './role.js';
+import type { InferredRole, PlaceRole } from './role.js';
 import type { RoleEvidence } from './role-evidence.js';
 
 /** Infers the role of a table, topic or stub. `isCompared` means that the user listed it under `compare`. */
@@ -13,26 +13,31 @@ export function inferPlaceRole(
   table: Table | null,
   isCompared: boolean,
   evidence: RoleEvidence,
-): readonly [PlaceRole['kind'], PlaceRole['source']] {
+): InferredRole<PlaceRole> {
   const { observed } = evidence;
-  if (table && !isCompared && isToolTable(table)) return ['tooling', 'library'];
-  if (table && !isCompared && evidence.background.hasTable(table)) return ['background', 'observation'];
+  const isIgnorableTable = table !== null && !isCompared;
+  if (isIgnorableTable && isToolTable(table)) return { kind: 'tooling', source: 'library' };
+  if (isIgnorableTable && evidence.background.hasTable(table)) return { kind: 'background', source: 'observation' };
+
   const messageTable = table && evidence.messageTables.tables.get(table.name);
-  if (messageTable) return [messageTable.kind, messageTable.source];
-  if (
-    place.kind !== 'stub' &&
-    isDeadLetterName(observed.unqualifiedName(place)) &&
-    !observed.written.has(placeKey(place))
-  )
-    return ['dead-letters', 'name'];
-  if (table && !isCompared && isRequestLog(table, observed, evidence)) return ['note', 'likeness'];
-  if (!table || isCompared || !isToolTableName(observed.unqualifiedName(place)))
-    return ['work', isCompared ? 'user' : 'observation'];
-  const hasInput = (entry: Entry) =>
+  if (messageTable) return { kind: messageTable.kind, source: messageTable.source };
+
+  const name = observed.unqualifiedName(place);
+  const isWrittenInBaseline = observed.writtenPlaces.has(placeKey(place));
+  if (place.kind !== 'stub' && isDeadLetterName(name) && !isWrittenInBaseline)
+    return { kind: 'dead-letters', source: 'name' };
+
+  if (isIgnorableTable && isRequestLog(table, observed, evidence)) return { kind: 'note', source: 'likeness' };
+  if (isIgnorableTable && isToolTableName(name) && !holdsBusinessData(table, evidence))
+    return { kind: 'tooling', source: 'name' };
+  return { kind: 'work', source: isCompared ? 'user' : 'observation' };
+}
+
+/** Whether the table holds an input value, or an input updates it or leaves a new row in it. */
+function holdsBusinessData(table: Table, { observed }: RoleEvidence): boolean {
+  const hasInputValue = (entry: Entry) =>
     entry.table?.name === table.name && entry.leaves.some((leaf) => observed.knownValues.isFromInput(leaf));
-  return observed.entries.flat().some(hasInput) ||
-    observed.isUpdated(table) ||
-    observed.newRows.get(table.name)?.some(({ isDeleted }) => !isDeleted)
-    ? ['work', 'observation']
-    : ['tooling', 'name'];
+  if (observed.entries.flat().some(hasInputValue) || observed.isUpdated(table)) return true;
+  const newRows = observed.newRows.get(table.name) ?? [];
+  return newRows.some(({ isDeleted }) => !isDeleted);
 }

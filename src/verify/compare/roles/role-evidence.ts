@@ -54,20 +54,17 @@ export class RoleEvidence {
    * a row written by a consumer may record an event id.
    */
   messageIdsIn(entry: Entry, leaf: Leaf): string[] {
-    const isNoted = (table: string, link: string) =>
+    const isRecordedByConsumer = (table: string, link: string) =>
       this.observed.newRows
         .get(table)
         ?.some(({ first }) => this.messages.entryLinks(first).has(link) && this.messages.findSourceRecord(first, link));
-    const isWork =
-      (link: string) =>
-      ({ table }: Entry) =>
-        table !== null &&
-        !this.messageTables.tables.get(table.name)?.holdsOnlyMessages &&
-        !(this.messages.consumed.hasSeveralDatabases && isNoted(table.name, link));
+    const isInBusinessRow = (link: string) =>
+      this.entriesByLink.get(link)?.some(({ table }) => {
+        if (table === null || this.messageTables.tables.get(table.name)?.holdsOnlyMessages) return false;
+        return !(this.messages.consumed.hasSeveralDatabases && isRecordedByConsumer(table.name, link));
+      });
     return this.messages
       .leafLinks(entry, leaf)
-      .filter((link) =>
-        isInputLink(link) ? this.messages.isInputId(leaf) : !this.entriesByLink.get(link)?.some(isWork(link)),
-      );
+      .filter((link) => (isInputLink(link) ? this.messages.isInputId(leaf) : !isInBusinessRow(link)));
   }
 }

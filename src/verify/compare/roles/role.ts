@@ -12,6 +12,9 @@ export interface Role<Kind extends string = string> {
   readonly entry: string;
 }
 
+/** A role as inferred from the baseline, before the user's `ignore` and `compare` lists apply. */
+export type InferredRole<Target extends Role> = Pick<Target, 'kind' | 'source'>;
+
 export const isHeuristic = ({ source }: Role): boolean => source === 'name' || source === 'likeness';
 
 /** Decides whether a comparison applies a role. */
@@ -19,7 +22,15 @@ export type RoleFilter = (role: Role) => boolean;
 
 const IGNORED_KINDS = ['ignored', 'tooling', 'background', 'bookkeeping', 'transport', 'retries', 'note'] as const;
 
-/** The roles whose values are not compared. */
+/**
+ * The roles whose values are not compared:
+ * - `ignored` is in the user's `ignore` list;
+ * - `tooling` belongs to a tool or library, such as a migration table or a trace header;
+ * - `background` is also written while the service is idle;
+ * - `bookkeeping` is processing metadata in a row, such as an attempt count, and `transport` is the same in a record;
+ * - `retries` is a record that the service sends itself to retry a message;
+ * - `note` is a log entry about a request, a failed attempt or a duplicate.
+ */
 export type IgnoredKind = (typeof IGNORED_KINDS)[number];
 
 export const isIgnoredRole = (role: Role): role is Role<IgnoredKind> =>

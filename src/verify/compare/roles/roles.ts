@@ -22,8 +22,11 @@ import {
 } from './role.js';
 import { RoleEvidence } from './role-evidence.js';
 
-const cached = <Value>(known: Map<string, Value>, key: string, decide: () => Value): Value =>
-  known.get(key) ?? (known.set(key, decide()).get(key) as Value);
+function getOrCompute<Value>(cache: Map<string, Value>, key: string, compute: () => Value): Value {
+  const value = cache.get(key) ?? compute();
+  cache.set(key, value);
+  return value;
+}
 
 /**
  * Assigns each table, topic, stub, field and call a role, which determines how it is compared. Roles are inferred from
@@ -34,9 +37,9 @@ export class Roles {
   readonly evidence: RoleEvidence;
   private readonly ignore: ComparisonRules;
   private readonly compare: ComparisonRules;
-  private readonly places = new Map<string, PlaceRole>();
-  private readonly fields = new Map<string, FieldRole>();
-  private readonly calls = new Map<string, DuplicatesRole>();
+  private readonly placeRoles = new Map<string, PlaceRole>();
+  private readonly fieldRoles = new Map<string, FieldRole>();
+  private readonly callRoles = new Map<string, DuplicatesRole>();
 
   constructor(
     private readonly observed: BaselineAnalysis,
@@ -49,19 +52,20 @@ export class Roles {
   }
 
   placeRole(place: Place, table: Table | null): PlaceRole {
-    return cached(this.places, placeKey(place), (): PlaceRole => {
+    return getOrCompute(this.placeRoles, placeKey(place), (): PlaceRole => {
       const isCompared = this.compare.hasPlace(place);
       if (!isCompared && this.ignore.hasPlace(place)) return { kind: 'ignored', source: 'user', entry: place.name };
-      const [kind, source] = inferPlaceRole(place, table, isCompared, this.evidence);
+      const { kind, source } = inferPlaceRole(place, table, isCompared, this.evidence);
       return { kind, source, entry: place.name };
     });
   }
 
   kindOf(place: Place): PlaceRole['kind'] {
-    const table = place.kind === 'table' ? this.observed.tables.find(({ name }) => name === place.name) : undefined;
-    return place.kind === 'table' && !table
-      ? (this.places.get(placeKey(place))?.kind ?? 'work')
-      : this.placeRole(place, table ?? null).kind;
+    if (place.kind !== 'table') return this.placeRole(place, null).kind;
+    const table = this.observed.tables.find(({ name }) => name === place.name);
+    if (table) return this.placeRole(place, table).kind;
+    // The table was created after the baseline, so it has a role only if a comparison has already seen it.
+    return this.placeRoles.get(placeKey(place))?.kind ?? 'work';
   }
 
   tablesWithRole(...kinds: PlaceRole['kind'][]): string[] {
@@ -71,7 +75,7 @@ export class Roles {
   }
 
   /** Returns each pair of an outbox and a topic or stub that its rows are sent to. */
-  senders(): { outbox: string; to: string }[] {
+  outboxTargets(): { outbox: string; to: string }[] {
     const { tables } = this.evidence.messageTables;
     return this.tablesWithRole('outbox').flatMap(
       (outbox) => tables.get(outbox)?.targets.map((to) => ({ outbox, to })) ?? [],
@@ -84,14 +88,17 @@ export class Roles {
   }
 
   fieldRole(entry: Entry, leaf: Leaf): FieldRole {
-    return cached(this.fields, fieldKey(entry, leaf), (): FieldRole => {
+    return getOrCompute(this.fieldRoles, fieldKey(entry, leaf), (): FieldRole => {
       const { place } = entry;
-      const own = { entry: `${place.name}.${leaf.field}` };
+      const listEntry = `${place.name}.${leaf.field}`;
       const isCompared = this.compare.hasField(place, leaf.field);
-      if (!isCompared && this.ignore.hasField(place, leaf.field)) return { ...own, kind: 'ignored', source: 'user' };
-      const [kind, source] = inferFieldRole(entry, leaf, this.evidence);
-      const isLenient = isIgnoredRole({ ...own, kind, source }) || kind === 'stamp' || kind === 'number-id';
-      return isCompared && isLenient ? { ...own, kind: 'work', source: 'user' } : { ...own, kind, source };
+      if (!isCompared && this.ignore.hasField(place, leaf.field))
+        return { entry: listEntry, kind: 'ignored', source: 'user' };
+      const { kind, source } = inferFieldRole(entry, leaf, this.evidence);
+      const isLenient = isIgnoredRole({ entry: listEntry, kind, source }) || kind === 'stamp' || kind === 'number-id';
+      return isCompared && isLenient
+        ? { entry: listEntry, kind: 'work', source: 'user' }
+        : { entry: listEntry, kind, source };
     });
   }
 
@@ -156,18 +163,19 @@ export class Roles {
     if (this.ignore.matchesDuplicates(name, place.name)) return role('once', 'user');
     if (entry.call) {
       const key = JSON.stringify([name, entry.leaves.map(({ field }) => field)]);
-      return cached(this.calls, key, () => role(...inferCallRole(entry, this.evidence)));
+      return getOrCompute(this.callRoles, key, () => {
+        const { kind, source } = inferCallRole(entry, this.evidence);
+        return role(kind, source);
+      });
     }
-    const kinds = cells.map(({ leaf }) => this.fieldRole(entry, leaf).kind);
+    const fieldKinds = cells.map(({ leaf }) => this.fieldRole(entry, leaf).kind);
     if (!table) {
       // Without an id, a consumer cannot distinguish a duplicate from a new event.
       const hasId = cells.some(
         ({ leaf, parts }) => parts.some(({ id }) => id) || (leaf.field !== 'key' && isIdName(leaf.name)),
       );
-      return role(
-        'once',
-        hasId || kinds.includes('message-id') || kinds.includes('row-key') ? 'observation' : 'likeness',
-      );
+      const hasIdRole = fieldKinds.includes('message-id') || fieldKinds.includes('row-key');
+      return role('once', hasId || hasIdRole ? 'observation' : 'likeness');
     }
     const { kind, source } = this.placeRole(place, table);
     // An inbox with one row per offset gets a second row for an allowed duplicate. Duplicated work would show in the
@@ -181,7 +189,7 @@ export class Roles {
     const isEventId = ({ leaf }: Fact['cells'][number]) => !leaf.column?.isKey && isEventIdName(leaf.name);
     if (kind !== 'outbox' || !this.evidence.messageTables.tables.get(place.name)?.holdsOnlyMessages)
       return role('each', 'observation');
-    if (cells.some(({ leaf }, at) => kinds[at] === 'message-id' && !leaf.column?.isKey))
+    if (cells.some(({ leaf }, at) => fieldKinds[at] === 'message-id' && !leaf.column?.isKey))
       return role('once', 'observation');
     return cells.some(isEventId) ? role('once', 'name') : role('each', 'observation');
   }
@@ -198,22 +206,27 @@ export class Roles {
 
   /** Whether the service deletes the rows of this outbox only after it has marked them as sent. */
   isCleanedUp(table: string): boolean {
-    const found = this.evidence.messageTables.tables.get(table);
-    const isKept = ({ isDeleted, first, last }: NonNullable<typeof found>['rows'][number]) =>
+    const messageTable = this.evidence.messageTables.tables.get(table);
+    const isKeptUntilMarked = ({ isDeleted, first, last }: NonNullable<typeof messageTable>['rows'][number]) =>
       !isDeleted || JSON.stringify(first.item) !== JSON.stringify(last.item);
     const keepsRowsWhenIdle = this.observed.entries.flat().some((entry) => entry.table?.name === table);
-    return found?.kind === 'outbox' && found.holdsOnlyMessages && keepsRowsWhenIdle && found.rows.every(isKept);
+    return (
+      messageTable?.kind === 'outbox' &&
+      messageTable.holdsOnlyMessages &&
+      keepsRowsWhenIdle &&
+      messageTable.rows.every(isKeptUntilMarked)
+    );
   }
 
   /**
    * Whether the entry holds a message that the service gave up on. `isWaiting` means that its row is not marked as
    * done.
    */
-  isDeadLettered(entry: Entry, isWaiting: boolean): boolean {
+  isDeadLettered(entry: Entry, { isWaiting }: { isWaiting: boolean }): boolean {
     return holdsDeadLetter(entry, isWaiting, this.evidence, {
-      place: this.placeRole(entry.place, entry.table).kind,
-      entry: () => this.entryRole(entry)?.kind,
-      field: (leaf) => this.fieldRole(entry, leaf).kind,
+      placeKind: this.placeRole(entry.place, entry.table).kind,
+      entryKind: () => this.entryRole(entry)?.kind,
+      fieldKind: (leaf) => this.fieldRole(entry, leaf).kind,
     });
   }
 
@@ -225,7 +238,8 @@ export class Roles {
   /** The entries of `ignore` and of `compare` that have matched nothing so far. */
   unusedEntries(): { readonly list: 'ignore' | 'compare'; readonly entry: string }[] {
     const { tables, entries } = this.observed;
-    const unused = (list: ComparisonRules) => {
+    const findUnused = (list: ComparisonRules) => {
+      // A lookup marks the entries that it matches as used.
       for (const { name, columns } of tables) {
         list.hasPlace({ kind: 'table', name });
         list.matchesDuplicates(name);
@@ -233,10 +247,10 @@ export class Roles {
       }
       for (const entry of entries[0] ?? []) list.hasPlace(entry.place);
       // Such rows appear only after a fault, which this verification may not have injected.
-      const namesRows = (entry: string) =>
+      const isValueRule = (entry: string) =>
         tables.some(({ name, columns }) => columns.some((column) => entry.startsWith(`${name}.${column.name}=`)));
-      return list.unusedEntries().filter((entry) => !namesRows(entry));
+      return list.unusedEntries().filter((entry) => !isValueRule(entry));
     };
-    return (['ignore', 'compare'] as const).flatMap((list) => unused(this[list]).map((entry) => ({ list, entry })));
+    return (['ignore', 'compare'] as const).flatMap((list) => findUnused(this[list]).map((entry) => ({ list, entry })));
   }
 }

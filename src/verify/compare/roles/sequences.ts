@@ -29,12 +29,17 @@ interface IntegerToken {
 const MAX_EXAMPLES = 40;
 /** Integers in a word with more tokens are compared literally, because each slot key contains the whole word. */
 const MAX_TOKENS = 64;
+const EPOCH_MILLIS_LENGTH = 13;
+const INTEGER = /^\d{1,30}$/;
 
 /**
  * Whether the integer could be a sequence value or an offset. Timestamps are excluded, because two of them may differ
  * by exactly a shift amount by chance.
  */
-const mayBeCounter = (text: string) => /^\d{1,30}$/.test(text) && (text.length < 13 || parseEpoch(text) === null);
+function mayBeCounter(text: string): boolean {
+  const isTimestamp = text.length >= EPOCH_MILLIS_LENGTH && parseEpoch(text) !== null;
+  return INTEGER.test(text) && !isTimestamp;
+}
 
 function tokenSlot({ slot, tokens }: Word, at: number): string {
   return `${slot} ${tokens.map(({ kind, text }) => (kind === 'text' ? text : '#')).join('')} ${at}`;
@@ -50,20 +55,34 @@ function extractIntegers(entries: readonly Entry[]): IntegerToken[] {
   );
 }
 
+/**
+ * Returns the origin whose shift amount turns a value of the first run into `value`. Returns null if the value was not
+ * shifted, and undefined if no shift explains it.
+ */
+function explainValue(
+  value: bigint,
+  firstRunValues: ReadonlySet<bigint>,
+  originsByShift: ReadonlyMap<bigint, Origin>,
+): Origin | null | undefined {
+  if (firstRunValues.has(value)) return null;
+  for (const [shift, origin] of originsByShift) if (firstRunValues.has(value - shift)) return origin;
+  return undefined;
+}
+
 /** Finds the integers that come from sequences and offsets. */
 export class Sequences {
   /** Whether the service generates a numeric key that was not affected by shifting the sequences. */
   readonly hasUnshiftedKeys: boolean;
   private readonly examples = new Map<string, ShiftSample[]>();
   /** Maps a `table.column` key to its sequence, or to a placeholder name if its source is unknown. */
-  private readonly keys = new Map<string, string>();
+  private readonly unshiftedKeys = new Map<string, string>();
 
   constructor(private readonly observed: BaselineAnalysis) {
     const { shifted } = observed.observations;
     if (shifted) this.learn(extractIntegers(distinctEntries(shifted.run, observed.seed)), shifted.shift);
-    const unshifted = observed.tables.flatMap((table) => this.findUnshiftedKey(table) ?? []);
-    for (const name of unshifted) this.keys.set(name, name);
-    this.hasUnshiftedKeys = unshifted.length > 0;
+    const keyNames = observed.tables.flatMap((table) => this.findUnshiftedKey(table) ?? []);
+    for (const name of keyNames) this.unshiftedKeys.set(name, name);
+    this.hasUnshiftedKeys = keyNames.length > 0;
   }
 
   /** Whether the shifted run revealed the origin of the integer at the start of this word. */
@@ -74,7 +93,7 @@ export class Sequences {
   /** Returns the part for the word's token at index `at`, or null if it does not come from a sequence or an offset. */
   classifyToken(word: Word, at: number): ValuePart | null {
     const { text = '' } = word.tokens[at] ?? {};
-    if (!/^\d{1,30}$/.test(text) || word.tokens.length > MAX_TOKENS) return null;
+    if (!INTEGER.test(text) || word.tokens.length > MAX_TOKENS) return null;
     const value = BigInt(text);
     const slot = tokenSlot(word, at);
     const origin = this.findOrigin(slot, word.entry);
@@ -82,17 +101,16 @@ export class Sequences {
     if (origin) return value > origin.last ? idPart('sequence', text, `${origin.name} ${value}`) : literalPart(text);
     const { column, field } = word.leaf;
     const isColumn = column !== null && field === column.name && word.tokens.length === 1;
-    return isColumn ? this.declaredPart(word.entry.place.name, column, text) : null;
+    return isColumn ? this.classifyBySchema(word.entry.place.name, column, text) : null;
   }
 
   /** Uses the schema: the column has a sequence, is a key that the service generates, or refers to such a column. */
-  private declaredPart(table: string, column: Column, text: string): ValuePart | null {
+  private classifyBySchema(table: string, column: Column, text: string): ValuePart | null {
     const { observed } = this;
     const target = column.references ?? { table, column: column.name };
     const columns = observed.tables.find(({ name }) => name === target.table)?.columns;
-    const sequence =
-      (column.references ? columns?.find(({ name }) => name === target.column) : column)?.sequence ??
-      this.keys.get(`${target.table}.${target.column}`);
+    const targetColumn = column.references ? columns?.find(({ name }) => name === target.column) : column;
+    const sequence = targetColumn?.sequence ?? this.unshiftedKeys.get(`${target.table}.${target.column}`);
     if (!sequence || text === '0' || observed.seed.values(target.table, target.column).has(text)) return null;
     return idPart('sequence', text, `${sequence} ${text}`);
   }
@@ -104,12 +122,15 @@ export class Sequences {
     // type.
     const texts = new Set(entry.leaves.map(({ field, text }) => `${field}=${text}`));
     const fields = new Set(entry.leaves.map(({ field }) => field));
-    const similarity = (example: ShiftSample) =>
-      example.entry.leaves.reduce(
-        (sum, { field, text }) =>
-          sum + Number(fields.has(field)) + Number(!/\d/.test(text ?? '0') && texts.has(`${field}=${text}`)),
-        example.origin ? 0.5 : 0,
+    const similarity = (example: ShiftSample) => {
+      const { leaves } = example.entry;
+      const sharedFields = leaves.filter(({ field }) => fields.has(field));
+      const sharedWords = leaves.filter(
+        ({ field, text }) => text !== null && !/\d/.test(text) && texts.has(`${field}=${text}`),
       );
+      const tieBreaker = example.origin ? 0.5 : 0;
+      return sharedFields.length + sharedWords.length + tieBreaker;
+    };
     return examples.reduce((best, other) => (similarity(other) > similarity(best) ? other : best)).origin;
   }
 
@@ -119,12 +140,12 @@ export class Sequences {
       const origin = { kind: 'sequence', name, last } as const;
       for (const step of steps) origins.set(BigInt(step), origin);
     }
-    const plain = groupBy(extractIntegers(this.observed.entries[0] ?? []), ({ slot }) => slot);
+    const firstRunIntegers = groupBy(extractIntegers(this.observed.entries[0] ?? []), ({ slot }) => slot);
     for (const [slot, integers] of groupBy(shifted, (integer) => integer.slot)) {
-      const values = new Set(plain.get(slot)?.map(({ value }) => value));
+      const values = new Set(firstRunIntegers.get(slot)?.map(({ value }) => value));
       const byOrigin = new Map<Origin | null, ShiftSample[]>();
       for (const { value, entry } of integers) {
-        const origin = values.has(value) ? null : [...origins].find(([step]) => values.has(value - step))?.[1];
+        const origin = explainValue(value, values, origins);
         if (origin !== undefined) addTo(byOrigin, origin, { origin, entry });
       }
       const maxPerOrigin = byOrigin.size > 1 ? Math.ceil(MAX_EXAMPLES / byOrigin.size) : 1;
@@ -142,9 +163,10 @@ export class Sequences {
    */
   private findUnshiftedKey(table: Table): string | null {
     const { observed } = this;
-    const [column, second] = table.columns.filter(({ isKey }) => isKey);
-    if (!column || second || column.sequence || column.references || !/^(int[248]|numeric)$/.test(column.type))
-      return null;
+    const [column, secondKeyColumn] = table.columns.filter(({ isKey }) => isKey);
+    if (!column || secondKeyColumn) return null;
+    const isInteger = /^(int[248]|numeric)$/.test(column.type);
+    if (!isInteger || column.sequence || column.references) return null;
     const entries = (observed.newRows.get(table.name) ?? []).map(({ first }) => first);
     const words = allWords(entries).filter(({ leaf }) => leaf.column === column);
     const isGenerated = (word: Word) =>

@@ -32,12 +32,13 @@ function tokenizeWords({ text, type, field }: Leaf): Token[][] {
   const tokens = scanTokens(text);
   if (isBinary(text)) return [tokens];
   const isPath = field === 'request' || /^(https?:\/)?\/[^+=]*$/.test(text);
-  const gaps = isPath ? /([\s/]+)/ : /([\s,;"'()<>{}]+)/;
+  const separators = isPath ? /([\s/]+)/ : /([\s,;"'()<>{}]+)/;
   const words: Token[][] = [[]];
   for (const token of tokens) {
     if (token.kind !== 'text') words.at(-1)?.push(token);
     else {
-      for (const [index, piece] of token.text.split(gaps).entries()) {
+      for (const [index, piece] of token.text.split(separators).entries()) {
+        // The pattern has a capture group, so every second piece is a separator.
         if (index % 2 === 1) words.push([{ kind: 'text', text: piece }], []);
         else if (piece !== '') words.at(-1)?.push({ kind: 'text', text: piece });
       }

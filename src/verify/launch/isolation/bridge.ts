@@ -7,7 +7,7 @@ import type { Address } from '../../../servers/wire/kafka/cluster.js';
  */
 export function bridge(listener: Server, target: Address | (() => Promise<Socket | null>)): () => void {
   const sockets = new Set<Socket>();
-  const pass = (from: Socket, to: Socket) => {
+  const forward = (from: Socket, to: Socket) => {
     sockets.add(from);
     from.allowHalfOpen = true;
     from.setNoDelay(true).pipe(to);
@@ -15,17 +15,21 @@ export function bridge(listener: Server, target: Address | (() => Promise<Socket
     from.on('error', () => (to.connecting || to.writableEnded ? to.destroy() : to.resetAndDestroy()));
     from.on('close', () => sockets.delete(from));
   };
-  const join = (inner: Socket, outer: Socket | null) => {
-    if (!outer || inner.destroyed) return void [inner, outer].map((socket) => socket?.destroy());
-    pass(inner, outer);
-    pass(outer, inner);
+  const connectBothWays = (inner: Socket, outer: Socket | null) => {
+    if (!outer || inner.destroyed) {
+      inner.destroy();
+      outer?.destroy();
+      return;
+    }
+    forward(inner, outer);
+    forward(outer, inner);
   };
   listener.on('connection', (inner) => {
-    if (typeof target !== 'function') return join(inner, connect(target.port, target.host));
+    if (typeof target !== 'function') return connectBothWays(inner, connect(target.port, target.host));
     sockets.add(inner.on('error', () => {}));
     void target()
       .catch(() => null)
-      .then((outer) => join(inner, outer));
+      .then((outer) => connectBothWays(inner, outer));
   });
   // Accepting fails if the OS runs out of sockets. The client will retry.
   listener.on('error', () => {});

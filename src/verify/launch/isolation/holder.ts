@@ -72,17 +72,17 @@ function resolveRealPaths(paths: readonly string[], isWanted: (stats: Stats) => 
 function hideHostSockets({ programs: { mount }, folder, hiddenFolders, hiddenSockets }: NamespaceConfig): void {
   for (const path of resolveRealPaths(hiddenFolders, (stats) => stats.isDirectory()))
     run(mount, '-n', '-t', 'tmpfs', 'tmpfs', path);
-  const visible = () => resolveRealPaths(hiddenSockets, (stats) => stats.isSocket());
-  const escaped = (path: string) =>
+  const listVisible = () => resolveRealPaths(hiddenSockets, (stats) => stats.isSocket());
+  const escapeForFstab = (path: string) =>
     path.replace(/[ \t\n\\]/g, (character) => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`);
-  const lines = visible().map((path) => `/dev/null ${escaped(path)} none bind 0 0\n`);
+  const lines = listVisible().map((path) => `/dev/null ${escapeForFstab(path)} none bind 0 0\n`);
   if (lines.length === 0) return;
-  const table = join(folder, 'fstab');
-  writeFileSync(table, lines.join(''));
+  const fstabPath = join(folder, 'fstab');
+  writeFileSync(fstabPath, lines.join(''));
   // A socket may disappear in the meantime, so check the result instead of the exit code.
-  const { stderr } = spawnSync(mount, ['-n', '-a', '-T', table], { encoding: 'utf8' });
-  const [left] = visible();
-  if (left !== undefined) throw new Error(`cannot hide ${left}: ${stderr}`);
+  const { stderr } = spawnSync(mount, ['-n', '-a', '-T', fstabPath], { encoding: 'utf8' });
+  const [stillVisible] = listVisible();
+  if (stillVisible !== undefined) throw new Error(`cannot hide ${stillVisible}: ${stderr}`);
 }
 
 /** Hides the PostgreSQL sockets that appear later. The kernel drops a mount when the host deletes the file under it. */

@@ -16,6 +16,10 @@ export interface HostSockets {
 }
 
 const runDepth = 5;
+/** The path in each line of `/proc/net/unix`, which is its eighth column. */
+const socketPaths = /(?<=^(?:\S+ +){7})\/.*/gm;
+/** The same, except in the lines of connected stream sockets (type 0001, state 02 or 03). */
+const boundSocketPaths = /(?<=^(?:\S+ +){4}(?!0001 0[23])(?:\S+ +){3})\/.*/gm;
 
 /** Matches a PostgreSQL socket or its lock file. */
 export const isPostgresFile = (path: string): boolean => basename(path).startsWith('.s.PGSQL.');
@@ -28,7 +32,7 @@ export function findHostSockets(): HostSockets {
   const runFolders = ['/run', '/var/run', process.env.XDG_RUNTIME_DIR ?? []].flat();
   const clientFolders = ['/tmp', process.env.PGHOST ?? ''].filter((folder) => folder.startsWith('/'));
   const sockets = [
-    ...(read('/proc/net/unix').match(/(?<=^(?:\S+ +){7})\/.*/gm) ?? []),
+    ...(readOrEmpty('/proc/net/unix').match(socketPaths) ?? []),
     ...runFolders.flatMap((folder) => socketsIn(folder, runDepth)),
     // Other sockets in /tmp stay visible, because the service may have left one there and need to replace it.
     ...clientFolders.flatMap(listPostgresSockets),
@@ -42,11 +46,11 @@ export function findHostSockets(): HostSockets {
 }
 
 /**
- * Lists the sockets bound in this network namespace. It skips connected stream sockets (type 0001, state 02 or 03),
- * which show the path of their server, even if that runs in another namespace.
+ * Lists the sockets bound in this network namespace. It skips connected stream sockets, which show
+ * the path of their server, even if that runs in another namespace.
  */
 export function listOwnSockets(): string[] {
-  return read('/proc/net/unix').match(/(?<=^(?:\S+ +){4}(?!0001 0[23])(?:\S+ +){3})\/.*/gm) ?? [];
+  return readOrEmpty('/proc/net/unix').match(boundSocketPaths) ?? [];
 }
 
 export function listPostgresSockets(folder: string): string[] {
@@ -94,7 +98,7 @@ function listEntries(folder: string): Dirent[] {
   }
 }
 
-function read(path: string): string {
+function readOrEmpty(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch {

@@ -20,9 +20,9 @@ export class Namespace {
   readonly #holder: ChildProcess;
   /** Resolves to the holder's error output or exit status when it exits. */
   readonly #ended: Promise<string>;
-  readonly #waiting = new Map<number, (failure: string | undefined, handle?: unknown) => void>();
-  readonly #bridges: (() => void)[] = [];
-  #tasks = 0;
+  readonly #pendingReplies = new Map<number, (failure: string | undefined, handle?: unknown) => void>();
+  readonly #bridgeClosers: (() => void)[] = [];
+  #taskCount = 0;
 
   private constructor(programs: ProgramPaths) {
     this.#programs = programs;
@@ -43,9 +43,11 @@ export class Namespace {
       this.#holder.on('close', (code, signal) => resolve(errors || (signal ?? `exit ${code}`)));
     });
     void this.#ended.then((failure) => {
-      for (const settle of this.#waiting.values()) settle(failure);
+      for (const settle of this.#pendingReplies.values()) settle(failure);
     });
-    this.#holder.on('message', ({ id, failure }: HolderReply, handle) => this.#waiting.get(id)?.(failure, handle));
+    this.#holder.on('message', ({ id, failure }: HolderReply, handle) =>
+      this.#pendingReplies.get(id)?.(failure, handle),
+    );
   }
 
   /** `folder` must exist, and the caller removes it. @throws CannotIsolate */
@@ -55,7 +57,7 @@ export class Namespace {
     try {
       await namespace.#request({ prepare: { programs: namespace.#programs, folder, ...findHostSockets() } });
       for (const [port, target] of routes)
-        namespace.#bridges.push(bridge((await namespace.#request({ listen: port })) as Server, target));
+        namespace.#bridgeClosers.push(bridge((await namespace.#request({ listen: port })) as Server, target));
       await namespace.#request({ release: true });
       return namespace;
     } catch (error) {
@@ -96,17 +98,17 @@ export class Namespace {
 
   /** The caller must first stop the commands that run in the namespace. */
   async close(): Promise<void> {
-    for (const close of this.#bridges.splice(0)) close();
+    for (const close of this.#bridgeClosers.splice(0)) close();
     this.#holder.kill('SIGKILL');
     await this.#ended;
   }
 
   async #request(task: HolderTask): Promise<unknown> {
     if (!this.#holder.connected) throw isolationError(await this.#ended);
-    const id = ++this.#tasks;
+    const id = ++this.#taskCount;
     return new Promise((resolve, reject) => {
-      this.#waiting.set(id, (failure, handle) => {
-        this.#waiting.delete(id);
+      this.#pendingReplies.set(id, (failure, handle) => {
+        this.#pendingReplies.delete(id);
         if (failure === undefined) resolve(handle);
         else reject(isolationError(failure));
       });

@@ -12,8 +12,8 @@ export type Routes = ReadonlyMap<number, Address>;
 export function planRoutes(service: Service, outside: Addresses): { routes: Routes; inside: Addresses } {
   // The broker advertises its external port in its metadata, so clients switch to that port after their first request.
   const routes = new Map([[outside.kafka.port, outside.kafka]]);
-  const route = (server: Address, fixed: number | null = null): Address => {
-    const port = fixed ?? server.port;
+  const route = (server: Address, fixedPort: number | null = null): Address => {
+    const port = fixedPort ?? server.port;
     routes.set(port, server);
     return { host: server.host, port };
   };

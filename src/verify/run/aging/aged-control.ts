@@ -1,5 +1,6 @@
 import { groupBy } from '../../compare/groups.js';
 import type { AgedColumns } from '../../model/aging.js';
+import { firstInputs } from '../../model/inputs.js';
 import { Goal } from '../goal.js';
 import type { InstancePool } from '../instance-pool.js';
 import type { RunPermit } from '../run-queue.js';
@@ -12,7 +13,7 @@ export function runAgedControl(pool: InstancePool, permit: RunPermit, input: num
   const { baseline } = pool;
   return pool.runOnce(permit, async (harness): Promise<boolean> => {
     const { journal, servers, service } = harness;
-    await feedInOrder(harness, baseline, [...Array(input + 1).keys()]);
+    await feedInOrder(harness, baseline, firstInputs(input + 1));
     permit.markWaiting();
     const before = await harness.state();
     const baselineValues = collectBaselineValues(baseline.runs[0]);
@@ -26,10 +27,10 @@ export function runAgedControl(pool: InstancePool, permit: RunPermit, input: num
       await harness.waitWhile(isLocked, service.recoveryTimeout);
     }
     const agedAt = harness.now;
-    const hasRun = (shape: string) => (journal.statements.get(shape)?.last ?? agedAt) > agedAt;
+    const hasRun = (shape: string) => (journal.statementTimes.get(shape)?.lastRunAt ?? agedAt) > agedAt;
     const mayStillReact = () => checks.length === 0 || !checks.every(hasRun);
     await harness.waitWhile(mayStillReact, sweeperTimeouts * service.recoveryTimeout);
-    await harness.waitWhile(() => true, new Goal(harness, baseline, input).stallTimeout);
+    await harness.waitFor(new Goal(harness, baseline, input).stallTimeout);
     return baseline.checker.compare(before, withoutAging(await harness.state(), moves)).length > 0;
   });
 }

@@ -17,16 +17,16 @@ const versionId = (time: WaitingTime) => `${timeId(time)} ${time.writtenAt}`;
 /** Ages the timestamps that a stalled service's abandoned work waits on, and restores them when the work is done. */
 export class Aging {
   /** Every time that was aged, including those that were restored since. */
-  readonly aged: AgedTime[] = [];
+  readonly agedTimes: AgedTime[] = [];
   /** The observed time of the last aging. */
   lastAgedAt = Number.NEGATIVE_INFINITY;
-  readonly #unrestored = new Set<AgedTime>();
-  readonly #refused = new Set<string>();
+  readonly #unrestoredTimes = new Set<AgedTime>();
+  readonly #refusedIds = new Set<string>();
   /** The observed time at which each row version was first seen waiting. */
   readonly #waitingSince = new Map<string, number>();
   readonly #baselineValues: ReadonlySet<string | null>;
-  #waiting: readonly WaitingTime[] = [];
-  #inspected: State | null = null;
+  #waitingTimes: readonly WaitingTime[] = [];
+  #inspectedState: State | null = null;
 
   constructor(
     private readonly goal: Goal,
@@ -36,38 +36,40 @@ export class Aging {
   }
 
   get hasWaitingWork(): boolean {
-    return this.#waiting.length > 0;
+    return this.#waitingTimes.length > 0;
   }
 
   /** Call this repeatedly while the service is stalled. */
   async advance(): Promise<void> {
     await this.#inspect();
-    const waitingRows = new Set(this.#waiting.map(rowId));
-    await this.restore([...this.#unrestored].filter((time) => !waitingRows.has(rowId(time))));
-    const handled = new Set([...this.#refused, ...[...this.#unrestored].map(timeId)]);
-    const due = this.#waiting.filter((time) => !handled.has(timeId(time)) && this.#isAbandoned(time));
-    for (const [table, times] of groupBy(due, (time) => time.table)) await this.#age(table, times);
+    const waitingRows = new Set(this.#waitingTimes.map(rowId));
+    await this.restore([...this.#unrestoredTimes].filter((time) => !waitingRows.has(rowId(time))));
+    const handledIds = new Set([...this.#refusedIds, ...[...this.#unrestoredTimes].map(timeId)]);
+    const abandonedTimes = this.#waitingTimes.filter(
+      (time) => !handledIds.has(timeId(time)) && this.#isAbandoned(time),
+    );
+    for (const [table, times] of groupBy(abandonedTimes, (time) => time.table)) await this.#age(table, times);
   }
 
   /** Writes back the original values that the service has not overwritten, so that they cause no difference. */
-  async restore(times: readonly AgedTime[] = [...this.#unrestored]): Promise<void> {
+  async restore(times: readonly AgedTime[] = [...this.#unrestoredTimes]): Promise<void> {
     const { servers, journal } = this.goal.harness;
     for (const time of times) {
       const result = await servers.database?.moveTimes(time.table, [{ ...time, value: time.to, to: time.value }]);
-      if (result === 'moved') this.#unrestored.delete(time);
+      if (result === 'moved') this.#unrestoredTimes.delete(time);
       journal.version++;
     }
   }
 
   /** Returns why the service has had no chance yet to see its waiting work as expired, or null if it has had one. */
   findProblem(): AgingProblem | null {
-    const { statements } = this.goal.harness.journal;
-    const refused = this.#waiting.filter(
-      (time) => this.#refused.has(timeId(time)) && findExpiryChecks(statements, time).length > 0,
+    const { statementTimes } = this.goal.harness.journal;
+    const refused = this.#waitingTimes.filter(
+      (time) => this.#refusedIds.has(timeId(time)) && findExpiryChecks(statementTimes, time).length > 0,
     );
     if (refused.length > 0) return { name: 'cannot-age', columns: columnNames(refused) };
-    const waiting = new Set(this.#waiting.map(timeId));
-    const unswept = this.aged.filter((time) => waiting.has(timeId(time)) && this.#awaitsSweeper(time));
+    const waiting = new Set(this.#waitingTimes.map(timeId));
+    const unswept = this.agedTimes.filter((time) => waiting.has(timeId(time)) && this.#awaitsSweeper(time));
     return unswept.length > 0 ? { name: 'slow-sweeper', columns: columnNames(unswept) } : null;
   }
 
@@ -78,21 +80,21 @@ export class Aging {
       ...(difference.kind === 'changed' ? difference.fields.map(({ found }) => found) : []),
     ]);
     const toSeconds = (text: string | null) => parseTimes(text ?? '').map((time) => Math.floor(time / 1000));
-    const aged = new Set(this.aged.flatMap(({ to }) => toSeconds(to)));
-    return values.flatMap(toSeconds).some((time) => aged.has(time));
+    const agedTimes = new Set(this.agedTimes.flatMap(({ to }) => toSeconds(to)));
+    return values.flatMap(toSeconds).some((time) => agedTimes.has(time));
   }
 
   async #inspect(): Promise<void> {
     const { harness, baseline } = this.goal;
     const { journal } = harness;
     const current = await harness.state();
-    if (current === this.#inspected) return;
-    this.#inspected = current;
-    const state = withoutAging(current, this.aged);
+    if (current === this.#inspectedState) return;
+    this.#inspectedState = current;
+    const state = withoutAging(current, this.agedTimes);
     const { roles } = baseline.checker;
     const baselineValues = this.#baselineValues;
-    this.#waiting = findWaitingTimes({ ...this.goal.compare(state), state, roles, journal, baselineValues });
-    for (const id of this.#waiting.map(versionId))
+    this.#waitingTimes = findWaitingTimes({ ...this.goal.compare(state), state, roles, journal, baselineValues });
+    for (const id of this.#waitingTimes.map(versionId))
       if (!this.#waitingSince.has(id)) this.#waitingSince.set(id, journal.observedTime);
   }
 
@@ -104,12 +106,14 @@ export class Aging {
     const { journal, service, second } = this.goal.harness;
     const since = this.#waitingSince.get(versionId(time)) ?? journal.observedTime;
     const hasOneProcess = service.processes.length === 1 && !second;
-    const lastDeath = journal.timeline.findLastIndex((event) =>
+    const lastRestartIndex = journal.timeline.findLastIndex((event) =>
       event.kind === 'service'
         ? event.what === 'restarted' && !event.process
         : event.kind === 'exited' && hasOneProcess,
     );
-    return (time.isLease && time.writtenAt < lastDeath) || journal.observedTime - since >= service.recoveryTimeout;
+    return (
+      (time.isLease && time.writtenAt < lastRestartIndex) || journal.observedTime - since >= service.recoveryTimeout
+    );
   }
 
   async #age(table: string, times: readonly WaitingTime[]): Promise<void> {
@@ -117,11 +121,11 @@ export class Aging {
     const { journal } = harness;
     const moves = planMoves(times, Date.now());
     const result = await harness.servers.database?.moveTimes(table, moves);
-    if (result === 'refused') for (const time of times) this.#refused.add(timeId(time));
+    if (result === 'refused') for (const time of times) this.#refusedIds.add(timeId(time));
     if (result !== 'moved') return;
     for (const time of moves.map((move) => ({ ...move, movedAt: harness.now }))) {
-      this.aged.push(time);
-      this.#unrestored.add(time);
+      this.agedTimes.push(time);
+      this.#unrestoredTimes.add(time);
     }
     this.lastAgedAt = journal.observedTime;
     journal.version++;
@@ -130,10 +134,10 @@ export class Aging {
 
   #awaitsSweeper(time: AgedTime): boolean {
     const { harness, baseline } = this.goal;
-    const { statements, timeline } = harness.journal;
+    const { statementTimes, timeline } = harness.journal;
     const hasRestarted = timeline.some(({ kind }) => kind === 'service' || kind === 'exited');
     const history = { now: harness.now, movedAt: time.movedAt, lastFaultAt: this.lastFaultAt(), hasRestarted };
-    return findExpiryChecks(statements, time).some(({ shape, ...times }) => {
+    return findExpiryChecks(statementTimes, time).some(({ shape, ...times }) => {
       const runsWithInput = baseline.runs.every(({ checkpoints }) =>
         checkpoints.slice(1).some((checkpoint) => checkpoint.statements.some((statement) => statement.shape === shape)),
       );

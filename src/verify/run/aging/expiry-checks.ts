@@ -26,16 +26,16 @@ export function checksExpiry(sql: string, column: string): boolean {
   const isInverted = (operand: readonly Token[]) =>
     operand.slice(0, operand.findIndex(isColumn)).some(({ text }) => /^(?:-|age)$/i.test(text));
   return splitConditions(sql).some((tokens) => {
-    const at = tokens.findIndex(({ text }) => /^[<>]=?$/.test(text));
-    if (at < 0) return false;
-    const operands = [tokens.slice(0, at), tokens.slice(at + 1)];
-    const [smaller = [], larger = []] = tokens[at]?.text.startsWith('<') ? operands : operands.reverse();
+    const operatorIndex = tokens.findIndex(({ text }) => /^[<>]=?$/.test(text));
+    if (operatorIndex < 0) return false;
+    const operands = [tokens.slice(0, operatorIndex), tokens.slice(operatorIndex + 1)];
+    const [smaller = [], larger = []] = tokens[operatorIndex]?.text.startsWith('<') ? operands : operands.reverse();
     return (smaller.some(isColumn) && !isInverted(smaller)) || (larger.some(isColumn) && isInverted(larger));
   });
 }
 
 /** Returns the expiry checks on this column that the service has sent, with their timings. */
-export function findExpiryChecks(statements: Journal['statements'], { table, column }: TimeColumn) {
+export function findExpiryChecks(statements: Journal['statementTimes'], { table, column }: TimeColumn) {
   return [...statements].flatMap(([shape, times]) => {
     if (!times.text.toLowerCase().includes(column.toLowerCase())) return [];
     const qualified = qualifyStatement(splitStatement(shape).database, times.text);
@@ -57,10 +57,10 @@ interface AgingHistory {
  * because the fault may have rejected its write. If a frequent check no longer runs, its loop has died instead.
  */
 export function isStillToCome(
-  { last, longestPause }: { readonly last: number; readonly longestPause: number },
+  { lastRunAt, longestPause }: { readonly lastRunAt: number; readonly longestPause: number },
   { now, movedAt, lastFaultAt, hasRestarted }: AgingHistory,
 ): boolean {
   // After a restart, the pause between two executions says nothing about the sweeper's interval.
-  const isOverdue = !hasRestarted && longestPause > 0 && now - last > 2 * longestPause;
-  return last < Math.max(movedAt, lastFaultAt) && !isOverdue;
+  const isOverdue = !hasRestarted && longestPause > 0 && now - lastRunAt > 2 * longestPause;
+  return lastRunAt < Math.max(movedAt, lastFaultAt) && !isOverdue;
 }

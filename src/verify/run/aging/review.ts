@@ -20,18 +20,18 @@ export async function reviewAgedFinding(
   const { harness } = goal;
   const problem = isDuplicatedWork(goal, candidate.finding) ? null : aging.findProblem();
   if (problem) throw new NotTested(problem);
-  if (aging.aged.length === 0) return candidate;
+  if (aging.agedTimes.length === 0) return candidate;
   await aging.restore();
   const state = await harness.state();
-  const finding = buildFinding(goal, before, state, (await harness.readinessProblem()) !== null);
+  const finding = buildFinding(goal, before, state, { isDown: (await harness.readinessProblem()) !== null });
   if (JSON.stringify(finding.differences) === JSON.stringify(stalled.differences)) {
-    const unreclaimed = columnNames(aging.aged.filter(({ table }) => finding.pending?.includes(table)));
+    const unreclaimed = columnNames(aging.agedTimes.filter(({ table }) => finding.pending?.includes(table)));
     return { ...candidate, finding: { ...finding, ...(unreclaimed.length > 0 && { unreclaimed }) }, state };
   }
   // A deadline may apply only to unfinished work, which a control run does not have. It never justifies a duplicate.
-  const deadlines = isDuplicatedWork(goal, finding) ? [] : aging.aged.filter(({ isLease }) => !isLease);
-  const suspects = aging.hasLeakedInto(finding.differences) ? aging.aged : deadlines;
+  const deadlines = isDuplicatedWork(goal, finding) ? [] : aging.agedTimes.filter(({ isLease }) => !isLease);
+  const suspects = aging.hasLeakedInto(finding.differences) ? aging.agedTimes : deadlines;
   if (suspects.length > 0) throw new NotTested({ name: 'aging-interferes', columns: columnNames(suspects) });
-  const checks = aging.aged.flatMap((time) => findExpiryChecks(harness.journal.statements, time));
-  return { ...candidate, finding, state, aged: { columns: aging.aged, checks: checks.map(({ shape }) => shape) } };
+  const checks = aging.agedTimes.flatMap((time) => findExpiryChecks(harness.journal.statementTimes, time));
+  return { ...candidate, finding, state, aged: { columns: aging.agedTimes, checks: checks.map(({ shape }) => shape) } };
 }

@@ -10,7 +10,7 @@ import type { Column, State, Table } from '../../model/state.js';
 const hour = 3_600_000;
 
 /** How old an aged value is. Job queues lease a job for up to 4 hours, and archive a failed one after 12 or more. */
-const age = 6 * hour;
+const targetAge = 6 * hour;
 
 /** A `timestamp` column may hold local time, which is at most this far behind UTC. */
 const maxZoneOffset = 12 * hour;
@@ -41,7 +41,7 @@ export function hasKey({ columns }: Table, row: Row, key: Item): boolean {
 
 /** Returns every value that a table held during a baseline run. */
 export function collectBaselineValues({ checkpoints }: BaselineRun): Set<string | null> {
-  const commits = extractCommits(checkpoints.flatMap(({ changes }) => changes));
+  const commits = extractCommits(checkpoints.flatMap(({ sideEffects }) => sideEffects));
   return new Set([
     ...commits.flat().flatMap(({ after }) => after ?? []),
     ...(checkpoints[0]?.state.tables.flatMap(({ rows }) => rows.flat()) ?? []),
@@ -59,7 +59,8 @@ export function findClockTimes(
   return table.columns.flatMap((column, at) => {
     const value = row[at];
     if (!value || column.references || key.some(([name]) => name === column.name)) return [];
-    if (baselineValues.has(value) || !(isTimestamp(column) || /^int[48]$/.test(column.type))) return [];
+    const mayHoldTime = isTimestamp(column) || /^int[48]$/.test(column.type);
+    if (baselineValues.has(value) || !mayHoldTime) return [];
     const distance = (parseTimes(value)[0] ?? Number.NaN) - startedAt;
     const isRecent = isTimestamp(column) ? distance > -maxZoneOffset : Math.abs(distance) < maxEpochDistance;
     return isRecent ? [{ table: table.name, column: column.name, key, value }] : [];
@@ -71,7 +72,7 @@ export function planMoves<Time extends StoredTime>(times: readonly Time[], now: 
   return times.map((time) => {
     const peers = times.filter(({ table, column }) => table === time.table && column === time.column);
     const latest = Math.max(now, ...peers.flatMap(({ value }) => parseTimes(value)));
-    return { ...time, to: subtractSeconds(time.value, Math.ceil((latest - now + age) / 1000)) };
+    return { ...time, to: subtractSeconds(time.value, Math.ceil((latest - now + targetAge) / 1000)) };
   });
 }
 
@@ -79,7 +80,9 @@ function subtractSeconds(value: string, seconds: number): string {
   // Unix time has ten digits for the seconds, and any further digits are the fraction.
   if (/^\d+$/.test(value)) return `${Number(value.slice(0, 10)) - seconds}${value.slice(10)}`;
   const moved = new Date((parseTimes(value)[0] ?? 0) - seconds * 1000).toISOString();
-  return `${moved.slice(0, 10)} ${moved.slice(11, 19)}${value.slice(19)}`;
+  const dateTimeLength = 'YYYY-MM-DD hh:mm:ss'.length;
+  const fractionAndZone = value.slice(dateTimeLength);
+  return moved.slice(0, dateTimeLength).replace('T', ' ') + fractionAndZone;
 }
 
 /** Returns the state with the original value in place of each aged one. */

@@ -15,7 +15,10 @@ import type { Aging } from './aging.js';
  */
 export const sweeperTimeouts = 2;
 
-/** Ages abandoned work and waits for the service to finish it. A restart comes later, or it would get the credit. */
+/**
+ * Ages abandoned work and waits for the service to finish it. The restart comes later, so that it is not mistaken for
+ * the fix.
+ */
 export async function ageAndWaitForRecovery(
   aging: Aging,
   goal: Goal,
@@ -27,28 +30,28 @@ export async function ageAndWaitForRecovery(
   const sweeperDeadline = () => journal.observedTime + sweeperTimeouts * service.recoveryTimeout;
   const lastRestart = () =>
     journal.timeline.findLast((event) => event.kind === 'service' && event.what === 'restarted');
-  let earliest = sweeperDeadline();
+  let earliestDeadline = sweeperDeadline();
   let restart = lastRestart();
   let faultAt = aging.lastFaultAt();
   const quietLimit = Math.max(service.recoveryTimeout, goal.stallTimeout);
-  const latest = earliest + maxRecoveryTimeouts * quietLimit;
+  const latestDeadline = earliestDeadline + maxRecoveryTimeouts * quietLimit;
   const timeLeft = () => {
     const lastEventAt = Math.max(aging.lastAgedAt, journal.observedTime - journal.idleFor);
-    return Math.min(Math.max(earliest, lastEventAt + quietLimit), latest) - journal.observedTime;
+    return Math.min(Math.max(earliestDeadline, lastEventAt + quietLimit), latestDeadline) - journal.observedTime;
   };
   waiting.onWaitStart(() => harness.now + timeLeft());
   for (; timeLeft() > 0; await harness.pause(recoveryPoll)) {
     // A kill during this wait resets the sweeper's timer, and an error may waste one of its runs.
     if (lastRestart() !== restart || aging.lastFaultAt() !== faultAt) {
-      earliest = sweeperDeadline();
+      earliestDeadline = sweeperDeadline();
       restart = lastRestart();
       faultAt = aging.lastFaultAt();
     }
     await aging.advance();
     if ((await goal.match()) !== 'stalled') return goal.reach(baseline.quietTime);
     const isDone = !aging.hasWaitingWork && journal.idleFor >= goal.stallTimeout;
-    const duplicated = isDone ? await detectDuplicatedWork(goal, before) : null;
-    if (duplicated) return duplicated;
+    const duplicatedWork = isDone ? await detectDuplicatedWork(goal, before) : null;
+    if (duplicatedWork) return duplicatedWork;
   }
   return 'stalled';
 }

@@ -17,7 +17,7 @@ export interface StalledRun {
   readonly expected: State;
   readonly differences: readonly Difference[];
   readonly roles: Roles;
-  readonly journal: Pick<Journal, 'timeline' | 'statements'>;
+  readonly journal: Pick<Journal, 'timeline' | 'statementTimes'>;
   readonly baselineValues: ReadonlySet<string | null>;
 }
 
@@ -75,13 +75,16 @@ function findTimesInWork(table: Table, row: Row, isQueue: boolean, run: StalledR
   const place = { kind: 'table', name: table.name } as const;
   const isCleanup = (shape: string) => run.roles.kindOf(place) === 'outbox' && /^delete$/i.test(statementVerb(shape));
   const times = findClockTimes(table, row, run.state.period.from, run.baselineValues);
-  const checked = times.filter((time) =>
-    findExpiryChecks(run.journal.statements, time).some(({ shape }) => !isCleanup(shape)),
+  const timesWithExpiryCheck = times.filter((time) =>
+    findExpiryChecks(run.journal.statementTimes, time).some(({ shape }) => !isCleanup(shape)),
   );
-  const updated = times.filter(({ column, value }) => !hasKey(table, first, [[column, value]]));
-  const confirmed = updated.filter((time) => checked.includes(time));
-  const waiting = new Set([...(isQueue ? updated : []), ...(confirmed.length > 0 ? confirmed : checked)]);
-  const leases = confirmed.length > 0 ? confirmed : updated;
+  const updatedTimes = times.filter(({ column, value }) => !hasKey(table, first, [[column, value]]));
+  const updatedAndChecked = updatedTimes.filter((time) => timesWithExpiryCheck.includes(time));
+  const waiting = new Set([
+    ...(isQueue ? updatedTimes : []),
+    ...(updatedAndChecked.length > 0 ? updatedAndChecked : timesWithExpiryCheck),
+  ]);
+  const leases = updatedAndChecked.length > 0 ? updatedAndChecked : updatedTimes;
   const hasNoBusinessData = run.roles.holdsOnlyMessages(place);
   return [...waiting].map((time) => ({ ...time, writtenAt, isLease: hasNoBusinessData && leases.includes(time) }));
 }
@@ -90,7 +93,7 @@ function findTimesInWork(table: Table, row: Row, isQueue: boolean, run: StalledR
 function findTimesInLock(table: Table, row: Row, { state, journal, baselineValues }: StalledRun): WaitingTime[] {
   return findClockTimes(table, row, state.period.from, baselineValues)
     .filter(({ value }) => parseTimes(value).some((time) => time > state.period.to))
-    .filter((time) => findExpiryChecks(journal.statements, time).length > 0)
+    .filter((time) => findExpiryChecks(journal.statementTimes, time).length > 0)
     .map((time) => ({ ...time, isLease: true, writtenAt: traceRow(table, row, journal.timeline).writtenAt }));
 }
 

@@ -13,13 +13,13 @@ const kafkaError = 'UNKNOWN_SERVER_ERROR';
 
 export interface SideEffectAction {
   /** What happens to the request or the reply. With `delay` and `late-reply`, `afterHit` must end the hold. */
-  readonly wire: WireFault<string>['kind'];
+  readonly wireFault: WireFault<string>['kind'];
   /** Ends a `delay` or a `late-reply` after this long. */
   readonly milliseconds?: number;
   /** Whether the fault may hit more than once. */
   readonly isPersistent?: true;
   /** Exempts a commit by the values in its rows, or a call by its body. */
-  readonly skips?: ((texts: readonly (string | null)[]) => boolean) | undefined;
+  readonly isExempt?: ((texts: readonly (string | null)[]) => boolean) | undefined;
   /** Starts synchronously at the first hit. The state is not checked until it resolves. */
   afterHit?(): Promise<void>;
 }
@@ -50,7 +50,7 @@ export class SideEffectInjection extends Injection {
             operation: 'commit',
             times,
             fault: this.#wireFault(action.isPersistent ? errorCategories.lasting : errorCategories.passing),
-            picks: ({ rows }) => !action.skips?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows)),
+            picks: ({ rows }) => !action.isExempt?.(rowTexts(rows)) && this.#matches(toCommitEffect(rows)),
           }),
         );
         break;
@@ -68,7 +68,8 @@ export class SideEffectInjection extends Injection {
           withListener({
             times,
             fault: this.#wireFault(String(stubErrorStatus)),
-            picks: ({ stub, method, body }) => !action.skips?.([body]) && this.#matches({ kind: 'call', stub, method }),
+            picks: ({ stub, method, body }) =>
+              !action.isExempt?.([body]) && this.#matches({ kind: 'call', stub, method }),
           }),
         );
         break;
@@ -86,30 +87,32 @@ export class SideEffectInjection extends Injection {
   }
 
   #wireFault<Code extends string>(code: Code): WireFault<Code> {
-    const kind = this.action.wire;
+    const kind = this.action.wireFault;
     if (kind === 'error') return { kind, code };
     return kind === 'delay' || kind === 'late-reply'
       ? { kind, milliseconds: this.action.milliseconds ?? null }
       : { kind };
   }
 
-  protected isTarget(change: SideEffect): boolean {
-    return sideEffectKey(change) === sideEffectKey(this.fault.site.change);
+  protected isTarget(effect: SideEffect): boolean {
+    return sideEffectKey(effect) === sideEffectKey(this.fault.site.change);
   }
 
   /** Whether the fault hits this side effect. Called once for each, before the server applies it. */
-  protected hits(change: SideEffect): boolean {
+  protected hits(effect: SideEffect): boolean {
     const { site, earlier = 0 } = this.fault;
-    return this.isTarget(change) && ++this.#occurrences === earlier + site.occurrence;
+    if (!this.isTarget(effect)) return false;
+    this.#occurrences++;
+    return this.#occurrences === earlier + site.occurrence;
   }
 
-  protected onHit(_change: SideEffect): void {
+  protected onHit(_effect: SideEffect): void {
     if (this.recordHit() && this.action.afterHit) this.runInBackground(this.action.afterHit());
   }
 
-  #matches(change: SideEffect): boolean {
-    const isHit = this.hits(change);
-    if (isHit) this.#lastMatched = change;
+  #matches(effect: SideEffect): boolean {
+    const isHit = this.hits(effect);
+    if (isHit) this.#lastMatched = effect;
     return isHit;
   }
 
@@ -117,7 +120,7 @@ export class SideEffectInjection extends Injection {
   #onFired(sqlState?: string): void {
     const { journal } = this.context.harness;
     const change = this.#lastMatched;
-    const fault = this.action.wire;
+    const fault = this.action.wireFault;
     journal.markActive();
     const code = sqlState ?? (change.kind === 'call' ? String(stubErrorStatus) : kafkaError);
     if (fault === 'error') journal.add({ kind: 'fault', change, fault, code });

@@ -14,14 +14,18 @@ export class StatementInjection extends Injection {
   constructor(context: InjectionContext, { input, shape, trouble }: StatementFault) {
     super(context);
     const { servers, journal, service } = context.harness;
-    const since = journal.timeline.length;
+    const timelineLength = journal.timeline.length;
     // A relay sends BEGIN all the time. The first BEGIN after the fetch is most likely the consumer's.
     const isDue = ({ kind }: Statement) =>
       kind !== 'begin' ||
       isRequest(service.input[input]) ||
-      journal.timeline.slice(since).some((event) => event.kind === 'fetched');
-    const hit = <Result extends Answer>(answer: Result, failed = shape): Result => {
-      journal.add({ kind: 'statement-fault', shape: failed, code: answer === 'cut' ? null : (answer?.code ?? null) });
+      journal.timeline.slice(timelineLength).some((event) => event.kind === 'fetched');
+    const recordFault = <Result extends Answer>(answer: Result, failedShape = shape): Result => {
+      journal.add({
+        kind: 'statement-fault',
+        shape: failedShape,
+        code: answer === 'cut' ? null : (answer?.code ?? null),
+      });
       journal.markActive();
       this.recordHit();
       return answer;
@@ -32,15 +36,16 @@ export class StatementInjection extends Injection {
       const text = normalizeStatement(statement);
       const command = statement.kind === 'write' ? statement.verb : lockingReadName(text);
       if (command === null) return null;
-      return hit(rejections++ < readOnlyRejections ? serverErrors.readOnly(command) : 'cut', text);
+      rejections++;
+      return recordFault(rejections <= readOnlyRejections ? serverErrors.readOnly(command) : 'cut', text);
     };
     servers.watchers.push({
-      login: () => (shape === null && !this.hasFired ? hit(serverErrors.startingUp) : null),
+      login: () => (shape === null && !this.hasFired ? recordFault(serverErrors.startingUp) : null),
       statement: (statement, session) => {
         if (session === readOnlySession) return rejectWrite(statement);
         if (this.hasFired || normalizeStatement(statement) !== shape || !isDue(statement)) return null;
         if (trouble !== 'read-only')
-          return hit(trouble === 'deadlock' || trouble === 'timeout' ? serverErrors[trouble] : 'cut');
+          return recordFault(trouble === 'deadlock' || trouble === 'timeout' ? serverErrors[trouble] : 'cut');
         readOnlySession = session;
         return rejectWrite(statement);
       },
@@ -55,12 +60,12 @@ export class RejectedWriteInjection extends Injection {
     const { servers, journal } = context.harness;
     const writeTarget = (text: string) => /^(?:[\w-]+: )?insert into [^\s(]+/i.exec(text)?.[0] ?? text;
     const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
-    let logged = 0;
+    let loggedCount = 0;
     servers.watchers.push({
       statement: (statement) => {
         if (writeTarget(normalizeStatement(statement)) !== writeTarget(shape) || !containsValue(statement, value))
           return null;
-        if (logged++ < outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
+        if (loggedCount++ < outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
         this.recordHit();
         return error;
       },

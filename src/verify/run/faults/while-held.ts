@@ -10,7 +10,7 @@ export function holdSideEffect(
   fault: SideEffectFault,
   context: InjectionContext,
   work: (release: () => void) => Promise<unknown>,
-  skips?: SideEffectAction['skips'],
+  isExempt?: SideEffectAction['isExempt'],
 ): Injection {
   const { journal, servers, sessionExpiry } = context.harness;
   const release = () => {
@@ -18,7 +18,7 @@ export function holdSideEffect(
     servers.endHolds('release');
   };
   const afterHit = () => sessionExpiry.disableDuring(() => work(release));
-  return new SideEffectInjection(fault, context, { wire: 'delay', afterHit, skips });
+  return new SideEffectInjection(fault, context, { wireFault: 'delay', afterHit, isExempt });
 }
 
 /** Holds back a side effect until a graceful shutdown has begun. */
@@ -28,7 +28,7 @@ export function holdDuringShutdown(
   shutDown: () => Promise<void>,
 ): Injection {
   return holdSideEffect(fault, context, (release) =>
-    Promise.all([shutDown(), context.harness.waitWhile(() => true, timing.signal).then(release)]),
+    Promise.all([shutDown(), context.harness.waitFor(timing.signal).then(release)]),
   );
 }
 
@@ -38,12 +38,12 @@ export function followSideEffects({
   baseline,
 }: Pick<InjectionContext, 'harness' | 'baseline'>): () => SideEffect[] {
   const { timeline } = harness.journal;
-  const since = timeline.length;
+  const timelineLength = timeline.length;
   return () =>
     timeline
-      .slice(since)
+      .slice(timelineLength)
       .flatMap((event) => toSideEffect(event) ?? [])
-      .filter((change) => !isBackground(change, baseline));
+      .filter((effect) => !isBackground(effect, baseline));
 }
 
 /** Whether a session waits for a lock. A service that was just active is not checked, because short waits are normal. */

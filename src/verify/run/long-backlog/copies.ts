@@ -13,20 +13,20 @@ export function listCopies({ harness, input: index }: Goal): Input[] {
   if (input.kind === 'run' || !input.repeat) return [];
   const { count, template } = input.repeat;
   const placement = input.kind === 'send' && { partition: harness.client.partitionOf(input) };
-  return Array.from({ length: count }, (_, at) => ({ ...createCopy(template, at + 1), ...placement }));
+  return Array.from({ length: count }, (_, copyIndex) => ({ ...createCopy(template, copyIndex + 1), ...placement }));
 }
 
 /**
  * Sends one of the copies. Only the first is listed in the timeline as an input.
  * @throws NotTested if the service rejects it.
  */
-export async function sendCopy(goal: Goal, copies: readonly Input[], at: number): Promise<void> {
+export async function sendCopy(goal: Goal, copies: readonly Input[], copyIndex: number): Promise<void> {
   const { harness, input } = goal;
-  const copy = present(copies[at], 'copy');
-  const reply = await (at === 0 ? harness.feed(input) : harness.client.send(copy, harness.first.instance));
+  const copy = present(copies[copyIndex], 'copy');
+  const reply = await (copyIndex === 0 ? harness.feed(input) : harness.client.send(copy, harness.first.instance));
   harness.journal.markActive();
   if (!succeeded(reply, goal))
-    throw new NotTested({ name: 'copy-rejected', input, copy: at + 1, status: reply?.status ?? null });
+    throw new NotTested({ name: 'copy-rejected', input, copy: copyIndex + 1, status: reply?.status ?? null });
 }
 
 /** How long the service may keep working on this many copies, in milliseconds. */

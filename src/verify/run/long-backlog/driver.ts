@@ -3,15 +3,16 @@ import { batchingQuestions } from '../../compare/batching.js';
 import type { Question } from '../../compare/difference.js';
 import type { RecordedSideEffect } from '../../harness/journal.js';
 import { NotTested } from '../../model/evidence.js';
-import { inputValues } from '../../model/inputs.js';
+import { firstInputs, inputValues } from '../../model/inputs.js';
 import type { Observations } from '../../model/observations.js';
 import type { State } from '../../model/state.js';
 import { interleaves } from '../../plan/footprint.js';
 import type { Input } from '../../service-file/service.js';
 import { Backlog } from '../backlog.js';
 import { Goal, type GoalResult } from '../goal.js';
-import { excuseInterleaving, hasEventStages } from '../interleaving.js';
+import { diagnoseInterleaving, hasEventStages } from '../interleaving.js';
 import type { UnconfirmedFinding } from '../recovery.js';
+import { isFinding } from '../recovery.js';
 import { ScheduleDriver } from '../schedule-driver.js';
 import { computeWaitLimits } from '../wait-limits.js';
 import { feedInOrder } from '../without-fault.js';
@@ -23,10 +24,10 @@ export const batchedShare = 0.85;
 
 /** Sends the copies of each repeated input as a backlog. The service must reach the states of the paced control run. */
 export class LongBacklogDriver extends ScheduleDriver {
-  readonly #backlogs = new Set<Observations['backlog']>();
+  readonly #backlogOutcomes = new Set<Observations['backlog']>();
   /** The side effects since the first repeated input, in this run and in the control run. */
-  readonly #changes: RecordedSideEffect[] = [];
-  readonly #pacedChanges: RecordedSideEffect[] = [];
+  readonly #sideEffects: RecordedSideEffect[] = [];
+  readonly #pacedSideEffects: RecordedSideEffect[] = [];
   readonly #sentCopies: Input[] = [];
 
   async run(): Promise<'same' | UnconfirmedFinding> {
@@ -34,25 +35,25 @@ export class LongBacklogDriver extends ScheduleDriver {
     const control = present(context.pacedControl, 'control run');
     if ('problem' in control) throw new NotTested(control.problem);
     const { steps } = control;
-    await feedInOrder(harness, context.baseline, [...Array(steps[0]?.input ?? 0).keys()]);
+    await feedInOrder(harness, context.baseline, firstInputs(steps[0]?.input ?? 0));
     harness.journal.faultLog.begin(harness.first.instance);
-    harness.journal.takeChanges();
+    harness.journal.drainSideEffects();
     this.hasVariedInput = true;
     const checksOrder = !hasEventStages(
       context.baseline,
       steps.map(({ input }) => input),
     );
-    for (const { input, changes } of steps) {
+    for (const { input, sideEffects } of steps) {
       const goal = this.#createGoal(input, steps);
-      this.#pacedChanges.push(...changes);
+      this.#pacedSideEffects.push(...sideEffects);
       await this.#send(goal);
       const finding = await this.#checkState(goal);
       if (finding) return finding;
-      await this.checkQuestionsAndOrder(goal, goal.after.state, checksOrder);
+      await this.checkQuestionsAndOrder(goal, goal.after.state, { checksOrder });
     }
     harness.journal.observations.backlog =
-      (['timeout', 'built'] as const).find((end) => this.#backlogs.has(end)) ?? 'synchronous';
-    return this.reordered ?? 'same';
+      (['timeout', 'built'] as const).find((end) => this.#backlogOutcomes.has(end)) ?? 'synchronous';
+    return this.reorderingFinding ?? 'same';
   }
 
   #createGoal(input: number, steps: readonly PacedStep[]): Goal {
@@ -69,7 +70,10 @@ export class LongBacklogDriver extends ScheduleDriver {
   async #send(goal: Goal): Promise<void> {
     const { harness, context } = this;
     const copies = listCopies(goal);
-    if (copies.length === 0) return void (await harness.feed(goal.input));
+    if (copies.length === 0) {
+      await harness.feed(goal.input);
+      return;
+    }
     this.#sentCopies.push(...copies);
     const backlog = new Backlog(
       harness,
@@ -81,7 +85,7 @@ export class LongBacklogDriver extends ScheduleDriver {
       copies.map(() => goal.input),
       () => sendCopy(goal, copies, sent++),
     );
-    this.#backlogs.add(harness.journal.observations.backlog);
+    this.#backlogOutcomes.add(harness.journal.observations.backlog);
     // Reading and comparing a large state is costly, so look at it rarely until the service is idle.
     const isWorking = async () => {
       await harness.pause(context.baseline.quietTime);
@@ -95,9 +99,9 @@ export class LongBacklogDriver extends ScheduleDriver {
     goal.alsoAccept((state) => this.#findBatchingQuestions(goal, state) !== null);
     const recover = (result: GoalResult) =>
       result === 'stalled' ? this.attemptRecovery(goal, goal.before.state, []) : result;
-    let end = await recover(await this.reach(goal, true));
-    if (typeof end !== 'object') end = await recover((await this.watchForLateWork(goal)) ?? end);
-    if (typeof end === 'object') return end;
+    let end = await recover(await this.reach(goal));
+    if (!isFinding(end)) end = await recover((await this.watchForLateWork(goal)) ?? end);
+    if (isFinding(end)) return end;
     this.addQuestions(this.#findBatchingQuestions(goal, await this.harness.state()) ?? []);
     return null;
   }
@@ -106,11 +110,11 @@ export class LongBacklogDriver extends ScheduleDriver {
     const { journal, service } = this.harness;
     const differences = baseline.checker.compare(after.state, state);
     if (differences.length === 0) return null;
-    this.#changes.push(...journal.takeChanges());
-    const countCommits = (changes: readonly RecordedSideEffect[], table: string) =>
-      changes.filter(({ rows }) => rows.some((row) => row.table === table)).length;
+    this.#sideEffects.push(...journal.drainSideEffects());
+    const countCommits = (sideEffects: readonly RecordedSideEffect[], table: string) =>
+      sideEffects.filter(({ rows }) => rows.some((row) => row.table === table)).length;
     const isBatched = (table: string) =>
-      countCommits(this.#changes, table) < batchedShare * countCommits(this.#pacedChanges, table);
+      countCommits(this.#sideEffects, table) < batchedShare * countCommits(this.#pacedSideEffects, table);
     const tables = [...new Set(differences.map(({ place }) => place.name))];
     const questions = batchingQuestions(differences, {
       values: [...new Set(this.#sentCopies.flatMap(inputValues))],
@@ -124,6 +128,6 @@ export class LongBacklogDriver extends ScheduleDriver {
   protected override refineDiagnosis(candidate: UnconfirmedFinding): UnconfirmedFinding {
     const { baseline } = this.context;
     const { input } = candidate.finding;
-    return interleaves(baseline, [input, input]) ? excuseInterleaving(baseline, candidate) : candidate;
+    return interleaves(baseline, [input, input]) ? diagnoseInterleaving(baseline, candidate) : candidate;
   }
 }

@@ -4,6 +4,7 @@ import type { Baseline } from '../../baseline/baseline.js';
 import type { Harness } from '../../harness/harness.js';
 import type { RecordedSideEffect } from '../../harness/journal.js';
 import { NotTested, type NotTestedReason } from '../../model/evidence.js';
+import { firstInputs } from '../../model/inputs.js';
 import type { State } from '../../model/state.js';
 import { watchTimes } from '../../model/timing.js';
 import { repeatCount } from '../../service-file/counter.js';
@@ -18,18 +19,18 @@ export type PacedControl = { readonly steps: readonly PacedStep[] } | { readonly
 export interface PacedStep {
   readonly input: number;
   readonly state: State;
-  readonly changes: readonly RecordedSideEffect[];
+  readonly sideEffects: readonly RecordedSideEffect[];
 }
 
 /** If single copies could take longer than `milliseconds`, they go in groups that are smaller than a usual batch. */
 const pacing = { milliseconds: 30_000, maxGroup: 8 };
 
 export async function runPacedControl(harness: Harness, baseline: Baseline): Promise<PacedControl> {
-  const repeats = harness.service.input.map((input) => repeatCount(input) > 0);
+  const isRepeatedByInput = harness.service.input.map((input) => repeatCount(input) > 0);
   const steps: PacedStep[] = [];
-  await feedInOrder(harness, baseline, [...Array(repeats.indexOf(true)).keys()]);
+  await feedInOrder(harness, baseline, firstInputs(isRepeatedByInput.indexOf(true)));
   try {
-    for (let input = repeats.indexOf(true); input <= repeats.lastIndexOf(true); input++)
+    for (let input = isRepeatedByInput.indexOf(true); input <= isRepeatedByInput.lastIndexOf(true); input++)
       steps.push(await new PacedSender(new Goal(harness, baseline, input)).run());
     return { steps };
   } catch (error) {
@@ -39,7 +40,7 @@ export async function runPacedControl(harness: Harness, baseline: Baseline): Pro
 }
 
 class PacedSender {
-  readonly #changes: RecordedSideEffect[] = [];
+  readonly #sideEffects: RecordedSideEffect[] = [];
   #writtenRows = 0;
 
   constructor(readonly goal: Goal) {}
@@ -47,16 +48,16 @@ class PacedSender {
   async run(): Promise<PacedStep> {
     const { harness, baseline, input } = this.goal;
     const copies = listCopies(this.goal);
-    harness.journal.takeChanges();
+    harness.journal.drainSideEffects();
     const workBefore = this.#countWork();
     await harness.feed(input);
     const afterFirst = await this.#settle(1);
-    if (copies.length === 0) return { input, state: afterFirst, changes: this.#changes };
+    if (copies.length === 0) return { input, state: afterFirst, sideEffects: this.#sideEffects };
     await this.#sendOtherCopies(copies, this.#countWork() - workBefore);
     const state = await this.#settle(copies.length);
     if (baseline.checker.compare(afterFirst, state).length === 0)
       throw new NotTested({ name: 'copies-ignored', input });
-    return { input, state, changes: this.#changes };
+    return { input, state, sideEffects: this.#sideEffects };
   }
 
   /** A copy is done when it has caused as much work as the earlier ones, so it needs no quiet period. */
@@ -79,15 +80,17 @@ class PacedSender {
   #countWork(): number {
     const { harness, baseline } = this.goal;
     const { journal } = harness;
-    const changes = journal.takeChanges();
-    const rows = changes.flatMap((change) => change.rows).filter(({ table }) => !baseline.idleWrites.includes(table));
+    const sideEffects = journal.drainSideEffects();
+    const rows = sideEffects
+      .flatMap((effect) => effect.rows)
+      .filter(({ table }) => !baseline.idleWrites.includes(table));
     if (rows.length > 0) journal.markActive();
-    this.#changes.push(...changes);
+    this.#sideEffects.push(...sideEffects);
     this.#writtenRows += rows.length;
     return this.#writtenRows + journal.kafka.records.length + journal.calls.length;
   }
 
-  async #settle(copies: number): Promise<State> {
+  async #settle(copyCount: number): Promise<State> {
     const { goal } = this;
     const { harness, stallTimeout, input } = goal;
     const { journal, service } = harness;
@@ -97,7 +100,7 @@ class PacedSender {
       this.#countWork();
       return journal.idleFor < quietTime + (goal.lags().length > 0 ? service.recoveryTimeout : 0);
     };
-    const end = await harness.waitWhile(isBusy, quietTime + drainTimeout(goal, copies));
+    const end = await harness.waitWhile(isBusy, quietTime + drainTimeout(goal, copyCount));
     if (end === 'timeout' || goal.lags().length > 0) throw new NotTested({ name: 'copies-unfinished', input });
     return harness.state();
   }
