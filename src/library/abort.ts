@@ -9,14 +9,14 @@ export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Prom
 }
 
 /**
- * Waits for `work`, and rejects with the reason of `given` if that was aborted meanwhile. The work gets its own signal,
+ * Waits for `work`, and rejects with the reason of `callerSignal` if that was aborted meanwhile. The work gets its own signal,
  * because listeners on a signal that many calls share would leak, and make Node print a warning.
  */
 export async function withOwnSignal<T>(
-  given: AbortSignal | undefined,
+  callerSignal: AbortSignal | undefined,
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  if (!given) return work(new AbortController().signal);
-  given.throwIfAborted();
-  return work(AbortSignal.any([given])).finally(() => given.throwIfAborted());
+  if (!callerSignal) return work(new AbortController().signal);
+  callerSignal.throwIfAborted();
+  return work(AbortSignal.any([callerSignal])).finally(() => callerSignal.throwIfAborted());
 }

@@ -8,6 +8,9 @@ export type Check = (value: unknown, name: string) => void;
 
 export type OptionChecks<Options> = Readonly<Record<keyof Options, Check>>;
 
+const maxListedKeys = 5;
+const postgresUrlStart = /^\s*postgres(?:ql)?:\/\//;
+
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
@@ -36,7 +39,7 @@ function describeValue(value: unknown): string {
   if (!isObject(value)) return Array.isArray(value) ? 'an array' : `a ${typeof value}`;
   if ('href' in value) return 'a URL object';
   if (!isRecord(value)) return `an instance of ${escapeControlChars(typeTag(value))}`;
-  const keys = escapeControlChars(Object.keys(value).slice(0, 5).join(', '));
+  const keys = escapeControlChars(Object.keys(value).slice(0, maxListedKeys).join(', '));
   return keys === '' ? 'an object' : `{ ${keys} }`;
 }
 
@@ -61,7 +64,7 @@ export function stringCheck(expected: string, isValid: (text: string) => boolean
 
 export const checkPostgres = stringCheck(
   '"local" or a string such as "postgres://user:password@host/database"',
-  (text) => text === 'local' || /^\s*postgres(?:ql)?:\/\//.test(text),
+  (text) => text === 'local' || postgresUrlStart.test(text),
 );
 
 /** The range is inclusive. */
@@ -105,21 +108,21 @@ export function shapeCheck(...shapes: readonly Readonly<Record<string, Check>>[]
 export function checkOptions<Options>(
   options: Options,
   checks: OptionChecks<Options>,
-  onUnknown: (name: string, known: readonly string[]) => void = rejectUnknownOption,
+  onUnknown: (name: string, knownNames: readonly string[]) => void = rejectUnknownOption,
 ): void {
   if (!isRecord(options)) throw wrongType('options', 'an object', options);
-  const known = Object.keys(checks);
-  for (const name of Object.keys(options)) if (!known.includes(name)) onUnknown(name, known);
+  const knownNames = Object.keys(checks);
+  for (const name of Object.keys(options)) if (!knownNames.includes(name)) onUnknown(name, knownNames);
   for (const [name, check] of Object.entries<Check>(checks))
     if (options[name] !== undefined) check(options[name], name);
 }
 
 /** `parent` names the argument that contains the option, unless that is the options object itself. */
-export function rejectUnknownOption(name: string, known: readonly string[], parent = 'options'): never {
-  const near = findSimilarNames(name, known);
-  const hint = near.length > 0 ? ` (did you mean ${near.join(' or ')}?)` : '';
+export function rejectUnknownOption(name: string, knownNames: readonly string[], parent = 'options'): never {
+  const similarNames = findSimilarNames(name, knownNames);
+  const hint = similarNames.length > 0 ? ` (did you mean ${similarNames.join(' or ')}?)` : '';
   const place = parent === 'options' ? '' : ` in ${parent}`;
   throw new TypeError(
-    `there is no option "${escapeControlChars(name)}"${place}${hint}; the options are ${known.join(', ')}`,
+    `there is no option "${escapeControlChars(name)}"${place}${hint}; the options are ${knownNames.join(', ')}`,
   );
 }

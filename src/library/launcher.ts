@@ -11,28 +11,38 @@ const ownScript = platform.files.packagePath('bin/inbox-sim.js');
 
 /** Each package manager's commands for running an installed dependency and a package fetched on demand. */
 const packageRunners = new Map([
-  ['npm', ['npx', 'npx']],
-  ['pnpm', ['pnpm exec', 'pnpm dlx']],
-  ['yarn', ['yarn', 'yarn dlx']],
-  ['bun', ['bunx', 'bunx']],
+  ['npm', { installed: 'npx', onDemand: 'npx' }],
+  ['pnpm', { installed: 'pnpm exec', onDemand: 'pnpm dlx' }],
+  ['yarn', { installed: 'yarn', onDemand: 'yarn dlx' }],
+  ['bun', { installed: 'bunx', onDemand: 'bunx' }],
 ]);
+
+const dlxCacheFolder = /[/\\]dlx[-/\\]/;
+/** Our name in a suggested command, which follows a colon or is in quotes. */
+const suggestedCommandName =
+  /(?<=: )inbox-sim(?= (?:run|explain|new|check|--help) )|(?<=")inbox-sim(?= (?:list|explain)")/g;
+/** A line that does not start with a code frame's gutter, such as `12 |`. */
+const lineOutsideCodeFrame = /^(?! *\d* \|).*/gm;
 
 /** Returns the command prefix that starts this installation. `script` is the path that it was started with. */
 export function launcher(env = process.env, script = process.argv[1] ?? ''): string {
   // Check for a package manager first, because it extends PATH only for the commands that it runs.
-  const runners = packageRunners.get(env.npm_config_user_agent?.split('/')[0] ?? '');
-  if (runners) return withCmdShim(`${runners[/[/\\]dlx[-/\\]/.test(script) ? 1 : 0]} ${name}`, env);
+  const packageManager = env.npm_config_user_agent?.split('/')[0] ?? '';
+  const runners = packageRunners.get(packageManager);
+  if (runners) {
+    const runner = dlxCacheFolder.test(script) ? runners.onDemand : runners.installed;
+    return withCmdShim(`${runner} ${name}`, env);
+  }
   if (!isOwnScript(script) || isOnPath(env)) return withCmdShim(name, env);
-  const fromHere = relative('.', script);
-  const path = fromHere.length < script.length ? fromHere : script;
-  const word = quoteArgument(path.includes(sep) && !path.startsWith('-') ? path : `.${sep}${path}`);
-  return basename(script) === name ? word : `node ${word}`;
+  const relativePath = relative('.', script);
+  const path = relativePath.length < script.length ? relativePath : script;
+  const quotedPath = quoteArgument(path.includes(sep) && !path.startsWith('-') ? path : `.${sep}${path}`);
+  return basename(script) === name ? quotedPath : `node ${quotedPath}`;
 }
 
 /** Rewrites the commands in a message to start inbox-sim the way the user did. Quoted scenario lines are unchanged. */
 export function withLauncher(text: string): string {
-  const command = /(?<=: )inbox-sim(?= (?:run|explain|new|check|--help) )|(?<=")inbox-sim(?= (?:list|explain)")/g;
-  return text.replace(/^(?! *\d* \|).*/gm, (line) => line.replace(command, () => launcher()));
+  return text.replace(lineOutsideCodeFrame, (line) => line.replace(suggestedCommandName, () => launcher()));
 }
 
 function isOwnScript(path: string): boolean {
@@ -44,6 +54,9 @@ function isOwnScript(path: string): boolean {
  * or a version manager is trusted.
  */
 function isOnPath(env: NodeJS.ProcessEnv): boolean {
-  const found = findOnPath(name, env);
-  return found !== undefined && (isOwnScript(found) || basename(realpathSync(found)) !== basename(ownScript));
+  const pathEntry = findOnPath(name, env);
+  if (pathEntry === undefined) return false;
+  if (isOwnScript(pathEntry)) return true;
+  const isWrapperScript = basename(realpathSync(pathEntry)) !== basename(ownScript);
+  return isWrapperScript;
 }

@@ -5,6 +5,10 @@ import { quoteArgument, quoteHandlerCommand } from '../common/text/shell.js';
 import { launcher } from './launcher.js';
 import { localServer } from './local-postgres/option.js';
 
+const userVariableName = /^(?!npm_)[a-z]\w*$/i;
+const fromFirstQuestionMark = /\?(.*)/s;
+const userAndPassword = /(\/\/[^:]*):.*@/s;
+
 interface RepeatedFlags extends LimitOptions {
   readonly program?: readonly string[] | undefined;
   readonly programTimeout?: number | undefined;
@@ -74,12 +78,17 @@ function serverArgument(url: string, env: NodeJS.ProcessEnv): string {
   // The variables of a package manager are not set in the user's shell.
   const variable = Object.keys(env)
     .sort()
-    .find((name) => env[name] === url && /^(?!npm_)[a-z]\w*$/i.test(name));
+    .find((name) => env[name] === url && userVariableName.test(name));
   // cmd and PowerShell have no common syntax for a variable.
   if (variable && process.platform !== 'win32') return `"$${variable}"`;
-  const [base = '', query = ''] = url.trim().split(/\?(.*)/s);
-  const kept = query
-    .split('&')
-    .filter((pair) => pair !== '' && !/password/i.test([...new URLSearchParams(pair).keys()].join()));
-  return quoteArgument(base.replace(/(\/\/[^:]*):.*@/s, '$1@') + (kept.length > 0 ? `?${kept.join('&')}` : ''));
+  return quoteArgument(withoutPassword(url));
+}
+
+function withoutPassword(url: string): string {
+  const [base = '', query = ''] = url.trim().split(fromFirstQuestionMark);
+  const isPassword = (parameter: string) =>
+    [...new URLSearchParams(parameter).keys()].some((key) => /password/i.test(key));
+  const parameters = query.split('&').filter((parameter) => parameter !== '' && !isPassword(parameter));
+  const safeBase = base.replace(userAndPassword, '$1@');
+  return parameters.length > 0 ? `${safeBase}?${parameters.join('&')}` : safeBase;
 }

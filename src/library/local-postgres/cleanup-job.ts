@@ -6,6 +6,7 @@ import { dropRun } from '../../verify/database/databases.js';
 import { awaitWithin } from '../verify/time-limit.js';
 
 export interface CleanupPlan {
+  /** The name from `createRunName()`, which identifies the run's databases and roles. */
   readonly run: string;
   /** The URL may name certificate files relative to this folder. */
   readonly cwd: string;

@@ -52,6 +52,6 @@ function copyFolder(from: string, to: string): void {
 
 /** The package lists its symlinks in a file, because npm does not pack them. `target` is the link. */
 function readSymlinkList(folder: string): { readonly source: string; readonly target: string }[] {
-  const list = join(folder, 'native', 'pg-symlinks.json');
-  return existsSync(list) ? JSON.parse(readFileSync(list, 'utf8')) : [];
+  const listPath = join(folder, 'native', 'pg-symlinks.json');
+  return existsSync(listPath) ? JSON.parse(readFileSync(listPath, 'utf8')) : [];
 }

@@ -21,21 +21,22 @@ export async function openLocalEngines(
   workers: number,
   signal?: AbortSignal,
 ): Promise<PostgresEngine[]> {
-  const local = await startOnThisMachine(workers * connectionsPerWorker, false, { signal });
-  const open = new Set<PostgresEngine>();
+  const server = await startOnThisMachine(workers * connectionsPerWorker, { signal });
+  const openEngines = new Set<PostgresEngine>();
   try {
-    for (let worker = 1; worker <= workers; worker++) open.add(await openWorkerEngine(local, worker, options));
+    for (let worker = 1; worker <= workers; worker++) openEngines.add(await openWorkerEngine(server, worker, options));
   } catch (error) {
-    await local.stop();
+    await server.stop();
     throw error;
   }
-  return [...open].map((engine) => ({
+  return [...openEngines].map((engine) => ({
     ...engine,
     close: async () => {
       try {
         await engine.close();
       } finally {
-        if (open.delete(engine) && open.size === 0) await local.stop();
+        const wasOpen = openEngines.delete(engine);
+        if (wasOpen && openEngines.size === 0) await server.stop();
       }
     },
   }));

@@ -15,6 +15,7 @@ import { canEnter, type ServerUser } from './server-user.js';
 export interface ServerPlan {
   /** Holds every file of the server. */
   readonly folder: string;
+  /** The data directory. */
   readonly data: string;
   readonly passwordFile: string;
   readonly installation: Installation;
@@ -29,6 +30,7 @@ export interface LocalServer {
   readonly port: number;
   /** The URL of the database `postgres`, with the superuser's password. Never print it. */
   readonly url: string;
+  /** The data directory. */
   readonly data: string;
   /** Stops the server and removes its files. */
   stop(): Promise<void>;
@@ -75,15 +77,22 @@ export async function startLocalServer(
   const password = randomBytes(24).toString('hex');
   const files = createFolder(password, user);
   const limits = { max_connections: maxConnections, max_prepared_transactions: allowsPrepared ? maxConnections : 0 };
-  const all = { ...settings, ...limits, ...(allowsReplication && replicationSettings) };
-  const plan: ServerPlan = { ...files, installation, user, settings: all, locale: locale ?? null, trustsLogins };
+  const allSettings = { ...settings, ...limits, ...(allowsReplication && replicationSettings) };
+  const plan: ServerPlan = {
+    ...files,
+    installation,
+    user,
+    settings: allSettings,
+    locale: locale ?? null,
+    trustsLogins,
+  };
   const job = { module: new URL('./server-job.js', import.meta.url).href, argument: plan };
   const reaper = new ProcessReaper({ folder: plan.folder, job });
   const stop = () => reaper.close();
-  const giveUp = () => void stop();
-  signal?.addEventListener('abort', giveUp);
+  const stopOnAbort = () => void stop();
+  signal?.addEventListener('abort', stopOnAbort);
   const report = await reaper.jobReport<{ readonly port: number }>();
-  signal?.removeEventListener('abort', giveUp);
+  signal?.removeEventListener('abort', stopOnAbort);
   if ('failure' in report || signal?.aborted) await stop();
   signal?.throwIfAborted();
   if ('failure' in report) {

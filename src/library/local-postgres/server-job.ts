@@ -20,26 +20,30 @@ const characterLocales = ['C.UTF-8', 'en_US.UTF-8', 'C'];
 /** An ICU locale, such as `de` or `en-US`. The name of a system locale has an underscore or a dot, or is in capitals. */
 const languageTag = /^[a-z]{2,3}(?:-[a-zA-Z0-9]+)*$/;
 
+const postgresOrLocaleVariable = /^(?:PG|LC_|LANG)/;
+const errorLine = /FATAL|PANIC|error:|could not/;
+const logLinePrefix = /^.*(?=FATAL|PANIC)/;
+
 export function createJob(plan: ServerPlan): ReaperJob {
   return new ServerJob(plan);
 }
 
 class ServerJob implements ReaperJob {
-  readonly #log: string;
+  readonly #logPath: string;
   #bin: string;
 
   constructor(private readonly plan: ServerPlan) {
-    this.#log = join(plan.folder, 'log');
+    this.#logPath = join(plan.folder, 'log');
     this.#bin = plan.installation.bin;
   }
 
-  async start(ending: AbortSignal): Promise<{ readonly port: number }> {
+  async start(stopSignal: AbortSignal): Promise<{ readonly port: number }> {
     const { installation, folder, settings, data } = this.plan;
     if (installation.needsCopy) this.#bin = copyPackage(this.#bin, folder);
-    await this.#initialize(ending);
+    await this.#initialize(stopSignal);
     for (let attempt = 1; ; attempt++) {
-      ending.throwIfAborted();
-      const port = await freePort();
+      stopSignal.throwIfAborted();
+      const port = await findFreePort();
       const options = Object.entries({ ...settings, port }).map(([name, value]) => `-c ${name}=${value}`);
       const args = ['start', '--wait', `--timeout=${startSeconds}`, '--silent', '-D', data, '-o', options.join(' ')];
       // Never cancel this, because `pg_ctl stop` cannot find a server that is just starting.
@@ -56,15 +60,15 @@ class ServerJob implements ReaperJob {
     await once(child, 'exit').catch(() => {});
   }
 
-  async #initialize(ending: AbortSignal): Promise<void> {
+  async #initialize(stopSignal: AbortSignal): Promise<void> {
     const { passwordFile, installation, data, locale, trustsLogins } = this.plan;
-    const method = trustsLogins ? 'trust' : 'scram-sha-256';
-    const options = ['--username=postgres', `--pwfile=${passwordFile}`, `--auth=${method}`, '--no-sync'];
+    const authMethod = trustsLogins ? 'trust' : 'scram-sha-256';
+    const options = ['--username=postgres', `--pwfile=${passwordFile}`, `--auth=${authMethod}`, '--no-sync'];
     // A random password of this length needs no slow hash, and a run opens many connections.
     if (installation.majorVersion >= 16) options.push('--set=scram_iterations=1');
     for (const localeOptions of listLocaleOptions(locale)) {
-      const format = ['--encoding=UTF8', '--locale=C', ...localeOptions, '--wal-segsize=1'];
-      if (await this.#run('initdb', [`--pgdata=${data}`, ...options, ...format], ending))
+      const formatOptions = ['--encoding=UTF8', '--locale=C', ...localeOptions, '--wal-segsize=1'];
+      if (await this.#run('initdb', [`--pgdata=${data}`, ...options, ...formatOptions], stopSignal))
         return unlinkSync(passwordFile);
       if (!this.#logText().includes('invalid locale')) break;
     }
@@ -72,9 +76,9 @@ class ServerJob implements ReaperJob {
   }
 
   /** Runs a PostgreSQL tool with its output redirected to the log. Returns whether it succeeded. */
-  async #run(name: string, args: readonly string[], cancel?: AbortSignal): Promise<boolean> {
-    cancel?.throwIfAborted();
-    const output = openSync(this.#log, 'w');
+  async #run(name: string, args: readonly string[], cancelSignal?: AbortSignal): Promise<boolean> {
+    cancelSignal?.throwIfAborted();
+    const output = openSync(this.#logPath, 'w');
     const child = spawn(join(this.#bin, name), args, {
       ...this.#spawnOptions(),
       cwd: this.plan.folder,
@@ -84,6 +88,7 @@ class ServerJob implements ReaperJob {
     closeSync(output);
     const kill = (signal: NodeJS.Signals) => {
       try {
+        // A negative pid addresses the whole process group.
         process.kill(-Number(child.pid), signal);
       } catch {
         child.kill(signal);
@@ -91,33 +96,34 @@ class ServerJob implements ReaperJob {
     };
     // Unlike SIGKILL, this lets a backend release its shared memory.
     const terminate = () => kill('SIGTERM');
-    cancel?.addEventListener('abort', terminate);
+    cancelSignal?.addEventListener('abort', terminate);
     const timer = setTimeout(kill, commandMilliseconds, 'SIGKILL');
     try {
-      return (await once(child, 'exit'))[0] === 0;
+      const [exitCode] = await once(child, 'exit');
+      return exitCode === 0;
     } finally {
       clearTimeout(timer);
-      cancel?.removeEventListener('abort', terminate);
+      cancelSignal?.removeEventListener('abort', terminate);
     }
   }
 
   #spawnOptions() {
     const { user } = this.plan;
     // PGDATA, PGPORT and the like are meant for the user's own server.
-    const inherited = Object.entries(process.env).filter(([name]) => !/^(?:PG|LC_|LANG)/.test(name));
+    const inherited = Object.entries(process.env).filter(([name]) => !postgresOrLocaleVariable.test(name));
     const env = { ...Object.fromEntries(inherited), LC_ALL: 'C' };
     return { env, windowsHide: true, ...(user && { uid: user.uid, gid: user.gid }) };
   }
 
   #logText(): string {
-    return readFileSync(this.#log, 'utf8');
+    return readFileSync(this.#logPath, 'utf8');
   }
 
   /** Uses the first error in the log, because the later ones are its consequences. */
   #errorFromLog(name: string): Error {
     const lines = this.#logText().trim().split('\n');
-    const line = lines.find((candidate) => /FATAL|PANIC|error:|could not/.test(candidate)) ?? lines.at(-1);
-    return new Error(line?.replace(/^.*(?=FATAL|PANIC)/, '') || `${name} failed`);
+    const line = lines.find((candidate) => errorLine.test(candidate)) ?? lines.at(-1);
+    return new Error(line?.replace(logLinePrefix, '') || `${name} failed`);
   }
 }
 
@@ -128,7 +134,7 @@ function listLocaleOptions(locale: string | null): string[][] {
   return characterLocales.map((name) => [`--lc-ctype=${name}`, ...icu]);
 }
 
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   const probe = createServer().listen(0, '127.0.0.1');
   await once(probe, 'listening');
   const { port } = probe.address() as AddressInfo;

@@ -13,6 +13,10 @@ export interface ServerUser {
 /** `nobody` comes first, because `postgres` can read the machine's real databases. */
 const preferredNames = ['nobody', 'daemon', 'postgres'];
 
+/** Matches `name:password:uid:gid:`, and captures all but the password. */
+const passwdEntry = /^([^#:\n]+):[^:\n]*:(-?\d+):(-?\d+):/gm;
+const executeBits = { owner: 0o100, group: 0o010, others: 0o001 };
+
 /**
  * Picks an existing unprivileged user to run the server. Returns null if this process is not running as root.
  * @throws UsageError if root is the only user.
@@ -34,20 +38,24 @@ function readUsers(): string {
 
 /** `passwd` is a text in the format of `/etc/passwd`. */
 export function unprivilegedUserIn(passwd: string): ServerUser | null {
-  const users = [...passwd.matchAll(/^([^#:\n]+):[^:\n]*:(-?\d+):(-?\d+):/gm)]
+  const users = [...passwd.matchAll(passwdEntry)]
     // Node takes signed 32-bit ids.
     .map(([, name = '', uid, gid]) => ({ name, uid: Number(uid) | 0, gid: Number(gid) | 0 }))
     .filter(({ uid, gid }) => uid !== 0 && gid !== 0);
-  return preferredNames.flatMap((wanted) => users.filter(({ name }) => name === wanted))[0] ?? users[0] ?? null;
+  for (const preferredName of preferredNames) {
+    const user = users.find(({ name }) => name === preferredName);
+    if (user) return user;
+  }
+  return users[0] ?? null;
 }
 
 /** Whether the user may enter `folder` and every folder above it. */
 export function canEnter(user: ServerUser, folder: string): boolean {
   for (let path = realpathSync(folder); ; path = dirname(path)) {
     const { mode, uid, gid } = statSync(path);
-    let bit = 0o001;
-    if (uid === user.uid) bit = 0o100;
-    else if (gid === user.gid) bit = 0o010;
+    let bit = executeBits.others;
+    if (uid === user.uid) bit = executeBits.owner;
+    else if (gid === user.gid) bit = executeBits.group;
     if ((mode & bit) === 0) return false;
     if (dirname(path) === path) return true;
   }

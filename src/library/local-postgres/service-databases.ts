@@ -19,22 +19,23 @@ export async function openServiceDatabases(
   options: Pick<StartOptions, 'version' | 'locale' | 'trustsLogins'> = {},
 ): Promise<Databases> {
   if (postgres !== localServer) return openOnUserServer(postgres);
-  const local = await startOnThisMachine(maxConnections, true, {
+  const server = await startOnThisMachine(maxConnections, {
     ...options,
+    prefersContrib: true,
     signal,
     allowsPrepared: true,
     allowsReplication: true,
   });
   try {
     // Without `sslmode`, PGSSLMODE would apply.
-    const databases = await openDatabases(`${local.url}?sslmode=disable`, { ownsServer: true });
+    const databases = await openDatabases(`${server.url}?sslmode=disable`, { ownsServer: true });
     const close = () => {
       databases.close().catch(() => {});
-      return local.stop();
+      return server.stop();
     };
     return { ...databases, close };
   } catch (error) {
-    await local.stop();
+    await server.stop();
     throw error;
   }
 }

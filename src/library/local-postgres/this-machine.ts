@@ -8,8 +8,7 @@ import { serverUser } from './server-user.js';
  */
 export async function startOnThisMachine(
   maxConnections: number,
-  prefersContrib = false,
-  options: StartOptions = {},
+  { prefersContrib = false, ...options }: StartOptions & { readonly prefersContrib?: boolean } = {},
 ): Promise<LocalServer> {
   const user = serverUser();
   const installation = findInstallation(

@@ -39,20 +39,27 @@ export const scenarioChecks: OptionChecks<ScenarioOptions> = {
   signal: checkSignal,
 };
 
-export async function checkAndRun(source: ScenarioSource, given: ScenarioOptions | string): Promise<CompletedRun> {
+export async function checkAndRun(
+  source: ScenarioSource,
+  variantOrOptions: ScenarioOptions | string,
+): Promise<CompletedRun> {
   // `ids.map(runScenario)` passes an index as the options, which earlier releases ignored.
-  const options: ScenarioOptions = typeof given === 'string' ? { variant: given } : Object(given);
+  const options: ScenarioOptions =
+    typeof variantOrOptions === 'string' ? { variant: variantOrOptions } : Object(variantOrOptions);
   checkOptions({ ...options }, scenarioChecks, warnOfUnknownOption);
-  if (isSignal(given)) platform.warn('The AbortSignal is ignored; pass it as { signal }.');
+  if (isSignal(variantOrOptions)) platform.warn('The AbortSignal is ignored; pass it as { signal }.');
   // Steps without SQL never wait, so they would keep an abort from being noticed.
   if (options.signal) enableYielding(platform.host);
   return withScenario(source, (loaded) => run(loaded, options));
 }
 
 /** Only warns, because earlier releases ignored an unknown option and existing tests must keep passing. */
-function warnOfUnknownOption(name: string, known: readonly string[]): void {
-  const near = findSimilarNames(name, known);
-  const advice = near.length > 0 ? `did you mean ${near.join(' or ')}?` : `the options are ${known.join(', ')}.`;
+function warnOfUnknownOption(name: string, knownNames: readonly string[]): void {
+  const similarNames = findSimilarNames(name, knownNames);
+  const advice =
+    similarNames.length > 0
+      ? `did you mean ${similarNames.join(' or ')}?`
+      : `the options are ${knownNames.join(', ')}.`;
   platform.warn(`The unknown option "${escapeControlChars(name)}" is ignored; ${advice}`);
 }
 
@@ -60,7 +67,8 @@ async function run(loaded: LoadedScenario, options: ScenarioOptions): Promise<Co
   const { variant } = options;
   const { scenario, warnings } = loaded;
   checkVariant(scenario, variant);
-  const suiteCase = (variant === undefined ? null : findVariantCase(scenario, variant)) ?? createCase(scenario, null);
+  const variantCase = variant === undefined ? null : findVariantCase(scenario, variant);
+  const suiteCase = variantCase ?? createCase(scenario, null);
   const runs = await withServer(options, (server, signal) =>
     runLoadedScenario(loaded, server, {
       variant: suiteCase.variant ?? undefined,

@@ -9,10 +9,10 @@ import type { ScenarioOptions } from '../types/scenario.js';
 
 type Work<T> = (server: DatabaseServer, signal: AbortSignal) => Promise<T>;
 
-const embedded = new SharedServer(startPglite);
+const embeddedServer = new SharedServer(startPglite);
 
 /** Runs on real servers take turns too, because advisory locks and extensions belong to the whole database. */
-let lastServerTurn: Promise<unknown> = Promise.resolve();
+let lastQueuedRun: Promise<unknown> = Promise.resolve();
 
 /**
  * Gives `work` exclusive use of the PostgreSQL that the options select. An abort closes that server, which interrupts
@@ -22,39 +22,39 @@ export function withServer<T>(options: ScenarioOptions, work: Work<T>): Promise<
   return withOwnSignal(options.signal, async (signal) => {
     const { postgres } = options;
     let hasStarted = false;
-    let turn: Promise<T>;
+    let queuedRun: Promise<T>;
     if (postgres === undefined) {
       const start = (server: DatabaseServer) => {
         hasStarted = true;
         return runOnEmbedded(server, signal, work);
       };
-      turn = embedded.use(toEngineLimits(options), start, signal);
+      queuedRun = embeddedServer.use(toEngineLimits(options), start, signal);
     } else {
-      turn = lastServerTurn.then(async () => {
+      queuedRun = lastQueuedRun.then(async () => {
         signal.throwIfAborted();
         hasStarted = true;
         return runOnServer(await connect({ ...options, postgres }, signal), signal, work);
       });
-      lastServerTurn = turn.catch(() => {});
+      lastQueuedRun = queuedRun.catch(() => {});
     }
-    await unlessAborted(turn, signal);
+    await unlessAborted(queuedRun, signal);
     if (!hasStarted) signal.throwIfAborted();
-    return turn;
+    return queuedRun;
   });
 }
 
 async function runOnEmbedded<T>(server: DatabaseServer, signal: AbortSignal, work: Work<T>): Promise<T> {
-  const working = work(server, signal);
-  await unlessAborted(Promise.allSettled([working]), signal);
-  if (signal.aborted) await embedded.discard();
-  return working;
+  const pendingResult = work(server, signal);
+  await unlessAborted(Promise.allSettled([pendingResult]), signal);
+  if (signal.aborted) await embeddedServer.discard();
+  return pendingResult;
 }
 
 async function runOnServer<T>(engine: PostgresEngine, signal: AbortSignal, work: Work<T>): Promise<T> {
-  const working = work(engine.server, signal);
-  await unlessAborted(Promise.allSettled([working]), signal);
+  const pendingResult = work(engine.server, signal);
+  await unlessAborted(Promise.allSettled([pendingResult]), signal);
   await engine.close();
-  return working;
+  return pendingResult;
 }
 
 async function connect(
@@ -63,5 +63,7 @@ async function connect(
 ): Promise<PostgresEngine> {
   if (options.postgres !== localServer) return openEngine(options);
   const { openLocalEngines } = await import('../local-postgres/local-engines.js');
-  return present((await openLocalEngines(options, 1, signal))[0], 'engine');
+  const workers = 1;
+  const [engine] = await openLocalEngines(options, workers, signal);
+  return present(engine, 'engine');
 }

@@ -12,6 +12,9 @@ import type { ScenarioSource } from '../types/scenario.js';
 /** Also serves as the path of an inline scenario, which places it in the current directory. */
 export const inlineName = '<inline>';
 
+const bytesPerMiB = 2 ** 20;
+const checkInlineSource = shapeCheck({ yaml: stringCheck('a string') });
+
 export interface ResolvedSource {
   readonly target: string;
   /** @throws UsageError */
@@ -26,7 +29,7 @@ export function resolveSource(source: ScenarioSource): ResolvedSource {
   }
   if (!isObject(source) || !('yaml' in source))
     throw wrongType('scenario', 'a path, a lesson id, a file: URL or { yaml }', source);
-  shapeCheck({ yaml: stringCheck('a string') })(source, 'scenario');
+  checkInlineSource(source, 'scenario');
   return { target: inlineName, read: () => readInline(source.yaml) };
 }
 
@@ -37,9 +40,9 @@ function readPath(target: string): ScenarioFile {
 }
 
 function readInline(text: string): ScenarioFile {
-  const size = Buffer.byteLength(text) / 2 ** 20;
-  const max = limits.scenarioBytes / 2 ** 20;
-  if (size > max) throw new UsageError(cliMessages().tooLarge(inlineName, size.toFixed(1), max));
+  const sizeMiB = Buffer.byteLength(text) / bytesPerMiB;
+  const maxMiB = limits.scenarioBytes / bytesPerMiB;
+  if (sizeMiB > maxMiB) throw new UsageError(cliMessages().tooLarge(inlineName, sizeMiB.toFixed(1), maxMiB));
   return { target: inlineName, path: inlineName, name: inlineName, text };
 }
 

@@ -38,17 +38,15 @@ export async function searchSchedules(
   const { sample, seed = 1, signal, onProgress, onShorten = () => {} } = settings;
   const programs: ExternalHandlers = settings.programs ?? new Map();
   const isStateless = programs.size > 0 || settings.postgres !== undefined;
-  const budget =
-    sample === undefined
-      ? (settings.budget ?? (isStateless ? defaultStatelessBudget : defaultBudget))
-      : { schedules: sample };
+  const fallbackBudget = isStateless ? defaultStatelessBudget : defaultBudget;
+  const budget = sample === undefined ? (settings.budget ?? fallbackBudget) : { schedules: sample };
   const startedAt = nodeHost.milliseconds();
-  const shouldStop = async (current: Progress) => {
-    onProgress?.(current, nodeHost.milliseconds() - startedAt, budget);
+  const shouldStop = async (progress: Progress) => {
+    onProgress?.(progress, nodeHost.milliseconds() - startedAt, budget);
     await yieldIfDue();
     if (signal.aborted) return true;
     return 'schedules' in budget
-      ? current.played >= budget.schedules
+      ? progress.played >= budget.schedules
       : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
   };
   const bound = resolveBound(settings);
@@ -64,6 +62,11 @@ export async function searchSchedules(
   const { counterexample } = exploration;
   const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
   const commands = [...new Set([...programs.values()].map(({ command }) => escapeControlChars(command)))].join(', ');
-  const holds = exploration.ends.every(({ violated }) => violated.length === 0);
-  return { name: commands || exploredName(base), exploration, token, warnings: holds ? [...bugPatterns] : [] };
+  const allInvariantsHold = exploration.ends.every(({ violated }) => violated.length === 0);
+  return {
+    name: commands || exploredName(base),
+    exploration,
+    token,
+    warnings: allInvariantsHold ? [...bugPatterns] : [],
+  };
 }

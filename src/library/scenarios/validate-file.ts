@@ -8,6 +8,9 @@ import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import type { ValidatedFile } from '../../output/report/errors/validation.js';
 import { detectFileKind } from '../../simulator/scenario/expand/definitions.js';
 
+const courseFileName = /(?:^|[/\\])course\.ya?ml$/;
+const scenarioKey = /^(?:steps|branches):/m;
+
 /** Validates a scenario, a service file or a course. `onLesson` receives the path of each custom lesson of a course. */
 export function validateFile(
   target: string,
@@ -18,8 +21,8 @@ export function validateFile(
     const { path, name, text } = read(target);
     const kind = detectFileKind(text);
     // A typo in "chapters" must not cause a course to be treated as a scenario.
-    const isCourse =
-      kind === 'course' || (/(?:^|[/\\])course\.ya?ml$/.test(path) && !/^(?:steps|branches):/m.test(text));
+    const looksLikeCourse = courseFileName.test(path) && !scenarioKey.test(text);
+    const isCourse = kind === 'course' || looksLikeCourse;
     const course = isCourse ? parseCourseFile({ path, text }) : null;
     for (const { file } of course?.lessons ?? []) onLesson?.(file.path);
     const loaded =

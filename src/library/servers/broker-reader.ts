@@ -8,7 +8,7 @@ import type { KafkaRecord } from '../types/servers.js';
 import type { ConsumerHistory } from './consumer-history.js';
 import { checkTopicName } from './kafka-options.js';
 
-const shownPartitions = 8;
+const maxListedPartitions = 8;
 
 /** Reads the broker's state for a test, and describes it when a wait times out. */
 export class BrokerReader {
@@ -29,8 +29,8 @@ export class BrokerReader {
 
   /** @throws RangeError if the topic does not exist, so that a typo cannot pass for an empty topic. */
   logs(topic: string): readonly PartitionLog[] {
-    const [missing] = this.describeMissingTopic(checkTopicName('topic', topic));
-    if (missing) throw new RangeError(missing);
+    const [missingTopicMessage] = this.describeMissingTopic(checkTopicName('topic', topic));
+    if (missingTopicMessage) throw new RangeError(missingTopicMessage);
     return this.broker.partitions(topic);
   }
 
@@ -49,17 +49,19 @@ export class BrokerReader {
 
   hasRecords(topic: string, count: number): boolean {
     // Offsets give an upper bound without decoding any batch.
-    const most = this.broker.partitions(topic).reduce((sum, log) => sum + log.lastStableOffset - log.start, 0);
-    return most >= count && this.logs(topic).flatMap(readStable).length >= count;
+    const maxRecordCount = this.broker
+      .partitions(topic)
+      .reduce((sum, log) => sum + log.lastStableOffset - log.start, 0);
+    return maxRecordCount >= count && this.logs(topic).flatMap(readStable).length >= count;
   }
 
   committedOffsets(group: string, topic: string): (number | null)[] {
-    return this.logs(topic).map((log) => this.#committed(group, log));
+    return this.logs(topic).map((log) => this.#committedOffset(group, log));
   }
 
   /** A missing topic or group is not caught up, because its name may be a typo. */
   isCaughtUp(group: string, topic: string): boolean {
-    if (!this.#topics.has(topic) || !this.#group(group)) return false;
+    if (!this.#topics.has(topic) || !this.#findGroup(group)) return false;
     return !this.logs(topic).some((log) => this.#isBehind(group, log));
   }
 
@@ -91,37 +93,38 @@ export class BrokerReader {
       return names.length === 0
         ? ['No consumer has joined a group.']
         : names.flatMap((name) => this.describeGroups(name, topic));
-    const view = this.#group(group);
+    const view = this.#findGroup(group);
     if (!view) return [describeMissing('group', group, names)];
-    const assigned = new Set(view.members.flatMap(({ assignment }) => [...decodeAssignment(assignment).keys()]));
-    const behind = (topic === undefined ? [...assigned] : [topic])
+    const assignedTopics = new Set(view.members.flatMap(({ assignment }) => [...decodeAssignment(assignment).keys()]));
+    const topics = topic === undefined ? [...assignedTopics] : [topic];
+    const laggingLogs = topics
       .flatMap((name) => this.broker.partitions(name))
       .filter((log) => this.#isBehind(group, log));
-    const reasons = behind
-      .filter((log) => assigned.has(log.topic))
-      .flatMap((log) => this.history.explainLag(view, log, this.#committed(group, log)));
-    return [
-      describeMembers(view, [...assigned]),
-      ...behind.slice(0, shownPartitions).map((log) => {
-        const committed = this.#committed(group, log) ?? 'none';
-        return `  ${log.topic} partition ${log.partition}: committed offset ${committed}, end offset ${log.end}`;
-      }),
-      ...(behind.length > shownPartitions ? [`  and ${behind.length - shownPartitions} more`] : []),
-      ...new Set(reasons),
-    ];
+    const reasons = laggingLogs
+      .filter((log) => assignedTopics.has(log.topic))
+      .flatMap((log) => this.history.explainLag(view, log, this.#committedOffset(group, log)));
+    const lines = [describeMembers(view, [...assignedTopics])];
+    for (const log of laggingLogs.slice(0, maxListedPartitions)) {
+      const committed = this.#committedOffset(group, log) ?? 'none';
+      lines.push(`  ${log.topic} partition ${log.partition}: committed offset ${committed}, end offset ${log.end}`);
+    }
+    if (laggingLogs.length > maxListedPartitions) lines.push(`  and ${laggingLogs.length - maxListedPartitions} more`);
+    return [...lines, ...new Set(reasons)];
   }
 
-  #group(name: string): GroupView | undefined {
+  #findGroup(name: string): GroupView | undefined {
     return this.broker.groups().find(({ group }) => group === name);
   }
 
-  #committed(group: string, { topic, partition }: PartitionLog): number | null {
+  #committedOffset(group: string, { topic, partition }: PartitionLog): number | null {
     return this.broker.committed(group, topic, partition)?.offset ?? null;
   }
 
   /** The end offset cannot decide this, because a consumer need not commit past markers and aborted records. */
   #isBehind(group: string, log: PartitionLog): boolean {
-    return !readBackward(log, Math.max(log.start, this.#committed(group, log) ?? 0)).next().done;
+    const firstUncommitted = Math.max(log.start, this.#committedOffset(group, log) ?? 0);
+    const [uncommittedRecord] = readBackward(log, firstUncommitted);
+    return uncommittedRecord !== undefined;
   }
 }
 
@@ -134,10 +137,10 @@ function readStable(log: PartitionLog): StoredRecord[] {
 
 /** Yields the records that were not aborted, newest first, so that a transaction's marker precedes its records. */
 function* readBackward(log: PartitionLog, from: number): Generator<StoredRecord> {
-  const outcomes = new Map<number, string>();
+  const outcomeByProducer = new Map<number, string>();
   for (const { batch } of log.between(from).toReversed()) {
-    if (batch.marker) outcomes.set(batch.producerId, batch.marker.outcome);
-    if (batch.isTransactional && outcomes.get(batch.producerId) === 'abort') continue;
+    if (batch.marker) outcomeByProducer.set(batch.producerId, batch.marker.outcome);
+    if (batch.isTransactional && outcomeByProducer.get(batch.producerId) === 'abort') continue;
     for (const record of batch.records.toReversed()) {
       const offset = batch.baseOffset + record.offsetDelta;
       if (offset >= from) yield { ...record, offset };

@@ -5,15 +5,19 @@ import { choiceCheck, integerCheck, isRecord, rejectUnknownOption, wrongType } f
 
 type Fields = Readonly<Record<string, unknown>>;
 
+const maxInt32 = 2 ** 31 - 1;
+const maxListedKeys = 4;
+
 export function checkObject(name: string, value: unknown, expected = 'an object'): Fields {
   if (!isRecord(value)) throw wrongType(name, expected, value);
   return value;
 }
 
 /** Accepts an object that has no keys other than `known`. */
-export function checkFields(name: string, value: unknown, known: readonly string[]): Fields {
-  const fields = checkObject(name, value, known.length > 4 ? 'an object' : `an object with { ${known.join(', ')} }`);
-  for (const key of Object.keys(fields)) if (!known.includes(key)) rejectUnknownOption(key, known, name);
+export function checkFields(name: string, value: unknown, knownKeys: readonly string[]): Fields {
+  const expected = knownKeys.length > maxListedKeys ? 'an object' : `an object with { ${knownKeys.join(', ')} }`;
+  const fields = checkObject(name, value, expected);
+  for (const key of Object.keys(fields)) if (!knownKeys.includes(key)) rejectUnknownOption(key, knownKeys, name);
   return fields;
 }
 
@@ -22,12 +26,12 @@ export function checkString(name: string, value: unknown): string {
   return value;
 }
 
-export function checkInteger(name: string, value: unknown, min: number, max = 2 ** 31 - 1): number {
+export function checkInteger(name: string, value: unknown, min: number, max = maxInt32): number {
   integerCheck(min, max)(value, name);
   return value as number;
 }
 
-export function checkMilliseconds(name: string, value: unknown, max = 2 ** 31 - 1): number {
+export function checkMilliseconds(name: string, value: unknown, max = maxInt32): number {
   integerCheck(1, max, 'milliseconds')(value, name);
   return value as number;
 }

@@ -8,7 +8,7 @@ import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 /** Remembers what consumers asked for, which the broker's state does not show, to explain why a group is behind. */
 export class ConsumerHistory {
   /** The lowest offset that each client has fetched from each partition. A fetch does not name its group. */
-  readonly #lowestFetched = new Map<string, number>();
+  readonly #lowestFetchedOffsets = new Map<string, number>();
   /** The latest commit that a fault kept from the broker, for each group and partition. */
   readonly #faultedCommits = new Map<string, { readonly offset: number; readonly rule: string }>();
 
@@ -18,8 +18,10 @@ export class ConsumerHistory {
     if (request.api !== 'Fetch') return;
     for (const { topic, topicId, partitions } of request.body.topics)
       for (const { partition, fetchOffset } of partitions) {
-        const key = toKey(request.clientId, topic || (this.topicName(topicId) ?? ''), partition);
-        this.#lowestFetched.set(key, Math.min(fetchOffset, this.#lowestFetched.get(key) ?? fetchOffset));
+        // Newer Fetch versions identify the topic only by its id.
+        const name = topic || this.topicName(topicId);
+        const key = toKey(request.clientId, name ?? '', partition);
+        this.#lowestFetchedOffsets.set(key, Math.min(fetchOffset, this.#lowestFetchedOffsets.get(key) ?? fetchOffset));
       }
   }
 
@@ -31,13 +33,14 @@ export class ConsumerHistory {
 
   /** Returns the likely reason why the group is behind in one of its partitions, if there is any sign of one. */
   explainLag({ group, members }: GroupView, log: PartitionLog, committed: number | null): string[] {
-    const faulted = this.#faultedCommits.get(toKey(group, log.topic, log.partition));
-    if (faulted && faulted.offset > (committed ?? -1))
-      return [`A commit got the fault "${faulted.rule}". Some clients commit again only after the next record.`];
+    const faultedCommit = this.#faultedCommits.get(toKey(group, log.topic, log.partition));
+    if (faultedCommit && faultedCommit.offset > (committed ?? -1))
+      return [`A commit got the fault "${faultedCommit.rule}". Some clients commit again only after the next record.`];
     if (committed !== null) return [];
-    const hasReadFromStart = members.some(
-      ({ clientId }) => (this.#lowestFetched.get(toKey(clientId, log.topic, log.partition)) ?? Infinity) <= log.start,
-    );
+    const hasReadFromStart = members.some(({ clientId }) => {
+      const lowestOffset = this.#lowestFetchedOffsets.get(toKey(clientId, log.topic, log.partition));
+      return lowestOffset !== undefined && lowestOffset <= log.start;
+    });
     return hasReadFromStart
       ? ['The consumer reads from the first record, but has not committed an offset.']
       : ['A new group skips earlier records unless it sets fromBeginning: true or auto.offset.reset=earliest.'];

@@ -13,7 +13,7 @@ import { checkFields, checkInteger, checkObject, invalidArgument } from './check
 import { checkTopicName } from './kafka-options.js';
 
 /** A version in which Metadata and Produce identify topics by name. */
-const version = 9;
+const apiVersion = 9;
 
 interface Position {
   readonly partition: number;
@@ -23,14 +23,14 @@ interface Position {
 interface NewRecord {
   /** The argument's name, for error messages. */
   readonly path: string;
-  /** It can be checked only once the topic exists. */
+  /** Not validated yet, because that requires the topic's partition count. */
   readonly partition: unknown;
   readonly content: Omit<BatchRecord, 'offsetDelta'>;
 }
 
 /** Sends a test's records straight to the cluster, so that they bypass the port and its faults. */
 export class DirectProducer {
-  readonly #keylessTurns = new Map<string, number>();
+  readonly #roundRobinCounters = new Map<string, number>();
 
   constructor(
     private readonly cluster: Cluster,
@@ -38,22 +38,24 @@ export class DirectProducer {
   ) {}
 
   /** Takes one record or an array, and returns one position or an array. */
-  async produce(topic: string, given: unknown): Promise<Position | Position[]> {
+  async produce(topic: string, input: unknown): Promise<Position | Position[]> {
     checkTopicName('topic', topic);
-    if (!Array.isArray(given))
-      return present((await this.#append(topic, [readRecord('record', given)]))[0], 'position');
-    if (given.length === 0) throw new RangeError('records must have at least one record, but it is empty');
+    if (!Array.isArray(input)) {
+      const [position] = await this.#append(topic, [readRecord('record', input)]);
+      return present(position, 'position');
+    }
+    if (input.length === 0) throw new RangeError('records must have at least one record, but it is empty');
     return this.#append(
       topic,
-      Array.from(given, (record, index) => readRecord(`records[${index}]`, record)),
+      Array.from(input, (record, index) => readRecord(`records[${index}]`, record)),
     );
   }
 
   async #append(topic: string, records: readonly NewRecord[]): Promise<Position[]> {
-    const named = { name: topic, topicId: noUuid };
-    await this.#ask('Metadata', { topics: [named], allowAutoTopicCreation: true });
+    const topicRef = { name: topic, topicId: noUuid };
+    await this.#request('Metadata', { topics: [topicRef], allowAutoTopicCreation: true });
     const batches = new Map<number, BatchRecord[]>();
-    const places = this.#choosePartitions(topic, records).map(({ partition, content }) => {
+    const batchPositions = this.#choosePartitions(topic, records).map(({ partition, content }) => {
       const batch = batches.get(partition) ?? [];
       const offsetDelta = batch.length;
       batch.push({ ...content, offsetDelta });
@@ -61,10 +63,10 @@ export class DirectProducer {
       return { partition, offsetDelta };
     });
     const partitionData = [...batches].map(([index, batch]) => ({ index, records: encodeBatch(batch) }));
-    const topicData = [{ ...named, partitionData }];
-    const { responses } = await this.#ask('Produce', { transactionalId: null, acks: 1, timeoutMs: 0, topicData });
+    const topicData = [{ ...topicRef, partitionData }];
+    const { responses } = await this.#request('Produce', { transactionalId: null, acks: 1, timeoutMs: 0, topicData });
     const results = new Map(responses[0]?.partitionResponses.map((result) => [result.index, result]));
-    return places.map(({ partition, offsetDelta }) => {
+    return batchPositions.map(({ partition, offsetDelta }) => {
       const { errorCode, errorMessage, baseOffset } = present(results.get(partition), 'produce reply');
       if (errorCode === 0) return { partition, offset: baseOffset + offsetDelta };
       throw new Error(
@@ -75,20 +77,20 @@ export class DirectProducer {
 
   /** The keyless records of one call share a partition, and the next call takes the next one. */
   #choosePartitions(topic: string, records: readonly NewRecord[]) {
-    const partitions = this.reader.logs(topic).length;
-    const turn = this.#keylessTurns.get(topic) ?? 0;
-    return records.map(({ path, partition: wanted, content }) => {
-      if (wanted !== undefined)
-        return { content, partition: checkInteger(`${path}.partition`, wanted, 0, partitions - 1) };
-      if (content.key !== null) return { content, partition: murmur2Partition(content.key, partitions) };
-      this.#keylessTurns.set(topic, turn + 1);
-      return { content, partition: turn % partitions };
+    const partitionCount = this.reader.logs(topic).length;
+    const counter = this.#roundRobinCounters.get(topic) ?? 0;
+    return records.map(({ path, partition: requestedPartition, content }) => {
+      if (requestedPartition !== undefined)
+        return { content, partition: checkInteger(`${path}.partition`, requestedPartition, 0, partitionCount - 1) };
+      if (content.key !== null) return { content, partition: murmur2Partition(content.key, partitionCount) };
+      this.#roundRobinCounters.set(topic, counter + 1);
+      return { content, partition: counter % partitionCount };
     });
   }
 
-  async #ask<A extends ApiName>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
+  async #request<A extends ApiName>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
     const connection = this.cluster.connect(null, () => {});
-    const request = { api, version, correlationId: 0, clientId: '', body } as WireRequest;
+    const request = { api, version: apiVersion, correlationId: 0, clientId: '', body } as WireRequest;
     return (await connection.send(request).finally(() => connection.close())) as ReplyBody<A>;
   }
 }
@@ -98,8 +100,8 @@ function encodeBatch(records: readonly BatchRecord[]): Uint8Array {
   return encodeBatches([{ ...noProducer, baseOffset: 0, lastOffsetDelta, timestampType: 'CreateTime', records }]);
 }
 
-function readRecord(path: string, given: unknown): NewRecord {
-  const fields = checkFields(path, given, ['key', 'value', 'headers', 'partition']);
+function readRecord(path: string, input: unknown): NewRecord {
+  const fields = checkFields(path, input, ['key', 'value', 'headers', 'partition']);
   const { key = null, value, headers = {}, partition } = fields;
   const content = {
     timestamp: Date.now(),

@@ -6,13 +6,13 @@ import type { Fault } from '../types/servers.js';
 import { checkFields, checkInteger } from './checks.js';
 import type { Monitor } from './monitor.js';
 
-const shownRequests = 8;
+const maxListedRequests = 8;
 
 interface FaultState {
   count: number;
   isRemoved: boolean;
   /** The latest distinct requests since the fault was injected, oldest first. */
-  readonly seen: Set<string>;
+  readonly recentRequests: Set<string>;
 }
 
 interface Diagnostics<Rule, Request> {
@@ -24,7 +24,7 @@ interface Diagnostics<Rule, Request> {
 /** Arms rules on one server, and gives each a {@link Fault} handle. */
 export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> {
   readonly #states = new WeakMap<Rule, FaultState>();
-  readonly #armed = new Set<FaultState>();
+  readonly #armedStates = new Set<FaultState>();
 
   constructor(
     private readonly faults: ArmedFaults<Rule, Request>,
@@ -36,9 +36,9 @@ export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> 
 
   inject(rule: Rule): Fault {
     this.monitor.assertOpen('inject');
-    const state: FaultState = { count: 0, isRemoved: false, seen: new Set() };
+    const state: FaultState = { count: 0, isRemoved: false, recentRequests: new Set() };
     this.#states.set(rule, state);
-    this.#armed.add(state);
+    this.#armedStates.add(state);
     this.faults.arm(rule);
     return {
       get count() {
@@ -46,14 +46,15 @@ export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> 
       },
       fired: (options = {}) => this.#waitUntilFired(rule, state, options),
       release: () => {
-        const cannot = `Cannot release "${ruleText(rule)}"`;
-        if (!isDelay(rule.fault.kind)) throw new Error(`${cannot}: only delay and late-reply hold a message.`);
-        if (state.count === 0) throw new Error(`${cannot} before it fires. Await fired() first, or call remove().`);
+        const errorPrefix = `Cannot release "${ruleText(rule)}"`;
+        if (!isDelay(rule.fault.kind)) throw new Error(`${errorPrefix}: only delay and late-reply hold a message.`);
+        if (state.count === 0)
+          throw new Error(`${errorPrefix} before it fires. Await fired() first, or call remove().`);
         this.faults.releaseRule(rule);
       },
       remove: () => {
         state.isRemoved = true;
-        this.#armed.delete(state);
+        this.#armedStates.delete(state);
         this.faults.disarmRule(rule);
         this.faults.releaseRule(rule);
       },
@@ -64,22 +65,25 @@ export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> 
   recordFiring(rule: Rule): void {
     const state = this.#states.get(rule);
     if (!state) return;
-    if (++state.count === (rule.times ?? 1)) this.#armed.delete(state);
+    state.count++;
+    if (state.count === (rule.times ?? 1)) this.#armedStates.delete(state);
     // The fault was removed while the server executed the request whose reply it now holds.
     if (state.isRemoved) this.faults.releaseRule(rule);
   }
 
   #recordRequest(text: string): void {
-    for (const { seen } of this.#armed) {
-      seen.delete(text);
-      const [oldest = ''] = seen.add(text);
-      if (seen.size > shownRequests) seen.delete(oldest);
+    for (const { recentRequests } of this.#armedStates) {
+      // Deleting first moves a repeated request to the end.
+      recentRequests.delete(text);
+      recentRequests.add(text);
+      const [oldest = ''] = recentRequests;
+      if (recentRequests.size > maxListedRequests) recentRequests.delete(oldest);
     }
   }
 
   async #waitUntilFired(rule: Rule, state: FaultState, options: unknown): Promise<void> {
-    const { times: given = 1, timeout } = checkFields('options', options, ['times', 'timeout']);
-    const times = checkInteger('times', given, 1);
+    const { times: timesOption = 1, timeout } = checkFields('options', options, ['times', 'timeout']);
+    const times = checkInteger('times', timesOption, 1);
     const max = rule.times ?? 1;
     if (times > max)
       throw new RangeError(
@@ -92,10 +96,10 @@ export class FaultInjector<Rule extends ServeRule & WireRule<Request>, Request> 
       describe: () => [
         ...(state.count > 0 ? [`It fired ${pluralize(state.count, 'time')}.`] : []),
         ...(state.isRemoved ? ['It was removed.'] : []),
-        state.seen.size === 0
+        state.recentRequests.size === 0
           ? 'Since it was injected, no client has sent a request that a fault can affect.'
           : 'The latest requests since it was injected:',
-        ...[...state.seen].map((text) => `  ${text}`),
+        ...[...state.recentRequests].map((text) => `  ${text}`),
         ...this.diagnostics.describeServer(rule),
       ],
     });

@@ -10,7 +10,7 @@ import { type InternalClient, KafkaWriteFailed } from '../../servers/wire/kafka/
 import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
 
 /** A character may take up to three bytes in UTF-8, and Kafka accepts batches of up to 1 MB. */
-const batchCharacters = 256 * 1024;
+const maxBatchCharacters = 256 * 1024;
 
 /** @throws UsageError */
 export async function fillCluster(
@@ -19,13 +19,13 @@ export async function fillCluster(
   words: ServeWording,
   onProgress: (sentRecords: number) => void,
 ): Promise<void> {
-  let sent = 0;
+  let sentCount = 0;
   try {
     for (const topic of topics) await client.createTopic(topic);
     for (const { topic, partition, batch } of groupIntoBatches(records)) {
       await client.produce(topic, partition, batch);
-      sent += batch.records.length;
-      onProgress(sent);
+      sentCount += batch.records.length;
+      onProgress(sentCount);
     }
     for (const { group, topic, partition, offset } of offsets)
       await client.commitOffset(group, topic, partition, offset);
@@ -34,27 +34,37 @@ export async function fillCluster(
   }
 }
 
+interface PendingBatch {
+  readonly first: LogRecord;
+  readonly records: LogRecord[];
+  characters: number;
+}
+
 /** Groups records into large batches, each for one partition. */
 function groupIntoBatches(records: readonly LogRecord[]): { topic: string; partition: number; batch: RecordBatch }[] {
-  const batches: { first: LogRecord; all: LogRecord[]; characters: number }[] = [];
-  const open = new Map<string, (typeof batches)[number]>();
+  const batches: PendingBatch[] = [];
+  const openBatchByPartition = new Map<string, PendingBatch>();
   for (const record of records) {
-    const log = `${record.topic} ${record.partition}`;
+    const partitionKey = `${record.topic} ${record.partition}`;
     const characters = JSON.stringify(record).length;
-    let batch = open.get(log);
-    if (!batch || batch.characters + characters > batchCharacters) {
-      batch = { first: record, all: [], characters: 0 };
-      open.set(log, batch);
+    let batch = openBatchByPartition.get(partitionKey);
+    if (!batch || batch.characters + characters > maxBatchCharacters) {
+      batch = { first: record, records: [], characters: 0 };
+      openBatchByPartition.set(partitionKey, batch);
       batches.push(batch);
     }
-    batch.all.push(record);
+    batch.records.push(record);
     batch.characters += characters;
   }
-  return batches.map(({ first, all }) => {
-    const numbered = all.flatMap((record, offsetDelta) =>
+  return batches.map(({ first, records }) => {
+    const batchRecords = records.flatMap((record, offsetDelta) =>
       createBatch(record, record.timestamp).records.map((batchRecord) => ({ ...batchRecord, offsetDelta })),
     );
-    const batch = { ...createBatch(first, first.timestamp), lastOffsetDelta: all.length - 1, records: numbered };
+    const batch = {
+      ...createBatch(first, first.timestamp),
+      lastOffsetDelta: records.length - 1,
+      records: batchRecords,
+    };
     return { topic: first.topic, partition: first.partition, batch };
   });
 }

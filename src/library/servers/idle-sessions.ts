@@ -5,7 +5,7 @@ import type { Database } from '../../verify/database/database.js';
 /** Long enough for a migration's next statement, which would be several times slower with a new session. */
 const idleMilliseconds = 500;
 
-const noticesSessions = /\b(?:database|pg_stat_activity)\b/i;
+const sessionSensitiveSql = /\b(?:database|pg_stat_activity)\b/i;
 
 /**
  * Closes the sessions that watch new tables, because they would show up in `pg_stat_activity`, and prevent dropping or
@@ -16,7 +16,7 @@ export class IdleSessions {
 
   readonly watcher: StatementWatcher = {
     statement: async ({ text }) => {
-      if (noticesSessions.test(text)) await this.closeAll();
+      if (sessionSensitiveSql.test(text)) await this.closeAll();
       return null;
     },
     login: () => null,

@@ -9,12 +9,14 @@ import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
 import type { ConfigValues } from '../../simulator/scenario/setup.js';
 import { checkFields, checkInteger, checkObject, invalidArgument } from './checks.js';
 
+const decimalNumber = /^-?\d+(?:\.\d+)?$/;
+
 /** Converts the `topics` and `config` options of `startKafka()`. */
 export function readKafkaContents(topics: unknown = {}, config: unknown = {}): KafkaContents {
-  const named = checkObject('topics', topics, 'an object such as { orders: { partitions: 3 } }');
+  const optionsByTopic = checkObject('topics', topics, 'an object such as { orders: { partitions: 3 } }');
   return {
     settings: { 'group.initial.rebalance.delay.ms': 0, ...readConfig('config', config, brokerSettings) },
-    topics: Object.entries(named).map(([name, options]) => readTopic(name, options)),
+    topics: Object.entries(optionsByTopic).map(([name, options]) => readTopic(name, options)),
     records: [],
     offsets: [],
   };
@@ -37,12 +39,12 @@ function readTopic(name: string, options: unknown): KafkaContents['topics'][numb
 
 function readConfig(
   path: string,
-  given: unknown,
+  config: unknown,
   settings: Settings,
   otherNames: readonly string[] = [],
 ): ConfigValues {
   const names = [...Object.keys(settings.known), ...otherNames];
-  const entries = Object.entries(checkFields(path, given, names)).map(([name, raw]) => {
+  const entries = Object.entries(checkFields(path, config, names)).map(([name, raw]) => {
     const setting = settings.known[name];
     if (!setting) return [name, readClientSetting(`${path}['${name}']`, name, raw)];
     const value = parseScalar(raw);
@@ -68,7 +70,7 @@ function readClientSetting(path: string, name: string, raw: unknown): string {
 /** Kafka's admin clients pass every value as a string. */
 function parseScalar(value: unknown): unknown {
   if (value === 'true' || value === 'false') return value === 'true';
-  return typeof value === 'string' && /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : value;
+  return typeof value === 'string' && decimalNumber.test(value) ? Number(value) : value;
 }
 
 function describeSetting(setting: Setting): string {

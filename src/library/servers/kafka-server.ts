@@ -80,8 +80,10 @@ type Queries = Pick<KafkaServer, 'records' | 'committedOffsets' | 'waitForRecord
 
 function createQueries(reader: BrokerReader, monitor: Monitor): Queries {
   return {
-    records: (topic, options = {}) =>
-      reader.records(topic, checkEncoding(checkFields('options', options, ['encoding']).encoding)),
+    records(topic, options = {}) {
+      const { encoding } = checkFields('options', options, ['encoding']);
+      return reader.records(topic, checkEncoding(encoding));
+    },
     committedOffsets: (group, topic) => reader.committedOffsets(checkString('group', group), topic),
     async waitForRecords(topic, count, options = {}) {
       checkTopicName('topic', topic);
@@ -114,8 +116,10 @@ function checkEncoding(encoding: unknown = 'utf8'): BufferEncoding {
 }
 
 function describeRequest({ operation, clientId, group, partitions }: RequestSummary): string {
-  const places = partitions.map(
-    ({ topic, partition, offset }) => `${offset === null ? '' : `offset ${offset} of `}${topic} partition ${partition}`,
-  );
-  return words.request(operation, clientId, [...(group === null ? [] : [words.ofGroup(group)]), ...places].join(', '));
+  const details = group === null ? [] : [words.ofGroup(group)];
+  for (const { topic, partition, offset } of partitions) {
+    const partitionText = `${topic} partition ${partition}`;
+    details.push(offset === null ? partitionText : `offset ${offset} of ${partitionText}`);
+  }
+  return words.request(operation, clientId, details.join(', '));
 }

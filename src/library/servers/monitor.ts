@@ -7,9 +7,9 @@ const pollMilliseconds = 2;
 const maxProblems = 5;
 
 interface Wait {
-  /** Completes "waiting for". */
+  /** The text that follows "waiting for" in an error message. */
   readonly goal: string;
-  /** The user's option. */
+  /** The user's `timeout` option, not validated yet. */
   readonly timeout: unknown;
   isDone(): boolean;
   /** What happened instead, one sentence per line. */

@@ -17,7 +17,7 @@ export async function createPostgresServer(options: PostgresOptions): Promise<Po
   checkFields('options', options, ['server', 'port', 'waitTimeout', 'version', 'locale', 'mapNames']);
   const { server = localServer } = options;
   checkPostgres(server, 'server');
-  const temporary = checkTemporaryOptions(options, server === localServer);
+  const temporaryOptions = checkTemporaryOptions(options, server === localServer);
   const port = checkPort(options.port);
   const monitor = new Monitor(options.waitTimeout);
   let hasClient = false;
@@ -33,7 +33,7 @@ export async function createPostgresServer(options: PostgresOptions): Promise<Po
   }
 
   const database = await openProxiedDatabase({
-    ...temporary,
+    ...temporaryOptions,
     server,
     port,
     portOption,
@@ -74,8 +74,12 @@ function checkTemporaryOptions(
   if (version !== undefined) checkInteger('version', version, ...versionRange);
   if (locale !== undefined) checkLocale(locale, 'locale');
   if (mapNames !== undefined) checkBoolean(mapNames, 'mapNames');
-  const given = { version: version !== undefined, locale: locale !== undefined, 'mapNames: false': mapNames === false };
-  for (const [name, isGiven] of Object.entries(given))
+  const isGivenByOption = {
+    version: version !== undefined,
+    locale: locale !== undefined,
+    'mapNames: false': mapNames === false,
+  };
+  for (const [name, isGiven] of Object.entries(isGivenByOption))
     if (isGiven && !isTemporary)
       throw new RangeError(`${name} applies only to a temporary server; remove it, or remove server`);
   return { version, locale, mapNames };

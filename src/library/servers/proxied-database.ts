@@ -35,7 +35,7 @@ export interface TemporaryServerOptions {
 interface DatabaseOptions extends ListenOptions, TemporaryServerOptions {
   /** `local` or a URL. */
   readonly server: string;
-  /** They run before the port opens. */
+  /** These files run before the port opens. */
   readonly files: readonly SqlFile[];
   onEvent(event: ProxyEvent): void;
   readonly onRewrite?: Rewrites['onNew'];
@@ -92,7 +92,8 @@ async function explainError(error: unknown, options: ListenOptions): Promise<unk
   if (error instanceof ServerUnavailable) return new UsageError(serverErrorText(error));
   if (error instanceof CannotVerify && error.setupError.kind === 'setup-failed') {
     const { step, detail } = error.setupError;
-    const text = options.words.postgres.noTables(step.replace(/:\d+$/, ''), detail.replaceAll('\n', ' '));
+    const fileWithoutLine = step.replace(/:\d+$/, '');
+    const text = options.words.postgres.noTables(fileWithoutLine, detail.replaceAll('\n', ' '));
     return new UsageError(escapeControlChars(text));
   }
   return explainListenError(error, options);

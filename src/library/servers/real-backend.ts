@@ -12,6 +12,9 @@ import { fillCluster } from './fill-cluster.js';
 /** Kafka 4 rejects smaller segments, which lessons use to demonstrate retention. */
 const minSegmentBytes = 1024 * 1024;
 
+/** The client id under which the scenario's topics, records and offsets are loaded. */
+const loaderClientId = '';
+
 /** @throws UsageError if the cluster cannot be used. */
 export async function realBackend(
   address: Address,
@@ -26,7 +29,7 @@ export async function realBackend(
   const { applicable, skipped } = dropUnsupportedSettings(contents);
   const topics = new Set<string>();
   const groups = new Set<string>();
-  let conflict: string | null = null;
+  let conflictMessage: string | null = null;
   return {
     cluster,
     about: words.forwarded(addressText(address)),
@@ -34,7 +37,8 @@ export async function realBackend(
     observe(portEvent) {
       if (portEvent.kind === 'refused' && portEvent.refusal.reason === 'foreign') {
         const { what, name } = portEvent.refusal;
-        if (portEvent.clientId === '') conflict = what === 'topic' ? words.topicExists(name) : words.groupExists(name);
+        if (portEvent.clientId === loaderClientId)
+          conflictMessage = what === 'topic' ? words.topicExists(name) : words.groupExists(name);
       }
       if (portEvent.kind !== 'broker') return;
       const { event } = portEvent;
@@ -43,11 +47,14 @@ export async function realBackend(
       if (event.kind === 'topic-deleted') topics.delete(event.topic);
     },
     fill: (port, onProgress) =>
-      fillCluster(applicable, new InternalClient(port, cluster.versions, signal, ''), words, onProgress).catch(
-        (error: unknown) => {
-          throw conflict === null ? error : new UsageError(conflict);
-        },
-      ),
+      fillCluster(
+        applicable,
+        new InternalClient(port, cluster.versions, signal, loaderClientId),
+        words,
+        onProgress,
+      ).catch((error: unknown) => {
+        throw conflictMessage === null ? error : new UsageError(conflictMessage);
+      }),
     created: () => ({ topics: [...topics], groups: [...groups] }),
   };
 }

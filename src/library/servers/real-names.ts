@@ -12,7 +12,7 @@ const catalogQuery = `SELECT 'database', datname, oid, datallowconn FROM pg_data
   UNION ALL SELECT 'role', rolname, oid, true FROM pg_roles WHERE oid >= 16384`;
 
 /** The names of databases, or those of roles. */
-class Names {
+class NameRegistry {
   /** A dropped name stays here, so that a login fails instead of reaching the default. */
   readonly created = new Set<string>();
   /** The names that were mapped at a login, and whether statements may still use them. */
@@ -36,7 +36,7 @@ class Names {
  * The server must be temporary, and must accept every login without a password.
  */
 export class RealNames {
-  readonly #names: Readonly<Record<NameKind, Names>>;
+  readonly #names: Readonly<Record<NameKind, NameRegistry>>;
   /** The databases that are ready for faults. The key includes the OID, because a name can be reused. */
   readonly #upstreams = new Map<string, Promise<Upstream>>();
 
@@ -45,7 +45,7 @@ export class RealNames {
     private readonly sessions: IdleSessions,
     defaultDatabase: string,
   ) {
-    this.#names = { database: new Names(defaultDatabase), role: new Names('postgres') };
+    this.#names = { database: new NameRegistry(defaultDatabase), role: new NameRegistry('postgres') };
     for (const template of ['template0', 'template1']) this.#names.database.aliases.set(template, false);
   }
 
@@ -54,10 +54,10 @@ export class RealNames {
     const catalog = await this.#readCatalog();
     const name = this.#names.database.resolveLogin(login.database);
     const role = this.#names.role.resolveLogin(login.user);
-    const [, , oid, allowsLogin] = catalog.find(([kind, listed]) => kind === 'database' && listed === name) ?? [];
-    if (!oid) throw rejectLogin('3D000', `database "${name}" does not exist`);
-    if (allowsLogin !== 't') throw rejectLogin('55000', `database "${name}" is not currently accepting connections`);
-    const upstream = await this.#prepareOnce(name, oid);
+    const entry = catalog.find((candidate) => candidate.kind === 'database' && candidate.name === name);
+    if (!entry?.oid) throw rejectLogin('3D000', `database "${name}" does not exist`);
+    if (!entry.allowsLogin) throw rejectLogin('55000', `database "${name}" is not currently accepting connections`);
+    const upstream = await this.#prepareOnce(name, entry.oid);
     const address: ServerAddress = { ...asRole(upstream.address, { name: role, password: '' }), secrets: [] };
     return { upstream, address };
   }
@@ -66,8 +66,14 @@ export class RealNames {
     const read = () => this.databases.adminQuery(catalogQuery);
     // A client may have just terminated our session.
     const { rows } = await read().catch(read);
-    for (const [kind, name] of rows) this.#names[kind as NameKind].created.add(name ?? '');
-    return rows;
+    const catalog = rows.map(([kind, name, oid, allowsLogin]) => ({
+      kind: kind as NameKind,
+      name,
+      oid,
+      allowsLogin: allowsLogin === 't',
+    }));
+    for (const { kind, name } of catalog) this.#names[kind].created.add(name ?? '');
+    return catalog;
   }
 
   #prepareOnce(name: string, oid: string): Promise<Upstream> {
@@ -89,7 +95,9 @@ export class RealNames {
     return {
       ...upstream,
       rewriteSql: (text) => this.#rewriteSql(text),
-      tablesChanged: async () => void (await Promise.all([upstream.tablesChanged(), this.#readCatalog()])),
+      tablesChanged: async () => {
+        await Promise.all([upstream.tablesChanged(), this.#readCatalog()]);
+      },
     };
   }
 

@@ -33,48 +33,48 @@ type Operation = ServeRule['operation'];
 const produceFaults = [...LINK_FAULTS, 'partition-error'] as const;
 const faultsByOption = { code: ['error', 'partition-error'], duration: ['delay', 'late-reply'] };
 
-export function readKafkaRule(given: unknown): FaultRule {
+export function readKafkaRule(rule: unknown): FaultRule {
   const operations = OPERATIONS.filter((operation) => operation !== 'commit');
-  return readRule(given, operations) as FaultRule;
+  return readRule(rule, operations) as FaultRule;
 }
 
-export function readPostgresRule(given: unknown): CommitRule {
-  return readRule(given, ['commit']) as CommitRule;
+export function readPostgresRule(rule: unknown): CommitRule {
+  return readRule(rule, ['commit']) as CommitRule;
 }
 
-function readRule(given: unknown, operations: readonly Operation[]): ServeRule {
-  if (typeof given !== 'string')
-    return readRuleObject(checkObject('rule', given, 'a rule string or an object'), operations);
-  checkChoice("the rule's operation", tokenize(given)[0] ?? '', operations);
+function readRule(rule: unknown, operations: readonly Operation[]): ServeRule {
+  if (typeof rule !== 'string')
+    return readRuleObject(checkObject('rule', rule, 'a rule string or an object'), operations);
+  checkChoice("the rule's operation", tokenize(rule)[0] ?? '', operations);
   try {
-    return parseRule(given, words.wrongRule);
+    return parseRule(rule, words.wrongRule);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw new RangeError(escapeControlChars(`the rule "${given}" is invalid. ${error.message}`));
+    throw new RangeError(escapeControlChars(`the rule "${rule}" is invalid. ${error.message}`));
   }
 }
 
-function readRuleObject(given: Readonly<Record<string, unknown>>, operations: readonly Operation[]): ServeRule {
-  const operation = checkChoice('rule.operation', given.operation, operations);
-  const kind = checkChoice('rule.fault', given.fault, operation === 'produce' ? produceFaults : LINK_FAULTS);
-  if (kind === 'partition-error' && !selectsPartitions(given))
+function readRuleObject(rule: Readonly<Record<string, unknown>>, operations: readonly Operation[]): ServeRule {
+  const operation = checkChoice('rule.operation', rule.operation, operations);
+  const kind = checkChoice('rule.fault', rule.fault, operation === 'produce' ? produceFaults : LINK_FAULTS);
+  if (kind === 'partition-error' && !selectsPartitions(rule))
     throw new TypeError('a partition-error needs rule.topic or rule.partition');
-  const names = operation === 'commit' ? ['table'] : Object.keys(conditionForms[operation]);
+  const conditionNames = operation === 'commit' ? ['table'] : Object.keys(conditionForms[operation]);
   const faultOptions: string[] = [];
   for (const [name, kinds] of Object.entries(faultsByOption)) {
     if (kinds.includes(kind)) faultOptions.push(name);
-    else if (name in given)
+    else if (name in rule)
       throw new TypeError(`rule.${name} applies only to ${kinds.join(' and ')}, but rule.fault is "${kind}"`);
   }
-  checkFields(`a rule for ${operation}`, given, ['operation', ...names, 'fault', ...faultOptions, 'times']);
-  const conditions = names
-    .filter((name) => given[name] !== undefined)
-    .map((name) => [name, readCondition(name, given[name])]);
-  const { times = 1 } = given;
+  checkFields(`a rule for ${operation}`, rule, ['operation', ...conditionNames, 'fault', ...faultOptions, 'times']);
+  const conditions = conditionNames
+    .filter((name) => rule[name] !== undefined)
+    .map((name) => [name, readCondition(name, rule[name])]);
+  const { times = 1 } = rule;
   return {
     operation,
     ...Object.fromEntries(conditions),
-    fault: readFault(operation, kind, given),
+    fault: readFault(operation, kind, rule),
     times: times === Infinity ? times : checkInteger('rule.times', times, 1),
   };
 }

@@ -65,13 +65,17 @@ export const conditionForms: Readonly<Record<PortOperation, Partial<Record<Condi
   'abort-transaction': { clientId: 'client ID' },
 };
 
+const tokenPattern = /"(?:[^"\\]|\\.)*"|:|[^\s:]+/g;
+const quotedWord = /^".*"$/s;
+const escapedCharacter = /\\(["\\])/g;
+
 /** Splits at spaces and around colons. A double-quoted name is one token. */
 export function tokenize(text: string): string[] {
-  return text.match(/"(?:[^"\\]|\\.)*"|:|[^\s:]+/g) ?? [];
+  return text.match(tokenPattern) ?? [];
 }
 
 export function unquote(word: string): string {
-  return /^".*"$/s.test(word) ? word.slice(1, -1).replace(/\\(["\\])/g, '$1') : word;
+  return quotedWord.test(word) ? word.slice(1, -1).replace(escapedCharacter, '$1') : word;
 }
 
 /** @throws UsageError that explains the problem and shows the correct syntax. The caller must escape the message. */
@@ -79,26 +83,32 @@ export function parseRule(text: string, words: RuleMessages): ServeRule {
   const [first = '', ...rest] = tokenize(text);
   const operation = OPERATIONS.find((operation) => operation === first);
   if (!operation) throw new UsageError(words.operation(OPERATIONS.join(', ')));
-  const colon = rest.indexOf(':');
-  if (colon < 0) throw new UsageError(words.colon(ruleSyntax(operation)));
-  const faultWords = rest.slice(colon + 1);
-  const isRepeated = ['times', 'time'].includes(faultWords.at(-1) ?? '');
-  const times = isRepeated ? parseWholeNumber(faultWords.at(-2)) : 1;
+  const colonIndex = rest.indexOf(':');
+  if (colonIndex < 0) throw new UsageError(words.colon(ruleSyntax(operation)));
+  const conditionWords = rest.slice(0, colonIndex);
+  const { faultWords, times } = splitRepeatCount(rest.slice(colonIndex + 1));
   if (!times) throw new UsageError(words.times);
-  const given = rest.slice(0, colon);
-  const fault = isRepeated ? faultWords.slice(0, -2) : faultWords;
-  const repeats = times > 1 && { times };
+  const timesField = times > 1 ? { times } : {};
   if (operation === 'commit') {
-    const table = parseTable(given, words);
-    return { operation, ...table, fault: parseFault(fault, (code) => parseSqlState(code, words), words), ...repeats };
+    const table = parseTable(conditionWords, words);
+    const fault = parseFault(faultWords, (code) => parseSqlState(code, words), words);
+    return { operation, ...table, fault, ...timesField };
   }
-  const conditions = parseConditions(operation, given, words);
-  const codeOf = (name: string | undefined) => parseKafkaError(operation, name, words);
-  if (fault[0] !== 'partition-error')
-    return { operation, ...conditions, fault: parseFault(fault, codeOf, words), ...repeats };
+  const conditions = parseConditions(operation, conditionWords, words);
+  const parseCode = (name: string | undefined) => parseKafkaError(operation, name, words);
+  const [kind, errorName, ...extra] = faultWords;
+  if (kind !== 'partition-error')
+    return { operation, ...conditions, fault: parseFault(faultWords, parseCode, words), ...timesField };
   if (!selectsPartitions({ operation, ...conditions })) throw new UsageError(words.partitionError);
-  if (fault.length > 2) throw new UsageError(words.fault);
-  return { operation, ...conditions, fault: { kind: fault[0], code: codeOf(fault[1]) }, ...repeats };
+  if (extra.length > 0) throw new UsageError(words.fault);
+  return { operation, ...conditions, fault: { kind, code: parseCode(errorName) }, ...timesField };
+}
+
+/** Splits off a trailing `N times`. `times` is null if N is not a whole number. */
+function splitRepeatCount(tokens: readonly string[]): { faultWords: readonly string[]; times: number | null } {
+  const lastWord = tokens.at(-1);
+  if (lastWord !== 'times' && lastWord !== 'time') return { faultWords: tokens, times: 1 };
+  return { faultWords: tokens.slice(0, -2), times: parseWholeNumber(tokens.at(-2)) };
 }
 
 /** Whether a rule with these conditions can have a `partition-error`. */
@@ -108,35 +118,35 @@ export function selectsPartitions({ operation, topic, partition }: Readonly<Reco
 
 function ruleSyntax(operation: ServeRule['operation']): string {
   if (operation === 'commit') return 'commit [to TABLE]: FAULT [N times]';
-  const conditions = Object.values(conditionForms[operation]).map((form) => `[${form}]`);
+  const conditions = Object.values(conditionForms[operation]).map((syntax) => `[${syntax}]`);
   return `${operation} ${conditions.join(' ')}: FAULT [N times]`;
 }
 
-function parseConditions(operation: PortOperation, given: readonly string[], words: RuleMessages) {
+function parseConditions(operation: PortOperation, conditionWords: readonly string[], words: RuleMessages) {
   const conditions: { -readonly [Name in Condition]?: FaultRule[Name] } = {};
-  const form = ruleSyntax(operation);
-  for (let at = 0; at < given.length; at += 2) {
-    const [word = '', value] = given.slice(at, at + 2);
+  const syntax = ruleSyntax(operation);
+  for (let at = 0; at < conditionWords.length; at += 2) {
+    const [word = '', value] = conditionWords.slice(at, at + 2);
     const name = conditionsByWord.get(word);
-    if (!name || !conditionForms[operation][name]) throw new UsageError(words.condition(operation, word, form));
-    if (name in conditions) throw new UsageError(words.twice(word, form));
+    if (!name || !conditionForms[operation][name]) throw new UsageError(words.condition(operation, word, syntax));
+    if (name in conditions) throw new UsageError(words.twice(word, syntax));
     if (name === 'partition' || name === 'pastOffset') {
       const number = parseWholeNumber(value);
-      if (number === null) throw new UsageError(words.needsNumber(word, form));
+      if (number === null) throw new UsageError(words.needsNumber(word, syntax));
       conditions[name] = number;
-    } else if (value === undefined) throw new UsageError(words.needsName(word, form));
+    } else if (value === undefined) throw new UsageError(words.needsName(word, syntax));
     else conditions[name] = unquote(value);
   }
   return conditions;
 }
 
 function parseTable([word, name, extra]: readonly string[], words: RuleMessages): { table?: string } {
-  const form = ruleSyntax('commit');
+  const syntax = ruleSyntax('commit');
   if (word === undefined) return {};
-  if (word !== 'to') throw new UsageError(words.condition('commit', word, form));
-  if (name === undefined) throw new UsageError(words.needsName(word, form));
+  if (word !== 'to') throw new UsageError(words.condition('commit', word, syntax));
+  if (name === undefined) throw new UsageError(words.needsName(word, syntax));
   if (extra === undefined) return { table: normalizeTable(unquote(name)) };
-  throw new UsageError(extra === word ? words.twice(word, form) : words.condition('commit', extra, form));
+  throw new UsageError(extra === word ? words.twice(word, syntax) : words.condition('commit', extra, syntax));
 }
 
 export function normalizeTable(name: string): string {
@@ -156,13 +166,13 @@ function parseKafkaError(operation: PortOperation, name: string | undefined, wor
 
 function parseFault<Code>(
   [name, value, ...extra]: readonly string[],
-  codeOf: (word: string | undefined) => Code,
+  parseCode: (word: string | undefined) => Code,
   words: RuleMessages,
 ): WireFault<Code> {
   if (name === 'partition-error') throw new UsageError(words.partitionError);
   const kind = LINK_FAULTS.find((fault) => fault === name);
   if (!kind || extra.length > 0) throw new UsageError(words.fault);
-  if (kind === 'error') return { kind, code: codeOf(value) };
+  if (kind === 'error') return { kind, code: parseCode(value) };
   if (kind === 'lost-request' || kind === 'lost-reply') {
     if (value === undefined) return { kind };
     throw new UsageError(words.fault);

@@ -24,12 +24,12 @@ export function simulatedBackend(
     broker.loadBatch(record.topic, record.partition, createBatch(record, record.timestamp), now);
   const admin = new Admin(new Network(broker, now));
   for (const { group, topic, partition, offset } of offsets) admin.commitOffset(group, topic, partition, offset, now);
-  const applied = settingsText(settings);
+  const appliedSettings = settingsText(settings);
   return {
     broker,
     cluster: simulatedCluster(broker),
     about: words.simulated,
-    settingsNote: applied === '' ? null : words.settings(applied),
+    settingsNote: appliedSettings === '' ? null : words.settings(appliedSettings),
     observe: () => {},
     fill: async () => {},
     created: () => null,

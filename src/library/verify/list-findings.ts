@@ -21,7 +21,7 @@ export function listFindings(
       name: escapeControlChars(buildBugEntry(bug, present(baselineSummary, 'baseline'), view).name),
       code: impactName(bug.representative),
       severity: bug.severity,
-      schedules: bug.shown.map(({ schedule }) => replayId(schedule)),
+      schedules: bug.reproductions.map(({ schedule }) => replayId(schedule)),
     })),
     cases: cases.map(({ name, status, durationMs = 0, findings }) => {
       assert(status === 'passed' || status === 'failed' || status === 'inconclusive', `a case is ${status}`);

@@ -10,9 +10,10 @@ const maxShownPerKind = { usual: 3, skipped: 20 };
 export function renderRewrites(rewrites: readonly Rewrite[], view: ReportView): string {
   if (rewrites.length === 0) return '';
   const words = safetyWordings[view.lang].rewrites;
-  const shown = secretMask(view.service)(rewrites);
-  const lines = [...new Set(shown.map(({ kind }) => kind))].flatMap((kind) => {
-    const statements = shown.filter((rewrite) => rewrite.kind === kind).map(({ statement }) => statement);
+  const mask = secretMask(view.service);
+  const maskedRewrites = mask(rewrites);
+  const lines = [...new Set(maskedRewrites.map(({ kind }) => kind))].flatMap((kind) => {
+    const statements = maskedRewrites.filter((rewrite) => rewrite.kind === kind).map(({ statement }) => statement);
     const max = kind === 'server' || kind === 'denied' ? maxShownPerKind.skipped : maxShownPerKind.usual;
     return [
       ...view.prose(`${words.kinds[kind]}:`),

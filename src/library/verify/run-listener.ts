@@ -11,6 +11,9 @@ import {
 import type { Schedule } from '../../verify/model/schedule.js';
 import { outOfTimeResult } from '../../verify/run/schedule-runner.js';
 
+/** The options whose names have the form `onEvent`. */
+type PipelineCallbacks = Pick<PipelineOptions, keyof PipelineOptions & `on${Capitalize<string>}`>;
+
 /** Receives the events of a running verification. */
 export interface VerificationObserver {
   /** Called for each section of the text report. The report must mask secrets; see `withSecretsMasked`. */
@@ -28,7 +31,7 @@ export class RunListener {
   plan: readonly Schedule[] = [];
   #baselineSummary: ReportedVerification['baselineSummary'] = null;
   #schedules: readonly Schedule[] = [];
-  #compared: ComparisonSummary = emptyComparisonSummary;
+  #comparisonSummary: ComparisonSummary = emptyComparisonSummary;
   readonly #results = new Map<string, ScheduleResult>();
 
   constructor(
@@ -37,7 +40,7 @@ export class RunListener {
     private readonly onlyLists: boolean,
   ) {}
 
-  readonly callbacks: Pick<PipelineOptions, keyof PipelineOptions & `on${Capitalize<string>}`> = {
+  readonly callbacks: PipelineCallbacks = {
     onProgress: (progress) => {
       if (this.isOver) return;
       if (this.interrupt.aborted) this.observer.onCleanup?.();
@@ -56,7 +59,7 @@ export class RunListener {
       this.#report((report) => report.followUps(schedules));
     },
     onCompared: (summary) => {
-      this.#compared = summary;
+      this.#comparisonSummary = summary;
     },
     onSuspected: (result) =>
       this.#report((report) => report.suspected(result, present(this.#baselineSummary, 'baseline'))),
@@ -67,12 +70,14 @@ export class RunListener {
   };
 
   partialResult(stoppedBy: ReportedVerification['stoppedBy']): ReportedVerification {
-    const rest = (schedule: Schedule) => (stoppedBy === null ? outOfTimeResult(schedule) : []);
-    const results = this.#schedules.flatMap((schedule) => this.#results.get(schedule.id) ?? rest(schedule));
+    const resultIfUnfinished = (schedule: Schedule) => (stoppedBy === null ? outOfTimeResult(schedule) : []);
+    const results = this.#schedules.flatMap(
+      (schedule) => this.#results.get(schedule.id) ?? resultIfUnfinished(schedule),
+    );
     return {
       baselineSummary: this.#baselineSummary,
       schedules: this.#schedules,
-      ...this.#compared,
+      ...this.#comparisonSummary,
       results,
       stoppedBy,
     };

@@ -52,7 +52,10 @@ export async function runVerification(
   let databases: Databases | null = null;
   let closing: Promise<unknown> | null = null;
   /** Closes the databases once. Resolves to the error, if there is one. */
-  const close = () => (closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error));
+  const close = () => {
+    closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error);
+    return closing;
+  };
   let run: Omit<VerificationRun, 'plan' | 'rewrites'>;
   try {
     if (service.postgres.connects !== 'never') {
@@ -60,7 +63,9 @@ export async function runVerification(
       databases = await (observer.whileStarting?.(starting) ?? starting);
     }
     limit.signal.throwIfAborted();
-    onForcedExit?.(async () => void (await close()));
+    onForcedExit?.(async () => {
+      await close();
+    });
     // Closing interrupts every wait for the server, and saves each schedule from dropping its own database.
     limit.signal.addEventListener('abort', close);
     const verifying = verify(service, databases, {

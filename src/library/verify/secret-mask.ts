@@ -12,7 +12,7 @@ export type SecretMask = <Data>(data: Data) => Data;
 /** A shorter value, such as `1` or `dev`, would match everywhere. */
 const minSecretLength = 4;
 /** A string of this length does not occur by chance, so it is masked even inside a word or as part of a secret. */
-const distinctChars = 8;
+const distinctiveLength = 8;
 
 /**
  * These keys hold our enum values, which reports use for lookups. A password such as `postgres` must not alter
@@ -21,8 +21,14 @@ const distinctChars = 8;
 const enumKeys = /^(?:kind|name|how|what|why|fault|event|reason|stoppedBy|server|way|trouble)$/;
 const enumValue = /^[a-z]+(?:-[a-z]+)*$/;
 
+const envReference = /\$\{\s*env\.([\w-]+)\s*\}/g;
+const urlPassword = /:\/\/[^:/@\s]*:([^\s/]+)@/;
+const booleanText = /^(?:true|false)$/i;
+const base64Padding = /=+$/;
+const regExpSyntax = /[\\^$.*+?()[\]{}|]/g;
+
 /** Masks the values of all `${env.NAME}` in the service file, and the tokens saved up to the time of each call. */
-export function secretMask(service: Service, user = process.env): SecretMask {
+export function secretMask(service: Service, userEnv = process.env): SecretMask {
   const { env, files, processes, helpers, stubs, input, setup } = service;
   const templates = JSON.stringify([
     env,
@@ -33,18 +39,22 @@ export function secretMask(service: Service, user = process.env): SecretMask {
     input,
     setup.filter(({ kind }) => kind === 'run'),
   ]);
-  const labels = new Map<string, string>();
-  for (const [, name = ''] of templates.matchAll(/\$\{\s*env\.([\w-]+)\s*\}/g))
-    for (const form of secretVariants(user[name] ?? '')) labels.set(form, `\${env.${name}}`);
-  let maskText = textMask(labels);
+  const templateBySecret = new Map<string, string>();
+  for (const [, name = ''] of templates.matchAll(envReference))
+    for (const form of secretVariants(userEnv[name] ?? '')) templateBySecret.set(form, `\${env.${name}}`);
+  let maskText = createTextMask(templateBySecret);
   const knownTokens = new Set<string>();
   // The reports compare some objects by identity.
-  const masked = new WeakMap<object, unknown>();
+  const maskedByOriginal = new WeakMap<object, unknown>();
   const mask = (data: unknown, key = ''): unknown => {
     if (typeof data === 'string') return enumKeys.test(key) && enumValue.test(data) ? data : maskText(data);
     if (typeof data !== 'object' || data === null) return data;
-    if (!masked.has(data)) masked.set(data, data).set(data, maskObject(data));
-    return masked.get(data);
+    if (!maskedByOriginal.has(data)) {
+      // The first entry ends the recursion if the object refers to itself.
+      maskedByOriginal.set(data, data);
+      maskedByOriginal.set(data, maskObject(data));
+    }
+    return maskedByOriginal.get(data);
   };
   const maskObject = (data: object): unknown => {
     if (data instanceof Uint8Array) {
@@ -53,24 +63,26 @@ export function secretMask(service: Service, user = process.env): SecretMask {
     }
     if (Array.isArray(data) || data instanceof Map || data instanceof Set) {
       const items = [...data];
-      const after = items.map((item) => mask(item));
-      if (after.every((item, at) => item === items[at])) return data;
-      if (Array.isArray(data)) return after;
-      return data instanceof Set ? new Set(after) : new Map(after as [unknown, unknown][]);
+      const maskedItems = items.map((item) => mask(item));
+      if (maskedItems.every((item, at) => item === items[at])) return data;
+      if (Array.isArray(data)) return maskedItems;
+      return data instanceof Set ? new Set(maskedItems) : new Map(maskedItems as [unknown, unknown][]);
     }
     const entries = Object.entries(data);
-    const after = entries.map(([key, value]) => [key, mask(value, key)] as const);
-    if (after.every(([, value], at) => value === entries[at]?.[1])) return data;
-    return Object.assign(Object.create(Object.getPrototypeOf(data)), Object.fromEntries(after));
+    const maskedEntries = entries.map(([key, value]) => [key, mask(value, key)] as const);
+    const values = entries.map(([, value]) => value);
+    if (maskedEntries.every(([, value], at) => value === values[at])) return data;
+    return Object.assign(Object.create(Object.getPrototypeOf(data)), Object.fromEntries(maskedEntries));
   };
   return <Data>(data: Data) => {
-    const added = listSavedTokens(input).filter(({ token }) => !knownTokens.has(token));
-    for (const { name, token } of added) {
+    const newTokens = listSavedTokens(input).filter(({ token }) => !knownTokens.has(token));
+    for (const { name, token } of newTokens) {
       knownTokens.add(token);
-      for (const form of secretVariants(token)) if (!labels.has(form)) labels.set(form, `\${saved.${name}}`);
+      for (const form of secretVariants(token))
+        if (!templateBySecret.has(form)) templateBySecret.set(form, `\${saved.${name}}`);
     }
-    if (added.length > 0) maskText = textMask(labels);
-    return labels.size === 0 ? data : (mask(data) as Data);
+    if (newTokens.length > 0) maskText = createTextMask(templateBySecret);
+    return templateBySecret.size === 0 ? data : (mask(data) as Data);
   };
 }
 
@@ -89,36 +101,39 @@ export function withSecretsMasked(report: TextReport, mask: SecretMask): TextRep
  * encoded.
  */
 function secretVariants(value: string): string[] {
-  const password = /:\/\/[^:/@\s]*:([^\s/]+)@/.exec(value)?.[1] ?? '';
+  const password = urlPassword.exec(value)?.[1] ?? '';
   const lines = value.split('\n').map((line) => line.trim());
-  const inJson = (text: string) => JSON.stringify(text).slice(1, -1);
-  return [value.trim(), password, ...lines.filter((line) => line.length >= distinctChars)]
-    .filter((part) => part.length >= minSecretLength && !/^(?:true|false)$/i.test(part))
+  const escapeForJson = (text: string) => JSON.stringify(text).slice(1, -1);
+  return [value.trim(), password, ...lines.filter((line) => line.length >= distinctiveLength)]
+    .filter((part) => part.length >= minSecretLength && !booleanText.test(part))
     .flatMap((part) => [
       part,
-      inJson(part),
-      inJson(inJson(part)),
+      escapeForJson(part),
+      escapeForJson(escapeForJson(part)),
       encodeURIComponent(part),
-      ...(['base64', 'base64url', 'hex'] as const).map((code) => Buffer.from(part).toString(code).replace(/=+$/, '')),
+      ...(['base64', 'base64url', 'hex'] as const).map((encoding) =>
+        Buffer.from(part).toString(encoding).replace(base64Padding, ''),
+      ),
     ]);
 }
 
 /** Searches by prefix, because every schedule may add a long token, and one pattern for all of them would be too large. */
-function textMask(labels: ReadonlyMap<string, string>): (text: string) => string {
-  const forms = [...labels.keys()].sort((one, other) => other.length - one.length);
-  const byPrefix = groupBy(forms, (form) => form.slice(0, distinctChars));
-  const short = forms.filter((form) => form.length < distinctChars);
-  const prefixes = [...byPrefix.keys()].map((prefix) => prefix.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+function createTextMask(templateBySecret: ReadonlyMap<string, string>): (text: string) => string {
+  const forms = [...templateBySecret.keys()].sort((one, other) => other.length - one.length);
+  const byPrefix = groupBy(forms, (form) => form.slice(0, distinctiveLength));
+  const shortForms = forms.filter((form) => form.length < distinctiveLength);
+  const prefixes = [...byPrefix.keys()].map((prefix) => prefix.replace(regExpSyntax, '\\$&'));
   const anyPrefix = new RegExp(`(?=${prefixes.join('|')})`, 'g');
   const findSecret = (text: string, at: number) => {
-    const long = byPrefix.get(text.slice(at, at + distinctChars))?.filter((form) => form.length >= distinctChars) ?? [];
-    const isWord = (form: string) => !/[A-Za-z0-9]/.test(text.charAt(at - 1) + text.charAt(at + form.length));
-    const whole = [...long, ...short.filter(isWord)].find((form) => text.startsWith(form, at));
-    if (whole) return { form: whole, length: whole.length };
+    const longForms =
+      byPrefix.get(text.slice(at, at + distinctiveLength))?.filter((form) => form.length >= distinctiveLength) ?? [];
+    const isWholeWord = (form: string) => !/[A-Za-z0-9]/.test(text.charAt(at - 1) + text.charAt(at + form.length));
+    const fullMatch = [...longForms, ...shortForms.filter(isWholeWord)].find((form) => text.startsWith(form, at));
+    if (fullMatch) return { form: fullMatch, length: fullMatch.length };
     // A log line or response may already have been truncated in the middle of a secret.
-    const rest = text.slice(at, ellipsisStart(text));
-    const truncated = long.find((form) => form.startsWith(rest));
-    return truncated ? { form: truncated, length: rest.length } : null;
+    const rest = withoutEllipsis(text).slice(at);
+    const truncatedMatch = longForms.find((form) => form.startsWith(rest));
+    return truncatedMatch ? { form: truncatedMatch, length: rest.length } : null;
   };
   return (text) => {
     let result = '';
@@ -126,14 +141,14 @@ function textMask(labels: ReadonlyMap<string, string>): (text: string) => string
     for (const { index } of text.matchAll(anyPrefix)) {
       const secret = index < copiedUpTo ? null : findSecret(text, index);
       if (!secret) continue;
-      result += text.slice(copiedUpTo, index) + labels.get(secret.form);
+      result += text.slice(copiedUpTo, index) + templateBySecret.get(secret.form);
       copiedUpTo = index + secret.length;
     }
     return result + text.slice(copiedUpTo);
   };
 }
 
-function ellipsisStart(text: string): number | undefined {
-  if (text.endsWith('…')) return -1;
-  return text.endsWith('...') ? -3 : undefined;
+function withoutEllipsis(text: string): string {
+  const ellipsis = ['…', '...'].find((ending) => text.endsWith(ending));
+  return ellipsis ? text.slice(0, -ellipsis.length) : text;
 }

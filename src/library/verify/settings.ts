@@ -28,6 +28,6 @@ export interface VerifySettings {
   readonly isolate?: boolean | undefined;
 }
 
-/** The time for stress seeds is added to it. */
+/** In milliseconds. The `stress` time is added to it. */
 export const defaultBudget = 30 * 60_000;
 export const verifyLimits = { budget: 24 * 3_600_000, workers: 64, shards: 1000 };

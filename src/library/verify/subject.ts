@@ -42,7 +42,7 @@ export function createReportSubject(service: Service, invocation: Invocation, se
     budget: settings.budget,
     isStrict: settings.strict ?? false,
     hasRealKafka: settings.kafka !== undefined,
-    verifyCommand: (changed, replay) => verifyCommand(changed, settings, replay),
+    verifyCommand: (otherInvocation, replay) => verifyCommand(otherInvocation, settings, replay),
     lessonCommand: (lesson) => suggestCommand(`run ${lesson}`, { lang: settings.lang }),
   };
 }

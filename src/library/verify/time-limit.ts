@@ -7,49 +7,51 @@ const marginMilliseconds = 50;
  * Signals the end of a run when the time budget expires or the caller interrupts it. The budget starts at construction.
  */
 export class TimeLimit {
-  readonly #reached = new AbortController();
-  readonly #end: number;
+  readonly #controller = new AbortController();
+  readonly #deadline: number;
   readonly #timer: NodeJS.Timeout;
   #reachedAt = Number.POSITIVE_INFINITY;
-  readonly #reach = () => {
+  readonly #expire = () => {
     this.#reachedAt = Math.min(this.#reachedAt, performance.now());
-    this.#reached.abort();
+    this.#controller.abort();
   };
 
   constructor(
     budget: number,
     private readonly interrupt: AbortSignal,
   ) {
-    this.#end = performance.now() + budget;
-    this.#timer = setTimeout(this.#reach, budget + marginMilliseconds);
-    if (interrupt.aborted) this.#reach();
-    interrupt.addEventListener('abort', this.#reach);
+    this.#deadline = performance.now() + budget;
+    this.#timer = setTimeout(this.#expire, budget + marginMilliseconds);
+    if (interrupt.aborted) this.#expire();
+    interrupt.addEventListener('abort', this.#expire);
   }
 
   get signal(): AbortSignal {
-    return this.#reached.signal;
+    return this.#controller.signal;
   }
 
   /** The remaining budget, in milliseconds. */
   get remaining(): number {
-    return Math.max(0, this.#end - performance.now());
+    return Math.max(0, this.#deadline - performance.now());
   }
 
   /** Returns null if `work` is still running `grace` milliseconds after the limit is reached. */
-  async awaitWork<Result>(work: Promise<Result>, grace: number): Promise<Result | null> {
+  async awaitWork<Result>(work: Promise<Result>, graceMilliseconds: number): Promise<Result | null> {
     const result = await unlessAborted(work, this.signal);
-    return result === null ? awaitWithin(work, Math.max(0, this.#reachedAt + grace - performance.now())) : result;
+    if (result !== null) return result;
+    const remainingGrace = Math.max(0, this.#reachedAt + graceMilliseconds - performance.now());
+    return awaitWithin(work, remainingGrace);
   }
 
   cancel(): void {
     clearTimeout(this.#timer);
-    this.interrupt.removeEventListener('abort', this.#reach);
+    this.interrupt.removeEventListener('abort', this.#expire);
   }
 }
 
 /** Returns null if `work` times out. The work is not canceled, and a later failure is ignored. */
 export async function awaitWithin<Result>(work: Promise<Result>, milliseconds: number): Promise<Result | null> {
-  const late = new AbortController();
-  const timer = setTimeout(() => late.abort(), milliseconds);
-  return unlessAborted(work, late.signal).finally(() => clearTimeout(timer));
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), milliseconds);
+  return unlessAborted(work, timeout.signal).finally(() => clearTimeout(timer));
 }

@@ -50,7 +50,10 @@ export function toServicePath(serviceFile: string | URL): string {
 export function toSettings(options: VerifyOptions): VerifySettings {
   checkOptions(options, checks);
   const { kafka, quick, replay, shard, budget, stress, recoveryTimeout, isolate } = options;
-  if (shard) integerCheck(1, shard.count)(shard.index, 'shard.index');
+  if (shard) {
+    const checkIndex = integerCheck(1, shard.count);
+    checkIndex(shard.index, 'shard.index');
+  }
   if (replay?.length === 0) throw new RangeError('replay must name at least one schedule; omit it to run all of them');
   if (replay && (quick || shard)) throw new TypeError(`replay cannot be used with ${quick ? 'quick' : 'shard'}`);
   if (replay && stress) throw new TypeError('replay cannot be used with stress');

@@ -23,6 +23,7 @@ export function explainVerifyError(error: unknown, view: ReportView): unknown {
     return new UsageError([words.notStored(error.topic, error.message), ...note].join('\n'));
   }
   if (!(error instanceof UnknownSchedule)) return error;
-  const lines = scheduleLines(secretMask(view.service)(error.schedules), view);
+  const mask = secretMask(view.service);
+  const lines = scheduleLines(mask(error.schedules), view);
   return new UsageError([words.unknownSchedule(escapeControlChars(error.id)), ...lines].join('\n'));
 }

@@ -42,7 +42,7 @@ export async function checkAndVerify(serviceFile: string | URL, options: VerifyO
 /** @throws UsageError */
 function loadService(path: string, settings: VerifySettings): { view: ReportView; warnings: string } {
   if (platform.isWindows()) throw new UsageError(verifyWordings.en.needsUnix);
-  // Report a missing file here, because the loader would take a path with a space for a command.
+  // `readText` throws the error for a missing file. The loader would mistake a path with a space for a command.
   if (!platform.files.exists(path)) readText(path, path);
   const invocation = toInvocation(path, settings);
   const { recoveryTimeout, isolate } = settings;
