@@ -1,10 +1,10 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
-import type { Difference, Item } from '../../../verify/compare/difference.js';
+import type { Difference } from '../../../verify/compare/difference.js';
 import type { UntestedOutcome } from '../../../verify/model/evidence.js';
 import { policyLine } from '../../../verify/model/policy.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
-import { faultedInput, isOverlapFeed, replayId } from '../../../verify/model/schedule.js';
+import { faultedInput, isOverlapFeed, replayId, type SideEffect } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import { toKnownBug } from '../../../verify/verdict/known.js';
 import { isUntested, type OutcomeName } from '../../../verify/verdict/severity.js';
@@ -70,42 +70,41 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const finding = scheduleFinding(representative);
   const origin = finding && findDifferenceOrigin(finding, baselineSummary, view.service);
   const differences = finding ? rankDifferences(finding, baselineSummary, view) : [];
-  const [place] = differences.map((difference) => difference.place.name);
+  const placeName = differences[0]?.place.name;
   const impact = impactName(representative) as BugOutcome;
   const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.isInputOrder;
   const harm = reordersInputs ? words.bug.inputsReordered : words.bug.harms[impact];
-  const when = scheduleText(schedule, view, timeline);
+  const faultDescription = scheduleText(schedule, view, timeline);
   const fact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
     const texts = lines.filter((line) => typeof line === 'string');
     return texts.length > 0 ? [{ key, form, lines: texts }] : [];
   };
   const warning = outcome.kind === 'policy' ? outcome.warning : null;
-  const ids = bug.shown.map((result) => result.schedule.id);
+  const ids = bug.reproductions.map((result) => result.schedule.id);
+  const impactLabel = words.names[impact];
+  const hasConcurrentInputs = isOverlapFeed(schedule.feed) || schedule.feed.way === 'stress';
+  const sentences = [
+    words.bug.sentence(harm, faultDescription, hasConcurrentInputs),
+    outcomeRemark(representative, view),
+    reproductionText(schedule, view),
+  ];
+  const fixText = warning ? words.policies.fixes[warning.name] : fix && words.fixes[fix];
+  const declarationLine =
+    outcome.kind === 'poison' ? `on-poison: ${outcome.poisonHandling.name}` : warning && policyLine(warning);
   return {
-    name:
-      place === undefined || !isPlaceSpecific[impact]
-        ? words.names[impact]
-        : words.bug.name(words.names[impact], place),
-    sentence: [
-      words.bug.sentence(harm, when, isOverlapFeed(schedule.feed) || schedule.feed.way === 'stress'),
-      outcomeRemark(representative, view),
-      reproductionText(schedule, view),
-    ]
-      .filter(Boolean)
-      .join(' '),
+    name: placeName !== undefined && isPlaceSpecific[impact] ? words.bug.name(impactLabel, placeName) : impactLabel,
+    sentence: sentences.filter(Boolean).join(' '),
     facts: [
       ...fact('difference', 'data', differenceTexts(differences, view)),
       ...fact('database', 'prose', [origin && words.bug.beginsIn(origin.database)]),
       ...fact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view),
-      ...fact('fix', 'prose', [warning ? words.policies.fixes[warning.name] : fix && words.fixes[fix]]),
+      ...fact('fix', 'prose', [fixText]),
       ...fact('lesson', 'code', [fix && subject.lessonCommand(lessonByFix[fix])]),
       ...fact('shownBy', 'prose', [view.truncateList(ids, displayLimits.ids).join(', ')]),
       ...fact('replay', 'code', [subject.verifyCommand(subject.invocation, replayId(schedule))]),
       ...fact('harmless', 'code', [finding?.mayIgnore.length ? listLine('ignore', finding.mayIgnore, view) : null]),
-      ...fact('meant', 'code', [
-        outcome.kind === 'poison' ? `on-poison: ${outcome.poisonHandling.name}` : warning && policyLine(warning),
-      ]),
+      ...fact('meant', 'code', [declarationLine]),
       ...fact('accept', 'code', [suggestKnownEntry(bug, view)]),
     ],
   };
@@ -116,8 +115,8 @@ export function collectEvidence(result: ScheduleResult, baselineSummary: Baselin
   const finding = scheduleFinding(result);
   if (!finding) return [];
   const statement = findRelevantStatement(result, finding, baselineSummary, view);
-  const isStuck = finding.diagnosis.name === 'stuck' && finding.newLogLines.length === 0;
-  const log = isStuck ? finding.log.slice(-displayLimits.lastLines) : finding.newLogLines;
+  const isSilentlyStuck = finding.diagnosis.name === 'stuck' && finding.newLogLines.length === 0;
+  const log = isSilentlyStuck ? finding.log.slice(-displayLimits.lastLines) : finding.newLogLines;
   const facts: BugFact[] = [
     { key: 'sql', form: 'data', lines: statement === undefined ? [] : [ellipsize(statement, displayLimits.statement)] },
     { key: 'request', form: 'data', lines: requestTexts(result, finding, baselineSummary, view) },
@@ -130,50 +129,64 @@ export function collectEvidence(result: ScheduleResult, baselineSummary: Baselin
 function outcomeRemark(result: ScheduleResult, view: ReportView): string | null {
   const { outcome } = result;
   if (outcome.kind === 'policy') return view.words.policies.observed(outcome.warning);
-  if (outcome.kind === 'finding')
-    return outcome.finding.diagnosis.name === 'half-done' && !outcome.finding.unreclaimed
-      ? null
-      : explainDiagnosis(outcome.finding, view);
-  return outcome.kind === 'same' || outcome.kind === 'poison' || isUntested(outcome)
-    ? null
-    : view.words.warnings[outcome.kind];
+  if (outcome.kind === 'finding') {
+    const { finding } = outcome;
+    const isSelfExplanatory = finding.diagnosis.name === 'half-done' && !finding.unreclaimed;
+    return isSelfExplanatory ? null : explainDiagnosis(finding, view);
+  }
+  if (outcome.kind === 'same' || outcome.kind === 'poison' || isUntested(outcome)) return null;
+  return view.words.warnings[outcome.kind];
 }
 
 /** The `known` line that would accept the bug. A warning gets one only if warnings fail the run. */
-function suggestKnownEntry({ severity, shown }: FoundBug, { subject }: ReportView): string | null {
-  const schedules = severity === 'failed' ? shown.filter(wouldFail) : shown;
-  const known = severity === 'failed' || (severity === 'warning' && subject.isStrict) ? toKnownBug(schedules) : null;
+function suggestKnownEntry({ severity, reproductions }: FoundBug, { subject }: ReportView): string | null {
+  const failsRun = severity === 'failed' || (severity === 'warning' && subject.isStrict);
+  if (!failsRun) return null;
+  const known = toKnownBug(severity === 'failed' ? reproductions.filter(wouldFail) : reproductions);
   return known && `- ${knownText(known)}`;
 }
 
 /** Sorts the differences by relevance, starting with those in the database where they originate. */
 function rankDifferences(finding: Finding, baselineSummary: BaselineSummary, { service }: ReportView): Difference[] {
-  const earliest = findDifferenceOrigin(finding, baselineSummary, service)?.differences ?? [];
-  return [...new Set([earliest, finding.differences].flatMap((subset) => sortByRelevance(subset, baselineSummary)))];
+  const originDifferences = findDifferenceOrigin(finding, baselineSummary, service)?.differences ?? [];
+  const ranked = [
+    ...sortByRelevance(originDifferences, baselineSummary),
+    ...sortByRelevance(finding.differences, baselineSummary),
+  ];
+  return [...new Set(ranked)];
 }
 
-/**
- * Sorts the most informative differences first: changed amounts, other changed values, business rows, events and calls,
- * and finally inbox and outbox rows.
- */
+/** The most informative differences come first. */
+const relevanceRanks = {
+  changedAmount: 0,
+  changedValue: 1,
+  businessRow: 2,
+  eventOrCall: 3,
+  changedUuidOrTime: 4,
+  inboxOrOutboxRow: 5,
+};
+
 function sortByRelevance(differences: readonly Difference[], { inboxes, outboxes }: BaselineSummary): Difference[] {
   const rankOf = (difference: Difference) => {
-    if ([...inboxes, ...outboxes].includes(difference.place.name)) return 5;
-    if (difference.kind !== 'changed') return difference.place.kind === 'table' ? 2 : 3;
-    const values = difference.fields.flatMap(({ found }) => (isOpaque(found) ? [] : [found]));
-    if (values.length === 0) return 4;
-    return values.some((value) => value !== null && !Number.isNaN(Number(value))) ? 0 : 1;
+    if ([...inboxes, ...outboxes].includes(difference.place.name)) return relevanceRanks.inboxOrOutboxRow;
+    if (difference.kind !== 'changed')
+      return difference.place.kind === 'table' ? relevanceRanks.businessRow : relevanceRanks.eventOrCall;
+    const values = difference.fields.map(({ found }) => found).filter((value) => !isOpaque(value));
+    if (values.length === 0) return relevanceRanks.changedUuidOrTime;
+    const hasNumber = values.some((value) => value !== null && !Number.isNaN(Number(value)));
+    return hasNumber ? relevanceRanks.changedAmount : relevanceRanks.changedValue;
   };
   return differences.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-const isOpaque = (value: string | null): boolean =>
-  /^(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$|\d{4}-\d\d-\d\d[ T]\d\d:)/i.test(value ?? '');
+const uuid = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+const timestampStart = /^\d{4}-\d\d-\d\d[ T]\d\d:/i;
+
+const isOpaque = (value: string | null): boolean => value !== null && (uuid.test(value) || timestampStart.test(value));
 
 /** Drops UUIDs and times, which tell the reader nothing, unless nothing else would be left. */
 function withoutOpaque(difference: Difference): Difference {
-  const plain = (item: Item) => item.filter(([, value]) => value !== null && !isOpaque(value));
-  const item = plain(difference.item);
+  const item = difference.item.filter(([, value]) => value !== null && !isOpaque(value));
   if (difference.kind !== 'changed') return item.length > 0 ? { ...difference, item } : difference;
   const fields = difference.fields.filter(({ found, expected }) => !isOpaque(found) || !isOpaque(expected));
   return { ...difference, item, fields: fields.length > 0 ? fields : difference.fields };
@@ -181,10 +194,12 @@ function withoutOpaque(difference: Difference): Difference {
 
 function differenceTexts([first, ...rest]: readonly Difference[], view: ReportView): string[] {
   if (!first) return [];
-  const others = [...new Set(rest.map(({ place }) => place.name))].filter((name) => name !== first.place.name);
-  const also =
-    others.length > 0 ? [view.words.bug.also(view.truncateList(others, displayLimits.places).join(', '))] : [];
-  return [differenceText(withoutOpaque(first), view), ...also];
+  const otherPlaces = [...new Set(rest.map(({ place }) => place.name))].filter((name) => name !== first.place.name);
+  const otherPlacesLine =
+    otherPlaces.length > 0
+      ? [view.words.bug.also(view.truncateList(otherPlaces, displayLimits.places).join(', '))]
+      : [];
+  return [differenceText(withoutOpaque(first), view), ...otherPlacesLine];
 }
 
 /**
@@ -200,21 +215,32 @@ function findRelevantStatement(
   const differences = rankDifferences(finding, baselineSummary, view);
   const [fault] = schedule.faults;
   if (presentationOf(schedule).blamesNoWrite) return undefined;
-  const change = fault && 'site' in fault ? fault.site.change : null;
-  const differing = differences.flatMap(({ place }) => (place.kind === 'table' ? place.name : []));
-  const written = change?.kind === 'commit' ? change.writes.map(({ table }) => table) : differing;
-  const writes = baselineSummary.inputs[fault ? faultedInput(fault) : finding.input]?.writes ?? [];
-  const hasVerb = (shape: string, table: string) =>
-    change?.kind !== 'commit' ||
-    !written.includes(table) ||
-    change.writes.some((write) => write.table === table && shape.toLowerCase().split(/\W/).includes(write.kind));
-  const findWrite = (tables: readonly string[]) =>
-    tables.flatMap((table) =>
-      writes.filter((shape) => referencedTables(shape, [table]).length > 0 && hasVerb(shape, table)),
-    )[0];
-  const repeated = finding.diagnosis.name === 'doubled' ? findWrite(differing) : undefined;
-  const failed = fault && 'shape' in fault ? fault.shape : null;
-  return repeated ?? failed ?? findWrite([...differing.filter((table) => written.includes(table)), ...written]);
+  const faultedEffect = fault && 'site' in fault ? fault.site.change : null;
+  const differingTables = differences.flatMap(({ place }) => (place.kind === 'table' ? place.name : []));
+  const faultedTables =
+    faultedEffect?.kind === 'commit' ? faultedEffect.writes.map(({ table }) => table) : differingTables;
+  const input = fault ? faultedInput(fault) : finding.input;
+  const writeStatements = baselineSummary.inputs[input]?.writes ?? [];
+  const statementsWriting = (table: string) =>
+    writeStatements.filter(
+      (statement) =>
+        referencedTables(statement, [table]).length > 0 && matchesFaultedWrite(statement, table, faultedEffect),
+    );
+  const findWrite = (tables: readonly string[]) => tables.flatMap(statementsWriting)[0];
+
+  const repeatedWrite = finding.diagnosis.name === 'doubled' ? findWrite(differingTables) : undefined;
+  if (repeatedWrite !== undefined) return repeatedWrite;
+  if (fault && 'shape' in fault && fault.shape !== null) return fault.shape;
+  const differingFaultedTables = differingTables.filter((table) => faultedTables.includes(table));
+  return findWrite([...differingFaultedTables, ...faultedTables]);
+}
+
+/** If the fault hit a COMMIT that writes to the table, the statement must have the verb of such a write. */
+function matchesFaultedWrite(statement: string, table: string, faultedEffect: SideEffect | null): boolean {
+  if (faultedEffect?.kind !== 'commit') return true;
+  const tableWrites = faultedEffect.writes.filter((write) => write.table === table);
+  const statementWords = statement.toLowerCase().split(/\W/);
+  return tableWrites.length === 0 || tableWrites.some(({ kind }) => statementWords.includes(kind));
 }
 
 function requestTexts(
@@ -227,8 +253,8 @@ function requestTexts(
   const { input: index, before, after } = splitAtFault(schedule, timeline, finding.input);
   const input = view.service.input[index];
   if (!input || input.kind === 'send') return [];
-  const responsesIn = (subset: typeof after) =>
-    subset.flatMap((event) => (event.kind === 'response' && event.index === index ? event : []));
+  const responsesIn = (events: typeof after) =>
+    events.flatMap((event) => (event.kind === 'response' && event.index === index ? event : []));
   const response = responsesIn(after)[0] ?? responsesIn(before).at(-1);
   const parts = input.kind === 'run' ? [input.run.replace(/\s+/g, ' ')] : [input.method, input.path, input.body ?? ''];
   const request = parts

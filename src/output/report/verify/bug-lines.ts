@@ -22,10 +22,10 @@ export function bugParagraphs(
 ): string[][] {
   const { words } = view;
   const failures = bugs.filter(({ severity }) => severity === 'failed');
-  const inOrder = ['known', 'warning', 'inconclusive', 'failed'].flatMap((severity) =>
+  const orderedBugs = ['known', 'warning', 'inconclusive', 'failed'].flatMap((severity) =>
     bugs.filter((bug) => bug.severity === severity),
   );
-  return inOrder.map((bug) => {
+  return orderedBugs.map((bug) => {
     const { name, sentence, facts } = buildBugEntry(bug, baselineSummary, view);
     const { sign, color } = severityStyle(bug.severity, view);
     const heading = {
@@ -42,13 +42,14 @@ export function bugParagraphs(
 /** Formats the facts in two columns: label and text. */
 export function factLines(facts: readonly BugFact[], { words, paint, columns }: ReportView): string[] {
   const { labels } = words.bug;
-  const width = Math.max(0, ...facts.map(({ key }) => widthOf(labels[key])), widthOf(labels.difference));
-  const room = columns - width - 4;
+  const labelWidth = Math.max(0, ...facts.map(({ key }) => widthOf(labels[key])), widthOf(labels.difference));
+  const indentAndGap = 4;
+  const textWidth = columns - labelWidth - indentAndGap;
   return facts.flatMap(({ key, form, lines }) => {
     const rows = lines.map(escapeControlChars).flatMap((line) => {
       if (form === 'code') return paint.code(line);
-      return form === 'prose' ? wrap(line, room) : wrapValue(line, room);
+      return form === 'prose' ? wrap(line, textWidth) : wrapValue(line, textWidth);
     });
-    return rows.map((row, at) => `  ${paint.quiet(padEnd(at === 0 ? labels[key] : '', width))}  ${row}`.trimEnd());
+    return rows.map((row, at) => `  ${paint.quiet(padEnd(at === 0 ? labels[key] : '', labelWidth))}  ${row}`.trimEnd());
   });
 }

@@ -20,7 +20,7 @@ import type { ReportSubject } from './view.js';
 /** One report entry: a failure, a warning about a difference, a suspected bug or a known bug. */
 export interface FoundBug {
   /** The schedules that reproduce the bug, in plan order. */
-  readonly shown: readonly ScheduleResult[];
+  readonly reproductions: readonly ScheduleResult[];
   /** The schedule that demonstrates the bug most simply. */
   readonly representative: ScheduleResult;
   readonly fix: SuggestedFix | null;
@@ -49,25 +49,25 @@ export function groupIntoBugs(
 ): FoundBug[] {
   if (!baselineSummary) return [];
   const symptoms = results.flatMap((result) => toSymptom(result, baselineSummary, subject) ?? []);
-  const { known: lines } = subject.service;
-  const acceptedAlone = groupBy(symptoms, ({ result }) => matchAlone(lines, result));
+  const knownEntries = subject.service.known;
+  const symptomsByKnownEntry = groupBy(symptoms, ({ result }) => matchAlone(knownEntries, result));
+  const unmatchedSymptoms = symptomsByKnownEntry.get(null) ?? [];
   // Warnings and failures are grouped separately, because a `known` entry accepts only one or the other.
-  const groups = [
-    ...groupBy(acceptedAlone.get(null) ?? [], ({ result: member, impact }) =>
-      wouldFail(member) ? 'failed' : impact,
-    ).values(),
-  ].flatMap(groupSymptoms);
-  const groupResults = (group: readonly Symptom[]) =>
+  const symptomsByCategory = groupBy(unmatchedSymptoms, ({ result, impact }) =>
+    wouldFail(result) ? 'failed' : impact,
+  );
+  const groups = [...symptomsByCategory.values()].flatMap(groupSymptoms);
+  const resultsOfGroup = (group: readonly Symptom[]) =>
     results.filter((candidate) => group.some(({ result }) => result === candidate));
   const toBug = (group: readonly Symptom[], known: KnownBug | null): FoundBug => {
-    const shown = groupResults(group);
+    const reproductions = resultsOfGroup(group);
     const { result: representative, fix } = pickRepresentative(group);
-    return { shown, representative, fix, severity: known ? 'known' : worstSeverity(shown), known };
+    return { reproductions, representative, fix, severity: known ? 'known' : worstSeverity(reproductions), known };
   };
-  const accepted = matchKnownBugs(lines, groups.map(groupResults));
+  const knownEntryByGroup = matchKnownBugs(knownEntries, groups.map(resultsOfGroup));
   const bugs = [
-    ...groups.map((group, at) => toBug(group, accepted[at] ?? null)),
-    ...[...acceptedAlone].flatMap(([line, group]) => (line ? toBug(group, line) : [])),
+    ...groups.map((group, at) => toBug(group, knownEntryByGroup[at] ?? null)),
+    ...[...symptomsByKnownEntry].flatMap(([entry, group]) => (entry ? toBug(group, entry) : [])),
   ];
   const merged = mergeRelatedBugs(bugs, results, baselineSummary);
   return severityOrder.flatMap((severity) => merged.filter((bug) => bug.severity === severity));
@@ -85,35 +85,43 @@ function mergeRelatedBugs(
   const merged: FoundBug[] = [];
   const rank = ({ known, severity }: FoundBug) => (known ? -1 : severityOrder.indexOf(severity));
   for (const bug of bugs.toSorted((one, other) => rank(one) - rank(other))) {
-    const cause = merged.find((candidate) => explains(candidate, bug, baselineSummary));
-    const shown = results.filter((result) => bug.shown.includes(result) || cause?.shown.includes(result));
-    if (cause) merged[merged.indexOf(cause)] = { ...cause, shown };
+    const cause = merged.find((candidate) => explainsBug(candidate, bug, baselineSummary));
+    const reproductions = results.filter(
+      (result) => bug.reproductions.includes(result) || cause?.reproductions.includes(result),
+    );
+    if (cause) merged[merged.indexOf(cause)] = { ...cause, reproductions };
     else merged.push(bug);
   }
   return merged;
 }
 
-function explains(
+function explainsBug(
   cause: FoundBug,
-  { known, severity, shown, fix }: FoundBug,
+  { known, severity, reproductions, fix }: FoundBug,
   baselineSummary: BaselineSummary,
 ): boolean {
   if (known) return known === cause.known;
-  if (worstSeverity(cause.shown) !== 'failed') return false;
+  if (worstSeverity(cause.reproductions) !== 'failed') return false;
   if (severity === 'warning')
-    return cause.fix === 'skipped' && shown.every((result) => isExplainedBySkipping(result, cause.shown));
-  if (fix !== 'dual-write' || cause.fix !== fix || (cause.known && matchScore(cause.known, shown) === 0)) return false;
-  return isSameDualWrite(cause.shown, shown, baselineSummary) || isSameDualWrite(shown, cause.shown, baselineSummary);
+    return (
+      cause.fix === 'skipped' && reproductions.every((result) => isExplainedBySkipping(result, cause.reproductions))
+    );
+  if (fix !== 'dual-write' || cause.fix !== 'dual-write') return false;
+  if (cause.known && matchScore(cause.known, reproductions) === 0) return false;
+  return (
+    isSameDualWrite(cause.reproductions, reproductions, baselineSummary) ||
+    isSameDualWrite(reproductions, cause.reproductions, baselineSummary)
+  );
 }
 
 /** Returns the schedule's severity, or `known` if the service file accepts its bug. */
 export function effectiveSeverity(bugs: readonly FoundBug[], result: ScheduleResult): Severity {
-  const isKnown = bugs.some(({ known, shown }) => known && shown.includes(result));
+  const isKnown = bugs.some(({ known, reproductions }) => known && reproductions.includes(result));
   return reportedSeverity(result, isKnown);
 }
 
-function worstSeverity(shown: readonly ScheduleResult[]): FoundBug['severity'] {
-  const severities = shown.map(scheduleSeverity);
+function worstSeverity(reproductions: readonly ScheduleResult[]): FoundBug['severity'] {
+  const severities = reproductions.map(scheduleSeverity);
   if (severities.includes('failed')) return 'failed';
   return severities.includes('warning') ? 'warning' : 'inconclusive';
 }
@@ -127,7 +135,9 @@ export function wouldFail(result: ScheduleResult): boolean {
 
 function toSymptom(result: ScheduleResult, baselineSummary: BaselineSummary, subject: ReportSubject): Symptom | null {
   const finding = scheduleFinding(result);
-  if (scheduleSeverity(result) === 'passed' || (!finding && !('isAccepted' in result.outcome))) return null;
+  if (scheduleSeverity(result) === 'passed') return null;
+  const { kind } = result.outcome;
+  if (!finding && kind !== 'poison' && kind !== 'policy') return null;
   return {
     result,
     impact: impactName(result),
@@ -180,11 +190,14 @@ function isSameBug(one: Symptom, other: Symptom): boolean {
 function groupSymptoms(symptoms: readonly Symptom[]): Symptom[][] {
   let groups: Symptom[][] = [];
   for (const symptom of symptoms.filter(({ fix }) => fix !== null)) {
-    const joined = groups.filter((group) => group.some((other) => isSameBug(symptom, other)));
-    const [first = []] = joined;
-    first.push(...joined.slice(1).flat(), symptom);
-    groups =
-      joined.length > 0 ? groups.filter((group) => group === first || !joined.includes(group)) : [...groups, first];
+    const [target, ...otherMatches] = groups.filter((group) => group.some((other) => isSameBug(symptom, other)));
+    if (!target) {
+      groups.push([symptom]);
+      continue;
+    }
+    // A symptom that matches several groups merges them.
+    target.push(...otherMatches.flat(), symptom);
+    groups = groups.filter((group) => !otherMatches.includes(group));
   }
   // A finding without a suggested fix joins the most similar group, and never merges two groups.
   for (const symptom of symptoms.filter(({ fix }) => fix === null)) {
@@ -201,29 +214,37 @@ function groupSymptoms(symptoms: readonly Symptom[]): Symptom[][] {
  * grouped with one caused by a fault.
  */
 function similarity(one: Symptom, other: Symptom): number {
-  const isPlain = ({ trigger, result }: Symptom) => trigger === 'overlap' && result.schedule.faults.every(isDelay);
   if (one.impact !== other.impact || !differInSamePlaces(one, other)) return 0;
-  if (isPlain(one) && other.trigger !== 'overlap' && other.trigger !== 'repeat') return 0;
-  const both = countShared(one.places, other.places);
-  const placeSimilarity = (both + 1) / (one.places.length + other.places.length - both + 1);
-  return placeSimilarity + Number(isSameBug(one, other)) + Number(one.trigger === other.trigger) / 10;
+  const isOverlapOnly = one.trigger === 'overlap' && one.result.schedule.faults.every(isDelay);
+  if (isOverlapOnly && other.trigger !== 'overlap' && other.trigger !== 'repeat') return 0;
+  const sharedPlaces = countShared(one.places, other.places);
+  const allPlaces = one.places.length + other.places.length - sharedPlaces;
+  // The Jaccard index, smoothed so that it is never 0.
+  const placeSimilarity = (sharedPlaces + 1) / (allPlaces + 1);
+  const sameBugBonus = isSameBug(one, other) ? 1 : 0;
+  const sameTriggerBonus = one.trigger === other.trigger ? 0.1 : 0;
+  return placeSimilarity + sameBugBonus + sameTriggerBonus;
 }
+
+const complexityByTrigger: Partial<Record<Symptom['trigger'], number>> = { overlap: 1, stress: 2 };
 
 /**
  * Picks the schedule to show. In order of priority, it prefers one that is confirmed, has no overlap, has the most
  * common suggested fix, and involves one input and one fault.
  */
 function pickRepresentative(group: readonly Symptom[]): Symptom {
-  const computeCosts = ({ result, fix, trigger }: Symptom) => [
-    Number(result.outcome.kind === 'out-of-time'),
-    Number(trigger === 'overlap') + 2 * Number(trigger === 'stress'),
-    fix === null ? 0 : -group.filter((other) => other.fix === fix).length,
-    Number(isOverlapFeed(result.schedule.feed)) + Math.max(1, result.schedule.faults.length),
-    result.timeline.filter(({ kind }) => kind !== 'broker' && kind !== 'service').length,
-  ];
+  const unconfirmedCost = ({ result }: Symptom) => Number(result.outcome.kind === 'out-of-time');
+  const triggerCost = ({ trigger }: Symptom) => complexityByTrigger[trigger] ?? 0;
+  const countSameFix = ({ fix }: Symptom) => (fix === null ? 0 : group.filter((other) => other.fix === fix).length);
+  const scheduleSize = ({ result: { schedule } }: Symptom) =>
+    Number(isOverlapFeed(schedule.feed)) + Math.max(1, schedule.faults.length);
+  const timelineLength = ({ result }: Symptom) =>
+    result.timeline.filter(({ kind }) => kind !== 'broker' && kind !== 'service').length;
   const compare = (one: Symptom, other: Symptom) =>
-    computeCosts(one)
-      .map((cost, at) => cost - (computeCosts(other)[at] ?? 0))
-      .find((difference) => difference !== 0) ?? 0;
+    unconfirmedCost(one) - unconfirmedCost(other) ||
+    triggerCost(one) - triggerCost(other) ||
+    countSameFix(other) - countSameFix(one) ||
+    scheduleSize(one) - scheduleSize(other) ||
+    timelineLength(one) - timelineLength(other);
   return present(group.toSorted(compare)[0], 'finding');
 }

@@ -47,9 +47,11 @@ export function toSuiteSummary(verification: ReportedVerification, view: ReportV
       ...(baselineSummary ? outcomeDetails(result, baselineSummary, view) : []),
       ...questions,
     ]);
-    const cause = bugs.find(({ shown }) => shown.includes(result))?.representative.schedule.id;
+    const representativeId = bugs.find(({ reproductions }) => reproductions.includes(result))?.representative.schedule
+      .id;
     const questionEntries = code === 'question' ? result.questions.map(({ entry }) => entry).join() : null;
-    const causeKey = code === 'out-of-time' ? code : (cause ?? questionEntries ?? schedule.id);
+    const sharedCause = code === 'out-of-time' ? code : (representativeId ?? questionEntries);
+    const causeKey = sharedCause ?? schedule.id;
     const findings = code === 'same' ? [] : [{ ...toFinding(code, text, causeKey), brief: schedule.id }];
     const durationMs = Math.round(milliseconds);
     if (severity === 'known') skipped.push({ ...toCase(schedule), code: severity, text: view.words.bug.known(text) });
@@ -63,37 +65,45 @@ export function toSuiteSummary(verification: ReportedVerification, view: ReportV
         durationMs,
       });
   }
-  for (const { code, sentence, details } of [
-    ...(baselineSummary?.warnings.map((warning) => formatBaselineWarning(warning, view)) ?? []),
-    ...lateWarnings(verification, view),
-  ]) {
+  const baselineWarnings = baselineSummary?.warnings.map((warning) => formatBaselineWarning(warning, view)) ?? [];
+  for (const { code, sentence, details } of [...baselineWarnings, ...lateWarnings(verification, view)]) {
     const name = escapeControlChars(sentence);
     const text = joinText(sentence, details);
     if (isStrict)
       results.push({ name, file, status: 'failed', snapshot: null, findings: [toFinding(code, text, name)] });
     else skipped.push({ name, file, code, text });
   }
-  const status = verificationStatus(verification, view.subject);
-  if (
-    stoppedBy !== 'interrupt' &&
-    status !== 'passed' &&
-    ((stoppedBy && stoppedBy.setupError.kind !== 'unmet-expectations') ||
-      !results.some((result) => result.status === status))
-  ) {
-    const text = stoppedBy
-      ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view))
-      : joinText(explainIncompleteRun(verification, view) ?? '');
-    let code: 'out-of-time' | 'without-fault' | 'cannot-verify' = 'cannot-verify';
-    if (status === 'inconclusive') code = 'out-of-time';
-    else if (status === 'failed') code = 'without-fault';
-    results.push({ name: view.words.wholeRun, file, status, snapshot: null, findings: [toFinding(code, text, code)] });
-  }
-  const ended = new Set(completedResults.map(({ schedule }) => schedule.id));
-  const notRun = schedules.filter(({ id }) => !ended.has(id)).map(toCase);
+  const runCase = wholeRunCase(verification, results, view);
+  if (runCase) results.push(runCase);
+  const completedIds = new Set(completedResults.map(({ schedule }) => schedule.id));
+  const notRun = schedules.filter(({ id }) => !completedIds.has(id)).map(toCase);
+  // `obstacle` is the JSON code for a setup error.
   const earlyEnd = notRun.length > 0 ? 'obstacle' : null;
   const endedBy = stoppedBy === 'interrupt' ? 'interrupted' : earlyEnd;
   const inputs = findInputEffects(verification).map((effects, at) => ({ name: inputContent(at, view), ...effects }));
   return { ...(inputs.length > 0 && { inputs }), results, skipped, notRun, endedBy, obsolete: [], pruned: false };
+}
+
+/** Returns the case for a run that did not pass, or null if the other cases already show why. */
+function wholeRunCase(
+  verification: ReportedVerification,
+  otherCases: readonly CaseResult[],
+  view: ReportView,
+): CaseResult | null {
+  const { stoppedBy } = verification;
+  const status = verificationStatus(verification, view.subject);
+  if (stoppedBy === 'interrupt' || status === 'passed') return null;
+  // Unmet expectations have their own cases.
+  const hasUnreportedSetupError = stoppedBy && stoppedBy.setupError.kind !== 'unmet-expectations';
+  if (!hasUnreportedSetupError && otherCases.some((testCase) => testCase.status === status)) return null;
+  const text = stoppedBy
+    ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view))
+    : joinText(explainIncompleteRun(verification, view) ?? '');
+  let code: 'out-of-time' | 'without-fault' | 'cannot-verify' = 'cannot-verify';
+  if (status === 'inconclusive') code = 'out-of-time';
+  else if (status === 'failed') code = 'without-fault';
+  const file = view.subject.invocation.target;
+  return { name: view.words.wholeRun, file, status, snapshot: null, findings: [toFinding(code, text, code)] };
 }
 
 function caseStatus(severity: Exclude<Severity, 'known'>): CaseResult['status'] {

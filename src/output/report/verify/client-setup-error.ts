@@ -8,6 +8,8 @@ import { ellipsize, type ReportView } from './view.js';
 export type ClientSetupError = Extract<SetupError, { kind: 'helper-failed' | 'command-failed' | 'not-saved' }>;
 
 const displayLimits = { text: 300, lines: 6 };
+/** A shell's exit codes for a command that is not executable or not found. */
+const cannotRunExitCodes = [126, 127];
 
 export function isClientSetupError(setupError: SetupError): setupError is ClientSetupError {
   return ['helper-failed', 'command-failed', 'not-saved'].includes(setupError.kind);
@@ -23,13 +25,13 @@ export function explainClientError(setupError: ClientSetupError, view: ReportVie
     return {
       what,
       evidence: lines.length > 0 ? [...view.prose(words.reply), ...evidence] : [],
-      advice: [[advice] as const],
+      advice: [{ text: advice }],
     };
   };
   if (setupError.kind === 'helper-failed') {
     const { process, status, port } = setupError;
     if (status === null) return explanation(words.helperNotListening(process, port), words.helperPort);
-    const isNotFound = status === 'exit 126' || status === 'exit 127';
+    const isNotFound = cannotRunExitCodes.some((code) => status === `exit ${code}`);
     return explanation(words.helperExits(process, status), isNotFound ? words.installProgram : words.helperStays);
   }
   const { status, body, isCommand } = setupError;
@@ -39,15 +41,11 @@ export function explainClientError(setupError: ClientSetupError, view: ReportVie
     if (isRejected) return explanation(words.requestFailed(input, status), words.checkRequest, body);
     return explanation(words.notSaved(input, setupError.from), words.checkSave, body);
   }
+  if (status === null) return explanation(words.commandFailed(input, body), words.commandMustEnd);
   const command = view.service.input[setupError.input];
-  const namesNoProcess = command?.kind === 'run' && command.to.length === 0;
+  const hasNoTargetProcess = command?.kind === 'run' && command.to.length === 0;
   let advice: string = words.checkCommand;
-  if (status === null) advice = words.commandMustEnd;
-  else if (status === 126 || status === 127) advice = words.installProgram;
-  else if (namesNoProcess) advice = words.nameProcess(view.service.processes[0]?.name ?? '');
-  return explanation(
-    words.commandFailed(input, status === null ? body : `exit ${status}`),
-    advice,
-    status === null ? '' : body,
-  );
+  if (cannotRunExitCodes.includes(status)) advice = words.installProgram;
+  else if (hasNoTargetProcess) advice = words.nameProcess(view.service.processes[0]?.name ?? '');
+  return explanation(words.commandFailed(input, `exit ${status}`), advice, body);
 }

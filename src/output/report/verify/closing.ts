@@ -27,7 +27,7 @@ import type { ReportView } from './view.js';
 import { lateWarnings, questionLines, warningLines } from './warnings.js';
 
 const normalizationReasons: readonly IgnoredItem['why'][] = ['id', 'sequence', 'time'];
-const shownIds = 24;
+const maxListedIds = 24;
 
 export function closingLines(verification: ReportedVerification, view: ReportView): string[] {
   const { baselineSummary, schedules, results, ignoredItems } = verification;
@@ -39,30 +39,30 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
   // A pass needs the lists of what was tried and compared. After a failure they would push the bugs off the screen.
   const showsAll = subject.isVerbose || !bugs.some(({ severity }) => severity === 'failed');
   const reportedBugs = isReplay ? bugs.filter(({ known }) => known) : bugs;
-  const hasOffer =
+  const suggestsKnownEntry =
     baselineSummary &&
     reportedBugs.some((bug) => buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'));
-  const advice = [
-    ...(hasOffer ? [words.bug.howToAccept(view.service.file)] : []),
-    ...(showsAll ? [] : [words.bug.more]),
-  ];
+  const advice: string[] = [];
+  if (suggestsKnownEntry) advice.push(words.bug.howToAccept(view.service.file));
+  if (!showsAll) advice.push(words.bug.more);
+
+  const footer: string[] = [];
+  if (!isReplay && advice.length > 0) footer.push(...view.prose(advice.join(' '), 0).map(paint.quiet));
+  if (incompleteReason !== null) footer.push(...view.prose(incompleteReason, 0).map(paint.warning));
+  if (hasTotal && subject.part) footer.push(...view.prose(words.parts[subject.part], 0).map(paint.warning));
+  if (hasTotal) footer.push(...totalLines(verification, bugs, view));
+
+  const showsCoverage = !isReplay && results.some(hasFired) && (showsAll || Boolean(incompleteReason));
   const paragraphs = [
     showsAll || isReplay ? ignoredItemLines(ignoredItems, view).map(paint.quiet) : [],
-    !isReplay && results.some(hasFired) && (showsAll || incompleteReason)
-      ? coverageLines(verification, view, subject.isVerbose).map(paint.quiet)
-      : [],
+    showsCoverage ? coverageLines(verification, view, subject.isVerbose).map(paint.quiet) : [],
     showsAll ? exitLines(results, view) : [],
     isReplay && showsAll ? limitLines(results, view).map(paint.quiet) : [],
     lateWarnings(verification, view).flatMap((warning) => warningLines(warning, view)),
     hasTotal ? outcomeListLines(results, bugs, view) : [],
     ...(subject.isVerbose || isReplay ? [] : questionLines(results, view)),
     ...(baselineSummary ? bugParagraphs(reportedBugs, baselineSummary, view) : []),
-    [
-      ...(isReplay || advice.length === 0 ? [] : view.prose(advice.join(' '), 0).map(paint.quiet)),
-      ...(incompleteReason === null ? [] : view.prose(incompleteReason, 0).map(paint.warning)),
-      ...(hasTotal && subject.part ? view.prose(words.parts[subject.part], 0).map(paint.warning) : []),
-      ...(hasTotal ? totalLines(verification, bugs, view) : []),
-    ],
+    footer,
   ];
   return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []));
 }
@@ -86,25 +86,24 @@ export function overallVerdict(
   const warned = count('warning');
   const passed = count('passed');
   const known = count('known');
-  const others = countGeneralWarnings(verification, subject);
+  const generalWarnings = countGeneralWarnings(verification, subject);
   const undecided = results.filter((result) => outcomeName(result) === 'undecided').length;
   const inapplicable = count('inapplicable') - undecided;
   const notTested = schedules.length - failed - warned - passed - known - inapplicable - undecided;
   const status = verificationStatus(verification, subject);
-  const hasWarnings = warned + others > 0;
+  const hasWarnings = warned + generalWarnings > 0;
   const passSeverity = hasWarnings || known > 0 ? 'warning' : 'passed';
   const failedBugs = bugs.filter(({ severity }) => severity === 'failed').length;
   const knownBugs = bugs.filter(({ severity }) => severity === 'known').length;
-  const counts = [
-    ...(failedBugs > 0 ? [words.bug.count(failedBugs)] : []),
-    ...(knownBugs > 0 ? [words.bug.knownCount(knownBugs)] : []),
-  ];
-  const sentences = [
-    ...(counts.length > 0 ? [`${counts.join(', ')}.`] : []),
+  const bugCounts: string[] = [];
+  if (failedBugs > 0) bugCounts.push(words.bug.count(failedBugs));
+  if (knownBugs > 0) bugCounts.push(words.bug.knownCount(knownBugs));
+  const sentences = bugCounts.length > 0 ? [`${bugCounts.join(', ')}.`] : [];
+  sentences.push(
     words.total({ all: schedules.length, failed, warned, passed, known, notTested, inapplicable, undecided }),
-    ...(others > 0 ? [words.otherWarnings(others)] : []),
-    ...(subject.isStrict && hasWarnings ? [words.strict] : []),
-  ];
+  );
+  if (generalWarnings > 0) sentences.push(words.otherWarnings(generalWarnings));
+  if (subject.isStrict && hasWarnings) sentences.push(words.strict);
   let severity: Exclude<Severity, 'inapplicable'> = 'failed';
   if (status === 'inconclusive') severity = status;
   else if (status === 'passed') severity = passSeverity;
@@ -120,11 +119,9 @@ export function overallVerdict(
  */
 export function ignoredItemLines(ignoredItems: readonly IgnoredItem[], view: ReportView): string[] {
   const { words } = view;
-  const section = (heading: string, isRenamed: boolean) => {
+  const section = (heading: string, items: readonly IgnoredItem[]) => {
     const lines = Object.entries(words.whys).flatMap(([why, label]) => {
-      const entries = ignoredItems.filter(
-        (item) => item.why === why && normalizationReasons.includes(item.why) === isRenamed,
-      );
+      const entries = items.filter((item) => item.why === why);
       const places = [...groupBy(entries, ({ place }) => place.name)].map(([name, group]) => {
         const fields = [...new Set(group.map(({ field }) => field))];
         if (fields.includes(null)) return name;
@@ -134,30 +131,44 @@ export function ignoredItemLines(ignoredItems: readonly IgnoredItem[], view: Rep
     });
     return lines.length > 0 ? [...view.prose(heading, 0), ...lines] : [];
   };
-  return [...section(words.renamed, true), ...section(words.leftOut, false)];
+  const normalizedItems = ignoredItems.filter(({ why }) => normalizationReasons.includes(why));
+  const excludedItems = ignoredItems.filter(({ why }) => !normalizationReasons.includes(why));
+  return [...section(words.renamed, normalizedItems), ...section(words.leftOut, excludedItems)];
 }
 
 /** Lists the schedules by outcome. Unless the report is verbose, it skips those that a bug or a question below covers. */
 function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly FoundBug[], view: ReportView): string[] {
-  const { words, subject } = view;
+  const { subject } = view;
   const showsAll = subject.isVerbose || subject.replay !== null;
   const isCoveredBelow = (result: ScheduleResult) =>
-    outcomeName(result) === 'question' || bugs.some(({ shown }) => shown.includes(result));
+    outcomeName(result) === 'question' || bugs.some(({ reproductions }) => reproductions.includes(result));
   const byName = groupBy(showsAll ? results : results.filter((result) => !isCoveredBelow(result)), outcomeName);
-  return (Object.keys(severityByOutcome) as OutcomeName[]).flatMap((name) =>
-    [...groupBy(byName.get(name) ?? [], (result) => effectiveSeverity(bugs, result))].flatMap(([severity, subset]) => {
-      if (name === 'same' || name === 'kept') return [];
-      const { sign, color } = severityStyle(severity, view);
-      const generalReason = name === 'out-of-time' ? words.evidence.outOfTime : '';
-      const byReason = groupBy(subset, ({ outcome }) =>
-        isUntested(outcome) ? untestedText(outcome, view) : generalReason,
-      );
-      return [...byReason].flatMap(([reason, group]) => {
-        const ids = group.map(({ schedule }) => schedule.id);
-        const listed = name === 'out-of-time' ? view.truncateList(ids, shownIds) : ids;
-        const heading = view.item(`${sign} ${words.names[name]}: ${listed.join(', ')}`).map(color);
-        return reason === '' ? heading : [...heading, ...view.prose(reason, 4)];
-      });
-    }),
+  const listedNames = (Object.keys(severityByOutcome) as OutcomeName[]).filter(
+    (name) => name !== 'same' && name !== 'kept',
   );
+  return listedNames.flatMap((name) => {
+    const bySeverity = groupBy(byName.get(name) ?? [], (result) => effectiveSeverity(bugs, result));
+    return [...bySeverity].flatMap(([severity, group]) => outcomeGroupLines(name, severity, group, view));
+  });
+}
+
+/** Lists the ids of schedules with the same outcome and severity, with one entry per reason. */
+function outcomeGroupLines(
+  name: Exclude<OutcomeName, 'same'>,
+  severity: Severity,
+  results: readonly ScheduleResult[],
+  view: ReportView,
+): string[] {
+  const { words } = view;
+  const { sign, color } = severityStyle(severity, view);
+  const generalReason = name === 'out-of-time' ? words.evidence.outOfTime : '';
+  const byReason = groupBy(results, ({ outcome }) =>
+    isUntested(outcome) ? untestedText(outcome, view) : generalReason,
+  );
+  return [...byReason].flatMap(([reason, group]) => {
+    const ids = group.map(({ schedule }) => schedule.id);
+    const listedIds = name === 'out-of-time' ? view.truncateList(ids, maxListedIds) : ids;
+    const heading = view.item(`${sign} ${words.names[name]}: ${listedIds.join(', ')}`).map(color);
+    return reason === '' ? heading : [...heading, ...view.prose(reason, 4)];
+  });
 }

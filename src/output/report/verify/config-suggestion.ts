@@ -6,15 +6,15 @@ export interface ConfigSuggestion {
   /** The lines to add at the top level of the service file. */
   readonly lines: readonly string[];
   /** Applies the same change to the command line. If absent, the change requires a service file. */
-  readonly inCommand?: (invocation: Invocation) => Invocation;
+  readonly applyToCommand?: (invocation: Invocation) => Invocation;
 }
 
-export function suggestionLines({ lines, inCommand }: ConfigSuggestion, view: ReportView): string[] {
+export function suggestionLines({ lines, applyToCommand }: ConfigSuggestion, view: ReportView): string[] {
   const { invocation, service } = view.subject;
   const { advice } = view.words;
   if (service.file !== null) return [...view.prose(advice.inFile(service.file)), ...view.code(lines)];
-  if (inCommand)
-    return [...view.prose(advice.inCommand), ...view.code([view.subject.verifyCommand(inCommand(invocation))])];
+  if (applyToCommand)
+    return [...view.prose(advice.inCommand), ...view.code([view.subject.verifyCommand(applyToCommand(invocation))])];
   return [...view.prose(advice.needsFile), ...view.code([...toServiceFileLines(invocation), ...lines])];
 }
 
@@ -25,27 +25,31 @@ export function suggestionLines({ lines, inCommand }: ConfigSuggestion, view: Re
 export function suggestVariable(name: string, builtInName: string, template: string): ConfigSuggestion {
   return {
     lines: [`env: { ${name}: "${template}" }`],
-    inCommand: (invocation) => ({ ...invocation, target: `export ${name}=$${builtInName}; ${invocation.target}` }),
+    applyToCommand: (invocation) => ({ ...invocation, target: `export ${name}=$${builtInName}; ${invocation.target}` }),
   };
 }
 
 /** Returns the complete YAML line, including the list's existing entries. */
 export function listLine(list: 'ignore' | 'compare', entries: readonly string[], { service }: ReportView): string {
-  return `${list}: [${[...new Set([...service[list], ...entries])].map(yamlText).join(', ')}]`;
+  const allEntries = [...new Set([...service[list], ...entries])];
+  return `${list}: [${allEntries.map(yamlText).join(', ')}]`;
 }
 
 export function suggestIgnore(entries: readonly string[], view: ReportView): ConfigSuggestion {
   return { lines: [listLine('ignore', entries, view)] };
 }
 
+const nameOrPath = /^(?:\.{0,2}\/)?[\p{L}_][\p{L}\w./-]*$/u;
+const yamlKeyword = /^(?:null|true|false)$/i;
+
 export function yamlText(text: string): string {
-  const isPlain = /^(?:\.{0,2}\/)?[\p{L}_][\p{L}\w./-]*$/u.test(text) && !/^(?:null|true|false)$/i.test(text);
+  const isPlain = nameOrPath.test(text) && !yamlKeyword.test(text);
   return isPlain ? text : JSON.stringify(text);
 }
 
 export function splitSend(send: string): { topic: string; path: string } {
-  const at = send.indexOf('=');
-  return { topic: send.slice(0, at), path: send.slice(at + 1) };
+  const separatorIndex = send.indexOf('=');
+  return { topic: send.slice(0, separatorIndex), path: send.slice(separatorIndex + 1) };
 }
 
 function toServiceFileLines({ target, send, setup }: Invocation): string[] {

@@ -10,41 +10,48 @@ import { limitLines } from './evidence.js';
 import type { ReportedVerification } from './verdict.js';
 import type { ReportView } from './view.js';
 
-const shownIds = 6;
+const maxListedIds = 6;
 
 /** With `showsLimits`, also states the general limits, which are the same for most services. */
 export function coverageLines(verification: ReportedVerification, view: ReportView, showsLimits: boolean): string[] {
   const { results } = verification;
   const { words, subject } = view;
-  const fired = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
-  const tested = scheduleKinds.flatMap((kind) => {
-    const count = fired.get(kind)?.length ?? 0;
+  const firedByKind = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
+  const testedKindTexts = scheduleKinds.flatMap((kind) => {
+    const count = firedByKind.get(kind)?.length ?? 0;
     if (count === 0) return [];
     return words.kinds[kind].name + (count > 1 ? ` ×${count}` : '');
   });
-  const specific = [words.tried(tested.join(', ')), ...stressTexts(results, view), ...adviceTexts(verification, view)];
-  const lines = specific.flatMap((text) => view.item(text, 0));
+  const specificTexts = [
+    words.tried(testedKindTexts.join(', ')),
+    ...stressTexts(results, view),
+    ...adviceTexts(verification, view),
+  ];
+  const lines = specificTexts.flatMap((text) => view.item(text, 0));
   if (!showsLimits) return lines;
-  const suspected = new Set(
+  const suspectedKinds = new Set(
     results.flatMap((result) => (outcomeName(result) === 'suspected' ? result.schedule.kind : [])),
   );
-  const untried = scheduleKinds.filter((kind) => !fired.has(kind) && !suspected.has(kind));
-  const general = [
-    words.notTried(untried.map((kind) => words.kinds[kind].name).join(', ')),
+  const untriedKinds = scheduleKinds.filter((kind) => !firedByKind.has(kind) && !suspectedKinds.has(kind));
+  const generalTexts = [
+    words.notTried(untriedKinds.map((kind) => words.kinds[kind].name).join(', ')),
     subject.hasRealKafka ? words.realBroker : words.simulatedBroker,
   ];
-  return [...lines, ...general.flatMap((text) => view.item(text, 0)), ...limitLines(results, view)];
+  return [...lines, ...generalTexts.flatMap((text) => view.item(text, 0)), ...limitLines(results, view)];
 }
 
-const summariesOf = (results: readonly ScheduleResult[]) =>
+const stressSummaries = (results: readonly ScheduleResult[]) =>
   results.flatMap(({ schedule: { feed } }) => (feed.way === 'stress' ? (feed.summary ?? []) : []));
 
 function stressTexts(results: readonly ScheduleResult[], { words: { stress } }: ReportView): string[] {
-  const passed = results.filter(({ schedule, outcome }) => schedule.feed.way === 'stress' && outcome.kind === 'same');
-  if (passed.length === 0) return [];
-  const inputs = summariesOf(passed).reduce((sum, summary) => sum + summary.inputs, 0);
-  const text = stress.passed(passed.length, inputs, passed.flatMap(({ schedule }) => schedule.faults).length);
-  return [summariesOf(results).length > 1 ? text : `${text} ${stress.tryMore}`];
+  const passedResults = results.filter(
+    ({ schedule, outcome }) => schedule.feed.way === 'stress' && outcome.kind === 'same',
+  );
+  if (passedResults.length === 0) return [];
+  const inputCount = stressSummaries(passedResults).reduce((sum, summary) => sum + summary.inputs, 0);
+  const faultCount = passedResults.flatMap(({ schedule }) => schedule.faults).length;
+  const text = stress.passed(passedResults.length, inputCount, faultCount);
+  return [stressSummaries(results).length > 1 ? text : `${text} ${stress.tryMore}`];
 }
 
 function adviceTexts(
@@ -60,7 +67,7 @@ function adviceTexts(
   if (service.input.some((input) => input.kind !== 'send' && !input.idempotent)) texts.push(words.notRepeated);
   const hasQueue = baselineSummary && baselineSummary.groups.length + baselineSummary.outboxes.length > 0;
   const lacksRepeat = service.input.every((input) => repeatCount(input) === 0);
-  if (summariesOf(results).some(({ hasCopies }) => !hasCopies)) texts.push(words.stress.noCopies);
+  if (stressSummaries(results).some(({ hasCopies }) => !hasCopies)) texts.push(words.stress.noCopies);
   else if (hasQueue && lacksRepeat) texts.push(words.noLongBacklog);
   if (service.helpers.length > 0) texts.push(words.helpers(service.helpers.map(({ name }) => name).join(', ')));
   if (reuses > 0) texts.push(words.reused(reuses));
@@ -75,7 +82,7 @@ export function exitLines(results: readonly ScheduleResult[], view: ReportView):
       timeline.flatMap((event) => (event.kind === 'exited' ? { process: event.process, id: schedule.id } : [])),
     );
   return [...groupBy(exits, ({ process }) => process)].flatMap(([process, processExits]) => {
-    const ids = view.truncateList([...new Set(processExits.map(({ id }) => id))], shownIds);
+    const ids = view.truncateList([...new Set(processExits.map(({ id }) => id))], maxListedIds);
     return view.item(`${view.words.note} ${view.words.exited(process, ids.join(', '))}`, 0);
   });
 }

@@ -4,6 +4,14 @@ import { groupBy } from '../../../verify/compare/groups.js';
 import { ellipsize, type ReportView } from './view.js';
 
 const displayLimits = { places: 5, items: 3, fields: 3, value: 60, item: 130 };
+/** How many characters of a common prefix are shown before the first difference. */
+const contextLength = 10;
+
+const jsonStart = /^\s*[[{"]/;
+const protobufFieldPath = /^\.\d/;
+const uuidWithFirstGroup = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
+const leadingLoneSurrogate = /^\p{Surrogate}/u;
+const ambiguousWithoutQuotes = /^$|^NULL$|^\s|\s$/;
 
 export interface PlaceDifferences {
   readonly heading: string;
@@ -16,20 +24,20 @@ export function differencesByPlace(differences: readonly Difference[], view: Rep
   const groups = [...groupBy(differences, ({ place }) => words.place(place))];
   const places = groups.slice(0, displayLimits.places).map(([name, group]): PlaceDifferences => {
     const [first] = group;
-    const hasOtherCount = first !== undefined && first.count.found !== first.count.expected;
-    const rest = group.length - displayLimits.items;
+    const countDiffers = first !== undefined && first.count.found !== first.count.expected;
+    const hiddenCount = group.length - displayLimits.items;
     return {
-      heading: hasOtherCount
+      heading: countDiffers
         ? `${name}: ${words.count(first.place.kind, first.count.found, first.count.expected)}`
         : name,
       items: [
         ...group.slice(0, displayLimits.items).map((difference) => formatDifference(difference, view)),
-        ...(rest > 0 ? [{ sign: '…', text: words.more(rest) } as const] : []),
+        ...(hiddenCount > 0 ? [{ sign: '…', text: words.more(hiddenCount) } as const] : []),
       ],
     };
   });
-  const rest = groups.length - places.length;
-  return rest > 0 ? [...places, { heading: `… ${words.more(rest)}`, items: [] }] : places;
+  const hiddenCount = groups.length - places.length;
+  return hiddenCount > 0 ? [...places, { heading: `… ${words.more(hiddenCount)}`, items: [] }] : places;
 }
 
 export function differenceLines(differences: readonly Difference[], view: ReportView): string[] {
@@ -59,8 +67,12 @@ function formatDifference(difference: Difference, view: ReportView): PlaceDiffer
   if (difference.kind === 'missing') return { sign: '-', text: `${words.missing}: ${item}` };
   if (difference.kind === 'early') return { sign: '~', text: words.early(item, itemText(difference.before)) };
   const changes = difference.fields.map(({ field, found, expected }) => {
-    const from = excerptStart(found ?? '', expected ?? '');
-    return words.changed(ellipsize(field, displayLimits.value), valueText(found, from), valueText(expected, from));
+    const startIndex = excerptStart(found ?? '', expected ?? '');
+    return words.changed(
+      ellipsize(field, displayLimits.value),
+      valueText(found, startIndex),
+      valueText(expected, startIndex),
+    );
   });
   return {
     sign: '~',
@@ -81,24 +93,24 @@ export function itemText(item: Item): string {
  * unchanged.
  */
 function formatProtobuf(value: string): string {
-  const leaves = /^\s*[[{"]/.test(value) ? [] : flattenValue('', value);
-  if (!/^\.\d/.test(leaves[0]?.path ?? '')) return value;
+  const leaves = jsonStart.test(value) ? [] : flattenValue('', value);
+  if (!protobufFieldPath.test(leaves[0]?.path ?? '')) return value;
   const fields = leaves.slice(0, displayLimits.item).map(({ path, text }) => `${path.slice(1)}: ${text}`);
-  return `{${fields.join(', ').replace(/\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, '$1…')}}`;
+  return `{${fields.join(', ').replace(uuidWithFirstGroup, '$1…')}}`;
 }
 
 /** Where to start showing two long values with a common prefix: shortly before they differ. */
 function excerptStart(one: string, other: string): number {
-  let same = 0;
-  while (same < one.length && one[same] === other[same]) same++;
-  return same < displayLimits.value - 10 ? 0 : same - 10;
+  let prefixLength = 0;
+  while (prefixLength < one.length && one[prefixLength] === other[prefixLength]) prefixLength++;
+  return prefixLength < displayLimits.value - contextLength ? 0 : prefixLength - contextLength;
 }
 
-function valueText(value: string | null, from = 0): string {
+function valueText(value: string | null, startIndex = 0): string {
   if (value === null) return 'NULL';
   const text = ellipsize(
-    from > 0 ? `…${value.slice(from).replace(/^\p{Surrogate}/u, '')}` : value,
+    startIndex > 0 ? `…${value.slice(startIndex).replace(leadingLoneSurrogate, '')}` : value,
     displayLimits.value,
   );
-  return /^$|^NULL$|^\s|\s$/.test(text) ? `"${text}"` : text;
+  return ambiguousWithoutQuotes.test(text) ? `"${text}"` : text;
 }

@@ -3,7 +3,7 @@
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
 import { scheduleFinding } from '../../../verify/verdict/symptoms.js';
 
-const halfDone = (results: readonly ScheduleResult[], event: 'lost' | 'phantom'): Finding[] =>
+const halfDoneFindings = (results: readonly ScheduleResult[], event: 'lost' | 'phantom'): Finding[] =>
   results
     .flatMap((result) => scheduleFinding(result) ?? [])
     .filter(({ diagnosis }) => diagnosis.name === 'half-done' && diagnosis.event === event);
@@ -11,7 +11,7 @@ const halfDone = (results: readonly ScheduleResult[], event: 'lost' | 'phantom')
 const lacksEvent = ({ differences }: Finding, topic: string): boolean =>
   differences.some(({ kind, place }) => kind === 'missing' && place.kind === 'topic' && place.name === topic);
 
-/** Whether an input's event that is missing in `losses` is published without its writes in `phantoms`. */
+/** Whether the same event of the same input is lost in `losses`, and published without its writes in `phantoms`. */
 export function isSameDualWrite(
   losses: readonly ScheduleResult[],
   phantoms: readonly ScheduleResult[],
@@ -20,7 +20,11 @@ export function isSameDualWrite(
   return sites.some(
     ({ input, change }) =>
       change.kind === 'produce' &&
-      halfDone(losses, 'lost').some((finding) => finding.input === input && lacksEvent(finding, change.topic)) &&
-      halfDone(phantoms, 'phantom').some((finding) => finding.input === input && !lacksEvent(finding, change.topic)),
+      halfDoneFindings(losses, 'lost').some(
+        (finding) => finding.input === input && lacksEvent(finding, change.topic),
+      ) &&
+      halfDoneFindings(phantoms, 'phantom').some(
+        (finding) => finding.input === input && !lacksEvent(finding, change.topic),
+      ),
   );
 }

@@ -19,14 +19,15 @@ export function untestedText(outcome: UntestedOutcome, { words: { evidence } }: 
 }
 
 export function boundText(bound: Bound, { words: { evidence }, lang }: ReportView): string {
-  const duration = durationText(Math.max(1, Math.floor(bound.milliseconds / 1000)) * 1000, lang);
+  const wholeSeconds = Math.max(1, Math.floor(bound.milliseconds / 1000));
+  const duration = durationText(wholeSeconds * 1000, lang);
   return bound.name === 'hold' ? evidence.heldFor(duration) : evidence.outageLasted(duration, bound.attempts);
 }
 
 /** States what the passes do not cover: work after the watch time, and faults that last longer than ours. */
 export function limitLines(results: readonly ScheduleResult[], view: ReportView): string[] {
   if (!results.some(({ outcome }) => outcome.kind === 'same')) return [];
-  const { baseline, schedule } = watchTimes(view.service);
+  const { baseline: baselineWatchTime, schedule: scheduleWatchTime } = watchTimes(view.service);
   const bounds = results.flatMap(({ schedule: { id }, outcome }) =>
     outcome.kind === 'same' && outcome.bound ? { id, text: boundText(outcome.bound, view) } : [],
   );
@@ -34,6 +35,6 @@ export function limitLines(results: readonly ScheduleResult[], view: ReportView)
   const groups = view.subject.replay === null ? [...groupBy(bounds, ({ text }) => text)] : [];
   return [
     ...groups.map(([text, group]) => `${group.map(({ id }) => id).join(', ')}: ${text}`),
-    view.words.evidence.watched(durationText(schedule, view.lang), durationText(baseline, view.lang)),
+    view.words.evidence.watched(durationText(scheduleWatchTime, view.lang), durationText(baselineWatchTime, view.lang)),
   ].flatMap((text) => view.item(text, 0));
 }

@@ -13,11 +13,13 @@ import type { ReportedVerification } from './verdict.js';
 import { ellipsize, type ReportView } from './view.js';
 
 const displayLimits = { sql: 200, row: 300 };
+const orderByClause = /\border\s+by\b/i;
+const plainYamlScalar = /^(?!(?:null|true|false|-)$)[\p{L}\w.-]+$/iu;
 
 export function explainUnmetExpectations(unmet: readonly UnmetExpectation[], view: ReportView) {
   const { service, lang } = view;
   const words = view.words.expectations;
-  const isValid = unmet.every(isViolation);
+  const areAllViolations = unmet.every(isViolation);
   const evidence = unmet.flatMap((unmetEntry) => {
     const expectation = present(service.expect?.[unmetEntry.index], 'expectation');
     return [
@@ -25,8 +27,12 @@ export function explainUnmetExpectations(unmet: readonly UnmetExpectation[], vie
       ...problemTexts(expectation, unmetEntry, view).flatMap((text) => view.data(text)),
     ];
   });
-  const lateWork = [words.lateWork(durationText(watchTimes(service).baseline, lang))] as const;
-  return { what: isValid ? words.violated(unmet.length) : words.invalid, evidence, advice: isValid ? [lateWork] : [] };
+  const lateWorkAdvice = { text: words.lateWork(durationText(watchTimes(service).baseline, lang)) };
+  return {
+    what: areAllViolations ? words.violated(unmet.length) : words.invalid,
+    evidence,
+    advice: areAllViolations ? [lateWorkAdvice] : [],
+  };
 }
 
 /** Creates one test case per item, or none if the baseline ended before they were checked. */
@@ -79,27 +85,28 @@ function rowTexts(
   const expectedRow = expected.rows?.[firstDifference];
   const foundRow = rows[firstDifference];
   const cells: ExpectedRow = expectedRow ?? columns.map((column) => ({ column, value: null }));
-  const found = cells.map((cell, at) => ({
-    ...cell,
-    value: foundRow?.[expectedRow && cell.column !== undefined ? columns.indexOf(cell.column) : at] ?? null,
-  }));
-  const mayBeMisordered = count > 1 && count === expected.count && !/\border\s+by\b/i.test(expected.sql);
-  return [
-    ...(count === expected.count ? [] : [words.rowCount(expected.count, count)]),
-    ...(expectedRow ? [words.expectedRow(firstDifference + 1, rowText(expectedRow))] : []),
-    ...(foundRow ? [words.foundRow(firstDifference + 1, rowText(found))] : []),
-    ...(mayBeMisordered ? [words.needsOrder] : []),
-    ...(!expected.rows && count === 1 && columns.join() === 'count' ? [words.countsRows(expected.count)] : []),
-  ];
+  const foundCells = cells.map((cell, at) => {
+    const columnIndex = expectedRow && cell.column !== undefined ? columns.indexOf(cell.column) : at;
+    return { ...cell, value: foundRow?.[columnIndex] ?? null };
+  });
+  const mayBeMisordered = count > 1 && count === expected.count && !orderByClause.test(expected.sql);
+  const isCountQuery = count === 1 && columns.join() === 'count';
+  const texts: string[] = [];
+  if (count !== expected.count) texts.push(words.rowCount(expected.count, count));
+  if (expectedRow) texts.push(words.expectedRow(firstDifference + 1, rowText(expectedRow)));
+  if (foundRow) texts.push(words.foundRow(firstDifference + 1, rowText(foundCells)));
+  if (mayBeMisordered) texts.push(words.needsOrder);
+  if (!expected.rows && isCountQuery) texts.push(words.countsRows(expected.count));
+  return texts;
 }
 
 /** Formats a row as it would be written under `rows`. */
 function rowText(row: ExpectedRow): string {
-  const quote = (text: string) =>
-    /^(?!(?:null|true|false|-)$)[\p{L}\w.-]+$/iu.test(text) ? text : JSON.stringify(text);
-  const cells = row.map(
-    ({ column, value }) => (column === undefined ? '' : `${quote(column)}: `) + (value === null ? '~' : quote(value)),
-  );
+  const quote = (text: string) => (plainYamlScalar.test(text) ? text : JSON.stringify(text));
+  const cells = row.map(({ column, value }) => {
+    const valueText = value === null ? '~' : quote(value);
+    return column === undefined ? valueText : `${quote(column)}: ${valueText}`;
+  });
   const text = ellipsize(cells.join(', '), displayLimits.row);
   return row[0]?.column === undefined ? `[${text}]` : `{ ${text} }`;
 }

@@ -40,17 +40,18 @@ export function createFixContext(
 ): FixContext | null {
   const origin = findDifferenceOrigin(finding, fullBaseline, service);
   const baselineSummary = origin?.baselineSummary ?? fullBaseline;
-  const isOwn = (change: SideEffect | null) => !change || !origin?.isForeign(change);
-  const { input, ...around } = splitAtFault(schedule, timeline, finding.input);
-  const before = around.before.filter((event) => isOwn(toSideEffect(event)));
-  const after = around.after.filter((event) => isOwn(toSideEffect(event)));
+  const isInOriginDatabase = (change: SideEffect | null) => !change || !origin?.isForeign(change);
+  const { input, ...splitTimeline } = splitAtFault(schedule, timeline, finding.input);
+  const before = splitTimeline.before.filter((event) => isInOriginDatabase(toSideEffect(event)));
+  const after = splitTimeline.after.filter((event) => isInOriginDatabase(toSideEffect(event)));
   // The difference appeared before the fault, so the timeline says nothing about its cause.
   if (before.length === 0 && after.length === 0) return null;
   const baselineEffects = baselineSummary.sites.flatMap((site) =>
-    site.input === input && isOwn(site.change) ? site.change : [],
+    site.input === input && isInOriginDatabase(site.change) ? site.change : [],
   );
   const isDownstream = origin?.isDownstream ?? differsDownstream(finding, baselineEffects, baselineSummary);
-  const isRequest = (service.input[input]?.kind ?? 'send') !== 'send' && !isDownstream;
+  const inputKind = service.input[input]?.kind ?? 'send';
+  const isRequest = inputKind !== 'send' && !isDownstream;
   const faultKind = toFaultKind(schedule.faults[0]?.kind ?? schedule.feed.way);
   const appliedEffects = isOverlapFeed(schedule.feed)
     ? appliedEffectsInBacklog(schedule, baselineEffects, before)
@@ -80,15 +81,19 @@ function appliedEffectsInBacklog(
   baselineEffects: readonly SideEffect[],
   before: readonly TimelineEvent[],
 ): SideEffect[] {
-  const at = baselineEffects.findIndex((change) => isSameSideEffect(change, firstFaultPoint(schedule)?.change ?? null));
-  const earlierEffects = baselineEffects.slice(0, Math.max(0, at + Number(schedule.faults[0]?.kind === 'kill')));
+  const faultedEffect = firstFaultPoint(schedule)?.change ?? null;
+  const faultedIndex = baselineEffects.findIndex((change) => isSameSideEffect(change, faultedEffect));
+  if (faultedIndex < 0) return [];
+  // A kill happens after its side effect is applied.
+  const appliedCount = schedule.faults[0]?.kind === 'kill' ? faultedIndex + 1 : faultedIndex;
+  const earlierEffects = baselineEffects.slice(0, appliedCount);
   return earlierEffects.filter((change) =>
     sideEffectsIn(before).some((sideEffect) => isSameSideEffect(sideEffect, change)),
   );
 }
 
 export const isCommit = (change: SideEffect) => change.kind === 'commit';
-export const isOffset = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
+export const isOffsetCommit = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
 export const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] =>
   timeline.flatMap((event) => toSideEffect(event) ?? []);
 export const writesAny = (change: SideEffect, tables: readonly string[]) =>
@@ -99,11 +104,11 @@ export function usesOutbox({ baselineEffects, baselineSummary, finding }: FixCon
   const { outboxes, directTargets = [] } = baselineSummary;
   const { diagnosis, differences } = finding;
   const isDirect = (name: string) => directTargets.includes(name);
-  const differing = differences.flatMap(({ place }) => (place.kind === 'table' ? [] : place.name));
+  const differingTargets = differences.flatMap(({ place }) => (place.kind === 'table' ? [] : place.name));
   const bypassesOutbox =
     diagnosis.name === 'half-done' && diagnosis.event === 'phantom'
       ? baselineEffects.some((change) => change.kind === 'produce' && isDirect(change.topic))
-      : differing.length > 0 && differing.every(isDirect);
+      : differingTargets.length > 0 && differingTargets.every(isDirect);
   return !bypassesOutbox && baselineEffects.some((change) => writesAny(change, outboxes));
 }
 
@@ -131,11 +136,11 @@ function differsDownstream(
   baselineEffects: readonly SideEffect[],
   { groups }: BaselineSummary,
 ): boolean {
-  const isRead = (change: SideEffect) =>
+  const isConsumed = (change: SideEffect) =>
     change.kind === 'produce' && groups.some(({ topics }) => topics.includes(change.topic));
-  const first = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
+  const firstCommitTables = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
   return (
-    baselineEffects.some(isRead) &&
-    differences.every(({ place }) => place.kind === 'table' && !first.includes(place.name))
+    baselineEffects.some(isConsumed) &&
+    differences.every(({ place }) => place.kind === 'table' && !firstCommitTables.includes(place.name))
   );
 }

@@ -27,13 +27,15 @@ export function inputSummaryLines(effects: readonly InputEffects[], view: Report
   const words = view.words.effects;
   const groups = groupInputs(effects, view);
   // A missing event is what the reader should notice, so those inputs are the last to be cut.
-  const byInterest = groups.toSorted((one, other) => Number(one.hasEvents) - Number(other.hasEvents));
-  const hidden = view.subject.isVerbose ? [] : byInterest.slice(displayLimits.groups);
+  const eventlessFirst = groups.toSorted((one, other) => Number(one.hasEvents) - Number(other.hasEvents));
+  const hiddenGroups = view.subject.isVerbose ? [] : eventlessFirst.slice(displayLimits.groups);
   return [
     '',
     ...view.prose(words.heading, 0),
-    ...groups.filter((group) => !hidden.includes(group)).flatMap(({ text }) => view.item(text)),
-    ...(hidden.length > 0 ? view.prose(words.moreInputs(hidden.flatMap(({ indexes }) => indexes).length)) : []),
+    ...groups.filter((group) => !hiddenGroups.includes(group)).flatMap(({ text }) => view.item(text)),
+    ...(hiddenGroups.length > 0
+      ? view.prose(words.moreInputs(hiddenGroups.flatMap(({ indexes }) => indexes).length))
+      : []),
   ];
 }
 
@@ -41,42 +43,46 @@ export function groupInputs(effects: readonly InputEffects[], view: ReportView):
   const inputs = effects.map((inputEffects, index) => ({
     index,
     hasEvents: inputEffects.events.length > 0,
-    did: effectsText(inputEffects, view),
+    summary: effectsText(inputEffects, view),
   }));
-  const groups = groupBy(inputs, ({ index, did }) => `${inputKindKey(view.service.input[index])} ${did}`);
+  const groups = groupBy(inputs, ({ index, summary }) => `${inputKindKey(view.service.input[index])} ${summary}`);
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (!first) return [];
     const indexes = [first, ...others].map(({ index }) => index);
-    const [name = '', otherName] = new Set(indexes.map((index) => inputContent(index, view, false)));
-    const listed = otherName ? `${name}, …` : name;
-    const label = others.length > 0 ? view.words.effects.each(listed) : name;
-    return { indexes, hasEvents: first.hasEvents, text: `${rangesText(indexes, view)}. ${label}: ${first.did}` };
+    const [name = '', otherName] = new Set(indexes.map((index) => inputContent(index, view, { withKey: false })));
+    const nameList = otherName ? `${name}, …` : name;
+    const label = others.length > 0 ? view.words.effects.each(nameList) : name;
+    return { indexes, hasEvents: first.hasEvents, text: `${rangesText(indexes, view)}. ${label}: ${first.summary}` };
   });
 }
 
 /** Formats ascending indexes as input numbers, such as `1, 3–50`. */
 function rangesText(indexes: readonly number[], view: ReportView): string {
-  const starts = indexes.filter((index, at) => indexes[at - 1] !== index - 1);
-  const ends = indexes.filter((index, at) => indexes[at + 1] !== index + 1);
-  const ranges = starts
+  const ranges: { first: number; last: number }[] = [];
+  for (const number of indexes.map((index) => index + 1)) {
+    const range = ranges.at(-1);
+    if (range?.last === number - 1) range.last = number;
+    else ranges.push({ first: number, last: number });
+  }
+  const text = ranges
     .slice(0, displayLimits.ranges)
-    .map((start, at) => [...new Set([start + 1, (ends[at] ?? start) + 1])].join('–'));
-  const firstHidden = starts[displayLimits.ranges];
-  const rest = firstHidden === undefined ? '' : ` ${view.words.more(indexes.length - indexes.indexOf(firstHidden))}`;
-  return ranges.join(', ') + rest;
+    .map(({ first, last }) => (first === last ? String(first) : `${first}–${last}`))
+    .join(', ');
+  const hiddenCount = ranges.slice(displayLimits.ranges).reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  return hiddenCount > 0 ? `${text} ${view.words.more(hiddenCount)}` : text;
 }
 
 function effectsText({ rows, events, calls }: InputEffects, view: ReportView): string {
   const words = view.words.effects;
   const { isVerbose } = view.subject;
-  const total = (items: readonly { count: number }[]) => items.reduce((sum, { count }) => sum + count, 0);
-  const limited = (texts: string[]) => (isVerbose ? texts : view.truncateList(texts, displayLimits.names));
-  const shown = isVerbose ? rows : rows.slice(0, displayLimits.tables);
-  return [
-    ...shown.map(({ count, change, table }) => words.rows(count, change, table)),
-    ...(rows.length > shown.length ? [words.otherRows(total(rows) - total(shown))] : []),
-    ...(rows.length === 0 && view.service.postgres.connects !== 'never' ? [words.noRows] : []),
-    ...limited(calls.map(({ count, stub }) => words.calls(count, stub))),
-    ...(events.length > 0 ? limited(events.map(({ count, topic }) => words.events(count, topic))) : [words.noEvent]),
-  ].join(', ');
+  const sumCounts = (items: readonly { count: number }[]) => items.reduce((sum, { count }) => sum + count, 0);
+  const truncate = (texts: string[]) => (isVerbose ? texts : view.truncateList(texts, displayLimits.names));
+  const shownRows = isVerbose ? rows : rows.slice(0, displayLimits.tables);
+  const parts = shownRows.map(({ count, change, table }) => words.rows(count, change, table));
+  if (rows.length > shownRows.length) parts.push(words.otherRows(sumCounts(rows) - sumCounts(shownRows)));
+  if (rows.length === 0 && view.service.postgres.connects !== 'never') parts.push(words.noRows);
+  parts.push(...truncate(calls.map(({ count, stub }) => words.calls(count, stub))));
+  if (events.length === 0) parts.push(words.noEvent);
+  else parts.push(...truncate(events.map(({ count, topic }) => words.events(count, topic))));
+  return parts.join(', ');
 }

@@ -55,8 +55,9 @@ const presentations: Readonly<Record<Schedule['kind'], KindPresentation>> = {
 export const presentationOf = ({ kind }: Schedule): KindPresentation => presentations[kind];
 
 function fixForSecondFault({ schedule, finding: { diagnosis }, baselineSummary }: FixContext): SuggestedFix | null {
-  const second = schedule.faults[1];
-  if (!second || !('site' in second) || (diagnosis.name !== 'lost' && diagnosis.name !== 'half-done')) return null;
-  if (writesAny(second.site.change, baselineSummary.outboxes)) return 'claim-stays';
-  return second.kind === 'error' ? 'dead-letter-write' : null;
+  const secondFault = schedule.faults[1];
+  if (!secondFault || !('site' in secondFault)) return null;
+  if (diagnosis.name !== 'lost' && diagnosis.name !== 'half-done') return null;
+  if (writesAny(secondFault.site.change, baselineSummary.outboxes)) return 'claim-stays';
+  return secondFault.kind === 'error' ? 'dead-letter-write' : null;
 }

@@ -1,10 +1,13 @@
 import { type KnownBug, outcomeAliases } from '../../../verify/service-file/service.js';
 import { yamlText } from './config-suggestion.js';
 
+/** Formats a `known` entry as it is written in a service file. */
 export function knownText(known: KnownBug): string {
-  const listed = (items: readonly string[]) => (items.length === 1 ? items.join('') : `[${items.join(', ')}]`);
+  const scalarOrList = (items: readonly string[]) => (items.length === 1 ? items.join('') : `[${items.join(', ')}]`);
   const outcomes = known.is.map((code) => outcomeAliases.get(code) ?? code);
-  const places = known.in.length > 0 ? [`in: ${listed(known.in.map(yamlText))}`] : [];
-  const pending = known.pending ? [`pending: ${listed(known.pending.map(yamlText))}`] : [];
-  return `{ ${[`is: ${listed(outcomes)}`, ...places, ...pending, `after: ${listed(known.after)}`].join(', ')} }`;
+  const fields = [`is: ${scalarOrList(outcomes)}`];
+  if (known.in.length > 0) fields.push(`in: ${scalarOrList(known.in.map(yamlText))}`);
+  if (known.pending) fields.push(`pending: ${scalarOrList(known.pending.map(yamlText))}`);
+  fields.push(`after: ${scalarOrList(known.after)}`);
+  return `{ ${fields.join(', ')} }`;
 }

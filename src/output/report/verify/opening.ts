@@ -12,6 +12,7 @@ import type { ReportView } from './view.js';
 import { formatBaselineWarning, warningLines } from './warnings.js';
 
 const displayLimits = { numbers: 5, hints: 6 };
+const columnGap = 2;
 
 export function baselineLines(
   baselineSummary: BaselineSummary,
@@ -20,14 +21,14 @@ export function baselineLines(
 ): string[] {
   const { words, subject } = view;
   const { shard, isVerbose } = subject;
-  const planned = isVerbose
+  const planText = isVerbose
     ? words.planned(schedules.length)
     : words.plannedBriefly(baselineSummary.sites.length, schedules.length);
-  const before = [...(isVerbose ? sideEffectLines(baselineSummary, view) : []), ...remarkLines(baselineSummary, view)];
-  return [
-    ...(before.length > 0 ? [...before, ''] : []),
-    ...view.prose([...(shard ? [words.shard(shard.index, shard.count)] : []), planned].join(' '), 0),
-  ];
+  const lines = isVerbose ? sideEffectLines(baselineSummary, view) : [];
+  lines.push(...remarkLines(baselineSummary, view));
+  if (lines.length > 0) lines.push('');
+  const planSentence = shard ? `${words.shard(shard.index, shard.count)} ${planText}` : planText;
+  return [...lines, ...view.prose(planSentence, 0)];
 }
 
 /** What `--list` prints. */
@@ -48,30 +49,31 @@ export function listLines(
 
 export function scheduleLines(schedules: readonly Schedule[], view: ReportView): string[] {
   const width = Math.max(0, ...schedules.map(({ id }) => id.length));
+  const scheduleRows = (schedule: Schedule) => {
+    const idColumn = `    ${schedule.id.padEnd(width)}`;
+    const rows = view.prose(scheduleText(schedule, view), idColumn.length + columnGap);
+    // The id replaces the indentation of the first row.
+    return rows.map((row, at) => (at === 0 ? idColumn + row.slice(idColumn.length) : row));
+  };
   const byKind = groupBy(schedules, ({ kind }) => kind);
   return scheduleKinds.flatMap((kind) => {
-    const rows = (byKind.get(kind) ?? []).flatMap((schedule) =>
-      view
-        .prose(scheduleText(schedule, view), width + 6)
-        .map((row, at) => (at === 0 ? `    ${schedule.id.padEnd(width)}${row.slice(width + 4)}` : row)),
-    );
+    const rows = (byKind.get(kind) ?? []).flatMap(scheduleRows);
     return rows.length > 0 ? [`  ${view.paint.heading(kind)}`, ...rows] : [];
   });
 }
 
 function remarkLines({ effects = [], warnings, hints }: BaselineSummary, view: ReportView): string[] {
   const { words, service } = view;
-  return [
-    ...inputSummaryLines(effects, view),
-    ...(service.expect?.length
-      ? view.item(`✓ ${words.expectations.met(service.expect.length)}`, 0).map(view.paint.good)
-      : []),
-    ...warnings.flatMap((warning) => ['', ...warningLines(formatBaselineWarning(warning, view), view)]),
-    ...hints
-      .slice(0, displayLimits.hints)
-      .flatMap((hint) => ['', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintFixLines(hint, view)]),
-    ...(hints.length > displayLimits.hints ? view.prose(`… ${words.more(hints.length - displayLimits.hints)}`) : []),
-  ];
+  const lines = inputSummaryLines(effects, view);
+  const expectationCount = service.expect?.length;
+  if (expectationCount)
+    lines.push(...view.item(`✓ ${words.expectations.met(expectationCount)}`, 0).map(view.paint.good));
+  for (const warning of warnings) lines.push('', ...warningLines(formatBaselineWarning(warning, view), view));
+  for (const hint of hints.slice(0, displayLimits.hints))
+    lines.push('', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintFixLines(hint, view));
+  const hiddenHintCount = hints.length - displayLimits.hints;
+  if (hiddenHintCount > 0) lines.push(...view.prose(`… ${words.more(hiddenHintCount)}`));
+  return lines;
 }
 
 /** Lists the side effects in time order, each with the number that its schedule ids start with. */
@@ -80,33 +82,35 @@ function sideEffectLines(baselineSummary: BaselineSummary, view: ReportView): st
   const { words, service } = view;
   const width = String(numbered.length).length;
   const compare = byBaselineOrder(baselineSummary);
-  const ordered = numbered
-    .flatMap((site, at) => (site ? [[at, site] as const] : []))
-    .sort(([, one], [, other]) => compare(one, other));
-  const byInput = groupBy(ordered, ([, { input }]) => input);
+  const faultPoints = numbered
+    .flatMap((site, at) => (site ? { number: at + 1, site } : []))
+    .sort((one, other) => compare(one.site, other.site));
+  const faultPointsByInput = groupBy(faultPoints, ({ site }) => site.input);
+  const keylessContent = (index: number) => inputContent(index, view, { withKey: false });
   const heading = (inputs: readonly number[]) => {
     const numbers = view.truncateList(
       inputs.map((index) => String(index + 1)),
       displayLimits.numbers,
     );
-    return words.narration.input(numbers.join(', '), inputs.length, inputContent(inputs[0] ?? 0, view, false));
+    return words.narration.input(numbers.join(', '), inputs.length, keylessContent(inputs[0] ?? 0));
   };
-  const changes = new Set(sites.map(({ input }) => input));
-  const others = groupBy(
-    [...service.input.keys()].filter((index) => !byInput.has(index)),
-    (index) => `${changes.has(index)} ${inputContent(index, view, false)}`,
+  const lines = ['', ...view.prose(words.baseline, 0)];
+  for (const [input, inputFaultPoints] of faultPointsByInput) {
+    lines.push(...view.item(heading([input])));
+    for (const { number, site } of inputFaultPoints)
+      lines.push(...view.data(`${String(number).padStart(width)}  ${faultPointText(site, view)}`, 4));
+  }
+  const inputsWithSideEffects = new Set(sites.map(({ input }) => input));
+  const unlistedInputs = [...service.input.keys()].filter((index) => !faultPointsByInput.has(index));
+  const similarInputs = groupBy(
+    unlistedInputs,
+    (index) => `${inputsWithSideEffects.has(index)} ${keylessContent(index)}`,
   );
-  return [
-    '',
-    ...view.prose(words.baseline, 0),
-    ...[...byInput].flatMap(([index, own]) => [
-      ...view.item(heading([index])),
-      ...own.flatMap(([at, site]) => view.data(`${String(at + 1).padStart(width)}  ${faultPointText(site, view)}`, 4)),
-    ]),
-    ...[...others.values()].flatMap((inputs) =>
-      view.item(`${heading(inputs)}: ${changes.has(inputs[0] ?? 0) ? words.sameChanges : words.noChange}`),
-    ),
-  ];
+  for (const inputs of similarInputs.values()) {
+    const remark = inputsWithSideEffects.has(inputs[0] ?? 0) ? words.sameChanges : words.noChange;
+    lines.push(...view.item(`${heading(inputs)}: ${remark}`));
+  }
+  return lines;
 }
 
 export function hintText(hint: Hint, view: ReportView): string {
@@ -135,20 +139,23 @@ export function hintText(hint: Hint, view: ReportView): string {
 
 function hintFixLines(hint: Hint, view: ReportView): string[] {
   const { words, service, subject } = view;
-  if (!('topic' in hint) || (hint.kind !== 'topic-without-input' && hint.kind !== 'no-second-record')) return [];
+  if (hint.kind !== 'topic-without-input' && hint.kind !== 'no-second-record') return [];
   const { topic } = hint;
-  const record = (key: string | null, id: string) => [
+  const sendLines = (key: string | null, id: string) => [
     'input:',
     '  # ...',
     `  - send: { topic: ${yamlText(topic)}, ${key === null ? '' : `key: ${yamlText(key)}, `}value: { id: ${id} } }`,
   ];
   if (hint.kind === 'topic-without-input') {
     const send = [...subject.invocation.send, `${topic}=records.jsonl`];
-    return suggestionLines({ lines: record(null, 'e1'), inCommand: (given) => ({ ...given, send }) }, view);
+    return suggestionLines(
+      { lines: sendLines(null, 'e1'), applyToCommand: (invocation) => ({ ...invocation, send }) },
+      view,
+    );
   }
   const file = subject.invocation.send.map(splitSend).find((send) => send.topic === topic);
   if (file) return view.prose(words.advice.addLine(file.path));
-  const first = service.input.find((input) => input.kind === 'send' && input.topic === topic);
-  if (first?.kind !== 'send') return view.prose(words.advice.addCause);
-  return [...view.prose(words.advice.addRecord), ...suggestionLines({ lines: record(first.key, 'e2') }, view)];
+  const firstRecord = service.input.find((input) => input.kind === 'send' && input.topic === topic);
+  if (firstRecord?.kind !== 'send') return view.prose(words.advice.addCause);
+  return [...view.prose(words.advice.addRecord), ...suggestionLines({ lines: sendLines(firstRecord.key, 'e2') }, view)];
 }

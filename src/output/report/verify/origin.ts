@@ -30,24 +30,25 @@ export function findDifferenceOrigin(
   service: Service,
 ): DifferenceOrigin | null {
   if (multiDatabaseNames(service).length === 0) return null;
-  const changes = baselineSummary.sites.flatMap((site) => (site.input === input ? site.change : []));
-  const owners = databasesBySideEffect(changes, baselineSummary);
-  const first = changes.find((change) =>
-    differences.some((difference) => causesDifference(change, difference, changes)),
+  const sideEffects = baselineSummary.sites.flatMap((site) => (site.input === input ? site.change : []));
+  const databaseByEffect = databasesBySideEffect(sideEffects, baselineSummary);
+  const firstCause = sideEffects.find((change) =>
+    differences.some((difference) => causesDifference(change, difference, sideEffects)),
   );
-  const database = first && owners.get(sideEffectKey(first));
-  if (!first || database === undefined) return null;
+  const database = firstCause && databaseByEffect.get(sideEffectKey(firstCause));
+  if (!firstCause || database === undefined) return null;
   const inDatabase = (tables: readonly string[]) => tables.filter((name) => splitTable(name).database === database);
+  const [entryDatabase] = databaseByEffect.values();
   return {
     database,
-    differences: differences.filter((difference) => causesDifference(first, difference, changes)),
-    isDownstream: [...owners.values()][0] !== database,
+    differences: differences.filter((difference) => causesDifference(firstCause, difference, sideEffects)),
+    isDownstream: entryDatabase !== database,
     baselineSummary: {
       ...baselineSummary,
       inboxes: inDatabase(baselineSummary.inboxes),
       outboxes: inDatabase(baselineSummary.outboxes),
     },
-    isForeign: (change) => (owners.get(sideEffectKey(change)) ?? database) !== database,
+    isForeign: (change) => (databaseByEffect.get(sideEffectKey(change)) ?? database) !== database,
   };
 }
 
@@ -55,33 +56,41 @@ export function findDifferenceOrigin(
  * Maps each side effect to its database. A record or call without an outbox is attributed to the database of the latest
  * insert.
  */
-function databasesBySideEffect(changes: readonly SideEffect[], { senders = [] }: BaselineSummary): Map<string, string> {
-  const owners = new Map<string, string>();
+function databasesBySideEffect(
+  sideEffects: readonly SideEffect[],
+  { senders = [] }: BaselineSummary,
+): Map<string, string> {
+  const databaseByEffect = new Map<string, string>();
   let lastInsert: string | undefined;
-  for (const change of changes) {
+  for (const change of sideEffects) {
     const writes = change.kind === 'commit' ? change.writes : [];
     lastInsert = writes.find(({ kind }) => kind === 'insert')?.table ?? lastInsert;
     const target = externalTarget(change);
-    const sender = target === null ? undefined : (senders.find(({ to }) => to === target)?.outbox ?? lastInsert);
+    const outbox = senders.find(({ to }) => to === target)?.outbox;
+    const senderTable = target === null ? undefined : (outbox ?? lastInsert);
     // A slot's source has a database prefix, like a table name.
-    const table = change.kind === 'confirm' ? change.source : (writes[0]?.table ?? sender);
-    if (table !== undefined && !owners.has(sideEffectKey(change)))
-      owners.set(sideEffectKey(change), splitTable(table).database);
+    const table = change.kind === 'confirm' ? change.source : (writes[0]?.table ?? senderTable);
+    if (table !== undefined && !databaseByEffect.has(sideEffectKey(change)))
+      databaseByEffect.set(sideEffectKey(change), splitTable(table).database);
   }
-  return owners;
+  return databaseByEffect;
 }
 
 /**
  * Whether the side effect writes the differing data. If a row is updated later, for example when a payment result
  * arrives, changed values are attributed to that update.
  */
-function causesDifference(change: SideEffect, { place, kind }: Difference, all: readonly SideEffect[]): boolean {
+function causesDifference(
+  change: SideEffect,
+  { place, kind }: Difference,
+  inputEffects: readonly SideEffect[],
+): boolean {
   if (change.kind === 'produce') return place.kind === 'topic' && place.name === change.topic;
   if (change.kind === 'call') return place.kind === 'stub' && place.name === change.stub;
   const writesOf = (sideEffect: SideEffect) =>
     sideEffect.kind === 'commit' && place.kind === 'table'
       ? sideEffect.writes.filter(({ table }) => table === place.name)
       : [];
-  const isUpdated = kind === 'changed' && all.flatMap(writesOf).some((write) => write.kind === 'update');
+  const isUpdated = kind === 'changed' && inputEffects.flatMap(writesOf).some((write) => write.kind === 'update');
   return writesOf(change).some((write) => !isUpdated || write.kind === 'update');
 }

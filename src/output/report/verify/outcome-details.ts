@@ -24,14 +24,15 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   const { words, subject } = view;
   if (outcome.kind === 'same') return outcome.bound ? view.prose(boundText(outcome.bound, view)) : [];
   if (isUntested(outcome)) return view.prose(untestedText(outcome, view));
-  const command = (label: string, text: string) =>
-    `  ${label.padEnd(Math.max(words.lesson.length, words.again.length))} ${view.code([text], 0).join('')}`;
-  const commandsFor = (fix: SuggestedFix | null) => [
-    ...(fix ? [command(words.lesson, subject.lessonCommand(lessonByFix[fix]))] : []),
-    ...(subject.replay === null
-      ? [command(words.again, subject.verifyCommand(subject.invocation, replayId(schedule)))]
-      : []),
-  ];
+  const labelWidth = Math.max(words.lesson.length, words.again.length);
+  const commandLine = (label: string, command: string) =>
+    `  ${label.padEnd(labelWidth)} ${view.code([command], 0).join('')}`;
+  const commandsFor = (fix: SuggestedFix | null) => {
+    const commandLines = fix ? [commandLine(words.lesson, subject.lessonCommand(lessonByFix[fix]))] : [];
+    if (subject.replay === null)
+      commandLines.push(commandLine(words.again, subject.verifyCommand(subject.invocation, replayId(schedule))));
+    return commandLines;
+  };
   if (outcome.kind === 'poison') {
     const fix = suggestPoisonFix(result);
     const poisonHandling = view.prose(poisonHandlingText(outcome.poisonHandling, view));
@@ -41,10 +42,15 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   }
   if (outcome.kind === 'policy') {
     const { warning, isAccepted } = outcome;
-    const observed = view.prose(words.policies.observed(warning));
-    if (isAccepted) return observed;
+    const observationLines = view.prose(words.policies.observed(warning));
+    if (isAccepted) return observationLines;
     const advice = view.prose(`${words.policies.fixes[warning.name]} ${words.ifMeant}`);
-    return [...observed, ...advice, ...suggestionLines({ lines: [policyLine(warning)] }, view), ...commandsFor(null)];
+    return [
+      ...observationLines,
+      ...advice,
+      ...suggestionLines({ lines: [policyLine(warning)] }, view),
+      ...commandsFor(null),
+    ];
   }
   const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : outcome.finding;
   if (!finding) return [];
@@ -52,22 +58,20 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   const fix = suggestFix(result, finding, baselineSummary, subject);
   const timelineSummary = summarizeTimeline(result, finding.input, view);
   const explanation = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
-  const compared = comparisonHeading(schedule.feed, finding.input, view);
+  const differencesHeading = comparisonHeading(schedule.feed, finding.input, view);
   const evidence = collectEvidence(result, baselineSummary, view).filter(
     ({ key }) => key !== 'log' || finding.newLogLines.length > 0,
   );
-  return [
-    ...(subject.replay === null ? view.prose(timelineSummary) : []),
-    ...(explanation === null ? [] : view.prose(explanation)),
-    ...(differences.length > 0 ? [...view.prose(compared), ...differenceLines(differences, view)] : []),
-    ...factLines(evidence, view),
-    ...(diagnosis.name === 'stuck' || (subject.replay !== null && finding.log.length > 0) ? view.log(finding.log) : []),
-    ...(fix ? view.prose(words.fixes[fix]) : []),
-    ...(finding.mayIgnore.length > 0
-      ? [...view.prose(words.mayIgnore), ...suggestionLines(suggestIgnore(finding.mayIgnore, view), view)]
-      : []),
-    ...commandsFor(fix),
-  ];
+  const isReplay = subject.replay !== null;
+  const lines = isReplay ? [] : view.prose(timelineSummary);
+  if (explanation !== null) lines.push(...view.prose(explanation));
+  if (differences.length > 0) lines.push(...view.prose(differencesHeading), ...differenceLines(differences, view));
+  lines.push(...factLines(evidence, view));
+  if (diagnosis.name === 'stuck' || (isReplay && finding.log.length > 0)) lines.push(...view.log(finding.log));
+  if (fix) lines.push(...view.prose(words.fixes[fix]));
+  if (finding.mayIgnore.length > 0)
+    lines.push(...view.prose(words.mayIgnore), ...suggestionLines(suggestIgnore(finding.mayIgnore, view), view));
+  return [...lines, ...commandsFor(fix)];
 }
 
 function comparisonHeading(feed: Feed, input: number, { words }: ReportView): string {

@@ -20,7 +20,7 @@ import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import { type ReportSubject, ReportView } from './view.js';
 import { howToAnswerText } from './warnings.js';
 
-const seedRows = 20;
+const maxInitialRows = 20;
 
 export function renderSchedulePage(
   result: ScheduleResult,
@@ -47,6 +47,7 @@ export function renderSchedulePage(
   return renderHtml({ traces: [trace], lang });
 }
 
+/** In the trace format, `as-announced` means "as expected". */
 function pageVerdict(severity: Severity): 'as-announced' | 'not-as-announced' | 'inconclusive' {
   if (severity === 'passed') return 'as-announced';
   return severity === 'failed' ? 'not-as-announced' : 'inconclusive';
@@ -58,41 +59,42 @@ export function schedulePicture(
   subject: ReportSubject,
 ): Picture {
   const views = { en: new ReportView(subject, 'en'), ru: new ReportView(subject, 'ru') };
-  const local: Localize = (write) => ({ en: write(views.en), ru: write(views.ru) });
+  const localize: Localize = (write) => ({ en: write(views.en), ru: write(views.ru) });
   const { schedule, timeline } = result;
   const moments = buildMoments(result, views);
   const tables = tablesToShow(result, baselineSummary);
-  const counts = new Map(subject.service.topics.map(({ name, partitions }) => [name, partitions]));
+  const partitionCounts = new Map(subject.service.topics.map(({ name, partitions }) => [name, partitions]));
   const changes = [
     ...moments.flatMap((moment) => moment.changes),
     ...baselineSummary.sites.map(({ change }) => change),
   ];
   const topics = new Set(changes.flatMap((change) => ('topic' in change ? change.topic : [])));
+  const initialPartitions = [...topics].map(
+    (topic): PictureChange => ({ kind: 'partitions', topic, count: partitionCounts.get(topic) ?? 1 }),
+  );
+  const initialRows = tables.flatMap(({ name, rows }) =>
+    rows.map(
+      (row): PictureChange => ({
+        kind: 'row',
+        ...picturedTable(name, subject.service),
+        change: 'insert',
+        before: null,
+        after: shownRow(row),
+      }),
+    ),
+  );
   return {
-    title: local((view) => view.words.replays(schedule.id, scheduleText(schedule, view, timeline))),
+    title: localize((view) => view.words.replays(schedule.id, scheduleText(schedule, view, timeline))),
     branchTitle: null,
-    variantSummary: local(({ words }) => words.narration.page.summary),
+    variantSummary: localize(({ words }) => words.narration.page.summary),
     cast: buildParticipants(moments, tables, baselineSummary, subject),
-    initial: [
-      ...[...topics].map((topic): PictureChange => ({ kind: 'partitions', topic, count: counts.get(topic) ?? 1 })),
-      ...tables.flatMap(({ name: table, rows }) =>
-        rows.map(
-          (row): PictureChange => ({
-            kind: 'row',
-            ...picturedTable(table, subject.service),
-            change: 'insert',
-            before: null,
-            after: shownRow(row),
-          }),
-        ),
-      ),
-    ],
+    initial: [...initialPartitions, ...initialRows],
     steps: [...new Set(moments.map(({ step }) => step))].map((index) => ({
       index,
-      heading: local((view) => inputText(index - 1, view)),
+      heading: localize((view) => inputText(index - 1, view)),
     })),
     moments,
-    end: buildPictureEnd(result, baselineSummary, subject, local),
+    end: buildPictureEnd(result, baselineSummary, subject, localize),
   };
 }
 
@@ -100,13 +102,13 @@ export function schedulePicture(
 function tablesToShow({ start, timeline }: ScheduleResult, { sites }: BaselineSummary): Table[] {
   const changes = timeline.flatMap((event) => (event.kind === 'commit' ? event.rows : []));
   const writes = sites.flatMap(({ change }) => (change.kind === 'commit' ? change.writes : []));
-  const changed = new Set(changes.map(({ table, before }) => JSON.stringify([table, before])));
+  const changedRowKeys = new Set(changes.map(({ table, before }) => JSON.stringify([table, before])));
   return [...new Set([...writes, ...changes].map(({ table }) => table))].map((name) => {
     const table = start?.tables.find((candidate) => candidate.name === name);
     if (table)
       return {
         ...table,
-        rows: table.rows.filter((row, at) => at < seedRows || changed.has(JSON.stringify([name, row]))),
+        rows: table.rows.filter((row, at) => at < maxInitialRows || changedRowKeys.has(JSON.stringify([name, row]))),
       };
     // The service created this table after the first input, so its columns are unknown.
     const row = changes.find((change) => change.table === name)?.after ?? [];
@@ -127,27 +129,29 @@ function buildParticipants(
   { groups }: BaselineSummary,
   { service }: ReportSubject,
 ): PictureNode[] {
-  const used = new Set(moments.flatMap(({ actor, message }) => [actor, message?.to]));
+  const usedNodeIds = new Set(moments.flatMap(({ actor, message }) => [actor, message?.to]));
   const participant = (name: string, role: 'client' | 'service'): PictureNode[] =>
-    used.has(name) || name === actors.first
+    usedNodeIds.has(name) || name === actors.first
       ? [{ id: name, name, kind: 'participant', role, group: null, variant: null }]
       : [];
-  const readers = groups.flatMap(({ group, topics }) => topics.map((topic) => ({ name: group, topic })));
+  const consumerGroups = groups.flatMap(({ group, topics }) => topics.map((topic) => ({ name: group, topic })));
   const databases = picturedDatabases(service).flatMap((name): PictureNode | [] => {
-    const own = tables.flatMap(({ name: whole, columns }) => {
-      const { database, table } = picturedTable(whole, service);
+    const databaseTables = tables.flatMap(({ name: qualifiedName, columns }) => {
+      const { database, table } = picturedTable(qualifiedName, service);
       return database === name ? { name: table, columns: columns.map((column) => column.name), role: null } : [];
     });
     const id = databaseId(name);
-    return own.length > 0 || used.has(id) ? { id, name, kind: 'database', replicaOf: null, tables: own } : [];
+    return databaseTables.length > 0 || usedNodeIds.has(id)
+      ? { id, name, kind: 'database', replicaOf: null, tables: databaseTables }
+      : [];
   });
   return [
     ...participant(actors.client, 'client'),
-    { id: brokerId, name: 'Kafka', kind: 'broker', groups: readers },
+    { id: brokerId, name: 'Kafka', kind: 'broker', groups: consumerGroups },
     ...participant(actors.first, 'service'),
     ...participant(actors.second, 'service'),
     ...databases,
-    ...(used.has(externalSystemId) ? [{ id: externalSystemId, name: 'outside', kind: 'outside' } as const] : []),
+    ...(usedNodeIds.has(externalSystemId) ? [{ id: externalSystemId, name: 'outside', kind: 'outside' } as const] : []),
   ];
 }
 
@@ -155,19 +159,19 @@ function buildPictureEnd(
   result: ScheduleResult,
   baselineSummary: BaselineSummary,
   subject: ReportSubject,
-  local: Localize,
+  localize: Localize,
 ): PictureEnd {
   const { outcome, schedule } = result;
-  const summary = local((view) => outcomeSentence(result, view));
-  const again = {
-    text: local(({ words }) => words.narration.page.again),
+  const summary = localize((view) => outcomeSentence(result, view));
+  const replayStep = {
+    text: localize(({ words }) => words.narration.page.again),
     command: subject.verifyCommand(subject.invocation, replayId(schedule)),
   };
   const warnings =
-    outcome.kind === 'same' || outcome.kind === 'finding' ? [] : [local((view) => explainOutcome(outcome, view))];
+    outcome.kind === 'same' || outcome.kind === 'finding' ? [] : [localize((view) => explainOutcome(outcome, view))];
   const finding = 'finding' in outcome ? outcome.finding : null;
   const differences = finding?.differences ?? result.questions.flatMap((question) => question.differences);
-  const places = local((view) => differencesByPlace(differences, view));
+  const places = localize((view) => differencesByPlace(differences, view));
   const invariants = places.en.map(({ heading, items }, at) => ({
     name: heading,
     verdict: 'violated' as const,
@@ -176,20 +180,22 @@ function buildPictureEnd(
     evidence: items.map(({ text }, index): LocalText => ({ en: text, ru: places.ru[at]?.items[index]?.text ?? '' })),
   }));
   const fix = finding ? suggestFix(result, finding, baselineSummary, subject) : suggestPoisonFix(result);
-  const explanation = local((view) => (finding && explainDiagnosis(finding, view)) ?? '');
-  const asked = finding ? [] : result.questions.map((question) => local((view) => howToAnswerText(question, view)));
-  const problems = [...warnings, ...(explanation.en === '' ? [] : [explanation]), ...asked];
-  if (!fix) return { summary, invariants, problems, teaches: null, next: [again] };
+  const explanation = localize((view) => (finding && explainDiagnosis(finding, view)) ?? '');
+  const answerHints = finding
+    ? []
+    : result.questions.map((question) => localize((view) => howToAnswerText(question, view)));
+  const problems = [...warnings, ...(explanation.en === '' ? [] : [explanation]), ...answerHints];
+  if (!fix) return { summary, invariants, problems, teaches: null, next: [replayStep] };
   const lesson = lessonByFix[fix];
   return {
     // The page shows `teaches` first and largest.
     teaches: summary,
-    summary: local(({ words }) => words.fixes[fix]),
+    summary: localize(({ words }) => words.fixes[fix]),
     problems,
     invariants,
     next: [
-      { text: local(({ words }) => words.narration.page.lesson), command: subject.lessonCommand(lesson), lesson },
-      again,
+      { text: localize(({ words }) => words.narration.page.lesson), command: subject.lessonCommand(lesson), lesson },
+      replayStep,
     ],
   };
 }

@@ -20,7 +20,7 @@ import { proxyRefusalText } from '../serve/commit-lines.js';
 import { refusalText, serveWordings } from '../serve/port-narrator.js';
 import { ellipsize, type ReportView } from './view.js';
 
-const displayLimits = { tables: 4, name: 60, key: 24, statement: 70, faults: 3 };
+const displayLimits = { tables: 4, name: 60, key: 24, statement: 70, faults: 3, inputs: 5 };
 
 export function sideEffectText(change: SideEffect, view: ReportView): string {
   const { narration } = view.words;
@@ -46,7 +46,7 @@ export function faultPointText(
 }
 
 /** Describes an input. Without `withKey`, the description applies to any record of the topic. */
-export function inputContent(index: number, view: ReportView, withKey = true): string {
+export function inputContent(index: number, view: ReportView, { withKey } = { withKey: true }): string {
   const input = present(view.service.input[index], 'input');
   if (input.kind === 'run') return ellipsize(input.run.replace(/\s+/g, ' ').trim(), displayLimits.name);
   if (input.kind === 'http') return `${input.method} ${ellipsize(input.path, displayLimits.name)}`;
@@ -73,8 +73,12 @@ function isFault(event: TimelineEvent): boolean {
   return ['fault', 'statement-fault', 'fetch-fault', 'retention', 'server', 'garbage'].includes(event.kind);
 }
 
-export const isInputAt = (index: number, isRepeat: boolean) => (event: TimelineEvent) =>
-  event.kind === 'input' && event.index === index && event.isRepeat === isRepeat;
+const isBacklogRelease = (event: TimelineEvent) => event.kind === 'backlog' && event.what === 'is-free';
+
+export const isInputAt =
+  (index: number, { isRepeat }: { isRepeat: boolean }) =>
+  (event: TimelineEvent) =>
+    event.kind === 'input' && event.index === index && event.isRepeat === isRepeat;
 
 /**
  * Splits the timeline into the events from the faulted input up to the first fault, and those after it. In a schedule
@@ -86,28 +90,25 @@ export function splitAtFault(
   lastInput = Infinity,
 ) {
   if (feed.way === 'long-backlog') return splitAtLastRelease(timeline, lastInput);
-  const repeats = timeline.flatMap((event) => (event.kind === 'input' && event.isRepeat ? event.index : []));
-  const feedInput = isOverlapFeed(feed) ? feed.inputs[0] : repeats.findLast((index) => index <= lastInput);
+  const repeatedInputs = timeline.flatMap((event) => (event.kind === 'input' && event.isRepeat ? event.index : []));
+  const feedInput = isOverlapFeed(feed) ? feed.inputs[0] : repeatedInputs.findLast((index) => index <= lastInput);
   const input = fault ? faultedInput(fault) : (feedInput ?? 0);
-  const isFree = (event: TimelineEvent) => event.kind === 'backlog' && event.what === 'is-free';
-  const isFaultFreeSplit = isOverlapFeed(feed) ? isFree : isInputAt(input, true);
-  const at = timeline.findIndex(fault ? isFault : isFaultFreeSplit);
-  if (at < 0) return { input, before: [], after: [] };
-  return {
-    input,
-    before: timeline.slice(Math.max(0, timeline.findIndex(isInputAt(input, false))), at),
-    after: timeline.slice(at + 1),
-  };
+  const isFaultFreeSplit = isOverlapFeed(feed) ? isBacklogRelease : isInputAt(input, { isRepeat: true });
+  const faultIndex = timeline.findIndex(fault ? isFault : isFaultFreeSplit);
+  if (faultIndex < 0) return { input, before: [], after: [] };
+  const inputIndex = Math.max(0, timeline.findIndex(isInputAt(input, { isRepeat: false })));
+  return { input, before: timeline.slice(inputIndex, faultIndex), after: timeline.slice(faultIndex + 1) };
 }
 
 function splitAtLastRelease(timeline: readonly TimelineEvent[], lastInput: number) {
-  const sent = timeline.filter((event) => event.kind === 'input').findLast(({ index }) => index <= lastInput);
-  const since = sent ? timeline.slice(timeline.indexOf(sent)) : [];
-  const at = Math.max(
-    0,
-    since.findIndex((event) => event.kind === 'backlog' && event.what === 'is-free'),
-  );
-  return { input: sent?.index ?? 0, before: since.slice(0, at), after: since.slice(at + 1) };
+  const inputEvent = timeline.filter((event) => event.kind === 'input').findLast(({ index }) => index <= lastInput);
+  const sinceInput = inputEvent ? timeline.slice(timeline.indexOf(inputEvent)) : [];
+  const releaseIndex = Math.max(0, sinceInput.findIndex(isBacklogRelease));
+  return {
+    input: inputEvent?.index ?? 0,
+    before: sinceInput.slice(0, releaseIndex),
+    after: sinceInput.slice(releaseIndex + 1),
+  };
 }
 
 /** Returns the input whose unique values the commit wrote, or null unless there is exactly one. */
@@ -117,12 +118,12 @@ export function attributeToInput(
   service: Service,
 ): number | null {
   if (timelineEvent.kind !== 'commit') return null;
-  const written = new Set(timelineEvent.rows.flatMap(({ after }) => after ?? []));
+  const writtenValues = new Set(timelineEvent.rows.flatMap(({ after }) => after ?? []));
   const isText = (value: string) => Number.isNaN(Number(value));
-  const owners = inputs.filter((input) =>
-    uniqueInputValues(service, input).some((value) => isText(value) && written.has(value)),
+  const matchingInputs = inputs.filter((input) =>
+    uniqueInputValues(service, input).some((value) => isText(value) && writtenValues.has(value)),
   );
-  return owners.length === 1 ? (owners[0] ?? null) : null;
+  return matchingInputs.length === 1 ? (matchingInputs[0] ?? null) : null;
 }
 
 /** Whether an offset was committed while the side effect was held. */
@@ -143,14 +144,8 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
   if (!isOverlapFeed(feed) || feed.inputs.length === 1) return faultsText ?? narration.twice;
   if (feed.way === 'race') return raceText(feed, schedule.faults[0], view);
   if (feed.way === 'spaced') return narration.whileArriving(faultsText ?? '');
-  const backlog = narration.backlog(
-    view
-      .truncateList(
-        feed.inputs.map((index) => String(index + 1)),
-        5,
-      )
-      .join(', '),
-  );
+  const inputNumbers = feed.inputs.map((index) => String(index + 1));
+  const backlog = narration.backlog(view.truncateList(inputNumbers, displayLimits.inputs).join(', '));
   return faultsText === undefined ? backlog : narration.inBacklog(backlog, faultsText);
 }
 
@@ -179,8 +174,8 @@ function raceText(
   fault: Fault | undefined,
   view: ReportView,
 ): string {
-  const held = fault && 'site' in fault ? faultPointText(fault.site, view) : 'COMMIT';
-  return view.words.narration.race(first + 1, second + 1, held, copies === 2);
+  const heldEffectText = fault && 'site' in fault ? faultPointText(fault.site, view) : 'COMMIT';
+  return view.words.narration.race(first + 1, second + 1, heldEffectText, copies === 2);
 }
 
 function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline: readonly TimelineEvent[]): string {
@@ -201,8 +196,8 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
       return narration.refusal(fault.input + 1, statementText(fault.shape, view));
   }
   const { site } = fault;
-  const namesInput = isOverlapFeed(schedule.feed) && fault === schedule.faults[0];
-  const change = namesInput
+  const mentionsInput = isOverlapFeed(schedule.feed) && fault === schedule.faults[0];
+  const change = mentionsInput
     ? narration.ofInput(faultPointText(site, view), site.input + 1)
     : faultPointText(site, view);
   const { before, after } = splitAtFault(schedule, timeline);
@@ -212,8 +207,11 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
   switch (fault.kind) {
     case 'kill': {
       // Relay and consumer timing varies between runs, so the next side effect may have happened already.
-      const isAhead = before.length > 0 && !before.some((event) => isSameSideEffect(toSideEffect(event), site.next));
-      return narration.kill(change, site.next && isAhead && !namesInput ? sideEffectText(site.next, view) : null);
+      const isNextEffectPending =
+        before.length > 0 && !before.some((event) => isSameSideEffect(toSideEffect(event), site.next));
+      const nextEffectText =
+        site.next && isNextEffectPending && !mentionsInput ? sideEffectText(site.next, view) : null;
+      return narration.kill(change, nextEffectText);
     }
     case 'kill-process':
       return narration.killProcess(fault.process ?? '', change);
@@ -227,11 +225,13 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
   }
 }
 
-export function rejectedRequestText(refused: RejectedRequest, { lang, words: own }: ReportView): string {
+export function rejectedRequestText(refused: RejectedRequest, { lang, words }: ReportView): string {
   if (refused.server === 'stub')
-    return own.noRoute(refused.refusal.stub, ellipsize(refused.refusal.request, displayLimits.name));
-  const words = serveWordings[lang];
-  return refused.server === 'kafka' ? refusalText(refused.refusal, words) : proxyRefusalText(refused.refusal, words);
+    return words.noRoute(refused.refusal.stub, ellipsize(refused.refusal.request, displayLimits.name));
+  const serveWords = serveWordings[lang];
+  return refused.server === 'kafka'
+    ? refusalText(refused.refusal, serveWords)
+    : proxyRefusalText(refused.refusal, serveWords);
 }
 
 export const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' } as const;

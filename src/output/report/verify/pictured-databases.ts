@@ -16,5 +16,6 @@ export function picturedTable(name: string, service: Service): { database: strin
 
 /** Returns the database that a statement targets. A login has no statement and is attributed to the first database. */
 export function databaseOfStatement(shape: string | null, service: Service): string {
-  return splitStatement(shape ?? '').database ?? picturedDatabases(service)[0] ?? defaultName;
+  const [firstDatabase = defaultName] = picturedDatabases(service);
+  return splitStatement(shape ?? '').database ?? firstDatabase;
 }

@@ -15,7 +15,8 @@ export type SideEffectEvent = Extract<TimelineEvent, { kind: 'broker' | 'commit'
 
 export const pictureLimits = { moments: 300, rows: 50, value: 200 };
 
-export const shownRow = (row: Row): Row => row.map((value) => value && ellipsize(value, pictureLimits.value));
+const shownValue = (value: string | null) => value && ellipsize(value, pictureLimits.value);
+export const shownRow = (row: Row): Row => row.map(shownValue);
 
 export function targetServerId(change: SideEffect, service: Service): string {
   if (change.kind === 'commit') return databaseId(picturedTable(change.writes[0]?.table ?? '', service).database);
@@ -49,8 +50,15 @@ export function sceneChanges(timelineEvent: SideEffectEvent, actor: string, serv
   const { topic, partition, batch } = event;
   return batch.records.slice(0, pictureLimits.rows).map((batchRecord) => {
     const record = toLogRecord(topic, partition, batch, batchRecord);
-    const place = guessEventIdPath(record);
-    const [key = null, id = null] = shownRow([record.key, place && extractEventId(record, [place])]);
-    return { kind: 'record', topic, partition, offset: record.offset, key, event: id };
+    const idPath = guessEventIdPath(record);
+    const eventId = idPath && extractEventId(record, [idPath]);
+    return {
+      kind: 'record',
+      topic,
+      partition,
+      offset: record.offset,
+      key: shownValue(record.key),
+      event: shownValue(eventId),
+    };
   });
 }

@@ -5,7 +5,7 @@ import type { Difference } from '../../../verify/compare/difference.js';
 import { ignoreEntriesFor } from '../../../verify/compare/roles/comparison-rules.js';
 import type { CannotVerify, SetupError } from '../../../verify/model/setup-error.js';
 import { isServiceFailure } from '../../../verify/verdict/verdict.js';
-import { type Advice, adviseOnSocketError, variablesFor } from './address-advice.js';
+import { type Advice, adviseOnSocketError, guessVariables } from './address-advice.js';
 import { type ClientSetupError, explainClientError, isClientSetupError } from './client-setup-error.js';
 import {
   type ConfigSuggestion,
@@ -30,9 +30,12 @@ interface Explanation {
   readonly hasNoLog?: boolean;
 }
 
-const missingTable = /(?:relation|table) \S+ does not exist|42P01|UndefinedTable|Schema-validation: missing/i;
-const missingCode = /MODULE_NOT_FOUND|No module named|Unable to access jarfile|find or load main class|can't open file/;
-const displayLimits = { text: 300, ignores: 6 };
+const missingTablePattern = /(?:relation|table) \S+ does not exist|42P01|UndefinedTable|Schema-validation: missing/i;
+const missingCodePattern =
+  /MODULE_NOT_FOUND|No module named|Unable to access jarfile|find or load main class|can't open file/;
+const kafkaMention = /kafka|broker|:9092/i;
+const sentenceBoundary = /\. (?=\p{Lu})/u;
+const displayLimits = { text: 300, ignores: 6, lines: 6, topics: 6 };
 
 export function setupErrorSentence({ setupError, log }: CannotVerify, view: ReportView): string {
   const { what } = explain(setupError, log, view);
@@ -44,10 +47,10 @@ export function setupErrorDetails({ setupError, log }: CannotVerify, view: Repor
   return [
     ...evidence,
     ...(hasNoLog ? [] : view.log(log)),
-    ...advice.flatMap(([text, addition]) => [
+    ...advice.flatMap(({ text, suggestion }) => [
       '',
       ...view.prose(text),
-      ...(addition ? suggestionLines(addition, view) : []),
+      ...(suggestion ? suggestionLines(suggestion, view) : []),
     ]),
   ];
 }
@@ -55,12 +58,14 @@ export function setupErrorDetails({ setupError, log }: CannotVerify, view: Repor
 function explain(setupError: SetupError, log: readonly string[], view: ReportView): Explanation {
   if (setupError.kind === 'unmet-expectations')
     return { ...explainUnmetExpectations(setupError.unmet, view), hasNoLog: true };
-  const lacksTables = log.some((line) => missingTable.test(line));
-  const tables: Advice[] = lacksTables ? [[view.words.advice.needsTables, suggestSetup('./migrations', view)]] : [];
+  const lacksTables = log.some((line) => missingTablePattern.test(line));
+  const migrationAdvice: Advice[] = lacksTables
+    ? [{ text: view.words.advice.needsTables, suggestion: suggestSetup('./migrations', view) }]
+    : [];
   if (isClientSetupError(setupError)) return { ...explainClientError(setupError, view), hasNoLog: log.length === 0 };
   return isStartupError(setupError)
-    ? explainStart(setupError, log, tables, view)
-    : explainRun(setupError, log, tables, view);
+    ? explainStart(setupError, log, migrationAdvice, view)
+    : explainRun(setupError, log, migrationAdvice, view);
 }
 
 const startKinds = [
@@ -80,81 +85,101 @@ function isStartupError(setupError: SetupError): setupError is StartupError {
 }
 
 /**
- * Explains a startup failure. `tables` holds the advice to add migrations if the log mentions a missing table, and is
+ * Explains a startup failure. `migrationAdvice` suggests adding migrations if the log mentions a missing table, and is
  * empty otherwise.
  */
 function explainStart(
   setupError: StartupError,
   log: readonly string[],
-  tables: Advice[],
+  migrationAdvice: Advice[],
   view: ReportView,
 ): Explanation {
   const { service, lang } = view;
   const words = view.words.advice;
-  const { postgresVariable, kafkaVariable } = variablesFor(log);
-  const longer = { lines: [`start-timeout: ${Math.ceil((3 * service.startTimeout) / 1000)}s`] };
-  const slowStart = [words.slowStart(durationText(service.startTimeout, lang)), longer] as const;
+  const { postgresVariable, kafkaVariable } = guessVariables(log);
+  const longerTimeout = { lines: [`start-timeout: ${Math.ceil((3 * service.startTimeout) / 1000)}s`] };
+  const slowStartAdvice = {
+    text: words.slowStart(durationText(service.startTimeout, lang)),
+    suggestion: longerTimeout,
+  };
   switch (setupError.kind) {
     case 'setup-failed': {
       const { step, detail } = setupError;
       const isCommand = service.setup.some((setupStep) => setupStep.kind === 'run' && setupStep.run === step);
       const place = isCommand ? step : step.replace(`${service.folder}/`, '');
-      const cause = isNotFound(detail)
-        ? ([words.notFound] as const)
-        : ([words.setupCommand, postgresVariable] as const);
+      const commandAdvice = isNotFound(detail)
+        ? { text: words.notFound }
+        : { text: words.setupCommand, suggestion: postgresVariable };
       return {
         what: words.setupFailed(ellipsize(place, displayLimits.text)),
-        evidence: detail.split('\n', 6).flatMap((line) => view.data(ellipsize(line, displayLimits.text))),
-        advice: [isCommand ? cause : [words.setupSql]],
+        evidence: detail
+          .split('\n', displayLimits.lines)
+          .flatMap((line) => view.data(ellipsize(line, displayLimits.text))),
+        advice: [isCommand ? commandAdvice : { text: words.setupSql }],
         hasNoLog: !isCommand,
       };
     }
     case 'port-taken':
-      return { what: words.portTaken(setupError.port), advice: [[words.freePort]], hasNoLog: true };
+      return { what: words.portTaken(setupError.port), advice: [{ text: words.freePort }], hasNoLog: true };
     case 'exits': {
       const what = words.exits(setupError.process, setupError.status);
-      if (isNotFound(setupError.status)) return { what, advice: [[words.notFound]] };
-      if (log.some((line) => missingCode.test(line))) return { what, advice: [[words.lacksCode]] };
-      const advice = tables.length > 0 ? tables : adviseOnSocketError(setupError.process, log, view);
+      if (isNotFound(setupError.status)) return { what, advice: [{ text: words.notFound }] };
+      if (log.some((line) => missingCodePattern.test(line))) return { what, advice: [{ text: words.lacksCode }] };
+      const advice = migrationAdvice.length > 0 ? migrationAdvice : adviseOnSocketError(setupError.process, log, view);
       if (advice) return { what, advice };
-      const variable = log.some((line) => /kafka|broker|:9092/i.test(line)) ? kafkaVariable : postgresVariable;
-      return { what, advice: [setupError.status === 'exit 0' ? [words.endsAtOnce] : [words.ownVariables, variable]] };
+      const variable = log.some((line) => kafkaMention.test(line)) ? kafkaVariable : postgresVariable;
+      return {
+        what,
+        advice: [
+          setupError.status === 'exit 0'
+            ? { text: words.endsAtOnce }
+            : { text: words.ownVariables, suggestion: variable },
+        ],
+      };
     }
     case 'no-postgres':
       return {
         what: setupError.database === undefined ? words.noPostgres : words.noDatabase(setupError.database),
         advice: [
-          [words.ownVariables, postgresVariable],
-          [words.connectsLater, { lines: ['postgres: { connects: later }'] }],
+          { text: words.ownVariables, suggestion: postgresVariable },
+          { text: words.connectsLater, suggestion: { lines: ['postgres: { connects: later }'] } },
         ],
       };
     case 'no-kafka':
-      return { what: words.noKafka, advice: [...tables, [words.ownVariables, kafkaVariable], slowStart] };
+      return {
+        what: words.noKafka,
+        advice: [...migrationAdvice, { text: words.ownVariables, suggestion: kafkaVariable }, slowStartAdvice],
+      };
     case 'still-starting': {
       const lines = [`start-timeout: ${Math.ceil(setupError.milliseconds / 1000)}s`];
       return {
         what: words.stillStarting(durationText(setupError.milliseconds, lang)),
-        advice: [[words.startsSlowly, { lines }]],
+        advice: [{ text: words.startsSlowly, suggestion: { lines } }],
       };
     }
     case 'not-listening': {
       const address = `127.0.0.1:\${processes.${setupError.process}.port}`;
       return {
         what: words.notListening(setupError.process, setupError.port),
-        advice: [[words.ownPort, suggestVariable('HTTP_ADDR', 'PORT', address)], slowStart],
+        advice: [{ text: words.ownPort, suggestion: suggestVariable('HTTP_ADDR', 'PORT', address) }, slowStartAdvice],
       };
     }
     case 'topic-not-read': {
       const { topic, reads } = setupError;
-      const [other] = reads;
+      const [readTopic] = reads;
       const what = words.topicNotRead(topic);
-      if (other === undefined) return { what, advice: [...tables, [words.readsNothing], slowStart] };
-      const moved = (send: string) => (splitSend(send).topic === topic ? `${other}=${splitSend(send).path}` : send);
-      const addition: ConfigSuggestion = {
-        lines: ['input:', `  - send: { topic: ${yamlText(other)}, value: { id: e1 } }`],
-        inCommand: (given) => ({ ...given, send: given.send.map(moved) }),
+      if (readTopic === undefined)
+        return { what, advice: [...migrationAdvice, { text: words.readsNothing }, slowStartAdvice] };
+      const retargetSend = (send: string) =>
+        splitSend(send).topic === topic ? `${readTopic}=${splitSend(send).path}` : send;
+      const suggestion: ConfigSuggestion = {
+        lines: ['input:', `  - send: { topic: ${yamlText(readTopic)}, value: { id: e1 } }`],
+        applyToCommand: (invocation) => ({ ...invocation, send: invocation.send.map(retargetSend) }),
       };
-      return { what, advice: [[words.readsOthers(view.truncateList(reads, 6).join(', ')), addition]] };
+      return {
+        what,
+        advice: [{ text: words.readsOthers(view.truncateList(reads, displayLimits.topics).join(', ')), suggestion }],
+      };
     }
   }
 }
@@ -162,14 +187,16 @@ function explainStart(
 function explainRun(
   setupError: Exclude<SetupError, StartupError | ClientSetupError | { kind: 'unmet-expectations' }>,
   log: readonly string[],
-  tables: Advice[],
+  migrationAdvice: Advice[],
   view: ReportView,
 ): Explanation {
   const { service } = view;
   const words = view.words.advice;
   switch (setupError.kind) {
     case 'request-failed': {
-      const stub = { lines: ['stubs: { payments: { json: {} } }', `env: { PAYMENTS_URL: "\${stubs.payments.url}" }`] };
+      const stubSuggestion = {
+        lines: ['stubs: { payments: { json: {} } }', `env: { PAYMENTS_URL: "\${stubs.payments.url}" }`],
+      };
       return {
         what: words.requestFailed(inputText(setupError.input, view), setupError.status),
         evidence:
@@ -177,34 +204,39 @@ function explainRun(
             ? []
             : view.data(words.response(ellipsize(setupError.body.trim(), displayLimits.text)), 2),
         advice:
-          tables.length > 0
-            ? tables
+          migrationAdvice.length > 0
+            ? migrationAdvice
             : [
-                [words.needsRows, suggestSetup('./seed.sql', view)],
-                service.stubs.length > 0 ? [words.checkStub] : [words.needsPeer, stub],
+                { text: words.needsRows, suggestion: suggestSetup('./seed.sql', view) },
+                service.stubs.length > 0
+                  ? { text: words.checkStub }
+                  : { text: words.needsPeer, suggestion: stubSuggestion },
               ],
       };
     }
     case 'nothing-changed': {
       const { statuses } = setupError;
-      const check = statuses.length > 0 ? words.checkRequest : words.checkRecord;
+      const checkText = statuses.length > 0 ? words.checkRequest : words.checkRecord;
       return {
         what: words.nothingChanged,
         evidence: statuses.length > 0 ? view.prose(words.statuses([...new Set(statuses)].join(', '))) : [],
-        advice: tables.length > 0 ? tables : [[check], [words.needsRows, suggestSetup('./seed.sql', view)]],
+        advice:
+          migrationAdvice.length > 0
+            ? migrationAdvice
+            : [{ text: checkText }, { text: words.needsRows, suggestion: suggestSetup('./seed.sql', view) }],
       };
     }
     case 'never-quiet':
       return {
         what: words.neverQuiet(setupError.input < 0 ? null : inputText(setupError.input, view)),
         evidence: listDifferences(words.keepsChanging, setupError.differences, view),
-        advice: [[words.ignoreBackground, suggestIgnoring(setupError.differences, view)]],
+        advice: [{ text: words.ignoreBackground, suggestion: suggestIgnoring(setupError.differences, view) }],
       };
     case 'work-repeats':
       return {
         what: words.workRepeats(inputText(setupError.input, view)),
         evidence: listDifferences(words.keepsChanging, setupError.differences, view),
-        advice: [[words.findLoop]],
+        advice: [{ text: words.findLoop }],
       };
     case 'clean-runs-differ':
     case 'work-varies':
@@ -215,28 +247,31 @@ function explainRun(
         evidence: view.prose(
           words.leavesRecord(setupError.group, setupError.topic, durationText(service.recoveryTimeout, view.lang)),
         ),
-        advice: tables.length > 0 ? tables : [[words.poison(view.subject.lessonCommand('poison-record'))]],
+        advice:
+          migrationAdvice.length > 0
+            ? migrationAdvice
+            : [{ text: words.poison(view.subject.lessonCommand('poison-record')) }],
       };
     case 'sees-triggers':
-      return { what: words.seesTriggers, advice: [[words.allowTriggers]] };
+      return { what: words.seesTriggers, advice: [{ text: words.allowTriggers }] };
     case 'unknown-topic':
       return {
         what: words.unknownTopic,
-        advice: [[words.nameTopic, { lines: ['topics: { order-events: { partitions: 1 } }'] }]],
+        advice: [{ text: words.nameTopic, suggestion: { lines: ['topics: { order-events: { partitions: 1 } }'] } }],
       };
     case 'refused': {
-      const [why = '', ...fix] = rejectedRequestText(setupError, view).split(/\. (?=\p{Lu})/u);
+      const [firstSentence = '', ...otherSentences] = rejectedRequestText(setupError, view).split(sentenceBoundary);
       return {
-        what: setupError.server === 'stub' ? why : words.refused(setupError.server, why),
-        advice: fix.length > 0 ? [[fix.join('. ')]] : [],
+        what: setupError.server === 'stub' ? firstSentence : words.refused(setupError.server, firstSentence),
+        advice: otherSentences.length > 0 ? [{ text: otherSentences.join('. ') }] : [],
       };
     }
     case 'slot-not-read':
-      return { what: words.slotNotRead(setupError.source), advice: [[words.readSlotAtStart]] };
+      return { what: words.slotNotRead(setupError.source), advice: [{ text: words.readSlotAtStart }] };
     case 'too-many-rows':
       return {
         what: words.tooManyRows(setupError.table, setupError.limit),
-        advice: [[words.fewerRows]],
+        advice: [{ text: words.fewerRows }],
         hasNoLog: true,
       };
   }
@@ -254,24 +289,27 @@ function explainDisagreement(
     what: kind === 'work-varies' ? words.workVaries : words.runsDiffer,
     evidence: listDifferences(words.secondRun, differences, view),
     advice: [
-      mayBeRandom ? [words.ignoreRandom, suggestIgnoring(differences, view)] : [words.findRace],
-      ...(view.service.parallel ? [[words.sharedState, { lines: ['parallel: false'] }] as const] : []),
+      mayBeRandom
+        ? { text: words.ignoreRandom, suggestion: suggestIgnoring(differences, view) }
+        : { text: words.findRace },
+      ...(view.service.parallel ? [{ text: words.sharedState, suggestion: { lines: ['parallel: false'] } }] : []),
     ],
     hasNoLog: log.length === 0,
   };
 }
 
+/** Whether the shell could not find or execute the command. */
 function isNotFound(status: string): boolean {
   return status === 'exit 126' || status === 'exit 127';
 }
 
 function suggestSetup(path: string, { service }: ReportView): ConfigSuggestion {
-  const [database, second] = service.databases ?? [];
+  const [database, secondDatabase] = service.databases ?? [];
   if (database !== undefined)
-    return { lines: ['databases:', `  ${second === undefined ? database : 'NAME'}: { setup: [${path}] }`] };
+    return { lines: ['databases:', `  ${secondDatabase === undefined ? database : 'NAME'}: { setup: [${path}] }`] };
   return {
     lines: service.setup.length === 0 ? [`setup: [${path}]`] : ['setup:', '  # ...', `  - ${path}`],
-    inCommand: (given) => ({ ...given, setup: [...given.setup, path] }),
+    applyToCommand: (invocation) => ({ ...invocation, setup: [...invocation.setup, path] }),
   };
 }
 

@@ -24,14 +24,15 @@ export function isExplainedBySkipping(warning: ScheduleResult, losses: readonly 
  */
 export function mayHaveSkippedRecord({ schedule, timeline }: ScheduleResult): boolean {
   if (scheduleTrigger(schedule) !== 'error') return false;
-  const restart = timeline.findLastIndex((event) => event.kind === 'service' && event.what === 'stopped');
+  const restartIndex = timeline.findLastIndex((event) => event.kind === 'service' && event.what === 'stopped');
   const kinds = timeline.map(({ kind }) => kind);
-  const error = kinds.findLastIndex((kind) => kind === 'fault' || kind === 'statement-fault' || kind === 'server');
+  const errorIndex = kinds.findLastIndex((kind) => kind === 'fault' || kind === 'statement-fault' || kind === 'server');
   const positions = timeline.map((event) =>
     event.kind === 'fetched' ? `${event.topic} ${event.partition} ${event.offset}` : null,
   );
   const isRedelivered = positions
-    .slice(restart)
-    .some((position) => position !== null && positions.indexOf(position) < restart);
-  return restart > error && !kinds.slice(error, restart).includes('input') && isRedelivered;
+    .slice(restartIndex)
+    .some((position) => position !== null && positions.indexOf(position) < restartIndex);
+  const hasInputAfterError = kinds.slice(errorIndex, restartIndex).includes('input');
+  return restartIndex > errorIndex && !hasInputAfterError && isRedelivered;
 }

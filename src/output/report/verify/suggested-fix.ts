@@ -11,7 +11,7 @@ import {
   differingBusinessTables,
   type FixContext,
   isCommit,
-  isOffset,
+  isOffsetCommit,
   sideEffectsIn,
   usesOutbox,
   writesAny,
@@ -51,45 +51,54 @@ function fixForFault(
   timeline: readonly TimelineEvent[],
   subject: ReportSubject,
 ): SuggestedFix | null {
-  const { schedule, finding, faultKind, baselineSummary, isRequest, isDownstream, appliedEffects, after } = context;
+  const { schedule, finding, faultKind, isRequest, appliedEffects, after } = context;
   const { diagnosis } = finding;
   if (diagnosis.name === 'interleaved') return null;
-  if (diagnosis.name === 'doubled' && holdsWorker(context)) return 'unlocked-worker';
+  if (diagnosis.name === 'doubled' && holdsInboxWorkerCommit(context)) return 'unlocked-worker';
   if (diagnosis.name === 'parked' && hasLaterRecordWithKey(schedule, subject)) return 'poison-parks-key';
   if (faultKind === 'garbage' || faultKind === 'refusal')
     return diagnosis.name === 'doubled' ? fixForDuplicated(context) : 'poison-spreads';
-  const ownRule = presentationOf(schedule).fixForFault;
-  if (ownRule && diagnosis.name !== 'parked') return ownRule(context);
-  const { feed } = schedule;
-  const owners =
-    isOverlapFeed(feed) && feed.way !== 'race'
-      ? timeline.flatMap((event) => attributeToInput(event, feed, subject.service) ?? [])
-      : [];
-  const distinctOwners = [...new Set(owners)];
-  if (diagnosis.name === 'different' && distinctOwners.some((owner, at) => owner < (distinctOwners[at - 1] ?? 0)))
-    return 'unordered';
-  // The inbox has every record, so the fault did not lose any.
-  const isAllHandled =
-    baselineSummary.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
-  if (
-    faultKind === 'delay' ||
-    faultKind === 'stall' ||
-    faultKind === 'backlog' ||
-    (isOverlapFeed(schedule.feed) && diagnosis.name === 'lost' && isAllHandled)
-  )
-    return fixForOverlap(context);
+  const kindSpecificRule = presentationOf(schedule).fixForFault;
+  if (kindSpecificRule && diagnosis.name !== 'parked') return kindSpecificRule(context);
+  if (diagnosis.name === 'different' && commitsOutOfOrder(schedule, timeline, subject)) return 'unordered';
+  if (isCausedByOverlap(context)) return fixForOverlap(context);
   const isMissing = diagnosis.name === 'lost' || diagnosis.name === 'half-done';
   if (isMissing && losesInSlot(context)) return fixForSlot(context);
-  if (
-    isMissing &&
-    !finding.startsAtLatest &&
-    (faultKind === 'sigterm' || faultKind === 'join' || faultKind === 'leave')
-  ) {
-    const isAcknowledged = sideEffectsIn(after).some(isOffset) && !appliedEffects.some(isOffset) && !isRequest;
+  const isHandover = faultKind === 'sigterm' || faultKind === 'join' || faultKind === 'leave';
+  if (isMissing && isHandover && !finding.startsAtLatest) {
+    const isAcknowledged =
+      sideEffectsIn(after).some(isOffsetCommit) && !appliedEffects.some(isOffsetCommit) && !isRequest;
     if (isAcknowledged && diagnosis.name === 'lost') return faultKind === 'sigterm' ? 'shutdown' : 'revoked';
     if (faultKind !== 'sigterm') return null;
   }
+  return fixForDiagnosis(context);
+}
+
+/** Whether the commits of overlapping inputs came in another order than the inputs. */
+function commitsOutOfOrder(
+  { feed }: Schedule,
+  timeline: readonly TimelineEvent[],
+  { service }: ReportSubject,
+): boolean {
+  if (!isOverlapFeed(feed) || feed.way === 'race') return false;
+  const inputsByFirstCommit = [...new Set(timeline.flatMap((event) => attributeToInput(event, feed, service) ?? []))];
+  return inputsByFirstCommit.some((input, at) => input < (inputsByFirstCommit[at - 1] ?? 0));
+}
+
+function isCausedByOverlap({ schedule, finding, faultKind, baselineSummary }: FixContext): boolean {
+  if (faultKind === 'delay' || faultKind === 'stall' || faultKind === 'backlog') return true;
+  // The inbox has every record, so the fault did not lose any.
+  const isAllHandled =
+    baselineSummary.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
+  return isOverlapFeed(schedule.feed) && finding.diagnosis.name === 'lost' && isAllHandled;
+}
+
+function fixForDiagnosis(context: FixContext): SuggestedFix | null {
+  const { finding, faultKind, baselineSummary, isDownstream } = context;
+  const { diagnosis } = finding;
   switch (diagnosis.name) {
+    case 'interleaved':
+      return null;
     case 'doubled':
       return fixForDuplicated(context);
     case 'lost':
@@ -117,12 +126,12 @@ function fixForFault(
 function repeatsWork({ faultKind, appliedEffects, after }: FixContext): boolean {
   const isRetry = (event: TimelineEvent) => event.kind === 'fetched' || (event.kind === 'input' && event.isRepeat);
   const isRepeated = (change: SideEffect) => appliedEffects.some((applied) => isSameSideEffect(applied, change));
-  const untilNextInput = after.findIndex((event) => event.kind === 'input' && !event.isRepeat);
-  const own = untilNextInput < 0 ? after : after.slice(0, untilNextInput);
+  const nextInputIndex = after.findIndex((event) => event.kind === 'input' && !event.isRepeat);
+  const inputEvents = nextInputIndex < 0 ? after : after.slice(0, nextInputIndex);
   return (
     faultKind === 'twice' ||
-    own.some(isRetry) ||
-    sideEffectsIn(own).filter(isRepeated).length >= Math.max(1, appliedEffects.length)
+    inputEvents.some(isRetry) ||
+    sideEffectsIn(inputEvents).filter(isRepeated).length >= Math.max(1, appliedEffects.length)
   );
 }
 
@@ -144,12 +153,13 @@ function losesWithoutAcks({ schedule, finding, baselineSummary }: FixContext): b
 
 /** Whether the relay reads a replication slot, and the transaction committed but its event is missing. */
 function losesInSlot({ finding: { differences }, baselineEffects, baselineSummary }: FixContext): boolean {
-  const written = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
-  return (
-    baselineSummary.sites.some(({ change }) => change.kind === 'confirm') &&
-    differences.some(({ kind, place }) => kind === 'missing' && place.kind !== 'table') &&
-    !differences.some(({ place }) => place.kind === 'table' && written.includes(place.name))
+  const firstCommitTables = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
+  const readsSlot = baselineSummary.sites.some(({ change }) => change.kind === 'confirm');
+  const lacksEvent = differences.some(({ kind, place }) => kind === 'missing' && place.kind !== 'table');
+  const commitDiffers = differences.some(
+    ({ place }) => place.kind === 'table' && firstCommitTables.includes(place.name),
   );
+  return readsSlot && lacksEvent && !commitDiffers;
 }
 
 /**
@@ -157,14 +167,17 @@ function losesInSlot({ finding: { differences }, baselineEffects, baselineSummar
  * it never received.
  */
 function fixForSlot({ appliedEffects, after }: FixContext): SuggestedFix | null {
-  const restart = after.findIndex((event) => event.kind === 'service' && event.what === 'restarted');
-  const early = [...appliedEffects, ...sideEffectsIn(restart < 0 ? after : after.slice(0, restart))];
-  if (early.some(({ kind }) => kind === 'confirm')) return 'confirms-first';
-  return restart >= 0 && !after.slice(restart).some(({ kind }) => kind === 'decoded') ? 'starts-ahead' : null;
+  const restartIndex = after.findIndex((event) => event.kind === 'service' && event.what === 'restarted');
+  const effectsBeforeRestart = [
+    ...appliedEffects,
+    ...sideEffectsIn(restartIndex < 0 ? after : after.slice(0, restartIndex)),
+  ];
+  if (effectsBeforeRestart.some(({ kind }) => kind === 'confirm')) return 'confirms-first';
+  return restartIndex >= 0 && !after.slice(restartIndex).some(({ kind }) => kind === 'decoded') ? 'starts-ahead' : null;
 }
 
 /** Whether two instances are running, and the held COMMIT marks an inbox row inserted by an earlier commit. */
-function holdsWorker({ schedule, faultKind, baselineSummary }: FixContext): boolean {
+function holdsInboxWorkerCommit({ schedule, faultKind, baselineSummary }: FixContext): boolean {
   const change = firstFaultPoint(schedule)?.change;
   const hasTwoInstances =
     faultKind === 'takeover' || faultKind === 'join' || (isOverlapFeed(schedule.feed) && schedule.feed.copies === 2);
@@ -187,16 +200,16 @@ function fixForOverlap(context: FixContext): SuggestedFix | null {
   const { diagnosis, differences } = finding;
   if (diagnosis.name === 'reordered') return diagnosis.isInputOrder ? null : 'unordered';
   if (diagnosis.name === 'stuck' || diagnosis.name === 'parked') return null;
-  const inTables = differences.filter(
+  const businessDifferences = differences.filter(
     ({ place }) => place.kind === 'table' && !baselineSummary.outboxes.includes(place.name),
   );
   const lacksRow = differences.some(({ place, kind }) => place.kind === 'table' && kind === 'missing');
   if (diagnosis.name === 'half-done' && diagnosis.event === 'lost' && !lacksRow)
     return usesOutbox(context) && faultKind === 'delay' ? 'cursor' : null;
-  if (inTables.length > 0 && inTables.every(({ kind }) => kind === 'changed')) return 'lost-update';
-  return faultKind === 'delay' && differences.some(({ place, kind }) => place.kind === 'table' && kind === 'extra')
-    ? 'check-then-act'
-    : null;
+  if (businessDifferences.length > 0 && businessDifferences.every(({ kind }) => kind === 'changed'))
+    return 'lost-update';
+  const hasExtraRow = differences.some(({ place, kind }) => place.kind === 'table' && kind === 'extra');
+  return faultKind === 'delay' && hasExtraRow ? 'check-then-act' : null;
 }
 
 function fixForReplay({ diagnosis: { name }, replay }: Finding): SuggestedFix | null {
@@ -210,17 +223,19 @@ function fixForDuplicated(context: FixContext): SuggestedFix | null {
   const inboxWriteIndex = baselineEffects.findIndex((change) => writesAny(change, baselineSummary.inboxes));
   if (!differsIn('table') && (faultKind !== 'twice' || inboxWriteIndex >= 0))
     return differsIn('stub') ? 'idempotency-key' : 'new-id';
-  if (isRequest)
-    return baselineEffects.slice(0, 1).some((change) => writesDifferingPlace(change, context))
-      ? 'repeated-request'
-      : null;
+  if (isRequest) {
+    const [firstEffect] = baselineEffects;
+    return firstEffect && writesDifferingPlace(firstEffect, context) ? 'repeated-request' : null;
+  }
   if (inboxWriteIndex < 0)
     return baselineEffects.some(({ kind }) => kind === 'commit-transaction') ? 'kafka-transaction' : 'no-inbox';
-  const work = baselineEffects.findIndex((change) => writesAny(change, differingBusinessTables(context)));
-  if (work >= 0 && work < inboxWriteIndex && faultKind !== 'twice') return 'marker-last';
-  if (faultKind === 'twice' && work === inboxWriteIndex) return 'inbox-ignored';
-  const held = firstFaultPoint(context.schedule)?.change;
-  return faultKind === 'takeover' && held && writesAny(held, baselineSummary.inboxes) ? 'select-then-insert' : null;
+  const businessWriteIndex = baselineEffects.findIndex((change) => writesAny(change, differingBusinessTables(context)));
+  if (businessWriteIndex >= 0 && businessWriteIndex < inboxWriteIndex && faultKind !== 'twice') return 'marker-last';
+  if (faultKind === 'twice' && businessWriteIndex === inboxWriteIndex) return 'inbox-ignored';
+  const heldEffect = firstFaultPoint(context.schedule)?.change;
+  return faultKind === 'takeover' && heldEffect && writesAny(heldEffect, baselineSummary.inboxes)
+    ? 'select-then-insert'
+    : null;
 }
 
 function fixForLost(context: FixContext): SuggestedFix | null {
@@ -228,30 +243,37 @@ function fixForLost(context: FixContext): SuggestedFix | null {
   if (finding.startsAtLatest) return 'starts-at-latest';
   if (faultKind === 'hold' && commitsOffsetInHold(after))
     return firstFaultPoint(context.schedule)?.change.kind === 'commit' ? 'auto-commit' : 'sends-in-background';
-  const offset = appliedEffects.findIndex(isOffset);
-  if (offset >= 0 && !isRequest && !appliedEffects.slice(0, offset).some(isCommit)) return 'offset-first';
-  const commitsOffsetLater = sideEffectsIn(after).some(isOffset);
+  const offsetCommitIndex = appliedEffects.findIndex(isOffsetCommit);
+  const isOffsetFirst = offsetCommitIndex >= 0 && !appliedEffects.slice(0, offsetCommitIndex).some(isCommit);
+  if (isOffsetFirst && !isRequest) return 'offset-first';
+  const commitsOffsetLater = sideEffectsIn(after).some(isOffsetCommit);
   const hasRetried = after.some((event) => event.kind === 'fault' && event.fault === 'error');
   if (!isRequest && commitsOffsetLater && hasRetried) return 'gives-up';
   if (appliedEffects.some(isCommit)) {
-    const rest = baselineEffects.slice(appliedEffects.length).filter((change) => writesDifferingPlace(change, context));
+    const remainingEffects = baselineEffects
+      .slice(appliedEffects.length)
+      .filter((change) => writesDifferingPlace(change, context));
     // If the relay marked its row after the failure, it did not mark too early. It ignored the failure.
     const isMarkedAfter = sideEffectsIn(after).some((change) => writesAny(change, context.baselineSummary.outboxes));
-    if (rest.some(isCommit) && offset < 0) return isMarkedAfter && faultKind !== 'kill' ? null : 'marker-first';
-    return rest.length > 0 && !rest.some(isCommit) && !usesOutbox(context) ? 'dual-write' : null;
+    if (remainingEffects.some(isCommit) && offsetCommitIndex < 0)
+      return isMarkedAfter && faultKind !== 'kill' ? null : 'marker-first';
+    return remainingEffects.length > 0 && !remainingEffects.some(isCommit) && !usesOutbox(context)
+      ? 'dual-write'
+      : null;
   }
-  const [success] = [...before, ...after].flatMap((event) =>
+  const [successResponse] = [...before, ...after].flatMap((event) =>
     event.kind === 'response' && isSuccess(event) ? event : [],
   );
   if (isRequest) {
-    if (success) return success.isCommand ? 'command-ignores-error' : 'false-success';
+    if (successResponse) return successResponse.isCommand ? 'command-ignores-error' : 'false-success';
     return null;
   }
   if (!commitsOffsetLater) return null;
-  const exit = after.findIndex(({ kind }) => kind === 'exited');
+  const exitIndex = after.findIndex(({ kind }) => kind === 'exited');
   const isReadAgain = isRedelivered(context);
-  if (!isReadAgain && exit >= 0 && !sideEffectsIn(after.slice(0, exit)).some(isOffset) && offset < 0)
-    return 'starts-at-latest';
+  const exitedWithoutOffset =
+    exitIndex >= 0 && offsetCommitIndex < 0 && !sideEffectsIn(after.slice(0, exitIndex)).some(isOffsetCommit);
+  if (exitedWithoutOffset && !isReadAgain) return 'starts-at-latest';
   // The record was redelivered, and the service skipped it without a COMMIT.
   if (context.baselineSummary.hasHelpers && isReadAgain) return 'marker-outside';
   return ['error', 'outage', 'lost-request', 'lost-reply'].includes(faultKind) ? 'skipped' : 'in-memory';
@@ -259,41 +281,42 @@ function fixForLost(context: FixContext): SuggestedFix | null {
 
 /** Whether the record that was last fetched before the fault is fetched again. */
 function isRedelivered({ before, after }: FixContext): boolean {
-  const fetches = (subset: readonly TimelineEvent[]) =>
-    subset.flatMap((event) => (event.kind === 'fetched' ? event : []));
-  const own = fetches(before).at(-1);
-  return fetches(after).some(
+  const fetchesIn = (events: readonly TimelineEvent[]) =>
+    events.flatMap((event) => (event.kind === 'fetched' ? event : []));
+  const lastFetch = fetchesIn(before).at(-1);
+  return fetchesIn(after).some(
     ({ topic, partition, offset }) =>
-      !own || (topic === own.topic && partition === own.partition && offset <= own.offset),
+      !lastFetch || (topic === lastFetch.topic && partition === lastFetch.partition && offset <= lastFetch.offset),
   );
 }
 
 function fixForLostEvent(context: FixContext): SuggestedFix | null {
   const { finding, schedule, faultKind, baselineEffects, baselineSummary, appliedEffects, after } = context;
   const hitsSend = ['produce', 'call'].includes(firstFaultPoint(schedule)?.change.kind ?? '');
-  if (!usesOutbox(context) && hitsSend && faultKind === 'hold' && commitsOffsetInHold(after))
-    return 'sends-in-background';
-  // Check whether the service moved on to its next side effect although the send failed.
-  if (!usesOutbox(context))
-    return hitsSend && !['kill', 'hold', 'sigterm'].includes(faultKind) && sideEffectsIn(after).length > 0
-      ? 'skipped'
-      : 'dual-write';
-  const isMark = (change: SideEffect) =>
+  if (!usesOutbox(context)) {
+    if (!hitsSend) return 'dual-write';
+    if (faultKind === 'hold' && commitsOffsetInHold(after)) return 'sends-in-background';
+    const stopsService = ['kill', 'hold', 'sigterm'].includes(faultKind);
+    const ignoresFailedSend = !stopsService && sideEffectsIn(after).length > 0;
+    return ignoresFailedSend ? 'skipped' : 'dual-write';
+  }
+  const marksOutboxRow = (change: SideEffect) =>
     isCommit(change) &&
     change.writes.some(({ table, kind }) => kind !== 'insert' && baselineSummary.outboxes.includes(table));
-  const inOutbox = finding.differences.filter(
+  const outboxDifferences = finding.differences.filter(
     ({ place }) => place.kind === 'table' && baselineSummary.outboxes.includes(place.name),
   );
   // The outbox row was never written, so it must be in a separate transaction.
-  if (inOutbox.some(({ kind }) => kind === 'missing')) return fixForLost(context);
-  if (inOutbox.length > 0) return [...appliedEffects, ...sideEffectsIn(after)].some(isMark) ? 'claim-stays' : null;
-  const sentAt = baselineEffects.findLastIndex(({ kind }) => kind === 'produce' || kind === 'call');
+  if (outboxDifferences.some(({ kind }) => kind === 'missing')) return fixForLost(context);
+  if (outboxDifferences.length > 0)
+    return [...appliedEffects, ...sideEffectsIn(after)].some(marksOutboxRow) ? 'claim-stays' : null;
+  const lastSendIndex = baselineEffects.findLastIndex(({ kind }) => kind === 'produce' || kind === 'call');
   // A row that is inserted and deleted in the same transaction is meant for CDC. That delete is not a relay marking it
   // as sent.
-  const isAdded = (change: SideEffect) =>
+  const insertsOutboxRow = (change: SideEffect) =>
     isCommit(change) &&
     change.writes.some(({ table, kind }) => kind === 'insert' && baselineSummary.outboxes.includes(table));
-  const lastMark = baselineEffects.findLastIndex((change) => isMark(change) && !isAdded(change));
-  if (lastMark >= 0 && lastMark < sentAt) return 'marks-first';
-  return hitsSend && sideEffectsIn(after).some(isMark) ? 'no-ack' : null;
+  const lastMarkIndex = baselineEffects.findLastIndex((change) => marksOutboxRow(change) && !insertsOutboxRow(change));
+  if (lastMarkIndex >= 0 && lastMarkIndex < lastSendIndex) return 'marks-first';
+  return hitsSend && sideEffectsIn(after).some(marksOutboxRow) ? 'no-ack' : null;
 }

@@ -1,3 +1,4 @@
+import type { Question } from '../../../verify/compare/difference.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
 import { outcomeName, scheduleSeverity } from '../../../verify/verdict/severity.js';
@@ -15,21 +16,24 @@ import type { ReportedVerification } from './verdict.js';
 import { ellipsize, type ReportView } from './view.js';
 import { formatBaselineWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
 
+const maxTargetLength = 200;
+
 /** Builds the text report incrementally. Each method returns the next text to print. */
 export class TextReport {
   #wasShort = false;
   /** The schedule results received so far, by id. */
-  readonly #seen = new Map<string, ScheduleResult>();
-  /** The ids of the schedules reported as suspected. `#found` has those with a final result. */
-  readonly #suspects = new Set<string>();
-  readonly #found = new Set<string>();
+  readonly #resultsById = new Map<string, ScheduleResult>();
+  /** The ids of the schedules reported as suspected. */
+  readonly #suspectedIds = new Set<string>();
+  /** The ids of the schedules whose final result shows a bug. */
+  readonly #confirmedIds = new Set<string>();
   readonly #printedQuestions = new Set<string>();
 
   constructor(readonly view: ReportView) {}
 
   begin(): string {
     const { view } = this;
-    return joinLines(view.prose(view.words.begins(ellipsize(view.subject.invocation.target, 200)), 0));
+    return joinLines(view.prose(view.words.begins(ellipsize(view.subject.invocation.target, maxTargetLength)), 0));
   }
 
   list(baselineSummary: BaselineSummary, schedules: readonly Schedule[]): string {
@@ -57,13 +61,15 @@ export class TextReport {
   suspected(result: ScheduleResult, baselineSummary: BaselineSummary): string {
     const { view } = this;
     const bug = this.#recordAndFindBug(result, baselineSummary);
-    const isReported = ({ schedule: { id } }: ScheduleResult) => this.#suspects.has(id) || this.#found.has(id);
-    if (!bug || bug.known || !wouldFail(result) || bug.shown.some(isReported)) return '';
-    this.#suspects.add(result.schedule.id);
+    const isReported = ({ schedule: { id } }: ScheduleResult) =>
+      this.#suspectedIds.has(id) || this.#confirmedIds.has(id);
+    if (!bug || bug.known) return '';
+    if (!wouldFail(result) || bug.reproductions.some(isReported)) return '';
+    this.#suspectedIds.add(result.schedule.id);
     const { facts } = buildBugEntry({ ...bug, representative: result }, baselineSummary, view);
     const [difference] = facts.find(({ key }) => key === 'difference')?.lines ?? [];
     return joinLines([
-      ...this.#gap(true),
+      ...this.#gap({ isShort: true }),
       ...outcomeHeading(result, view),
       ...(difference ? view.data(difference) : []),
     ]);
@@ -74,29 +80,43 @@ export class TextReport {
     const { replay, isVerbose } = view.subject;
     const { id } = result.schedule;
     const bug = this.#recordAndFindBug(result, baselineSummary);
-    const comparable = wouldFail(result) ? bug?.shown.filter(wouldFail) : bug?.shown;
-    const sameAsId = comparable?.find(({ schedule }) => this.#found.has(schedule.id))?.schedule.id;
-    if (bug && result.outcome.kind !== 'out-of-time') this.#found.add(id);
+    const comparableResults = wouldFail(result) ? bug?.reproductions.filter(wouldFail) : bug?.reproductions;
+    const sameAsId = comparableResults?.find(({ schedule }) => this.#confirmedIds.has(schedule.id))?.schedule.id;
+    if (bug && result.outcome.kind !== 'out-of-time') this.#confirmedIds.add(id);
     if (replay !== null) return this.#detailedText(result, baselineSummary, sameAsId);
-    if (this.#suspects.delete(id) && scheduleSeverity(result) === 'passed')
-      return joinLines([...this.#gap(true), ...view.item(`✓ ${view.words.bug.cameRight(id)}`, 0).map(view.paint.good)]);
+    const wasSuspected = this.#suspectedIds.delete(id);
+    if (wasSuspected && scheduleSeverity(result) === 'passed')
+      return joinLines([
+        ...this.#gap({ isShort: true }),
+        ...view.item(`✓ ${view.words.bug.cameRight(id)}`, 0).map(view.paint.good),
+      ]);
     if (isVerbose) return this.#detailedText(result, baselineSummary, sameAsId);
     const shouldPrint = scheduleSeverity(result) === 'failed' && !bug?.known && sameAsId === undefined;
-    return shouldPrint ? joinLines([...this.#gap(true), ...outcomeHeading(result, view)]) : '';
+    return shouldPrint ? joinLines([...this.#gap({ isShort: true }), ...outcomeHeading(result, view)]) : '';
   }
 
   #recordAndFindBug(result: ScheduleResult, baselineSummary: BaselineSummary): FoundBug | undefined {
-    this.#seen.set(result.schedule.id, result);
-    return groupIntoBugs([...this.#seen.values()], baselineSummary, this.view.subject).find(({ shown }) =>
-      shown.includes(result),
+    this.#resultsById.set(result.schedule.id, result);
+    return groupIntoBugs([...this.#resultsById.values()], baselineSummary, this.view.subject).find(
+      ({ reproductions }) => reproductions.includes(result),
     );
   }
 
   /** An empty line between two pieces of the report, unless both are short. */
-  #gap(isShort: boolean): string[] {
+  #gap({ isShort }: { isShort: boolean }): string[] {
     const gap = isShort && this.#wasShort ? [] : [''];
     this.#wasShort = isShort;
     return gap;
+  }
+
+  /** Returns the questions that were not printed yet, and marks them as printed. */
+  #takeNewQuestions({ questions }: ScheduleResult): Question[] {
+    const newQuestions: Question[] = [];
+    for (const question of questions) {
+      if (!this.#printedQuestions.has(question.entry)) newQuestions.push(question);
+      this.#printedQuestions.add(question.entry);
+    }
+    return newQuestions;
   }
 
   /** Renders a schedule result in detail. `sameAsId` is the id of an earlier schedule with the same bug. */
@@ -105,19 +125,18 @@ export class TextReport {
     const { schedule } = result;
     const name = outcomeName(result);
     const isReplay = view.subject.replay !== null;
-    const questions = result.questions.filter(
-      ({ entry }) => !this.#printedQuestions.has(entry) && this.#printedQuestions.add(entry),
-    );
+    const questions = this.#takeNewQuestions(result);
     const shouldPrint =
       name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion', 'undecided'].includes(name);
     if (!isReplay && !shouldPrint) return '';
     const heading = view.item(view.words.replays(schedule.id, scheduleText(schedule, view)), 0).map(view.paint.heading);
     const timelineBlock = result.timeline.length > 0 ? ['', ...timelineLines(result, view)] : [];
+    const isRepeatedBug = !isReplay && sameAsId !== undefined;
     return joinLines([
       ...(isReplay ? ['', ...heading, ...timelineBlock] : []),
-      ...this.#gap(!isReplay && sameAsId !== undefined && questions.length === 0),
+      ...this.#gap({ isShort: isRepeatedBug && questions.length === 0 }),
       ...outcomeHeading(result, view, sameAsId),
-      ...(sameAsId === undefined || isReplay ? outcomeDetails(result, baselineSummary, view) : []),
+      ...(isRepeatedBug ? [] : outcomeDetails(result, baselineSummary, view)),
       ...questions.flatMap((question) => [
         ...view.prose(view.words.question.heading),
         ...questionDetails(question, view),

@@ -10,6 +10,8 @@ import { attributeToInput, inputText, isInputAt, serverNames, sideEffectText, sp
 import type { ReportView } from './view.js';
 
 const maxLinks = { untilFault: 5, afterFault: 8, inOverlap: 14 };
+/** How many links of a shortened chain are kept after the ellipsis. */
+const tailLinks = { untilFault: 3, other: 2 };
 
 /**
  * Summarizes what the service did after the fault as a chain of events. For overlapping inputs, the chain covers the
@@ -22,27 +24,31 @@ export function summarizeTimeline(result: ScheduleResult, lastInput: number, vie
   if (feed.way === 'stress') return `${words.inOrder} ${wholeChain(timeline, view)}.`;
   const { input, before, after } = splitAtFault(schedule, timeline, lastInput);
   if (!isOverlapFeed(feed)) {
-    const read = new Set(before.flatMap((event) => (event.kind === 'fetched' ? recordName(event) : [])));
-    const links = after.flatMap((event) => describeEvent(event, read, view) ?? []);
-    return `${words.at(inputText(input, view))} ${feed.way === 'long-backlog' ? words.inOrder : words.afterwards} ${compactChain(links, maxLinks.afterFault, view).join(' → ')}.`;
+    const fetchedRecords = new Set(before.flatMap((event) => (event.kind === 'fetched' ? recordName(event) : [])));
+    const links = after.flatMap((event) => describeEvent(event, fetchedRecords, view) ?? []);
+    const introduction = feed.way === 'long-backlog' ? words.inOrder : words.afterwards;
+    const chain = compactChain(links, maxLinks.afterFault, view).join(' → ');
+    return `${words.at(inputText(input, view))} ${introduction} ${chain}.`;
   }
   return `${words.inOrder} ${overlapChain(result, feed, view).join(' → ')}.`;
 }
 
 function overlapChain({ schedule, timeline }: ScheduleResult, feed: OverlapFeed, view: ReportView): string[] {
-  const events = timeline.slice(Math.max(0, timeline.findIndex(isInputAt(feed.inputs[0] ?? 0, false))));
+  const [firstInput = 0] = feed.inputs;
+  const overlapStart = Math.max(0, timeline.findIndex(isInputAt(firstInput, { isRepeat: false })));
+  const events = timeline.slice(overlapStart);
   const links = events.flatMap((event) => describeOverlapEvent(event, feed, view) ?? []);
-  // If there is only one kind of COMMIT, the heading already describes it in full.
-  const commits = new Set(
+  const commitTexts = new Set(
     events.flatMap((event) => (event.kind === 'commit' ? sideEffectText(toCommitEffect(event.rows), view) : [])),
   );
-  const [only] =
-    commits.size === 1 &&
-    schedule.faults.some((fault) => 'site' in fault && commits.has(sideEffectText(fault.site.change, view)))
-      ? commits
-      : [];
-  if (only) for (const [at, link] of links.entries()) links[at] = link.replace(only, 'COMMIT');
-  return compactChain(links, maxLinks.inOverlap, view);
+  const [firstCommit] = commitTexts;
+  const isFaulted = schedule.faults.some(
+    (fault) => 'site' in fault && sideEffectText(fault.site.change, view) === firstCommit,
+  );
+  // If there is only one kind of COMMIT, the heading already describes it in full.
+  const isInHeading = firstCommit !== undefined && commitTexts.size === 1 && isFaulted;
+  const shortLinks = isInHeading ? links.map((link) => link.replace(firstCommit, 'COMMIT')) : links;
+  return compactChain(shortLinks, maxLinks.inOverlap, view);
 }
 
 /** Summarizes the events from the faulted input onward as one chain. */
@@ -52,21 +58,24 @@ export function briefTimeline(result: ScheduleResult, lastInput: number, view: R
   if (schedule.feed.way === 'stress') return wholeChain(timeline, view);
   const { before, after } = splitAtFault(schedule, timeline, lastInput);
   const fault = timeline[timeline.length - after.length - 1];
-  const read = new Set<string>();
-  const describeAll = (subset: readonly TimelineEvent[]) =>
-    subset.flatMap((event) => describeFault(event, view) ?? describeEvent(event, read, view) ?? []);
-  const begin = describeAll([...before, ...(fault ? [fault] : [])]);
+  const fetchedRecords = new Set<string>();
+  const describeAll = (events: readonly TimelineEvent[]) =>
+    events.flatMap((event) => describeFault(event, view) ?? describeEvent(event, fetchedRecords, view) ?? []);
+  const firstFetch = before.find((event) => event.kind === 'fetched');
+  const firstFetchLink = firstFetch && view.words.narration.brief.fetched(recordText(firstFetch, view.lang), false);
   // The first fetch of a record is not worth mentioning.
-  const first = before.find((event) => event.kind === 'fetched');
-  const known = first && view.words.narration.brief.fetched(recordText(first, view.lang), false);
-  const lead = begin.filter((link) => link !== known);
-  const links = [...(lead.length > maxLinks.untilFault ? [lead[0] ?? '', '…', ...lead.slice(-3)] : lead)];
-  return [...links, ...compactChain(describeAll(after), maxLinks.afterFault - 1, view)].join(' → ');
+  let untilFault = describeAll(fault ? [...before, fault] : before).filter((link) => link !== firstFetchLink);
+  if (untilFault.length > maxLinks.untilFault)
+    untilFault = [untilFault[0] ?? '', '…', ...untilFault.slice(-tailLinks.untilFault)];
+  const afterFault = compactChain(describeAll(after), maxLinks.afterFault - 1, view);
+  return [...untilFault, ...afterFault].join(' → ');
 }
 
 function wholeChain(timeline: readonly TimelineEvent[], view: ReportView): string {
-  const read = new Set<string>();
-  const links = timeline.flatMap((event) => describeFault(event, view) ?? describeEvent(event, read, view) ?? []);
+  const fetchedRecords = new Set<string>();
+  const links = timeline.flatMap(
+    (event) => describeFault(event, view) ?? describeEvent(event, fetchedRecords, view) ?? [],
+  );
   return compactChain(links, maxLinks.inOverlap, view).join(' → ');
 }
 
@@ -75,7 +84,8 @@ function describeFault(timelineEvent: TimelineEvent, view: ReportView): string |
     return null;
   const { brief } = view.words.narration;
   if (timelineEvent.fault === 'lost-reply') return brief.lostReply;
-  return (timelineEvent.fault === 'held' ? brief.held : brief.lostRequest)(sideEffectText(timelineEvent.change, view));
+  const sideEffect = sideEffectText(timelineEvent.change, view);
+  return timelineEvent.fault === 'held' ? brief.held(sideEffect) : brief.lostRequest(sideEffect);
 }
 
 function describeOverlapEvent(timelineEvent: TimelineEvent, feed: OverlapFeed, view: ReportView): string | null {
@@ -87,11 +97,11 @@ function describeOverlapEvent(timelineEvent: TimelineEvent, feed: OverlapFeed, v
   if (timelineEvent.kind === 'fault' && timelineEvent.fault === 'held')
     return narration.brief.held(sideEffectText(timelineEvent.change, view));
   const link = describeEvent(timelineEvent, new Set(), view);
-  const owner = attributeToInput(timelineEvent, feed, view.service);
+  const ownerInput = attributeToInput(timelineEvent, feed, view.service);
   if (link === null) return null;
   if (timelineEvent.kind === 'response' && showsInputs)
     return narration.brief.responseTo(link, timelineEvent.index + 1);
-  return owner === null ? link : narration.ofInput(link, owner + 1);
+  return ownerInput === null ? link : narration.ofInput(link, ownerInput + 1);
 }
 
 function compactChain(links: string[], maxLength: number, view: ReportView): string[] {
@@ -99,19 +109,18 @@ function compactChain(links: string[], maxLength: number, view: ReportView): str
   if (links.at(-1) === view.words.narration.brief.restarted && links.length > 1) links.pop();
   const chain = collapseRepeats(links);
   if (chain.length === 0) return [view.words.narration.brief.nothing];
-  return chain.length > maxLength ? [...chain.slice(0, maxLength - 3), '…', ...chain.slice(-2)] : chain;
+  if (chain.length <= maxLength) return chain;
+  const tail = ['…', ...chain.slice(-tailLinks.other)];
+  return [...chain.slice(0, maxLength - tail.length), ...tail];
 }
 
-function describeEvent(timelineEvent: TimelineEvent, read: Set<string>, view: ReportView): string | null {
+function describeEvent(timelineEvent: TimelineEvent, fetchedRecords: Set<string>, view: ReportView): string | null {
   const { brief } = view.words.narration;
-  if (timelineEvent.kind === 'broker' && timelineEvent.event.kind === 'offset-committed')
-    return brief.offset(timelineEvent.event.offset);
-  if (
-    timelineEvent.kind === 'broker' &&
-    timelineEvent.event.kind === 'transaction-ended' &&
-    timelineEvent.event.outcome === 'abort'
-  )
-    return brief.aborted;
+  if (timelineEvent.kind === 'broker') {
+    const { event } = timelineEvent;
+    if (event.kind === 'offset-committed') return brief.offset(event.offset);
+    if (event.kind === 'transaction-ended' && event.outcome === 'abort') return brief.aborted;
+  }
   const change = toSideEffect(timelineEvent);
   if (change) return sideEffectText(change, view);
   switch (timelineEvent.kind) {
@@ -121,8 +130,8 @@ function describeEvent(timelineEvent: TimelineEvent, read: Set<string>, view: Re
       return timelineEvent.isCommand ? brief.exit(timelineEvent.status) : brief.response(timelineEvent.status);
     case 'fetched': {
       const record = recordName(timelineEvent);
-      const link = brief.fetched(recordText(timelineEvent, view.lang), read.has(record));
-      read.add(record);
+      const link = brief.fetched(recordText(timelineEvent, view.lang), fetchedRecords.has(record));
+      fetchedRecords.add(record);
       return link;
     }
     case 'fault':

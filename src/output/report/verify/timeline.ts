@@ -17,7 +17,8 @@ import { itemText } from './differences.js';
 import { inputText, serverNames, sideEffectText, statementText } from './phrases.js';
 import { ellipsize, type ReportView } from './view.js';
 
-const displayLimits = { lines: 400, rows: 6, call: 160 };
+const displayLimits = { lines: 400, rows: 6, call: 160, updatedValue: 28 };
+const signByRowChange = { insert: '+', update: '~', delete: '-', truncate: '-' };
 
 /** Describes the timeline events of one schedule. Events must be passed in order. */
 export class TimelineNarrator {
@@ -59,32 +60,24 @@ export class TimelineNarrator {
         const text = narration.server[timelineEvent.what](serverNames[timelineEvent.server]);
         return [timelineEvent.what === 'back' ? ['·', text, 'warning'] : ['✗', text, 'bad']];
       }
-      case 'statement-fault':
-        return [
-          [
-            '✗',
-            `${statementText(timelineEvent.shape, view)}: ${timelineEvent.code === null ? narration.connectionDies : narration.injected(timelineEvent.code)}`,
-            'bad',
-          ],
-        ];
-      case 'response':
-        return [
-          [
-            '<',
-            narration[timelineEvent.isCommand ? 'commandEnds' : 'responds'](
-              timelineEvent.status,
-              timelineEvent.index + 1,
-            ),
-            'plain',
-          ],
-        ];
+      case 'statement-fault': {
+        const { shape, code } = timelineEvent;
+        const failure = code === null ? narration.connectionDies : narration.injected(code);
+        return [['✗', `${statementText(shape, view)}: ${failure}`, 'bad']];
+      }
+      case 'response': {
+        const { isCommand, status, index } = timelineEvent;
+        const text = isCommand ? narration.commandEnds(status, index + 1) : narration.responds(status, index + 1);
+        return [['<', text, 'plain']];
+      }
       case 'broker': {
         const { event } = timelineEvent;
         // verify removes dead members immediately, so do not report a session timeout.
         if (event.kind === 'member-removed' && event.cause === 'session-timeout')
           return [['-', narration.removed(this.#names.remove(event), event.group), 'plain']];
         const reported = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
-        return describeBrokerEvent(reported, this.#names, serveWordings[view.lang])?.() ?? [];
+        const buildEntries = describeBrokerEvent(reported, this.#names, serveWordings[view.lang]);
+        return buildEntries ? buildEntries() : [];
       }
       case 'fetched': {
         const record = recordName(timelineEvent);
@@ -93,7 +86,7 @@ export class TimelineNarrator {
         return [['·', narration.fetched(recordText(timelineEvent, view.lang), isRepeat), 'plain']];
       }
       case 'commit':
-        return this.#commit(timelineEvent);
+        return this.#describeCommit(timelineEvent);
       case 'call': {
         const { stub, method, path, body } = timelineEvent.call;
         return [
@@ -105,18 +98,26 @@ export class TimelineNarrator {
       case 'confirm':
         return [['✓', narration.confirms(timelineEvent.source), 'added']];
       case 'fault':
-        return [this.#fault(timelineEvent)];
+        return [this.#describeFault(timelineEvent)];
       case 'service': {
         const { what, process } = timelineEvent;
         const text = process === undefined ? narration.service[what] : narration.process(process, what === 'killed');
-        return [[what === 'killed' ? '✗' : '·', text, what === 'killed' ? 'bad' : 'warning']];
+        return [what === 'killed' ? ['✗', text, 'bad'] : ['·', text, 'warning']];
       }
       case 'exited':
         return [['✗', narration.exited(timelineEvent.process, timelineEvent.status), 'bad']];
     }
   }
 
-  #commit({ rows, backgroundCount }: TimelineEvent & { readonly kind: 'commit' }): LogEntry[] {
+  /** Like {@link describe}, but returns only the text of the first line. */
+  headline(timelineEvent: TimelineEvent): string | undefined {
+    const [firstLine] = this.describe(timelineEvent);
+    if (!firstLine) return undefined;
+    const [, text] = firstLine;
+    return text;
+  }
+
+  #describeCommit({ rows, backgroundCount }: TimelineEvent & { readonly kind: 'commit' }): LogEntry[] {
     const { view } = this;
     const { narration } = view.words;
     const sentence = narration.commits(sideEffectText(toCommitEffect(rows), view));
@@ -126,32 +127,33 @@ export class TimelineNarrator {
     return [['✓', sentence, 'added'], ...texts.map((text): LogEntry => [' ', text, 'quiet'])];
   }
 
-  #fault(timelineEvent: TimelineEvent & { readonly kind: 'fault' }): LogEntry {
+  #describeFault(timelineEvent: TimelineEvent & { readonly kind: 'fault' }): LogEntry {
     const { view } = this;
     const { narration } = view.words;
-    const reported = (sign: string, note: string | undefined): LogEntry => [
+    const toEntry = (sign: string, note: string | undefined): LogEntry => [
       sign,
       `${sideEffectText(timelineEvent.change, view)}: ${note}`,
       sign === '✗' ? 'bad' : 'warning',
     ];
-    if (timelineEvent.fault === 'error') return reported('✗', narration.injected(timelineEvent.code));
-    if (timelineEvent.fault === 'released') return reported('…', narration.released);
-    if (timelineEvent.fault === 'held') return reported('…', faultTexts.delay.note?.[view.lang]);
-    return reported('✗', faultTexts[timelineEvent.fault].note?.[view.lang]);
+    if (timelineEvent.fault === 'error') return toEntry('✗', narration.injected(timelineEvent.code));
+    if (timelineEvent.fault === 'released') return toEntry('…', narration.released);
+    if (timelineEvent.fault === 'held') return toEntry('…', faultTexts.delay.note?.[view.lang]);
+    return toEntry('✗', faultTexts[timelineEvent.fault].note?.[view.lang]);
   }
 
   /** Formats a row change. An update shows only the key and the changed columns. */
   #rowText({ table, kind, before, after }: RowChange): string {
     const columns = this.start?.tables.find(({ name }) => name === table)?.columns ?? [];
-    const fields = (after ?? before ?? []).flatMap((value, at) => {
+    const shorten = (value: string | null) => ellipsize(value ?? 'NULL', displayLimits.updatedValue);
+    const row = after ?? before;
+    const fields = (row ?? []).flatMap((value, at) => {
       const name = columns[at]?.name ?? String(at + 1);
-      const old = before?.[at] ?? null;
+      const oldValue = before?.[at] ?? null;
       if (!before || !after) return [[name, value] as const];
-      if (old !== value)
-        return [[name, `${ellipsize(old ?? 'NULL', 28)} → ${ellipsize(value ?? 'NULL', 28)}`] as const];
+      if (oldValue !== value) return [[name, `${shorten(oldValue)} → ${shorten(value)}`] as const];
       return columns[at]?.isKey ? [[name, value] as const] : [];
     });
-    return `${{ insert: '+', update: '~', delete: '-', truncate: '-' }[kind]} ${table}: ${itemText(fields) || kind.toUpperCase()}`;
+    return `${signByRowChange[kind]} ${table}: ${itemText(fields) || kind.toUpperCase()}`;
   }
 }
 

@@ -34,25 +34,22 @@ export function findStaleKnownBugs(
   { baselineSummary, results, stoppedBy }: ReportedVerification,
   subject: ReportSubject,
 ): KnownBug[] {
-  const isPart = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
-  if (
-    isPart ||
-    !baselineSummary ||
-    stoppedBy !== null ||
-    results.some((result) => scheduleSeverity(result) === 'inconclusive')
-  )
-    return [];
+  const isPartialRun = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
+  if (isPartialRun || !baselineSummary || stoppedBy !== null) return [];
+  if (results.some((result) => scheduleSeverity(result) === 'inconclusive')) return [];
   const bugs = groupIntoBugs(results, baselineSummary, subject);
   // A stress schedule does not show its bug in every run.
-  const expected = subject.service.known.filter(({ after }) => after.some((trigger) => trigger !== 'stress'));
-  return expected.filter((line) => !bugs.some(({ known }) => known === line));
+  const expectedEntries = subject.service.known.filter(({ after }) => after.some((trigger) => trigger !== 'stress'));
+  return expectedEntries.filter((entry) => !bugs.some(({ known }) => known === entry));
 }
 
 export function verificationStatus(verification: ReportedVerification, subject: ReportSubject): Verdict {
   const { baselineSummary, results, stoppedBy } = verification;
   return decideVerdict({
     results,
-    accepted: groupIntoBugs(results, baselineSummary, subject).flatMap(({ known, shown }) => (known ? shown : [])),
+    accepted: groupIntoBugs(results, baselineSummary, subject).flatMap(({ known, reproductions }) =>
+      known ? reproductions : [],
+    ),
     hasBaseline: baselineSummary !== null,
     stoppedBy,
     generalWarnings: countGeneralWarnings(verification, subject),

@@ -73,8 +73,9 @@ export class ReportView {
 
   /** Like {@link item}, but keeps the spaces of a value. */
   data(text: string, indent = 4): string[] {
-    const rows = wrapValue(escapeControlChars(text), this.columns - indent - 2);
-    return rows.map((row, index) => (' '.repeat(index === 0 ? indent : indent + 2) + row).trimEnd());
+    const hangingIndent = indent + 2;
+    const rows = wrapValue(escapeControlChars(text), this.columns - hangingIndent);
+    return rows.map((row, index) => (' '.repeat(index === 0 ? indent : hangingIndent) + row).trimEnd());
   }
 
   /** Formats code without wrapping, so that the user can copy it. */
@@ -84,12 +85,16 @@ export class ReportView {
 
   log(lines: readonly string[]): string[] {
     if (lines.length === 0) return this.prose(this.words.noLog);
+    const gutter = '    │ ';
     const wrapped = lines.map((line) =>
-      wrapValue(escapeControlChars(ellipsize(line.replaceAll('\t', '  '), maxLogLineLength)), this.columns - 6),
+      wrapValue(
+        escapeControlChars(ellipsize(line.replaceAll('\t', '  '), maxLogLineLength)),
+        this.columns - gutter.length,
+      ),
     );
     while (wrapped.length > 1 && wrapped.flat().length > maxLogRows) wrapped.shift();
     const rows = wrapped.flat();
-    return [...this.prose(this.words.log), ...rows.map((row) => this.paint.quiet(`    │ ${row}`.trimEnd()))];
+    return [...this.prose(this.words.log), ...rows.map((row) => this.paint.quiet(`${gutter}${row}`.trimEnd()))];
   }
 
   /** Returns the first few items, followed by a count of the rest. */
@@ -98,6 +103,8 @@ export class ReportView {
   }
 }
 
+const trailingLoneSurrogate = /\p{Surrogate}$/u;
+
 export function ellipsize(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, length - 1).replace(/\p{Surrogate}$/u, '')}…`;
+  return text.length <= length ? text : `${text.slice(0, length - 1).replace(trailingLoneSurrogate, '')}…`;
 }

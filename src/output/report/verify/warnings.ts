@@ -19,8 +19,8 @@ export interface Warning {
   readonly details: readonly string[];
 }
 
-const shownIds = 3;
-const longestKey = 80;
+const maxListedIds = 3;
+const maxKeyLength = 80;
 
 export function warningLines({ sentence, details }: Omit<Warning, 'code'>, view: ReportView): string[] {
   return [...view.item(`! ${sentence}`, 0).map(view.paint.warning), ...details];
@@ -51,18 +51,14 @@ export function formatBaselineWarning(warning: BaselineWarning, view: ReportView
 
 function formatKeyWarning({ kind, topic, keys, entity }: KeyWarning, view: ReportView): Warning {
   const words = view.words.keyCheck;
-  const [one, other] = keys.flatMap((key) => (key === null ? [] : ellipsize(key, longestKey)));
+  const [one, other] = keys.flatMap((key) => (key === null ? [] : ellipsize(key, maxKeyLength)));
   const describeKeys = () => {
     if (one === undefined) return words.noKeys;
     return other === undefined ? words.oneKey(one) : words.twoKeys(one, other);
   };
-  const evidence = entity
-    ? [
-        words.sameRow(entity.inputs[0] + 1, entity.inputs[1] + 1, entity.table, ellipsize(entity.id, longestKey)),
-        describeKeys(),
-        words.useId,
-      ]
-    : [words.splitKey(one ?? '')];
+  const describeEntity = ({ inputs: [firstInput, secondInput], table, id }: NonNullable<KeyWarning['entity']>) =>
+    words.sameRow(firstInput + 1, secondInput + 1, table, ellipsize(id, maxKeyLength));
+  const evidence = entity ? [describeEntity(entity), describeKeys(), words.useId] : [words.splitKey(one ?? '')];
   const partitions = view.service.topics.find(({ name }) => name === topic)?.partitions ?? 1;
   const lines = [
     'topics:',
@@ -99,44 +95,50 @@ export function lateWarnings(verification: ReportedVerification, view: ReportVie
 
 /** A paragraph for each question, however many schedules raise it. */
 export function questionLines(results: readonly ScheduleResult[], view: ReportView): string[][] {
-  const asked = results.flatMap(({ schedule, questions }) =>
+  const askedQuestions = results.flatMap(({ schedule, questions }) =>
     questions.map((question) => ({ id: schedule.id, question })),
   );
-  return [...groupBy(asked, ({ question }) => question.entry).values()].flatMap((subset) => {
-    const ids = view
-      .truncateList(
-        subset.map(({ id }) => id),
-        shownIds,
-      )
-      .join(', ');
-    const sentence = `${view.words.names.question} (${ids}): ${view.words.question.heading}`;
-    return subset[0] ? [warningLines({ sentence, details: questionDetails(subset[0].question, view) }, view)] : [];
+  return [...groupBy(askedQuestions, ({ question }) => question.entry).values()].flatMap((occurrences) => {
+    const [first] = occurrences;
+    if (!first) return [];
+    const ids = occurrences.map(({ id }) => id);
+    const idList = view.truncateList(ids, maxListedIds).join(', ');
+    const sentence = `${view.words.names.question} (${idList}): ${view.words.question.heading}`;
+    return [warningLines({ sentence, details: questionDetails(first.question, view) }, view)];
   });
 }
 
 /** Formats the baseline and actual values, and the `ignore` and `compare` lines that would answer the question. */
 export function questionDetails(asked: Question, view: ReportView): string[] {
-  const { entry, isByName, isOfGrouping, command, differences } = asked;
   const { question } = view.words;
-  const byStructure = entry.startsWith(orderPrefix) ? question.byOrder : question.byLikeness;
-  const evidenceText = isByName ? question.byName : byStructure;
-  const why = isOfGrouping ? question.byGrouping : evidenceText;
-  const [text, harmless, ifBugLine] =
-    command === undefined
-      ? [
-          `${why} ${question.settle(view.service.file)}`,
-          listLine('ignore', [entry], view),
-          listLine('compare', [entry], view),
-        ]
-      : [question.halfWay(inputText(command, view)), 'atomic: false', 'atomic: true'];
+  const { text, ifHarmlessLine, ifBugLine } = explainQuestion(asked, view);
   return [
-    ...differenceLines(differences, view),
+    ...differenceLines(asked.differences, view),
     ...view.prose(text),
     ...view.prose(question.harmless),
-    ...view.code([harmless]),
+    ...view.code([ifHarmlessLine]),
     ...view.prose(question.work),
     ...view.code([ifBugLine]),
   ];
+}
+
+function explainQuestion({ entry, isByName, isOfGrouping, command }: Question, view: ReportView) {
+  const { question } = view.words;
+  if (command !== undefined)
+    return {
+      text: question.halfWay(inputText(command, view)),
+      ifHarmlessLine: 'atomic: false',
+      ifBugLine: 'atomic: true',
+    };
+  let reason: string = question.byLikeness;
+  if (isOfGrouping) reason = question.byGrouping;
+  else if (isByName) reason = question.byName;
+  else if (entry.startsWith(orderPrefix)) reason = question.byOrder;
+  return {
+    text: `${reason} ${question.settle(view.service.file)}`,
+    ifHarmlessLine: listLine('ignore', [entry], view),
+    ifBugLine: listLine('compare', [entry], view),
+  };
 }
 
 /** Explains in one sentence how to answer the question. */

@@ -39,7 +39,7 @@ const endingOf = (results: ScheduleResult[]): ReportedVerification => ({
 });
 const groupsOf = (results: ScheduleResult[], subject = ofFile, summary = baselineSummary) =>
   groupIntoBugs(results, summary, subject).map(
-    (bug) => `${bug.severity}: ${bug.shown.map(({ schedule }) => schedule.id).join(' ')}`,
+    (bug) => `${bug.severity}: ${bug.reproductions.map(({ schedule }) => schedule.id).join(' ')}`,
   );
 
 const doubled = shown('1a', 'no-inbox');

@@ -59,7 +59,7 @@ test('a consumer that skips failed records is one entry, unless it also stops co
   const { 'not-retried': last, 'stops-trying': stopped } = sketches;
   const group = (sketch: typeof last) =>
     groupIntoBugs([lost, made(sketch).result], baselineSummary, ofFile).map(
-      ({ fix, shown }) => `${fix} ×${shown.length}`,
+      ({ fix, reproductions }) => `${fix} ×${reproductions.length}`,
     );
   expect({ last: group(last), stopped: group(stopped) }).toEqual({
     last: ['skipped ×2'],

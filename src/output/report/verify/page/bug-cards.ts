@@ -8,6 +8,8 @@ import { outcomeSentence } from '../outcome.js';
 import type { PageView } from './page-view.js';
 import { dataMarkup, signMarkup, timelineLink } from './parts.js';
 
+const maxListedIds = 8;
+
 /** Returns the bug's 1-based number. Failures are listed first, so their numbers match the text report. */
 export const bugNumber = (bug: FoundBug, { results }: PageView): number => results.bugs.indexOf(bug) + 1;
 
@@ -26,11 +28,11 @@ export function bugHeading(bug: FoundBug, baselineSummary: BaselineSummary, view
 export function bugCards(baselineSummary: BaselineSummary, view: PageView): Content[] {
   const { bugs, timelines } = view.results;
   if (bugs.length === 0) return [];
-  const hasOffer = bugs.some((bug) =>
+  const suggestsKnownEntry = bugs.some((bug) =>
     buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'),
   );
   const notes = [
-    ...(hasOffer ? [view.words.bug.howToAccept(view.service.file)] : []),
+    ...(suggestsKnownEntry ? [view.words.bug.howToAccept(view.service.file)] : []),
     ...(timelines.omitted > 0 ? [view.page.timelinesOmitted(timelines.omitted)] : []),
   ];
   return [
@@ -45,7 +47,7 @@ function bugCard(bug: FoundBug, baselineSummary: BaselineSummary, view: PageView
   const number = bugNumber(bug, view);
   const rows = facts.map(
     (fact) => html`<dt>${view.words.bug.labels[fact.key]}</dt>
-      <dd>${fact.key === 'shownBy' ? schedulesMarkup(bug.shown, view) : factMarkup(fact)}</dd>`,
+      <dd>${fact.key === 'shownBy' ? schedulesMarkup(bug.reproductions, view) : factMarkup(fact)}</dd>`,
   );
   return html`<article class="report-bug" id="bug-${number}" data-weight="${bug.severity}" tabindex="-1">
     <header>
@@ -70,7 +72,7 @@ function schedulesMarkup(shown: readonly ScheduleResult[], view: PageView): Mark
   });
   const ids = view.truncateList(
     shown.map(({ schedule }) => schedule.id),
-    8,
+    maxListedIds,
   );
   return html`<details><summary>${view.page.shownBy(shown.length)}: ${ids.join(', ')}</summary><ul>${items}</ul></details>`;
 }

@@ -21,7 +21,8 @@ export function renderVerificationHtml(
 ): string {
   const { baselineSummary, results, stoppedBy } = verification;
   const [first] = results;
-  if (subject.replay !== null && stoppedBy === null && results.length === 1 && baselineSummary && first?.start)
+  const isSingleReplay = subject.replay !== null && stoppedBy === null && results.length === 1;
+  if (isSingleReplay && baselineSummary && first?.start)
     return renderSchedulePage(first, baselineSummary, subject, lang);
   return renderVerificationPage(verification, subject, lang);
 }
@@ -32,8 +33,7 @@ export function renderVerificationHtml(
 function renderVerificationPage(verification: ReportedVerification, subject: ReportSubject, lang: Language): string {
   const bugs = groupIntoBugs(verification.results, verification.baselineSummary, subject);
   const timelines = selectTimelines(verification, bugs, subject);
-  const viewIn = (language: Language) =>
-    new PageView(subject, language, { ending: verification, bugs, timelines: timelines });
+  const viewIn = (language: Language) => new PageView(subject, language, { verification, bugs, timelines });
   const view = viewIn(lang);
   const others = LANGUAGES.filter((language) => language !== lang);
   const body = html`<div id="report">${reportMarkup(view)}</div>

@@ -23,7 +23,7 @@ interface Mark {
 }
 
 export function mapMarkup(baselineSummary: BaselineSummary, view: PageView): Content[] {
-  const { schedules } = view.results.ending;
+  const { schedules } = view.results.verification;
   if (schedules.length === 0) return [];
   const { map } = view.page;
   const kinds = scheduleKinds.filter((kind) => schedules.some((schedule) => schedule.kind === kind));
@@ -47,30 +47,30 @@ export function mapMarkup(baselineSummary: BaselineSummary, view: PageView): Con
   ];
 }
 
-function toMark(schedule: Schedule, { results: { ending, bugs } }: PageView): Mark {
-  const result = ending.results.find((candidate) => candidate.schedule.id === schedule.id);
-  const bug = result && bugs.find(({ shown }) => shown.includes(result));
+function toMark(schedule: Schedule, { results: { verification, bugs } }: PageView): Mark {
+  const result = verification.results.find((candidate) => candidate.schedule.id === schedule.id);
+  const bug = result && bugs.find(({ reproductions }) => reproductions.includes(result));
   return { schedule, result, bug, severity: result ? effectiveSeverity(bugs, result) : 'inconclusive' };
 }
 
 function legendMarkup(baselineSummary: BaselineSummary, view: PageView): Markup {
-  const { ending, bugs } = view.results;
+  const { verification, bugs } = view.results;
   const { legend, severities } = view.page.map;
-  const marks = ending.schedules.map((schedule) => toMark(schedule, view));
-  const plain = (Object.keys(severities) as Severity[])
+  const marks = verification.schedules.map((schedule) => toMark(schedule, view));
+  const severityItems = (Object.keys(severities) as Severity[])
     .filter((severity) => marks.some((mark) => mark.severity === severity && !mark.bug))
     .map((severity) => html`<li>${signMarkup(severity, view)} ${severities[severity]}</li>`);
   const bugItems = bugs.map((bug) => {
     const number = bugNumber(bug, view);
-    const others = new Set(
+    const otherSeverities = new Set(
       marks.flatMap((mark) => (mark.bug === bug && mark.severity !== bug.severity ? mark.severity : [])),
     );
     const nameFor = (severity: Severity) =>
       severity === 'inconclusive' ? view.words.names.suspected : severities[severity];
     return html`<li>${signMarkup(bug.severity, view, number)} <a href="#bug-${number}">${bugHeading(bug, baselineSummary, view)}</a></li>
-      ${[...others].map((severity) => html`<li>${signMarkup(severity, view, number)} ${nameFor(severity)}</li>`)}`;
+      ${[...otherSeverities].map((severity) => html`<li>${signMarkup(severity, view, number)} ${nameFor(severity)}</li>`)}`;
   });
-  return html`<ul class="report-legend" aria-label="${legend}">${plain}${bugItems}</ul>`;
+  return html`<ul class="report-legend" aria-label="${legend}">${severityItems}${bugItems}</ul>`;
 }
 
 function rowMarkup({ input, site, number, schedules }: MapRow, kinds: Schedule['kind'][], view: PageView): Markup {
@@ -97,13 +97,13 @@ function markMarkup({ schedule, result, severity, bug }: Mark, view: PageView): 
   const outcome = name === 'same' ? page.map.severities.passed : words.names[name];
   const sentence = scheduleText(schedule, view, result?.timeline);
   const label = `${outcome} (${id}): ${sentence}`;
-  const common = html`class="report-mark" data-schedule="${id}" title="${label}"`;
+  const commonAttributes = html`class="report-mark" data-schedule="${id}" title="${label}"`;
   if (bug) {
     const number = bugNumber(bug, view);
-    return html`<a ${common} aria-label="${number}. ${label}" href="#bug-${number}">${signMarkup(severity, view, number)}</a>`;
+    return html`<a ${commonAttributes} aria-label="${number}. ${label}" href="#bug-${number}">${signMarkup(severity, view, number)}</a>`;
   }
   const remark = result && outcomeRemark(result, view);
-  return html`<button type="button" ${common} aria-label="${label}" popovertarget="schedule-${id}">${signMarkup(severity, view)}</button><div
+  return html`<button type="button" ${commonAttributes} aria-label="${label}" popovertarget="schedule-${id}">${signMarkup(severity, view)}</button><div
     class="report-note" id="schedule-${id}" popover>
     <button type="button" popovertarget="schedule-${id}" popovertargetaction="hide" aria-label="${page.map.close}">✕</button>
     <h3>${signMarkup(severity, view)} ${outcome}</h3>
@@ -119,5 +119,5 @@ function outcomeRemark({ outcome, questions }: ScheduleResult, view: PageView): 
   if (outcome.kind === 'finding' || outcome.kind === 'out-of-time') return null;
   if (outcome.kind !== 'same') return explainOutcome(outcome, view);
   if (questions.length === 0) return outcome.bound ? boundText(outcome.bound, view) : narration.page.same;
-  return [question.heading, ...questions.map((asked) => howToAnswerText(asked, view))].join(' ');
+  return [question.heading, ...questions.map((openQuestion) => howToAnswerText(openQuestion, view))].join(' ');
 }

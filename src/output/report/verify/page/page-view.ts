@@ -9,14 +9,14 @@ import type { EmbeddedTimelines } from './timelines.js';
 export const pageWordings: Readonly<Record<Language, VerifyPageWording>> = { en, ru };
 
 interface Results {
-  readonly ending: ReportedVerification;
+  readonly verification: ReportedVerification;
   readonly bugs: readonly FoundBug[];
   readonly timelines: EmbeddedTimelines;
 }
 
 /** Disables line wrapping, which is left to the browser. */
 const noWrapOptions = { columns: 100_000, color: 0 } as const;
-const longestTarget = 200;
+const maxTargetLength = 200;
 
 /** One verification in one language. */
 export class PageView extends ReportView {
@@ -32,6 +32,6 @@ export class PageView extends ReportView {
   }
 
   get title(): string {
-    return this.page.title(ellipsize(this.subject.invocation.target, longestTarget));
+    return this.page.title(ellipsize(this.subject.invocation.target, maxTargetLength));
   }
 }

@@ -21,14 +21,16 @@ export function timelineLink(id: string, view: PageView, form: 'button' | 'link'
     : html`<a ${target} aria-label="${timelineTitle(id)}">${timeline}</a>`;
 }
 
+const dataIndent = '    ';
+
 /** Converts text report lines to HTML. Lines indented by four or more spaces are data or code. */
 export function linesMarkup(lines: readonly string[]): Markup[] {
   const blocks: { readonly isData: boolean; readonly rows: string[] }[] = [];
   for (const line of lines.filter((text) => text.trim() !== '')) {
-    const isData = line.startsWith('    ');
+    const isData = line.startsWith(dataIndent);
     const last = blocks.at(-1);
-    if (isData && last?.isData) last.rows.push(line.slice(4));
-    else blocks.push({ isData, rows: [isData ? line.slice(4) : line.trim()] });
+    if (isData && last?.isData) last.rows.push(line.slice(dataIndent.length));
+    else blocks.push({ isData, rows: [isData ? line.slice(dataIndent.length) : line.trim()] });
   }
   return blocks.map(({ isData, rows }) => (isData ? dataMarkup(rows) : html`<p>${rows}</p>`));
 }

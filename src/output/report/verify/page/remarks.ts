@@ -12,33 +12,33 @@ import type { PageView } from './page-view.js';
 import { linesMarkup, signMarkup } from './parts.js';
 
 export function setupErrorMarkup(view: PageView): Content[] {
-  const { stoppedBy } = view.results.ending;
+  const { stoppedBy } = view.results.verification;
   const lines = stoppedBy === null || stoppedBy === 'interrupt' ? [] : setupErrorDetails(stoppedBy, view);
   return lines.length > 0 ? [html`<div class="report-remark">${linesMarkup(lines)}</div>`] : [];
 }
 
 export function inputsMarkup(view: PageView): Content[] {
-  const { ending } = view.results;
-  const metCount = ending.baselineSummary ? view.service.expect?.length : 0;
+  const { verification } = view.results;
+  const metCount = verification.baselineSummary ? view.service.expect?.length : 0;
   return [
-    ...groupInputs(findInputEffects(ending), view).map(({ text }) => html`<p>${text}</p>`),
+    ...groupInputs(findInputEffects(verification), view).map(({ text }) => html`<p>${text}</p>`),
     ...(metCount ? [html`<p>${signMarkup('passed', view)} ${view.words.expectations.met(metCount)}</p>`] : []),
   ];
 }
 
 export function questionsMarkup(view: PageView): Content[] {
-  return questionLines(view.results.ending.results, view).map(([heading = '', ...details]) =>
+  return questionLines(view.results.verification.results, view).map(([heading = '', ...details]) =>
     warningMarkup(heading.replace(/^! /, ''), details, view),
   );
 }
 
 export function warningsMarkup(view: PageView): Content[] {
-  const { ending } = view.results;
-  const { baselineSummary } = ending;
+  const { verification } = view.results;
+  const { baselineSummary } = verification;
   const warnings = [
     ...(baselineSummary?.warnings ?? []).map((warning) => formatBaselineWarning(warning, view)),
     // Without a baseline, no entry had a chance to match.
-    ...lateWarnings(baselineSummary ? ending : { ...ending, unusedEntries: [] }, view),
+    ...lateWarnings(baselineSummary ? verification : { ...verification, unusedEntries: [] }, view),
   ];
   return [
     ...warnings.map(({ sentence, details }) => warningMarkup(sentence, details, view)),
@@ -47,9 +47,9 @@ export function warningsMarkup(view: PageView): Content[] {
 }
 
 export function coverageMarkup(view: PageView): Content[] {
-  const { ending } = view.results;
-  return ending.results.some(hasFired)
-    ? linesMarkup([...coverageLines(ending, view, true), ...exitLines(ending.results, view)])
+  const { verification } = view.results;
+  return verification.results.some(hasFired)
+    ? linesMarkup([...coverageLines(verification, view, true), ...exitLines(verification.results, view)])
     : [];
 }
 
@@ -57,7 +57,7 @@ export function coverageMarkup(view: PageView): Content[] {
  * Renders the ignored and normalized items. Indented text report lines become entries, and the others become headings.
  */
 export function ignoredItemsMarkup(view: PageView): Content[] {
-  return ignoredItemLines(view.results.ending.ignoredItems, view).map((line) =>
+  return ignoredItemLines(view.results.verification.ignoredItems, view).map((line) =>
     line.startsWith(' ') ? html`<p class="report-entry">${line.trim()}</p>` : html`<h3>${line}</h3>`,
   );
 }

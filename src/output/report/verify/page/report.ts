@@ -20,8 +20,9 @@ import {
 
 export function reportMarkup(view: PageView): Markup {
   const { page, lang, title } = view;
-  const { baselineSummary } = view.results.ending;
+  const { baselineSummary } = view.results.verification;
   const contents = {
+    // The keys are the sections' anchors. `obstacle` is the setup error.
     obstacle: setupErrorMarkup(view),
     bugs: baselineSummary ? bugCards(baselineSummary, view) : [],
     inputs: inputsMarkup(view),
@@ -31,39 +32,41 @@ export function reportMarkup(view: PageView): Markup {
     tried: coverageMarkup(view),
     compared: ignoredItemsMarkup(view),
   };
-  const names = (Object.keys(contents) as (keyof typeof contents)[]).filter((name) => contents[name].length > 0);
+  const names = (Object.keys(contents) as (keyof typeof contents)[]).filter(
+    (verdictName) => contents[verdictName].length > 0,
+  );
   const languages = LANGUAGES.filter((language) => language !== lang).map(
     (language) =>
       html`<a href="#lang=${language}" lang="${language}" data-language>${pageWordings[language].languageName}</a>`,
   );
-  const links = names.map((name) => html`<a href="#${name}">${page.headings[name]}</a>`);
+  const links = names.map((verdictName) => html`<a href="#${verdictName}">${page.headings[verdictName]}</a>`);
   return html`<main class="report" lang="${lang}">
     <header class="report-title"><h1>${title}</h1>${languages}</header>
     ${verdictMarkup(view)}
     ${names.includes('map') && html`<p class="report-aside">${page.method}</p>`}
     ${links.length > 1 && html`<nav aria-label="${page.contents}">${links}</nav>`}
-    ${names.map((name) => html`<section id="${name}"><h2>${page.headings[name]}</h2>${contents[name]}</section>`)}
+    ${names.map((verdictName) => html`<section id="${verdictName}"><h2>${page.headings[verdictName]}</h2>${contents[verdictName]}</section>`)}
   </main>`;
 }
 
 function verdictMarkup(view: PageView): Markup {
   const { words, page, subject } = view;
-  const { ending, bugs } = view.results;
-  const { stoppedBy, schedules } = ending;
-  const { severity, text } = overallVerdict(ending, bugs, view);
+  const { verification, bugs } = view.results;
+  const { stoppedBy, schedules } = verification;
+  const { severity, text } = overallVerdict(verification, bugs, view);
   const isStopped = stoppedBy !== null && stoppedBy !== 'interrupt';
-  const hasKnown = severity === 'warning' && bugs.some(({ known }) => known);
-  const validName = hasKnown ? 'known' : severity;
-  const name = verificationStatus(ending, subject) === 'invalid' ? 'invalid' : validName;
-  const limits = [
-    isStopped ? setupErrorSentence(stoppedBy, view) : explainIncompleteRun(ending, view),
+  const hasKnownBugs = severity === 'warning' && bugs.some(({ known }) => known);
+  const verdictIfValid = hasKnownBugs ? 'known' : severity;
+  const verdictName = verificationStatus(verification, subject) === 'invalid' ? 'invalid' : verdictIfValid;
+  const caveats = [
+    isStopped ? setupErrorSentence(stoppedBy, view) : explainIncompleteRun(verification, view),
     subject.part && words.parts[subject.part],
     subject.shard && words.shard(subject.shard.index, subject.shard.count),
     subject.replay && page.replayed(subject.replay.join(', ')),
   ];
   return html`<div class="report-verdict" data-weight="${severity}">
-    <h2><span aria-hidden="true">${severityStyle(severity, view).sign}</span> ${page.verdicts[name]}</h2>
+    <h2><span aria-hidden="true">${severityStyle(severity, view).sign}</span> ${page.verdicts[verdictName]}</h2>
     ${schedules.length > 0 && html`<p>${text}</p>`}
-    ${limits.map((limit) => limit && html`<p><b>${limit}</b></p>`)}
+    ${caveats.map((limit) => limit && html`<p><b>${limit}</b></p>`)}
   </div>`;
 }

@@ -30,15 +30,14 @@ export function selectTimelines(
   if (!baselineSummary) return { pictures, omitted: 0 };
   const representatives = bugs.map((bug) => bug.representative);
   const notPassed = results.filter((result) => scheduleSeverity(result) !== 'passed');
-  const wanted = [...new Set([...representatives, ...bugs.flatMap(({ shown }) => shown), ...notPassed])].filter(
-    ({ start, timeline }) => start !== null && timeline.length > 0,
-  );
+  const byPriority = new Set([...representatives, ...bugs.flatMap(({ reproductions }) => reproductions), ...notPassed]);
+  const candidates = [...byPriority].filter(({ start, timeline }) => start !== null && timeline.length > 0);
   let size = 0;
-  for (const result of wanted) {
+  for (const result of candidates) {
     const picture = schedulePicture(result, baselineSummary, subject);
     size += JSON.stringify(packJson(picture)).length;
     if (size > maxTimelinesSize && !representatives.includes(result)) break;
     pictures.set(result.schedule.id, picture);
   }
-  return { pictures, omitted: wanted.length - pictures.size };
+  return { pictures, omitted: candidates.length - pictures.size };
 }
