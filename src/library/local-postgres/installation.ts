@@ -70,9 +70,9 @@ export function findInstallation(machine: Machine, prefersContrib = false, versi
     firstWithoutContrib ??= installation;
   }
   if (firstWithoutContrib) return firstWithoutContrib;
-  const { passedOver, notFound, noSuchVersion } = cliMessages().server.local;
+  const { skippedLocation, notFound, noSuchVersion } = cliMessages().server.local;
   const lines = [...skipReasons].map(([place, reason]) =>
-    passedOver(escapeControlChars(place), escapeControlChars(reason)),
+    skippedLocation(escapeControlChars(place), escapeControlChars(reason)),
   );
   const installedVersions = [...versions].sort((one, other) => one - other);
   const summary =

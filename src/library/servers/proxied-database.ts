@@ -78,7 +78,7 @@ export async function openProxiedDatabase(options: DatabaseOptions): Promise<Pro
         await proxy.close();
         await sessions.closeAll();
         await databases.close().catch((cause: unknown) => {
-          throw new Error(escapeControlChars(words.postgres.left(place)), { cause });
+          throw new Error(escapeControlChars(words.postgres.notDropped(place)), { cause });
         });
       },
     };

@@ -13,11 +13,12 @@ export function programFailureText(
 ): string {
   const { problem, log, missingTable, answers = 0 } = failed;
   // The handler responded before, so unflushed output is not the cause.
-  if (problem.kind === 'silent' && answers > 0) return texts.fellSilent(formatDuration(problem.milliseconds));
-  const givesUp = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
-  const isKafka = log.some((line) => noBrokerPattern.test(line));
-  const cause = isKafka ? texts.wantsBroker : missingTable && texts.missingTable(missingTable);
-  return [problemText(problem, texts), ...(givesUp && cause ? [cause] : [])].join(' ');
+  if (problem.kind === 'silent' && answers > 0) return texts.stoppedAnswering(formatDuration(problem.milliseconds));
+  const text = problemText(problem, texts);
+  const hasFailedToAnswer = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
+  if (!hasFailedToAnswer) return text;
+  if (log.some((line) => noBrokerPattern.test(line))) return `${text} ${texts.triesToReachBroker}`;
+  return missingTable ? `${text} ${texts.missingTable(missingTable)}` : text;
 }
 
 /** Matches what Kafka clients log when a broker is unreachable or not configured. */
@@ -29,7 +30,12 @@ function problemText(problem: ProgramProblem, texts: Messages['programReport']):
     case 'exited': {
       const { code, signal } = problem;
       if (code === null) return signal === null ? texts.notStarted : texts.killed(signal);
-      return { 0: texts.finished, 126: texts.notExecutable, 127: texts.notFound }[code] ?? texts.exited(code);
+      const textByExitCode: Record<number, string> = {
+        0: texts.finished,
+        126: texts.notExecutable,
+        127: texts.notFound,
+      };
+      return textByExitCode[code] ?? texts.exited(code);
     }
     case 'silent':
       return texts.silent(formatDuration(problem.milliseconds));
@@ -38,7 +44,8 @@ function problemText(problem: ProgramProblem, texts: Messages['programReport']):
       const outcome = intendedAnswer(line);
       if (outcome === null) return texts.garbage(line);
       if (outcome === 'rejected') return texts.cannotReject(line);
-      if (outcome === 'unknown' ? line.startsWith('unknown:') : line === outcome) return texts.misplaced(line);
+      const isWellFormed = outcome === 'unknown' ? line.startsWith('unknown:') : line === outcome;
+      if (isWellFormed) return texts.misplaced(line);
       return texts.nearMiss(line, outcome === 'unknown' ? 'unknown: TEXT' : outcome);
     }
     case 'blocks-itself':

@@ -8,14 +8,14 @@ import { type EvidenceSentences, evidenceSentences } from '../../simulator/invar
  * format.
  */
 export function readableEvidence(language: Language): EvidenceSentences {
-  const spell = ({ record, partition, ...others }: EvidenceArgs): EvidenceArgs => ({
+  const withReadableLocations = ({ record, partition, ...others }: EvidenceArgs): EvidenceArgs => ({
     ...others,
     ...(record !== undefined && { record: formatLocation(record, language, 'inside') }),
     ...(partition !== undefined && { partition: formatLocation(partition, language, 'inside') }),
   });
   const sentences = Object.entries(evidenceSentences(language)).map(([code, sentence]) => [
     code,
-    (args: EvidenceArgs, shownArgs = args) => sentence(spell(shownArgs)),
+    (args: EvidenceArgs, shownArgs = args) => sentence(withReadableLocations(shownArgs)),
   ]);
   return Object.fromEntries(sentences);
 }

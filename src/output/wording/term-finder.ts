@@ -45,8 +45,11 @@ const otherSenses: Readonly<Record<Language, readonly string[]>> = {
 };
 
 /** Code in backticks, and an SQL statement up to the end of its sentence or the next Russian word. */
-const code =
+const codePattern =
   /`[^`]*`|\b(?:SELECT\b[^.;]{0,200}?\bFROM|INSERT INTO|UPDATE \S+ SET|DELETE FROM|(?:CREATE|ALTER|DROP|LOCK) [A-Z]+)\b(?:[^.;\p{sc=Cyrillic}]|\.(?=\S))*/gu;
+
+const regExpSyntaxExceptStar = /[\\^$.+?()[\]{}|]/g;
+const allCapitals = /^[A-Z ]+$/;
 
 /** The uppercase words that count as terms. All others, such as OFFSET and GROUP, are treated as SQL. */
 const termsInCapitals = ['COMMIT', 'ROLLBACK', 'DLQ', 'ISR', 'LSO'];
@@ -59,23 +62,24 @@ export function termFinder<Term extends string>(
   terms: readonly { readonly term: Term; readonly forms: readonly string[] }[],
   language: Language,
 ): (sentence: string) => TermMention<Term>[] {
-  const all = [{ term: null, forms: otherSenses[language] }, ...terms]
+  const allForms = [{ term: null, forms: otherSenses[language] }, ...terms]
     .flatMap(({ term, forms }) => forms.map((form) => ({ form, term })))
     .sort((first, second) => second.form.length - first.form.length);
-  const groups = all.map(({ form }) => {
-    const literal = form.replace(/[\\^$.+?()[\]{}|]/g, '\\$&');
+  const groups = allForms.map(({ form }) => {
+    const literal = form.replace(regExpSyntaxExceptStar, '\\$&');
     return `(${literal.replaceAll('*', wordEndings[language]).replaceAll(' ', '\\s+')})`;
   });
   // Do not match inside a word or a name such as event_id, no-inbox, history.inbox or commit().
-  const before = String.raw`(?<![\p{L}\d_]|[\p{L}\d_][-./@=:]|--)`;
-  const after = String.raw`(?![\p{L}\d_(]|[-./@=:][\p{L}\d_])`;
-  const pattern = new RegExp(`${before}(?:${groups.join('|')})${after}`, 'giu');
+  const wordStart = String.raw`(?<![\p{L}\d_]|[\p{L}\d_][-./@=:]|--)`;
+  const wordEnd = String.raw`(?![\p{L}\d_(]|[-./@=:][\p{L}\d_])`;
+  const pattern = new RegExp(`${wordStart}(?:${groups.join('|')})${wordEnd}`, 'giu');
   return (sentence) => {
-    const prose = sentence.replace(code, (text) => '_'.repeat(text.length));
+    const prose = sentence.replace(codePattern, (text) => '_'.repeat(text.length));
     return [...prose.matchAll(pattern)].flatMap((match) => {
-      const [text, ...found] = match;
-      const term = all[found.indexOf(text)]?.term;
-      const isSql = /^[A-Z ]+$/.test(text) && !termsInCapitals.includes(text);
+      const [text, ...captures] = match;
+      // Each form has its own capture group, and only the one that matched is set.
+      const term = allForms[captures.indexOf(text)]?.term;
+      const isSql = allCapitals.test(text) && !termsInCapitals.includes(text);
       return term && !isSql ? [{ term, start: match.index, end: match.index + text.length }] : [];
     });
   };

@@ -4,6 +4,7 @@ export const TERM_KINDS = [
   'identifier',
   'outcome',
   'program',
+  // A program option.
   'knob',
   'variant',
   'step',

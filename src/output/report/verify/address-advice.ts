@@ -41,8 +41,8 @@ export function adviseOnSocketError(process: string, log: readonly string[], vie
   const refusals = log.filter((logLine) => connectionRefused.test(logLine)).join('\n');
   const { postgresVariable, kafkaVariable } = guessVariables(log);
   if (postgresMention.test(refusals))
-    return [{ text: `${words.refusedBy('PostgreSQL')} ${words.ownVariables}`, suggestion: postgresVariable }];
+    return [{ text: `${words.refusedBy('PostgreSQL')} ${words.providedVariables}`, suggestion: postgresVariable }];
   if (kafkaMention.test(refusals))
-    return [{ text: `${words.refusedBy('Kafka')} ${words.ownVariables}`, suggestion: kafkaVariable }];
-  return [{ text: words.connectionRefused }, { text: words.ownVariables }];
+    return [{ text: `${words.refusedBy('Kafka')} ${words.providedVariables}`, suggestion: kafkaVariable }];
+  return [{ text: words.connectionRefused }, { text: words.providedVariables }];
 }

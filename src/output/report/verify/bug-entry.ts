@@ -73,7 +73,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const placeName = differences[0]?.place.name;
   const impact = impactName(representative) as BugOutcome;
   const reordersInputs = finding?.diagnosis.name === 'reordered' && finding.diagnosis.isInputOrder;
-  const harm = reordersInputs ? words.bug.inputsReordered : words.bug.harms[impact];
+  const harm = reordersInputs ? words.bug.inputsReordered : words.bug.impacts[impact];
   const faultDescription = scheduleText(schedule, view, timeline);
   const fact = (key: BugFact['key'], form: BugFact['form'], lines: readonly (string | null | undefined)[]) => {
     const texts = lines.filter((line) => typeof line === 'string');
@@ -96,7 +96,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
     sentence: sentences.filter(Boolean).join(' '),
     facts: [
       ...fact('difference', 'data', differenceTexts(differences, view)),
-      ...fact('database', 'prose', [origin && words.bug.beginsIn(origin.database)]),
+      ...fact('database', 'prose', [origin && words.bug.originatesIn(origin.database)]),
       ...fact('story', 'prose', [finding && briefTimeline(representative, finding.input, view)]),
       ...collectEvidence(representative, baselineSummary, view),
       ...fact('fix', 'prose', [fixText]),
@@ -197,7 +197,7 @@ function differenceTexts([first, ...rest]: readonly Difference[], view: ReportVi
   const otherPlaces = [...new Set(rest.map(({ place }) => place.name))].filter((name) => name !== first.place.name);
   const otherPlacesLine =
     otherPlaces.length > 0
-      ? [view.words.bug.also(view.truncateList(otherPlaces, displayLimits.places).join(', '))]
+      ? [view.words.bug.alsoIn(view.truncateList(otherPlaces, displayLimits.places).join(', '))]
       : [];
   return [differenceText(withoutOpaque(first), view), ...otherPlacesLine];
 }
@@ -267,6 +267,6 @@ function requestTexts(
   if (response.isCommand) return [request, view.words.bug.exit(response.status, body)];
   return [
     request,
-    view.words.bug.answer(response.status, body, baselineStatus === response.status ? null : baselineStatus),
+    view.words.bug.httpResponse(response.status, body, baselineStatus === response.status ? null : baselineStatus),
   ];
 }

@@ -32,7 +32,10 @@ export function explainClientError(setupError: ClientSetupError, view: ReportVie
     const { process, status, port } = setupError;
     if (status === null) return explanation(words.helperNotListening(process, port), words.helperPort);
     const isNotFound = cannotRunExitCodes.some((code) => status === `exit ${code}`);
-    return explanation(words.helperExits(process, status), isNotFound ? words.installProgram : words.helperStays);
+    return explanation(
+      words.helperExits(process, status),
+      isNotFound ? words.installProgram : words.helperMustStayInForeground,
+    );
   }
   const { status, body, isCommand } = setupError;
   const input = inputText(setupError.input, view);

@@ -44,7 +44,7 @@ export function closingLines(verification: ReportedVerification, view: ReportVie
     reportedBugs.some((bug) => buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'));
   const advice: string[] = [];
   if (suggestsKnownEntry) advice.push(words.bug.howToAccept(view.service.file));
-  if (!showsAll) advice.push(words.bug.more);
+  if (!showsAll) advice.push(words.bug.verboseHint);
 
   const footer: string[] = [];
   if (!isReplay && advice.length > 0) footer.push(...view.prose(advice.join(' '), 0).map(paint.quiet));
@@ -120,7 +120,7 @@ export function overallVerdict(
 export function ignoredItemLines(ignoredItems: readonly IgnoredItem[], view: ReportView): string[] {
   const { words } = view;
   const section = (heading: string, items: readonly IgnoredItem[]) => {
-    const lines = Object.entries(words.whys).flatMap(([why, label]) => {
+    const lines = Object.entries(words.ignoreReasons).flatMap(([why, label]) => {
       const entries = items.filter((item) => item.why === why);
       const places = [...groupBy(entries, ({ place }) => place.name)].map(([name, group]) => {
         const fields = [...new Set(group.map(({ field }) => field))];
@@ -133,7 +133,7 @@ export function ignoredItemLines(ignoredItems: readonly IgnoredItem[], view: Rep
   };
   const normalizedItems = ignoredItems.filter(({ why }) => normalizationReasons.includes(why));
   const excludedItems = ignoredItems.filter(({ why }) => !normalizationReasons.includes(why));
-  return [...section(words.renamed, normalizedItems), ...section(words.leftOut, excludedItems)];
+  return [...section(words.normalizedHeading, normalizedItems), ...section(words.notComparedHeading, excludedItems)];
 }
 
 /** Lists the schedules by outcome. Unless the report is verbose, it skips those that a bug or a question below covers. */

@@ -23,7 +23,7 @@ export function coverageLines(verification: ReportedVerification, view: ReportVi
     return words.kinds[kind].name + (count > 1 ? ` ×${count}` : '');
   });
   const specificTexts = [
-    words.tried(testedKindTexts.join(', ')),
+    words.tested(testedKindTexts.join(', ')),
     ...stressTexts(results, view),
     ...adviceTexts(verification, view),
   ];
@@ -34,7 +34,7 @@ export function coverageLines(verification: ReportedVerification, view: ReportVi
   );
   const untriedKinds = scheduleKinds.filter((kind) => !firedByKind.has(kind) && !suspectedKinds.has(kind));
   const generalTexts = [
-    words.notTried(untriedKinds.map((kind) => words.kinds[kind].name).join(', ')),
+    words.notTestedKinds(untriedKinds.map((kind) => words.kinds[kind].name).join(', ')),
     subject.hasRealKafka ? words.realBroker : words.simulatedBroker,
   ];
   return [...lines, ...generalTexts.flatMap((text) => view.item(text, 0)), ...limitLines(results, view)];

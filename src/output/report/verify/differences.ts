@@ -65,7 +65,7 @@ function formatDifference(difference: Difference, view: ReportView): PlaceDiffer
   const item = itemText(difference.item);
   if (difference.kind === 'extra') return { sign: '+', text: `${words.extra}: ${item}` };
   if (difference.kind === 'missing') return { sign: '-', text: `${words.missing}: ${item}` };
-  if (difference.kind === 'early') return { sign: '~', text: words.early(item, itemText(difference.before)) };
+  if (difference.kind === 'early') return { sign: '~', text: words.arrivedEarly(item, itemText(difference.before)) };
   const changes = difference.fields.map(({ field, found, expected }) => {
     const startIndex = excerptStart(found ?? '', expected ?? '');
     return words.changed(

@@ -52,7 +52,7 @@ export function buildMoments(result: ScheduleResult, views: Readonly<Record<Lang
     if (builder.moments.length < pictureLimits.moments || remainingCount === 0) continue;
     builder.addNote(
       builder.moments.length - 1,
-      builder.localize(({ words }) => toSentence(words.narration.leftOut(remainingCount))),
+      builder.localize(({ words }) => toSentence(words.narration.omittedEvents(remainingCount))),
     );
     break;
   }
@@ -251,9 +251,9 @@ class MomentBuilder {
     if (what === 'killed' || what === 'stopped' || what === 'terminated')
       changes.push(...this.#positions.splice(0).map((position) => ({ ...position, offset: null })));
     if (what === 'thawed')
-      return { actor, changes, notes: [this.localize(({ words }) => words.narration.page.bothCopies)] };
+      return { actor, changes, notes: [this.localize(({ words }) => words.narration.page.afterResumeNote)] };
     if (what === 'second-copy' && this.#activeInstance === actors.first)
-      return { actor, changes, notes: [this.localize(({ words }) => words.narration.page.whichCopy)] };
+      return { actor, changes, notes: [this.localize(({ words }) => words.narration.page.secondInstanceNote)] };
     const heldMessage = what === 'killed' ? this.#heldRequest?.message : undefined;
     if (!heldMessage) return { actor, changes };
     this.#heldRequest = null;
@@ -288,8 +288,8 @@ class MomentBuilder {
     return {
       client,
       server,
-      clientKnows: this.localize(({ words }) => words.narration.page.knows[client]),
-      serverHas: this.localize(({ words }) => words.narration.page.has[server]),
+      clientKnows: this.localize(({ words }) => words.narration.page.clientStates[client]),
+      serverHas: this.localize(({ words }) => words.narration.page.serverStates[server]),
       differs: client === 'no-reply' || (client === 'crashed' && server === 'done'),
     };
   }

@@ -129,9 +129,9 @@ export function hintText(hint: Hint, view: ReportView): string {
     case 'no-acks':
       return advice.noAcks(hint.topic);
     case 'one-copy':
-      return advice.oneCopy;
+      return advice.singleSlotReader;
     case 'no-free-pair':
-      return advice.noFreePair(hint.table);
+      return advice.noIndependentInputs(hint.table);
     case 'commit-without-fault':
       return advice.commitWithoutFault(hint.table);
   }
@@ -156,6 +156,6 @@ function hintFixLines(hint: Hint, view: ReportView): string[] {
   const file = subject.invocation.send.map(splitSend).find((send) => send.topic === topic);
   if (file) return view.prose(words.advice.addLine(file.path));
   const firstRecord = service.input.find((input) => input.kind === 'send' && input.topic === topic);
-  if (firstRecord?.kind !== 'send') return view.prose(words.advice.addCause);
+  if (firstRecord?.kind !== 'send') return view.prose(words.advice.addProducingInput);
   return [...view.prose(words.advice.addRecord), ...suggestionLines({ lines: sendLines(firstRecord.key, 'e2') }, view)];
 }

@@ -24,13 +24,13 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
   const { words, subject } = view;
   if (outcome.kind === 'same') return outcome.bound ? view.prose(boundText(outcome.bound, view)) : [];
   if (isUntested(outcome)) return view.prose(untestedText(outcome, view));
-  const labelWidth = Math.max(words.lesson.length, words.again.length);
+  const labelWidth = Math.max(words.lessonLabel.length, words.replayLabel.length);
   const commandLine = (label: string, command: string) =>
     `  ${label.padEnd(labelWidth)} ${view.code([command], 0).join('')}`;
   const commandsFor = (fix: SuggestedFix | null) => {
-    const commandLines = fix ? [commandLine(words.lesson, subject.lessonCommand(lessonByFix[fix]))] : [];
+    const commandLines = fix ? [commandLine(words.lessonLabel, subject.lessonCommand(lessonByFix[fix]))] : [];
     if (subject.replay === null)
-      commandLines.push(commandLine(words.again, subject.verifyCommand(subject.invocation, replayId(schedule))));
+      commandLines.push(commandLine(words.replayLabel, subject.verifyCommand(subject.invocation, replayId(schedule))));
     return commandLines;
   };
   if (outcome.kind === 'poison') {
@@ -38,13 +38,13 @@ function describeOutcome(result: ScheduleResult, baselineSummary: BaselineSummar
     const poisonHandling = view.prose(poisonHandlingText(outcome.poisonHandling, view));
     if (!fix) return poisonHandling;
     const line = suggestionLines({ lines: [`on-poison: ${outcome.poisonHandling.name}`] }, view);
-    return [...poisonHandling, ...view.prose(`${words.fixes[fix]} ${words.ifMeant}`), ...line, ...commandsFor(fix)];
+    return [...poisonHandling, ...view.prose(`${words.fixes[fix]} ${words.ifIntended}`), ...line, ...commandsFor(fix)];
   }
   if (outcome.kind === 'policy') {
     const { warning, isAccepted } = outcome;
     const observationLines = view.prose(words.policies.observed(warning));
     if (isAccepted) return observationLines;
-    const advice = view.prose(`${words.policies.fixes[warning.name]} ${words.ifMeant}`);
+    const advice = view.prose(`${words.policies.fixes[warning.name]} ${words.ifIntended}`);
     return [
       ...observationLines,
       ...advice,

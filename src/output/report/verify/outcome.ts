@@ -21,7 +21,7 @@ export function outcomeSentence(result: ScheduleResult, view: ReportView, sameAs
   const { words } = view;
   const name = outcomeName(result);
   if (name === 'same') return words.narration.page.same;
-  const id = sameAsId === undefined ? schedule.id : `${schedule.id}, ${words.like(sameAsId)}`;
+  const id = sameAsId === undefined ? schedule.id : `${schedule.id}, ${words.likeSchedule(sameAsId)}`;
   return `${words.names[name]} (${id}): ${scheduleText(schedule, view, sameAsId === undefined ? timeline : [])}`;
 }
 
@@ -32,8 +32,8 @@ export function outcomeHeading(result: ScheduleResult, view: ReportView, sameAsI
 
 export function poisonHandlingText(poisonHandling: PoisonHandling, { words }: ReportView): string {
   return poisonHandling.name === 'parks'
-    ? words.fates.parks(words.place(poisonHandling.place))
-    : words.fates[poisonHandling.name];
+    ? words.poisonHandling.parks(words.place(poisonHandling.place))
+    : words.poisonHandling[poisonHandling.name];
 }
 
 /** Explains an outcome that is neither a plain pass nor a confirmed difference. */
@@ -48,25 +48,27 @@ export function explainDiagnosis(
   { diagnosis, hasReadAborted, outageMilliseconds, unreclaimed }: Finding,
   { words }: ReportView,
 ): string | null {
-  const { meanings } = words;
-  if (unreclaimed) return meanings.unreclaimed(unreclaimed.join(', '));
+  const { diagnoses } = words;
+  if (unreclaimed) return diagnoses.unreclaimed(unreclaimed.join(', '));
   if (diagnosis.name === 'half-done') {
-    if (diagnosis.event === 'lost') return meanings.lostEvent;
-    return hasReadAborted ? meanings.aborted : meanings.phantom;
+    if (diagnosis.event === 'lost') return diagnoses.lostEvent;
+    return hasReadAborted ? diagnoses.aborted : diagnoses.phantom;
   }
   if (diagnosis.name === 'parked') {
-    const parked = meanings.parked(words.place(diagnosis.place));
+    const parked = diagnoses.parked(words.place(diagnosis.place));
     if (outageMilliseconds === undefined) return parked;
-    return `${parked} ${meanings.parkedByOutage(Math.max(1, Math.ceil(outageMilliseconds / 1000)))}`;
+    return `${parked} ${diagnoses.parkedByOutage(Math.max(1, Math.ceil(outageMilliseconds / 1000)))}`;
   }
-  if (diagnosis.name === 'reordered' && diagnosis.isInputOrder) return meanings.inputsReordered;
-  if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? meanings.orderDemanded : meanings.reordered;
-  if (diagnosis.name === 'interleaved') return meanings.interleaved;
+  if (diagnosis.name === 'reordered' && diagnosis.isInputOrder) return diagnoses.inputsReordered;
+  if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? diagnoses.orderRequired : diagnoses.reordered;
+  if (diagnosis.name === 'interleaved') return diagnoses.interleaved;
   if (diagnosis.name !== 'stuck') return null;
-  if (diagnosis.how === 'crash-loop') return meanings.crashLoop(diagnosis.process);
-  if (diagnosis.how === 'not-resumed') return meanings.notResumed(diagnosis.topic);
-  if (diagnosis.how === 'slot') return meanings.slotLag(diagnosis.source, diagnosis.transactions);
-  return diagnosis.how === 'lag' ? meanings.lag(diagnosis.group, diagnosis.topic, diagnosis.records) : meanings.noStart;
+  if (diagnosis.how === 'crash-loop') return diagnoses.crashLoop(diagnosis.process);
+  if (diagnosis.how === 'not-resumed') return diagnoses.notResumed(diagnosis.topic);
+  if (diagnosis.how === 'slot') return diagnoses.slotLag(diagnosis.source, diagnosis.transactions);
+  return diagnosis.how === 'lag'
+    ? diagnoses.lag(diagnosis.group, diagnosis.topic, diagnosis.records)
+    : diagnoses.noStart;
 }
 
 /** Says how often a stress schedule's inputs and faults failed, if they ran several times. */

@@ -84,7 +84,7 @@ export function schedulePicture(
     ),
   );
   return {
-    title: localize((view) => view.words.replays(schedule.id, scheduleText(schedule, view, timeline))),
+    title: localize((view) => view.words.scheduleHeading(schedule.id, scheduleText(schedule, view, timeline))),
     branchTitle: null,
     variantSummary: localize(({ words }) => words.narration.page.summary),
     cast: buildParticipants(moments, tables, baselineSummary, subject),

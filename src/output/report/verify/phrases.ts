@@ -165,7 +165,7 @@ function stressText(schedule: Schedule, { seed, summary }: StressFeed, view: Rep
 
 function longBacklogText(counts: readonly number[], { words: { narration } }: ReportView): string {
   return narration.longBacklog(
-    counts.flatMap((count, at) => (count > 0 ? narration.copies(count, at + 1) : [])).join(', '),
+    counts.flatMap((count, at) => (count > 0 ? narration.inputCopies(count, at + 1) : [])).join(', '),
   );
 }
 
@@ -182,7 +182,7 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
   const { narration } = view.words;
   switch (fault.kind) {
     case 'statement':
-      return narration.statement(statementText(fault.shape, view), narration.troubles[fault.trouble]);
+      return narration.statement(statementText(fault.shape, view), narration.statementFailures[fault.trouble]);
     case 'server-restart':
       if (fault.isSilent) return narration.silentStream(fault.input + 1);
       return narration.serverRestart(serverNames[fault.server], fault.input + 1);
@@ -221,7 +221,7 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
     case 'hold':
       return narration.hold(change, commitsOffsetInHold(after));
     default:
-      return narration.at[fault.kind](change);
+      return narration.faultAtSideEffect[fault.kind](change);
   }
 }
 

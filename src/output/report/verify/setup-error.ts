@@ -124,7 +124,7 @@ function explainStart(
     case 'exits': {
       const what = words.exits(setupError.process, setupError.status);
       if (isNotFound(setupError.status)) return { what, advice: [{ text: words.notFound }] };
-      if (log.some((line) => missingCodePattern.test(line))) return { what, advice: [{ text: words.lacksCode }] };
+      if (log.some((line) => missingCodePattern.test(line))) return { what, advice: [{ text: words.missingCode }] };
       const advice = migrationAdvice.length > 0 ? migrationAdvice : adviseOnSocketError(setupError.process, log, view);
       if (advice) return { what, advice };
       const variable = log.some((line) => kafkaMention.test(line)) ? kafkaVariable : postgresVariable;
@@ -132,8 +132,8 @@ function explainStart(
         what,
         advice: [
           setupError.status === 'exit 0'
-            ? { text: words.endsAtOnce }
-            : { text: words.ownVariables, suggestion: variable },
+            ? { text: words.mustStayInForeground }
+            : { text: words.providedVariables, suggestion: variable },
         ],
       };
     }
@@ -141,14 +141,14 @@ function explainStart(
       return {
         what: setupError.database === undefined ? words.noPostgres : words.noDatabase(setupError.database),
         advice: [
-          { text: words.ownVariables, suggestion: postgresVariable },
+          { text: words.providedVariables, suggestion: postgresVariable },
           { text: words.connectsLater, suggestion: { lines: ['postgres: { connects: later }'] } },
         ],
       };
     case 'no-kafka':
       return {
         what: words.noKafka,
-        advice: [...migrationAdvice, { text: words.ownVariables, suggestion: kafkaVariable }, slowStartAdvice],
+        advice: [...migrationAdvice, { text: words.providedVariables, suggestion: kafkaVariable }, slowStartAdvice],
       };
     case 'still-starting': {
       const lines = [`start-timeout: ${Math.ceil(setupError.milliseconds / 1000)}s`];
@@ -161,7 +161,10 @@ function explainStart(
       const address = `127.0.0.1:\${processes.${setupError.process}.port}`;
       return {
         what: words.notListening(setupError.process, setupError.port),
-        advice: [{ text: words.ownPort, suggestion: suggestVariable('HTTP_ADDR', 'PORT', address) }, slowStartAdvice],
+        advice: [
+          { text: words.providedPort, suggestion: suggestVariable('HTTP_ADDR', 'PORT', address) },
+          slowStartAdvice,
+        ],
       };
     }
     case 'topic-not-read': {
@@ -169,7 +172,7 @@ function explainStart(
       const [readTopic] = reads;
       const what = words.topicNotRead(topic);
       if (readTopic === undefined)
-        return { what, advice: [...migrationAdvice, { text: words.readsNothing }, slowStartAdvice] };
+        return { what, advice: [...migrationAdvice, { text: words.consumesNothing }, slowStartAdvice] };
       const retargetSend = (send: string) =>
         splitSend(send).topic === topic ? `${readTopic}=${splitSend(send).path}` : send;
       const suggestion: ConfigSuggestion = {
@@ -178,7 +181,9 @@ function explainStart(
       };
       return {
         what,
-        advice: [{ text: words.readsOthers(view.truncateList(reads, displayLimits.topics).join(', ')), suggestion }],
+        advice: [
+          { text: words.consumesOtherTopics(view.truncateList(reads, displayLimits.topics).join(', ')), suggestion },
+        ],
       };
     }
   }
@@ -210,7 +215,7 @@ function explainRun(
                 { text: words.needsRows, suggestion: suggestSetup('./seed.sql', view) },
                 service.stubs.length > 0
                   ? { text: words.checkStub }
-                  : { text: words.needsPeer, suggestion: stubSuggestion },
+                  : { text: words.needsStub, suggestion: stubSuggestion },
               ],
       };
     }
@@ -228,7 +233,7 @@ function explainRun(
     }
     case 'never-quiet':
       return {
-        what: words.neverQuiet(setupError.input < 0 ? null : inputText(setupError.input, view)),
+        what: words.neverIdle(setupError.input < 0 ? null : inputText(setupError.input, view)),
         evidence: listDifferences(words.keepsChanging, setupError.differences, view),
         advice: [{ text: words.ignoreBackground, suggestion: suggestIgnoring(setupError.differences, view) }],
       };
@@ -245,7 +250,7 @@ function explainRun(
       return {
         what: words.unhandled(inputText(setupError.input, view)),
         evidence: view.prose(
-          words.leavesRecord(setupError.group, setupError.topic, durationText(service.recoveryTimeout, view.lang)),
+          words.recordUncommitted(setupError.group, setupError.topic, durationText(service.recoveryTimeout, view.lang)),
         ),
         advice:
           migrationAdvice.length > 0

@@ -33,7 +33,7 @@ export class TextReport {
 
   begin(): string {
     const { view } = this;
-    return joinLines(view.prose(view.words.begins(ellipsize(view.subject.invocation.target, maxTargetLength)), 0));
+    return joinLines(view.prose(view.words.opening(ellipsize(view.subject.invocation.target, maxTargetLength)), 0));
   }
 
   list(baselineSummary: BaselineSummary, schedules: readonly Schedule[]): string {
@@ -88,7 +88,7 @@ export class TextReport {
     if (wasSuspected && scheduleSeverity(result) === 'passed')
       return joinLines([
         ...this.#gap({ isShort: true }),
-        ...view.item(`✓ ${view.words.bug.cameRight(id)}`, 0).map(view.paint.good),
+        ...view.item(`✓ ${view.words.bug.matchedAfterAll(id)}`, 0).map(view.paint.good),
       ]);
     if (isVerbose) return this.#detailedText(result, baselineSummary, sameAsId);
     const shouldPrint = scheduleSeverity(result) === 'failed' && !bug?.known && sameAsId === undefined;
@@ -129,7 +129,9 @@ export class TextReport {
     const shouldPrint =
       name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion', 'undecided'].includes(name);
     if (!isReplay && !shouldPrint) return '';
-    const heading = view.item(view.words.replays(schedule.id, scheduleText(schedule, view)), 0).map(view.paint.heading);
+    const heading = view
+      .item(view.words.scheduleHeading(schedule.id, scheduleText(schedule, view)), 0)
+      .map(view.paint.heading);
     const timelineBlock = result.timeline.length > 0 ? ['', ...timelineLines(result, view)] : [];
     const isRepeatedBug = !isReplay && sameAsId !== undefined;
     return joinLines([

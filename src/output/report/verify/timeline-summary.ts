@@ -21,16 +21,16 @@ export function summarizeTimeline(result: ScheduleResult, lastInput: number, vie
   const { schedule, timeline } = result;
   const { words } = view;
   const { feed } = schedule;
-  if (feed.way === 'stress') return `${words.inOrder} ${wholeChain(timeline, view)}.`;
+  if (feed.way === 'stress') return `${words.timelineLabel} ${wholeChain(timeline, view)}.`;
   const { input, before, after } = splitAtFault(schedule, timeline, lastInput);
   if (!isOverlapFeed(feed)) {
     const fetchedRecords = new Set(before.flatMap((event) => (event.kind === 'fetched' ? recordName(event) : [])));
     const links = after.flatMap((event) => describeEvent(event, fetchedRecords, view) ?? []);
-    const introduction = feed.way === 'long-backlog' ? words.inOrder : words.afterwards;
+    const introduction = feed.way === 'long-backlog' ? words.timelineLabel : words.afterFault;
     const chain = compactChain(links, maxLinks.afterFault, view).join(' → ');
-    return `${words.at(inputText(input, view))} ${introduction} ${chain}.`;
+    return `${words.atInput(inputText(input, view))} ${introduction} ${chain}.`;
   }
-  return `${words.inOrder} ${overlapChain(result, feed, view).join(' → ')}.`;
+  return `${words.timelineLabel} ${overlapChain(result, feed, view).join(' → ')}.`;
 }
 
 function overlapChain({ schedule, timeline }: ScheduleResult, feed: OverlapFeed, view: ReportView): string[] {

@@ -39,7 +39,7 @@ export class TimelineNarrator {
     switch (timelineEvent.kind) {
       case 'input': {
         const input = inputText(timelineEvent.index, view);
-        const text = narration.comes(
+        const text = narration.inputArrives(
           timelineEvent.copy ? view.words.stress.copy(input, timelineEvent.copy) : input,
           timelineEvent.isRepeat,
           timelineEvent.toSecond === true,
@@ -53,16 +53,18 @@ export class TimelineNarrator {
       case 'retention':
         return [['✗', narration.expired(timelineEvent.topic), 'bad']];
       case 'garbage':
-        return [['>', narration.garbageComes(timelineEvent.topic), 'heading']];
-      case 'backlog':
-        return [['…', narration.gates[timelineEvent.what], 'warning']];
+        return [['>', narration.malformedRecordArrives(timelineEvent.topic), 'heading']];
+      case 'backlog': {
+        const text = timelineEvent.what === 'grows' ? narration.backlogBuildsUp : narration.backlogReleased;
+        return [['…', text, 'warning']];
+      }
       case 'server': {
         const text = narration.server[timelineEvent.what](serverNames[timelineEvent.server]);
         return [timelineEvent.what === 'back' ? ['·', text, 'warning'] : ['✗', text, 'bad']];
       }
       case 'statement-fault': {
         const { shape, code } = timelineEvent;
-        const failure = code === null ? narration.connectionDies : narration.injected(code);
+        const failure = code === null ? narration.connectionBreaks : narration.injected(code);
         return [['✗', `${statementText(shape, view)}: ${failure}`, 'bad']];
       }
       case 'response': {
@@ -165,7 +167,7 @@ export function timelineLines({ start, timeline }: ScheduleResult, view: ReportV
   const lines: string[] = [];
   for (const [index, timelineEvent] of timeline.entries()) {
     if (lines.length >= displayLimits.lines)
-      return [...lines, ...view.prose(view.words.narration.leftOut(timeline.length - index))];
+      return [...lines, ...view.prose(view.words.narration.omittedEvents(timeline.length - index))];
     for (const [at, [sign, text, tone]] of narrator.describe(timelineEvent).entries()) {
       const time = (at === 0 ? formatTime(timelineEvent.at) : '').padStart(width);
       lines.push(...renderServeLine({ stamp: { time, sign }, text, tone }, view.paint, wrap));

@@ -31,7 +31,7 @@ export function formatBaselineWarning(warning: BaselineWarning, view: ReportView
   if (warning.kind === 'partition-key') return formatKeyWarning(warning, view);
   if (warning.kind === 'sent-again') {
     const line = view.code([listLine('ignore', [duplicatesEntry(warning.topic)], view)]);
-    const details = [...view.prose(advice.markFails), ...line];
+    const details = [...view.prose(advice.relayFailsToMark), ...line];
     return { code: warning.kind, sentence: advice.sentAgain(warning.topic, warning.copies), details };
   }
   const withSuggestion = (sentence: string, text: string, line: string): Warning => ({
@@ -88,7 +88,7 @@ export function lateWarnings(verification: ReportedVerification, view: ReportVie
         ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) + hintFor(entry) }) as const,
     ),
     ...findStaleKnownBugs(verification, view.subject).map(
-      (line) => ({ code: 'unused-entry', sentence: words.bug.staleLine(knownText(line)) }) as const,
+      (line) => ({ code: 'unused-entry', sentence: words.bug.staleKnownEntry(knownText(line)) }) as const,
     ),
   ].map((warning) => ({ ...warning, details: [] }));
 }
@@ -115,9 +115,9 @@ export function questionDetails(asked: Question, view: ReportView): string[] {
   return [
     ...differenceLines(asked.differences, view),
     ...view.prose(text),
-    ...view.prose(question.harmless),
+    ...view.prose(question.ifHarmless),
     ...view.code([ifHarmlessLine]),
-    ...view.prose(question.work),
+    ...view.prose(question.ifBug),
     ...view.code([ifBugLine]),
   ];
 }
@@ -126,16 +126,16 @@ function explainQuestion({ entry, isByName, isOfGrouping, command }: Question, v
   const { question } = view.words;
   if (command !== undefined)
     return {
-      text: question.halfWay(inputText(command, view)),
+      text: question.partialCommand(inputText(command, view)),
       ifHarmlessLine: 'atomic: false',
       ifBugLine: 'atomic: true',
     };
-  let reason: string = question.byLikeness;
+  let reason: string = question.bySimilarity;
   if (isOfGrouping) reason = question.byGrouping;
   else if (isByName) reason = question.byName;
   else if (entry.startsWith(orderPrefix)) reason = question.byOrder;
   return {
-    text: `${reason} ${question.settle(view.service.file)}`,
+    text: `${reason} ${question.howToAnswer(view.service.file)}`,
     ifHarmlessLine: listLine('ignore', [entry], view),
     ifBugLine: listLine('compare', [entry], view),
   };

@@ -7,26 +7,30 @@ import type { LogStartMoved } from '../../../simulator/trace/store-event.js';
 export const brokerFacts = {
   groupRebalancing: (group: string, members: string) =>
     `group ${group} is rebalancing${members && ` (members: ${members})`}`,
-  groupStable: (group: string, generation: number, shares: string) =>
-    `group ${group} is stable (generation ${generation}): ${shares}`,
+  groupStable: (group: string, generation: number, assignments: string) =>
+    `group ${group} is stable (generation ${generation}): ${assignments}`,
   groupEmpty: (group: string) => `group ${group} has no members`,
   groupDeleted: (group: string) => `the empty group ${group} is deleted`,
-  removed: (member: string, group: string, why: MemberRemoved['why']) =>
-    `${member} is out of group ${group}: ${
-      {
-        left: 'its client sent LeaveGroup',
-        'session-timeout': 'no heartbeat within session.timeout.ms',
-        'rebalance-timeout': 'it did not rejoin in time',
-        'sync-timeout': 'it did not fetch its assignment in time',
-        fenced: 'another member took over its group.instance.id',
-      }[why]
-    }`,
-  logStart: (partition: string, from: number, offset: number, cause: LogStartMoved['cause']) =>
-    `${partition}: ${offset - from === 1 ? `record ${from} is` : `records ${from} to ${offset - 1} are`} deleted (${
-      { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
-        cause
-      ]
-    }); the log starts at ${offset}`,
+  removed: (member: string, group: string, why: MemberRemoved['why']) => {
+    const reasons = {
+      left: 'its client sent LeaveGroup',
+      'session-timeout': 'no heartbeat within session.timeout.ms',
+      'rebalance-timeout': 'it did not rejoin in time',
+      'sync-timeout': 'it did not fetch its assignment in time',
+      fenced: 'another member took over its group.instance.id',
+    };
+    return `${member} is out of group ${group}: ${reasons[why]}`;
+  },
+  logStart: (partition: string, oldStart: number, offset: number, cause: LogStartMoved['cause']) => {
+    const deletedRecords =
+      offset - oldStart === 1 ? `record ${oldStart} is` : `records ${oldStart} to ${offset - 1} are`;
+    const settingByCause = {
+      'retention-time': 'retention.ms',
+      'retention-size': 'retention.bytes',
+      'delete-records': 'DeleteRecords',
+    };
+    return `${partition}: ${deletedRecords} deleted (${settingByCause[cause]}); the log starts at ${offset}`;
+  },
   truncated: (partition: string, offset: number) =>
     `${partition}: the new leader has no records from offset ${offset} onward`,
   expired: (group: string, partition: string, offset: number) =>

@@ -1,16 +1,18 @@
 import { durationText } from '../../../common/text/duration.js';
 
-interface Subject {
+interface SymptomSubject {
   readonly event: string;
   readonly table: string;
   readonly times: string;
   readonly source: string;
 }
 
-const list = (items: readonly string[], type: Intl.ListFormatType = 'conjunction') =>
+const formatList = (items: readonly string[], type: Intl.ListFormatType = 'conjunction') =>
   new Intl.ListFormat('en', { type }).format(items);
-const spell = (count: number) => ['two', 'three', 'four'][count - 2] ?? String(count);
-const unseen = "so neither saw the other's change";
+const numberWords: Readonly<Record<number, string>> = { 2: 'two', 3: 'three', 4: 'four' };
+const spellNumber = (count: number) => numberWords[count] ?? String(count);
+const millisecondsPerDay = 86_400_000;
+const unseenChangeClause = "so neither saw the other's change";
 
 /** Messages about the result of a fix challenge. Most of `why` are clauses, without a capital letter or a period. */
 export const challengeFeedback = {
@@ -18,11 +20,12 @@ export const challengeFeedback = {
     /** Spells a field's value, such as a customer's name, for a sentence in this language. */
     value: (value: string) => value,
     times: (count: number): string => (count === 2 ? 'twice' : `${count} times`),
-    duplicated: ({ event, table, times }: Subject) => `${event} was written to the table ${table} ${times}.`,
-    missing: ({ event, table }: Subject) => `${event} is missing from the table ${table}.`,
-    wrong: ({ event, table }: Subject) => `${event} has wrong values in the table ${table}.`,
-    unexpected: ({ event, table, source }: Subject) => `${event} is in the table ${table}, but not in ${source}.`,
-    stuck: ({ event }: Subject) => `The consumer never gets past ${event}.`,
+    duplicated: ({ event, table, times }: SymptomSubject) => `${event} was written to the table ${table} ${times}.`,
+    missing: ({ event, table }: SymptomSubject) => `${event} is missing from the table ${table}.`,
+    wrong: ({ event, table }: SymptomSubject) => `${event} has wrong values in the table ${table}.`,
+    unexpected: ({ event, table, source }: SymptomSubject) =>
+      `${event} is in the table ${table}, but not in ${source}.`,
+    stuck: ({ event }: SymptomSubject) => `The consumer never gets past ${event}.`,
     lost: (event: string) => `${event} was lost.`,
     pending: (event: string, table: string) => `${event} stays pending in the table ${table} forever.`,
     offsetBehind: (event: string) => `Kafka never learns that ${event} was processed.`,
@@ -64,15 +67,16 @@ export const challengeFeedback = {
       commit: (line: number, tables: string) => `line ${line} committed a change to ${tables}`,
     },
     race: {
-      beforeLine: (check: number, commit: number) =>
-        `both instances ran line ${check} before either reached line ${commit}, ${unseen}`,
-      beforeCommit: (check: number, commit: number) =>
-        `both instances ran line ${check} before either committed line ${commit}, ${unseen}`,
-      inStatement: (line: number) => `both instances ran line ${line} before either committed it, ${unseen}`,
-      oneSided: (reader: string, check: number, writer: string, commit: number) =>
-        `${reader} ran line ${check} before ${writer} committed on line ${commit}, so it did not see that change`,
-      oldSnapshot: (reader: string, snapshot: number, writer: string, commit: number, check: number) =>
-        `${reader} took its snapshot on line ${snapshot}, before ${writer} committed on line ${commit}, so line ${check} did not see that change`,
+      beforeLine: (checkLine: number, commitLine: number) =>
+        `both instances ran line ${checkLine} before either reached line ${commitLine}, ${unseenChangeClause}`,
+      beforeCommit: (checkLine: number, commitLine: number) =>
+        `both instances ran line ${checkLine} before either committed line ${commitLine}, ${unseenChangeClause}`,
+      inStatement: (line: number) =>
+        `both instances ran line ${line} before either committed it, ${unseenChangeClause}`,
+      oneSided: (reader: string, checkLine: number, writer: string, commitLine: number) =>
+        `${reader} ran line ${checkLine} before ${writer} committed on line ${commitLine}, so it did not see that change`,
+      oldSnapshot: (reader: string, snapshotLine: number, writer: string, commitLine: number, checkLine: number) =>
+        `${reader} took its snapshot on line ${snapshotLine}, before ${writer} committed on line ${commitLine}, so line ${checkLine} did not see that change`,
       snapshot:
         "REPEATABLE READ does not help here: its snapshot hides the other transaction's rows, and it reports a conflict only if both change or lock the same row",
       missingRow: (clause: string, line: number) =>
@@ -85,28 +89,28 @@ export const challengeFeedback = {
         'neither COMMIT nor ROLLBACK releases such a lock; use pg_advisory_xact_lock inside the transaction',
     },
     sharedKey: {
-      sameValue: (line: number, values: string, other: string) =>
-        `line ${line} had already used the same value (${values}) for a different event, ${other}`,
+      sameValue: (line: number, values: string, otherEvent: string) =>
+        `line ${line} had already used the same value (${values}) for a different event, ${otherEvent}`,
       kafkaKey: 'one Kafka key carries several events, so it cannot identify a duplicate',
     },
     again: {
       handled: (event: string) => `the code ran for ${event} again`,
-      duplicate: (event: string, gap: number) =>
-        `a duplicate of ${event} arrived in a new record${gap > 0 ? ` ${delay(gap)} later` : ''}`,
+      duplicate: (event: string, gapMilliseconds: number) =>
+        `a duplicate of ${event} arrived in a new record${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,
       afterFailure: (failure: string, event: string) => `${failure}, so ${event} was redelivered`,
       bothInstances: (event: string) => `both instances received ${event}`,
       noOffsetCommit: (event: string) =>
         `the code ended without "commit offset", so ${event} was redelivered after a restart`,
     },
     secondWrite: {
-      afterCleanup: (cleanup: number, marker: string, line: number, table: string) =>
-        `line ${cleanup} had already deleted it from ${marker}, so line ${line} wrote to ${table} again`,
+      afterCleanup: (cleanupLine: number, inboxTable: string, line: number, table: string) =>
+        `line ${cleanupLine} had already deleted it from ${inboxTable}, so line ${line} wrote to ${table} again`,
       afterCheck: (result: string, line: number, table: string) =>
         `${result} for the duplicate, so line ${line} wrote to ${table} again`,
-      noConflict: (check: number, line: number, table: string) =>
-        `no unique key rejected the duplicate on line ${check}, so line ${line} wrote to ${table} again`,
-      despiteCheck: (check: number, line: number, table: string) =>
-        `line ${check} inserted nothing this time, but line ${line} still wrote to ${table}`,
+      noConflict: (checkLine: number, line: number, table: string) =>
+        `no unique key rejected the duplicate on line ${checkLine}, so line ${line} wrote to ${table} again`,
+      despiteCheck: (checkLine: number, line: number, table: string) =>
+        `line ${checkLine} inserted nothing this time, but line ${line} still wrote to ${table}`,
       unchecked: (line: number, table: string) => `nothing stopped line ${line} from writing to ${table} again`,
     },
     twiceInOnePass: (first: number, second: number, event: string, table: string) =>
@@ -115,13 +119,13 @@ export const challengeFeedback = {
         : `lines ${first} and ${second} both wrote ${event} to ${table}`,
     interrupted: (effects: readonly string[], failure: string) =>
       effects.length > 0 ? `${effects.join(', ')}, and then ${failure}` : failure,
-    unacknowledged: (effects: readonly string[], crashed: string | null) =>
-      `${effects.join(', ')}, ${crashed ? `and then ${crashed} crashed` : 'but the reply was lost'}`,
+    unacknowledged: (effects: readonly string[], crashedActor: string | null) =>
+      `${effects.join(', ')}, ${crashedActor ? `and then ${crashedActor} crashed` : 'but the reply was lost'}`,
     soNeverRan: (failure: string, line: number) => `${failure}, so line ${line} never ran`,
     soRolledBack: (failure: string, line: number) => `${failure}, so line ${line} was rolled back`,
     meanwhile: (actor: string, clause: string) => `meanwhile, in ${actor}, ${clause}`,
-    continued: (effects: readonly string[]) => `after that, ${list(effects)}`,
-    regardless: (effects: readonly string[]) => `${list(effects)} anyway`,
+    continued: (effects: readonly string[]) => `after that, ${formatList(effects)}`,
+    regardless: (effects: readonly string[]) => `${formatList(effects)} anyway`,
     noRetry: {
       handler: (event: string) => `Kafka never redelivered ${event}`,
       endpoint: (event: string) => `the client does not retry ${event}`,
@@ -131,9 +135,12 @@ export const challengeFeedback = {
     forEvent: (event: string, clause: string) => `for ${event}, ${clause}`,
     skipped: (result: string, line: number) => `${result}, so line ${line} was skipped`,
     notCommitted: (line: number) => `line ${line} ran, but no COMMIT followed, so it was rolled back`,
-    rolledBack: (rollback: number, line: number) => `line ${rollback} rolled back line ${line}`,
-    noWork: (event: string, tables: readonly string[], maySend: boolean) =>
-      `no line ${[...tables.map((table) => `wrote ${event} to the table ${table}`), ...(maySend ? [`sent ${event} to Kafka`] : [])].join(' or ')}`,
+    rolledBack: (rollbackLine: number, line: number) => `line ${rollbackLine} rolled back line ${line}`,
+    noWork: (event: string, tables: readonly string[], maySend: boolean) => {
+      const missingActions = tables.map((table) => `wrote ${event} to the table ${table}`);
+      if (maySend) missingActions.push(`sent ${event} to Kafka`);
+      return `no line ${missingActions.join(' or ')}`;
+    },
     deleted: (line: number, event: string, table: string) => `line ${line} deleted ${event} from ${table}`,
     wrote: (line: number, values: string, table: string) => `line ${line} wrote (${values}) to ${table}`,
     sent: (line: number, value: string) => `line ${line} sent ${value}`,
@@ -144,15 +151,15 @@ export const challengeFeedback = {
     storedAfterQuery: (event: string, line: number) => `${event} was committed after line ${line} had read the table`,
     markedUnsent: (line: number, event: string, table: string) =>
       `line ${line} changed the ${table} row of ${event}, although it was never sent`,
-    neverSelected: (line: number, event: string, higher: string | null) =>
-      higher
-        ? `the higher id ${higher} was sent first, and line ${line} never returned ${event}`
+    neverSelected: (line: number, event: string, higherId: string | null) =>
+      higherId
+        ? `the higher id ${higherId} was sent first, and line ${line} never returned ${event}`
         : `line ${line} never returned ${event}`,
   },
 
   win: {
     sentence: (tried: readonly string[], untried: readonly string[]) =>
-      `Your code survived ${list(tried)}; it was not tested with ${list(untried, 'disjunction')}.`,
+      `Your code survived ${formatList(tried)}; it was not tested with ${formatList(untried, 'disjunction')}.`,
     faultNames: {
       crash: 'a crash',
       'crash-before': 'a crash before a request',
@@ -163,22 +170,23 @@ export const challengeFeedback = {
       error: 'an error',
     },
     faults: (names: readonly string[], max: number) =>
-      `${max === 1 ? 'a fault at any step' : `up to ${spell(max)} faults at any steps`} (${list(names, 'disjunction')})`,
+      `${max === 1 ? 'a fault at any step' : `up to ${spellNumber(max)} faults at any steps`} (${formatList(names, 'disjunction')})`,
     noFaults: 'every order of operations',
     anyFaults: 'faults',
-    moreFaults: (count: number) => `${spell(count)} faults in one run`,
-    instances: (count: number) => `${spell(count)} concurrent instances`,
+    moreFaults: (count: number) => `${spellNumber(count)} faults in one run`,
+    instances: (count: number) => `${spellNumber(count)} concurrent instances`,
     secondInstance: (lesson: number | null) => `a second instance${lesson ? ` (lesson ${lesson} adds one)` : ''}`,
     outOfOrder: 'ids out of order',
-    duplicate: (gap: number) => `a duplicate${gap > 0 ? ` ${delay(gap)} later` : ''}`,
+    duplicate: (gapMilliseconds: number) =>
+      `a duplicate${gapMilliseconds > 0 ? ` ${delayText(gapMilliseconds)} later` : ''}`,
     innerRaces: 'races inside a single statement or function',
     lateDuplicate: 'a late duplicate',
   },
 };
 
 /** Rounds a long delay down to whole days. */
-function delay(milliseconds: number): string {
-  const days = Math.floor(milliseconds / 86_400_000);
+function delayText(milliseconds: number): string {
+  const days = Math.floor(milliseconds / millisecondsPerDay);
   if (days === 0) return durationText(milliseconds, 'en');
   return days === 1 ? 'a day' : `${days} days`;
 }

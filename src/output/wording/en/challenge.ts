@@ -3,6 +3,7 @@ import { pluralize } from './pluralize.js';
 
 /** Messages for challenges in the terminal. */
 export const challenge = {
+  /** `mend` is the stored name of a fix challenge. */
   kinds: { break: 'Break it', mend: 'Fix it' },
   parts: {
     schema: (name: string) => `${name} tables`,
@@ -15,7 +16,7 @@ export const challenge = {
   howToWatch: 'To watch it as an ordinary scenario:',
   menu: {
     question: 'What next?',
-    hint: (number: number, of: number) => `Give me a hint (${number} of ${of})`,
+    hint: (number: number, total: number) => `Give me a hint (${number} of ${total})`,
     solution: 'Show the solution',
     takeSolution: 'Replace my code with the solution',
     overview: 'Show the goal and all the code',
@@ -39,7 +40,8 @@ export const challenge = {
     further: 'Undo your move, or add another:',
     how: 'What happens?',
     undo: 'Undo the last move',
-    undone: (left: number) => (left === 0 ? 'No faults left.' : `${pluralize(left, 'move')} left.`),
+    undone: (remainingMoves: number) =>
+      remainingMoves === 0 ? 'No faults left.' : `${pluralize(remainingMoves, 'move')} left.`,
     impossible: 'That fault cannot be injected there. Choose another.',
     operations: {
       fetch: (name: string, event: string) => `${name} reads ${event || 'nothing'} from Kafka`,
@@ -51,14 +53,14 @@ export const challenge = {
     },
     faults: faultMoves.en,
     move: (operation: string, fault: string) => `Choose "${operation}". Then: ${fault}.`,
-    won: (moves: number, fewest: number) =>
-      `Goal reached in ${pluralize(moves, 'move')}; the fewest possible is ${fewest}.`,
-    missed: (instead: string) => `Not yet. ${instead}`,
+    won: (moves: number, fewestMoves: number) =>
+      `Goal reached in ${pluralize(moves, 'move')}; the fewest possible is ${fewestMoves}.`,
+    missed: (actualResult: string) => `Not yet. ${actualResult}`,
     sameTables: 'The final tables are the same as without a fault.',
-    otherTable: (table: string, rows: number, usual: number) =>
-      rows === usual
+    otherTable: (table: string, rows: number, expectedRows: number) =>
+      rows === expectedRows
         ? `Only the values in ${table} differ from the run without faults.`
-        : `${table} ends up with ${pluralize(rows, 'row')} instead of ${usual}, but that is not the goal.`,
+        : `${table} ends up with ${pluralize(rows, 'row')} instead of ${expectedRows}, but that is not the goal.`,
     otherHarm: (harm: string) => `Something else went wrong: ${harm}`,
   },
 
@@ -75,7 +77,7 @@ export const challenge = {
   attack: {
     start: 'Attack the code with faults',
     begun: 'Trying every fault at every line…',
-    progress: (executed: number) => `schedules tried: ${executed}`,
+    progress: (executedCount: number) => `schedules tried: ${executedCount}`,
     lost: (faults: number): string =>
       faults === 0 ? 'The code fails even without a fault:' : `The code fails after ${pluralize(faults, 'fault')}:`,
     otherInput: 'This run uses other test data: the code must work for any input.',

@@ -60,10 +60,11 @@ export const en = {
   /** A command follows. */
   missingCommand: 'Did you mean this command?',
   /** `suggestions` lists similar ids; `path` shows how to refer to a file with that name. */
-  noScenario: (name: string, suggestions: string, path: string | null) =>
-    `there is no scenario "${name}"; ${suggestions === '' ? '"inbox-sim list" shows them all.' : `did you mean ${suggestions}?`}${
-      path === null ? '' : ` To use a file, give its path: ${path}`
-    }`,
+  noScenario: (name: string, suggestions: string, path: string | null) => {
+    const suggestion = suggestions === '' ? '"inbox-sim list" shows them all.' : `did you mean ${suggestions}?`;
+    const pathHint = path === null ? '' : ` To use a file, give its path: ${path}`;
+    return `there is no scenario "${name}"; ${suggestion}${pathHint}`;
+  },
   noScenarioFolder: (name: string, suggestions: string) =>
     `there is no folder "${name}"${suggestions === '' ? '' : `; did you mean ${suggestions}?`}`,
   noFolderOrLesson: (name: string) => `there is no folder or lesson "${name}"`,
@@ -76,22 +77,22 @@ export const en = {
   isServiceFile: (path: string) => `${path} is a service file, not a scenario; run it with "inbox-sim verify ${path}"`,
   onlyDefinitions: (path: string) => `there are only definitions in ${path}; pass a scenario that includes them`,
   noScenarioIn: (folder: string) => `${folder} contains no scenarios (.yaml or .yml files)`,
-  noVariant: (name: string, suggestions: string, known: string) => {
+  noVariant: (name: string, suggestions: string, knownNames: string) => {
     if (suggestions !== '') return `there is no variant "${name}"; did you mean ${suggestions}?`;
-    if (known === '') return `there is no variant "${name}"; this scenario has none.`;
-    return `there is no variant "${name}"; this scenario has ${known}.`;
+    if (knownNames === '') return `there is no variant "${name}"; this scenario has none.`;
+    return `there is no variant "${name}"; this scenario has ${knownNames}.`;
   },
-  variantOfOtherProgram: (name: string, program: string, used: string) =>
-    `"${name}" is a variant of the program ${program}, which this scenario does not run; it runs ${used}.`,
+  variantOfOtherProgram: (name: string, program: string, usedPrograms: string) =>
+    `"${name}" is a variant of the program ${program}, which this scenario does not run; it runs ${usedPrograms}.`,
   variantTwice: (name: string) => `"${name}" is given twice; choose two different variants`,
   variantsOfDifferentPrograms: (one: string, other: string) =>
     `"${one}" and "${other}" are variants of different programs; choose two variants of the same program`,
   nothingToCompare: (scenario: string) =>
     `${scenario} runs no program, so there are no variants to compare; run it instead: inbox-sim run ${scenario}`,
-  noBranch: (name: string, suggestions: string, known: string) => {
+  noBranch: (name: string, suggestions: string, knownNames: string) => {
     if (suggestions !== '') return `there is no branch "${name}"; did you mean ${suggestions}?`;
-    if (known === '') return `there is no branch "${name}"; this scenario has none.`;
-    return `there is no branch "${name}"; this scenario has ${known}.`;
+    if (knownNames === '') return `there is no branch "${name}"; this scenario has none.`;
+    return `there is no branch "${name}"; this scenario has ${knownNames}.`;
   },
   replicaNotExplored: (scenario: string, replica: string) =>
     `${scenario} cannot be explored: its database ${replica} is a replica, and "explore" does not vary replication lag`,

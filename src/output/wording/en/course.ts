@@ -28,20 +28,24 @@ export const en = {
   notChosen: 'note: this is the bundled course; for the one in this folder, add --course course.yaml',
   maybeOwn: 'For a lesson of the course in this folder, add --course course.yaml.',
   nothingToCheck: 'no lesson of this course has a consumer that your handler can replace',
-  checked: (count: number, all: number, program: string) =>
-    `Your handler replaces the consumer "${program}", which runs in ${count} of the course's ${pluralize(all, 'lesson')}.`,
+  checked: (count: number, total: number, program: string) =>
+    `Your handler replaces the consumer "${program}", which runs in ${count} of the course's ${pluralize(total, 'lesson')}.`,
   unexpectedEnd: (file: string) => `warning: ${file} did not end as expected; "inbox-sim test" shows the difference`,
   homeworkNext: 'this was the last lesson; the homework is next',
 
   list: {
     homework: 'Homework',
-    done: (done: number, all: number) => `${done} of ${all} read`,
+    done: (done: number, total: number) => `${done} of ${total} read`,
     next: 'Next:',
     chapter: 'A chapter:',
     all: 'All lessons:',
     tasks: 'Homework:',
-    noChapter: (name: string, count: number, parts: readonly string[]) =>
-      `there is no chapter "${name}"; choose ${[...(count > 0 ? [`a number from 1 to ${count}`] : []), ...parts].join(', or ')}`,
+    noChapter: (name: string, count: number, parts: readonly string[]) => {
+      const choices: string[] = [];
+      if (count > 0) choices.push(`a number from 1 to ${count}`);
+      choices.push(...parts);
+      return `there is no chapter "${name}"; choose ${choices.join(', or ')}`;
+    },
   },
 
   results: {
@@ -61,13 +65,13 @@ export const en = {
       checkPassed: 'check: passed',
       checkTotal: 'check: total',
     },
-    outOf: (column: string, all: number) => `${column} (of ${all})`,
+    outOf: (column: string, total: number) => `${column} (of ${total})`,
     size: (students: number, lessons: number, questions: number) =>
       [pluralize(students, 'student'), pluralize(lessons, 'lesson'), pluralize(questions, 'question')].join(', '),
     notCounted: '* Not in the totals: less than half of the class began this chapter.',
-    own: (read: number, lessons: number, answered: number, questions: number, right: number) =>
-      `Lessons read: ${read} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${right}.`,
-    ownWins: (won: number, all: number) => `Challenges won: ${won} of ${all}.`,
+    own: (read: number, lessons: number, answered: number, questions: number, correct: number) =>
+      `Lessons read: ${read} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${correct}.`,
+    ownWins: (won: number, total: number) => `Challenges won: ${won} of ${total}.`,
     ownCheck: (passed: number, total: number) => `Your last check: ${passed} of ${total} passed.`,
     checkKept: 'This result is saved in your progress. To view or submit it:',
     wrongAnswer: (question: string, answer: string, students: number) =>
@@ -83,8 +87,8 @@ export const en = {
     saveWithFolder: '--save writes your own results and takes no folder; to write a class table, use --out',
     needsFolder: (flag: string) => `${flag} applies to a class table; specify the folder with the students' files`,
     separatorNeedsCsv: '--separator needs --format csv',
-    noSuchFormat: (ending: string, csv: string) =>
-      `results cannot write .${ending} files; use --out ${csv}, which Excel and other spreadsheets open`,
+    noSuchFormat: (extension: string, csv: string) =>
+      `results cannot write .${extension} files; use --out ${csv}, which Excel and other spreadsheets open`,
     otherFormat: (path: string, format: string) =>
       `the extension of ${path} does not match --format ${format}; change one of them`,
     saved: (path: string) => `Saved to ${path}. Send this file to your teacher.`,
@@ -104,8 +108,8 @@ export const en = {
       'no-name': 'it has no student name',
       archive: 'it is an archive; unpack it',
     },
-    otherCourse: (found: string, wanted: string) =>
-      `it belongs to the course "${found}", not to "${wanted}"; pass that course's file with --course`,
+    otherCourse: (found: string, expected: string) =>
+      `it belongs to the course "${found}", not to "${expected}"; pass that course's file with --course`,
     conflicts: (name: string, count: number, files: string) =>
       `warning: the files of ${name} differ in ${pluralize(count, 'answer')}, counted as wrong: ${files}. If these are two students, change "name" in one file.`,
     reordered: (names: readonly string[]) =>

@@ -6,7 +6,7 @@ import { describeFound } from '../../stored/words/warnings.js';
 import { yamlParts } from './diagnostic-yaml.js';
 
 /** Each text follows the word "expected". */
-const plain: Readonly<Record<PlainExpectation, string>> = {
+const plainExpectations: Readonly<Record<PlainExpectation, string>> = {
   text: 'a string',
   list: 'a list',
   mapping: 'a mapping',
@@ -100,7 +100,7 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
 };
 
 function describeExpected(expected: Expected): string {
-  if (typeof expected === 'string') return plain[expected];
+  if (typeof expected === 'string') return plainExpectations[expected];
   switch (expected.is) {
     case 'described':
       return expected.text.en;
@@ -153,7 +153,7 @@ function describeExpected(expected: Expected): string {
   }
 }
 
-const impossible: Readonly<Record<ImpossibleFault, (detail: string) => string>> = {
+const impossibleFaultReasons: Readonly<Record<ImpossibleFault, (detail: string) => string>> = {
   'broker-error': (detail) =>
     `a broker rejects this request only with ${detail}; if the request may have succeeded, use lost-reply`,
   sqlstate: (detail) =>
@@ -172,7 +172,7 @@ const impossible: Readonly<Record<ImpossibleFault, (detail: string) => string>> 
 
 /** Fragments that `diagnostics.ts` assembles into messages. */
 export const parts = {
-  plain,
+  plain: plainExpectations,
   expected: describeExpected,
   found: describeFound,
   /** Nouns that follow "there is no" or "duplicate". */
@@ -217,7 +217,7 @@ export const parts = {
     'transactional-id': 'transactional.id',
   } satisfies Record<NameKind, string>,
   ...yamlParts,
-  impossible,
+  impossible: impossibleFaultReasons,
   notSimulated: {
     'batch-of-one': 'each record is sent as a separate batch',
     'classic-protocol': 'groups use the classic protocol, not KIP-848',

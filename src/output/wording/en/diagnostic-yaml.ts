@@ -29,19 +29,19 @@ export const yamlParts = {
     'out-of-place': 'unexpected text; check the brackets, quotes and indentation before it',
   } satisfies Record<Exclude<YamlProblem, 'other'>, string>,
   /** Names a character that typically comes from pasted text, with its article and code point. */
-  oddCharacter: (character: string) =>
-    `${
-      {
-        '\u00a0': 'a no-break space',
-        '\u200b': 'a zero-width space',
-        '\u00ad': 'a soft hyphen',
-        '\ufeff': 'a byte order mark',
-        '\uff1a': 'a full-width colon',
-        '\u2013': 'an en dash',
-        '\u2014': 'an em dash',
-        '\u2022': 'a bullet',
-      }[character] ?? 'a look-alike character'
-    } (${formatCodePoint(character)})`,
+  oddCharacter: (character: string) => {
+    const names: Readonly<Record<string, string>> = {
+      '\u00a0': 'a no-break space',
+      '\u200b': 'a zero-width space',
+      '\u00ad': 'a soft hyphen',
+      '\ufeff': 'a byte order mark',
+      '\uff1a': 'a full-width colon',
+      '\u2013': 'an en dash',
+      '\u2014': 'an em dash',
+      '\u2022': 'a bullet',
+    };
+    return `${names[character] ?? 'a look-alike character'} (${formatCodePoint(character)})`;
+  },
   oddCharacterFix: {
     blank: 'type an ordinary space',
     unseen: 'delete this invisible character',

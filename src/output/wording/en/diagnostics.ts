@@ -19,8 +19,11 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   },
   'unquoted-text': ({ rest }) =>
     `"${rest}" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string`,
-  'look-alike-letter': ({ name, meant, letter, alphabet }) =>
-    `the "${letter}" (${formatCodePoint(letter)}) in "${name}" is a ${alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin'} letter, while ${meant} has a ${alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic'} one that looks the same; retype it`,
+  'look-alike-letter': ({ name, meant, letter, alphabet }) => {
+    const foundAlphabet = alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin';
+    const expectedAlphabet = alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic';
+    return `the "${letter}" (${formatCodePoint(letter)}) in "${name}" is a ${foundAlphabet} letter, while ${meant} has a ${expectedAlphabet} one that looks the same; retype it`;
+  },
   'actor-runs': ({ actor, example }) =>
     `${actor} is an actor and has no program to run; write each operation as a step, such as "${actor}: ${example}"`,
   'operation-as-sql': ({ actor, found, right }) =>
@@ -69,14 +72,23 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     const reason = given === 0 ? 'the step has no "params"' : `"params" has ${pluralize(given, 'value')}`;
     return `no value for ${parameter}: ${reason}; add the value to "params", or write ${'${name}'} instead of ${parameter}`;
   },
-  'not-remembered': ({ actor, name, nearest, known }) =>
-    `${actor} has no saved value "${name}" at this step${nearest.length === 0 && known.length === 0 ? `; save it with "as: ${name}" in an earlier step of ${actor}` : suggest(nearest, known)}`,
+  'not-remembered': ({ actor, name, nearest, known }) => {
+    const hasCandidates = nearest.length > 0 || known.length > 0;
+    const hint = hasCandidates
+      ? suggest(nearest, known)
+      : `; save it with "as: ${name}" in an earlier step of ${actor}`;
+    return `${actor} has no saved value "${name}" at this step${hint}`;
+  },
   'modifier-not-here': ({ modifier, action }) =>
     `"${modifier}" does not apply to ${action}; remove it or move it to the right step`,
   'expectation-not-here': ({ key, action }) =>
     `"${key}" cannot be expected from ${action}; remove it or move it to the right step`,
-  'refused-statement': ({ why, words, place, file }) =>
-    `${file === undefined ? '' : `${file}: `}${words} is not allowed ${place === 'step' ? 'in a step' : 'in a schema'}: ${refusals[why].why}; ${refusals[why].instead}${file !== undefined && why === 'copy' ? ' ("pg_dump --inserts" writes INSERT)' : ''}`,
+  'refused-statement': ({ why, words, place, file }) => {
+    const filePrefix = file === undefined ? '' : `${file}: `;
+    const placeText = place === 'step' ? 'in a step' : 'in a schema';
+    const dumpHint = file !== undefined && why === 'copy' ? ' ("pg_dump --inserts" writes INSERT)' : '';
+    return `${filePrefix}${words} is not allowed ${placeText}: ${refusals[why].why}; ${refusals[why].instead}${dumpHint}`;
+  },
   'several-statements': () => 'a step can have only one SQL statement; move this one to a separate step',
   'schema-file': ({ file, problem }) => `cannot use ${file}: ${parts.fileProblem[problem]}`,
   'not-simulated': ({ setting, value, reason }) =>
@@ -100,8 +112,8 @@ export const en = {
   errors: (count: number) => `${count} ${count === 1 ? 'error' : 'errors'}`,
   invalidScenario: (file: string, errors: string) => `${file} is not a valid scenario (${errors}):`,
   /** The last line of `validate` for several files. */
-  totals: (files: number, wrong: number, warnings: number, hasService = false) =>
-    `${pluralize(files, hasService ? 'file' : 'scenario')}, ${wrong} with errors, ${pluralize(warnings, 'warning')}`,
+  totals: (files: number, invalidCount: number, warnings: number, hasService = false) =>
+    `${pluralize(files, hasService ? 'file' : 'scenario')}, ${invalidCount} with errors, ${pluralize(warnings, 'warning')}`,
   refusals,
   sentences,
 };
@@ -131,8 +143,10 @@ function describeMissingCapability({ actor, lack, action }: DiagnosticArgs['acto
   }
 }
 
+const commaBeforeLastItem = /, ([^,]*)$/;
+
 function suggest(nearest: readonly string[], known: readonly string[]): string {
-  if (nearest.length > 0) return `; did you mean ${nearest.join(', ').replace(/, ([^,]*)$/, ' or $1')}?`;
+  if (nearest.length > 0) return `; did you mean ${nearest.join(', ').replace(commaBeforeLastItem, ' or $1')}?`;
   return known.length > 0 ? `; available: ${formatNames(known)}` : '; define it first';
 }
 

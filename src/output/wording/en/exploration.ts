@@ -8,10 +8,10 @@ export const exploration = {
   bound: (faults: number, kinds: string, crashes: number | null) =>
     `At most ${pluralize(faults, 'fault')} per schedule (${kinds})${crashes === null ? '' : `, at most ${pluralize(crashes, 'crash', 'crashes')} among them`}.`,
   noFaults: 'No faults: only the order of the operations varies.',
-  complete: (schedules: string, states: string, executed: string, queries: string) =>
-    `Complete. Schedules: ${schedules}; states: ${states}; schedules run: ${executed}; queries: ${queries}.`,
-  incomplete: (schedules: string, states: string, executed: string, queries: string) =>
-    `Incomplete. Schedules so far: ${schedules}; states: ${states}; schedules run: ${executed}; queries: ${queries}.`,
+  complete: (schedules: string, states: string, executedCount: string, queries: string) =>
+    `Complete. Schedules: ${schedules}; states: ${states}; schedules run: ${executedCount}; queries: ${queries}.`,
+  incomplete: (schedules: string, states: string, executedCount: string, queries: string) =>
+    `Incomplete. Schedules so far: ${schedules}; states: ${states}; schedules run: ${executedCount}; queries: ${queries}.`,
   stateLimitReached: (states: string) =>
     `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
   refused: (count: number, reasons: readonly EngineRefusal['reason'][]) =>
@@ -117,6 +117,6 @@ export const exploration = {
   /** Precedes the command that replays the schedule. */
   replay: 'Replay:',
   saved: (file: string) => `Saved as ${file}. Use it with "inbox-sim run" or "inbox-sim test".`,
-  progress: (executed: string, states: string, rate: string, found: boolean) =>
-    `${executed} schedules run, ${states} states, ${rate} per second${found ? ', violation found' : ''}`,
+  progress: (executedCount: string, states: string, rate: string, hasViolation: boolean) =>
+    `${executedCount} schedules run, ${states} states, ${rate} per second${hasViolation ? ', violation found' : ''}`,
 };

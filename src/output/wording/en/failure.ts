@@ -18,7 +18,7 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
 /** Errors that stop a run. */
 export const failure = {
   ...errorNote,
-  refused: (words: string) => `${words} is not allowed`,
+  refused: (statement: string) => `${statement} is not allowed`,
   invariantWrites: (message: string) =>
     `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
   noQuery: 'an invariant must be a query, but this statement has no result set',
@@ -27,8 +27,10 @@ export const failure = {
   extensionInUse: (extension: string, schema: string) =>
     `the server has the extension ${extension} in the schema ${schema}, next to objects that a scenario must not touch; give --postgres an empty database`,
   transactionLeftOpen: 'the schema leaves a transaction open',
-  noTable: (table: string, known: string) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,
-  noColumn: (table: string, column: string, known: string) => `${table} has no column "${column}"; it has ${known}`,
+  noTable: (table: string, knownNames: string) =>
+    `there is no table "${table}"${knownNames === '' ? '' : `; it has ${knownNames}`}`,
+  noColumn: (table: string, column: string, knownNames: string) =>
+    `${table} has no column "${column}"; it has ${knownNames}`,
   afterTheSteps: 'after the steps',
   engine: engineRefusals,
   refusals,

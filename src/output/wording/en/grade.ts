@@ -22,7 +22,7 @@ export const grade = {
     "the first argument must be the command that starts your handler, in quotes: inbox-sim check 'go run ./history'",
   unquoted: (word: string, command: string) =>
     `there is no lesson "${word}". If it is part of your command, put the command in quotes:\n  ${command}`,
-  misspelt: (word: string, near: string) => `there is no lesson "${word}"; did you mean ${near}?`,
+  misspelt: (word: string, nearestName: string) => `there is no lesson "${word}"; did you mean ${nearestName}?`,
   notGraded: (id: string) => `${id} does not test the history consumer. check runs these lessons and trials:`,
   noConsumer: (file: string) =>
     `${file} has no process that your handler can replace. It needs a process with "program: history", or consumers that all run one program.`,
@@ -49,8 +49,10 @@ export const grade = {
   notRun: 'not run',
   remarks: 'Warnings (these do not fail any lesson)',
   totals: (lessons: Count, trials: Count, schedules: number) => {
-    const part = ({ passed, all }: Count, word: string) => (all > 0 ? `${passed} of ${pluralize(all, word)}` : []);
-    const parts = [part(lessons, 'lesson'), part(trials, 'trial')].flat();
+    const score = ({ passed, all }: Count, word: string) => `${passed} of ${pluralize(all, word)}`;
+    const parts: string[] = [];
+    if (lessons.all > 0) parts.push(score(lessons, 'lesson'));
+    if (trials.all > 0) parts.push(score(trials, 'trial'));
     return `Passed ${parts.join(' and ')} (${pluralize(schedules, 'schedule')} run).`;
   },
   notTested: 'Not tested: several records at a time, and your own consumer loop.',

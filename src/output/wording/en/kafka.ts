@@ -8,7 +8,7 @@ const marker = (outcome: TransactionOutcome): string => (outcome === 'committed'
 const brokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
 const mustRepeat = (call: string) => `${call} timed out, and the producer may only retry it`;
 
-/** Kafka's transactions, pauses, compaction and replicas. A `note` names a partition, or is empty. */
+/** Kafka's transactions, pauses, compaction and replicas. A `partitionNote` names a partition, or is empty. */
 export const kafka = {
   labels: {
     epoch: 'new epoch',
@@ -26,32 +26,34 @@ export const kafka = {
   topic: (name: string, _form: PhraseForm) => `topic ${name}`,
   registered: (id: string, owner: string, epoch: number) =>
     `the broker assigns the id ${id} to ${owner}, with epoch ${epoch}`,
-  fences: (id: string, owner: string, epoch: number, previous: string) =>
-    `the broker assigns the id ${id} to ${owner}, with epoch ${epoch}: ${previous === owner ? 'its old producer' : previous} is fenced`,
+  fences: (id: string, owner: string, epoch: number, previousOwner: string) =>
+    `the broker assigns the id ${id} to ${owner}, with epoch ${epoch}: ${previousOwner === owner ? 'its old producer' : previousOwner} is fenced`,
   abortedBy: {
     timeout: (owner: string) => `the broker aborts the transaction of ${owner}: transaction.timeout.ms expired`,
     fenced: (owner: string) => `the broker aborts the transaction that ${owner} left open`,
   },
-  flushed: (event: string | null, offset: number, note: string) =>
-    `first, ${event ?? 'a record'}, which was still in flight, takes offset ${offset}${note}`,
-  markerTakes: (outcome: TransactionOutcome, offset: number, note: string) =>
-    `the ${marker(outcome)} takes offset ${offset}${note}`,
-  offsetPending: (group: string, offset: number, note: string) =>
-    `group ${group} gets offset ${offset}${note} only if the transaction commits`,
-  offsetCommitted: (group: string, offset: number, note: string) =>
-    `group ${group} now has the committed offset ${offset}${note}`,
+  flushed: (event: string | null, offset: number, partitionNote: string) =>
+    `first, ${event ?? 'a record'}, which was still in flight, takes offset ${offset}${partitionNote}`,
+  markerTakes: (outcome: TransactionOutcome, offset: number, partitionNote: string) =>
+    `the ${marker(outcome)} takes offset ${offset}${partitionNote}`,
+  offsetPending: (group: string, offset: number, partitionNote: string) =>
+    `group ${group} gets offset ${offset}${partitionNote} only if the transaction commits`,
+  offsetCommitted: (group: string, offset: number, partitionNote: string) =>
+    `group ${group} now has the committed offset ${offset}${partitionNote}`,
   /** Appended to a record's position. */
   recordIn: { open: ' (transaction open)', aborted: ' (aborted)' },
   tombstone: (key: string) => `the tombstone of ${key}`,
   skipsAborted: (records: string, count: number) =>
     `read_committed skips the aborted ${count === 1 ? 'record' : 'records'}: ${records}`,
-  movesPast: (offset: number, note: string, what: 'marker' | 'aborted' | 'gap') =>
-    `advances to offset ${offset}${note}, past ${{ marker: 'the transaction marker', aborted: 'aborted records', gap: 'a gap in the log' }[what]}`,
+  movesPast: (offset: number, partitionNote: string, what: 'marker' | 'aborted' | 'gap') => {
+    const descriptions = { marker: 'the transaction marker', aborted: 'aborted records', gap: 'a gap in the log' };
+    return `advances to offset ${offset}${partitionNote}, past ${descriptions[what]}`;
+  },
   emptyTransaction: 'empty, so nothing is sent',
   /** Why a fetch returns nothing. */
   emptyFetchReasons: {
-    transaction: (offset: number, note: string) =>
-      `an open transaction holds the last stable offset at ${offset}${note}`,
+    transaction: (offset: number, partitionNote: string) =>
+      `an open transaction holds the last stable offset at ${offset}${partitionNote}`,
     'pending-offset': "the group's offset is in an open transaction",
     paused: (partition: string) => `${partition} is paused`,
     'no-leader': (partition: string) => `${partition} has no leader`,
@@ -99,21 +101,21 @@ export const kafka = {
     `${topic} ${partitions.length === 1 ? 'partition' : 'partitions'} ${partitions.join(', ')}`,
   hasPartitions: (member: string, partitions: string) => `${member} has ${partitions}`,
 
-  compacts: (partition: string, records: string, cause: LogCompacted['causes'][number], count: number) =>
-    `compaction removes ${records} from ${partition}: ${
-      {
-        superseded: count === 1 ? 'its key has a later record' : 'their keys have later records',
-        tombstone: 'delete.retention.ms expired',
-        aborted: 'the transaction was aborted',
-        marker: 'the transaction has no record left',
-      }[cause]
-    }`,
+  compacts: (partition: string, records: string, cause: LogCompacted['causes'][number], count: number) => {
+    const reasons = {
+      superseded: count === 1 ? 'its key has a later record' : 'their keys have later records',
+      tombstone: 'delete.retention.ms expired',
+      aborted: 'the transaction was aborted',
+      marker: 'the transaction has no record left',
+    };
+    return `compaction removes ${records} from ${partition}: ${reasons[cause]}`;
+  },
   markerAt: (offset: number) => `the transaction marker at offset ${offset}`,
 
-  inSync: (partition: string, ids: readonly number[], all: number) =>
-    ids.length === all
+  inSync: (partition: string, ids: readonly number[], total: number) =>
+    ids.length === total
       ? `${partition}: all replicas are in sync`
-      : `${partition}: ${ids.length} of ${all} replicas ${ids.length === 1 ? 'is' : 'are'} in sync (${brokers(ids)})`,
+      : `${partition}: ${ids.length} of ${total} replicas ${ids.length === 1 ? 'is' : 'are'} in sync (${brokers(ids)})`,
   belowMinimum: (minimum: number) =>
     `min.insync.replicas=${minimum} is not met, so the leader rejects writes with acks=all`,
   elected: (partition: string, leader: number) => `${partition}: broker ${leader} becomes the leader`,
@@ -133,10 +135,12 @@ export const kafka = {
   markers: (count: number) => pluralize(count, 'transaction marker'),
   lag: (lag: number) => `with lag ${lag}`,
   isPaused: (consumer: string) => `paused by ${consumer}`,
-  inSyncCount: (count: number, all: number) => `${count} of ${all} replicas in sync`,
+  inSyncCount: (count: number, total: number) => `${count} of ${total} replicas in sync`,
   noLeader: 'no leader',
   replicaColumns: ['broker', 'role', 'in sync', 'log end'],
-  role: (isLeader: boolean, state: PartitionReplica['state']): string =>
-    isLeader ? 'leader' : { running: 'follower', stalled: 'stalled follower', stopped: 'stopped' }[state],
-  yesOrNo: (isSo: boolean): string => (isSo ? 'yes' : 'no'),
+  role: (isLeader: boolean, state: PartitionReplica['state']): string => {
+    const followerRoles = { running: 'follower', stalled: 'stalled follower', stopped: 'stopped' };
+    return isLeader ? 'leader' : followerRoles[state];
+  },
+  yesOrNo: (isTrue: boolean): string => (isTrue ? 'yes' : 'no'),
 };

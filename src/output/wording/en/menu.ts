@@ -23,5 +23,5 @@ export const menu = {
     explore: 'try every ordering and every fault',
     open: 'see it in the browser',
   },
-  done: (done: number, all: number) => `${done} of ${all} lessons done`,
+  done: (done: number, total: number) => `${done} of ${total} lessons done`,
 };

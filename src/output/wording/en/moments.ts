@@ -43,8 +43,8 @@ export const moments = {
   },
   group: {
     rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be reassigned`,
-    stable: (group: string, generation: number, shares: string) =>
-      `Group ${group} rebalanced (generation ${generation}): ${shares}`,
+    stable: (group: string, generation: number, assignments: string) =>
+      `Group ${group} rebalanced (generation ${generation}): ${assignments}`,
     share: (member: string, partitions: readonly number[]) => {
       if (partitions.length === 0) return `${member} has no partition`;
       return `${member} has partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`;

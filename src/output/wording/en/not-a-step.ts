@@ -1,7 +1,7 @@
 import type { MistypedStep } from '../../../common/model/not-a-step.js';
 
 export function describeMistakenWord({ word, why, actor, right }: MistypedStep): string {
-  return {
+  const messages = {
     'share-groups': `"${word}" belongs to share groups (KIP-932), which are not simulated; use a consumer group with fetch and commit-offset`,
     'consumer-protocol': `"${word}" belongs to the consumer group protocol of KIP-848, which is not simulated; for incremental rebalances, set "partition.assignment.strategy: cooperative-sticky"`,
     'two-phase-commit': `"${word}" belongs to two-phase commit (KIP-939), which is not simulated; use commit-transaction or abort-transaction`,
@@ -12,5 +12,6 @@ export function describeMistakenWord({ word, why, actor, right }: MistypedStep):
     flush: `"${word}" is not a step: "produce" waits for its reply, and "ack" sends the records that "enqueue" has queued`,
     'world-step': `"${word}" is a step type, not an actor's operation; write "${word}: ${actor}"`,
     'sql-word': `"${word}" is SQL, and ${actor} uses only Kafka; write "${actor}: ${right}", or give ${actor} a "database" in "actors"`,
-  }[why];
+  };
+  return messages[why];
 }

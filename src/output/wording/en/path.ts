@@ -20,16 +20,17 @@ export const path = {
     rerun: 'See a rule broken:',
   },
   position: {
-    lesson: (number: number, all: number) => `Lesson ${number} of ${all}`,
-    challenge: (number: number, all: number) => `Challenge · ${number} of ${all}`,
-    chapter: (chapter: number, number: number, all: number) => `Chapter ${chapter} · ${number} of ${all}`,
+    lesson: (number: number, total: number) => `Lesson ${number} of ${total}`,
+    challenge: (number: number, total: number) => `Challenge · ${number} of ${total}`,
+    chapter: (chapter: number, number: number, total: number) => `Chapter ${chapter} · ${number} of ${total}`,
   },
   challenge: 'challenge',
   won: 'won',
   homework: (task: string) => `Homework, for later: ${task}`,
   next: {
+    /** `mend` is the stored name of a fix challenge. */
     challenge: { break: 'your turn: cause the failure yourself', mend: 'your turn: fix the code' },
-    lesson: (number: number, all: number) => `the next lesson, ${number} of ${all} on the path`,
+    lesson: (number: number, total: number) => `the next lesson, ${number} of ${total} on the path`,
     final: 'the final challenge: apply everything that you learned',
     recap: 'the rules of the learning path on one screen',
     homework: 'you can do the homework now, or leave it for later',

@@ -1,6 +1,6 @@
 import type { QuestionKind } from '../question-kinds.js';
 
-const ask: Readonly<Record<QuestionKind, (actor: string, subject: string) => string>> = {
+const questions: Readonly<Record<QuestionKind, (actor: string, subject: string) => string>> = {
   'try-inbox': (actor, event) => `What does tryInbox tell ${actor} about ${event}?`,
   waits: (actor) => `What does ${actor} get?`,
   server: (_, operation) => `Will the server carry out the ${operation}?`,
@@ -13,7 +13,7 @@ const ask: Readonly<Record<QuestionKind, (actor: string, subject: string) => str
   offset: (_, place) => `Which offset is committed after that (${place})?`,
 };
 
-const option: Readonly<Record<string, string>> = {
+const answerLabels: Readonly<Record<string, string>> = {
   'try-inbox true': 'true: new event',
   'try-inbox false': 'false: already seen',
   'waits at-once': 'an answer, at once',
@@ -27,7 +27,7 @@ const option: Readonly<Record<string, string>> = {
   'offset none': 'none',
 };
 
-const because: Readonly<Record<string, string>> = {
+const explanations: Readonly<Record<string, string>> = {
   'try-inbox true': 'The event was not in the inbox. Its inbox row is now inserted, but not yet committed',
   'try-inbox false': 'The event was already in the inbox, so no row was returned',
   'waits at-once': 'No other session holds a lock that the statement needs',
@@ -53,20 +53,21 @@ const because: Readonly<Record<string, string>> = {
 /** Messages for `run --predict`. */
 export const prediction = {
   title: 'Quiz: what happens next?',
-  branch: (number: number, of: number) => `Branch ${number} of ${of}${number > 1 ? ': the scenario starts over' : ''}`,
+  branch: (number: number, total: number) =>
+    `Branch ${number} of ${total}${number > 1 ? ': the scenario starts over' : ''}`,
   yourAnswer: 'Your answer',
   /** Introduces a question; `step` is written in the scenario language. */
   next: (step: string) => `Next step: ${step}`,
-  ask,
+  ask: questions,
   /** Answer labels, keyed by question kind and answer code. Numeric answers need no label. */
-  option,
+  option: answerLabels,
   right: 'Correct.',
   wrong: 'Wrong.',
   /** Shown after a wrong or missing answer. */
   correctAnswer: (answer: string) => `The answer is: ${answer}`,
   /** Explains the correct answer. Keyed by question kind and answer code, or by kind alone for numeric answers. */
-  because,
-  score: (right: number, all: number) => `Correct answers: ${right} of ${all}.`,
+  because: explanations,
+  score: (correct: number, total: number) => `Correct answers: ${correct} of ${total}.`,
   /** For a line of redirected input that matches no answer. */
   invalidAnswer: (line: string, answers: string) => `"${line}" is not a valid answer; the choices are ${answers}`,
   nothingToAsk: 'This scenario has no steps to ask quiz questions about.',

@@ -1,7 +1,7 @@
 import type { RunVerdict } from '../../../simulator/engine/run.js';
 import { mistakes } from './bug-patterns.js';
 
-const answers = 'Answer each record with one line: applied, already-applied or unknown: TEXT.';
+const answerFormatHint = 'Answer each record with one line: applied, already-applied or unknown: TEXT.';
 const noMigrations =
   'The scenario has already created the tables, so turn off Flyway, Liquibase or any other migration at the start.';
 
@@ -9,6 +9,7 @@ const noMigrations =
 export const programReport = {
   runs: (processes: string, command: string) => `Your handler runs as ${processes}: ${command}`,
   answersUnknown: (process: string, reason: string) => `${process} answers "unknown: ${reason}"`,
+  /** `as-announced` is the stored code for "as expected". */
   verdict: {
     'as-announced': 'Your handler passes this scenario.',
     'not-as-announced': 'Your handler does not pass this scenario.',
@@ -34,18 +35,18 @@ export const programReport = {
   killed: (signal: string) => `The program was killed by ${signal} and left a record unanswered.`,
   silent: (limit: string) =>
     `The program did not answer within ${limit}. Flush standard output after each answer, and do not wait for the end of the input. If it is just slow, raise --program-timeout.`,
-  fellSilent: (limit: string) =>
+  stoppedAnswering: (limit: string) =>
     `The program answered earlier records, but not this one within ${limit}. Every path must print an answer and return its connection to the pool, also after a duplicate, an error or a failed ROLLBACK. If it is just slow, raise --program-timeout.`,
   garbage: (line: string) =>
-    `The program printed "${line}" but no answer in time. ${answers} Then flush the output. If it is just slow, raise --program-timeout.`,
-  nearMiss: (line: string, wanted: string) =>
-    `The program printed "${line}", but the answer must be exactly "${wanted}".`,
+    `The program printed "${line}" but no answer in time. ${answerFormatHint} Then flush the output. If it is just slow, raise --program-timeout.`,
+  nearMiss: (line: string, expected: string) =>
+    `The program printed "${line}", but the answer must be exactly "${expected}".`,
   cannotReject: (line: string) =>
     `The program printed "${line}", which is no answer here. "rejected: TEXT" is one only if the group has a dead-letter topic, which DEAD_LETTER_TOPIC then names, and only for an invalid record. Otherwise answer "unknown: TEXT".`,
   missingTable: (message: string) =>
     `At its start it asked for a table that the scenario does not have (${message}). ${noMigrations}`,
   refusedAtStart: `The program sent this before it handled a record, as migration tools do. ${noMigrations}`,
-  wantsBroker:
+  triesToReachBroker:
     'Its log mentions a Kafka broker, and there is none to connect to: records arrive on standard input. Write an entry point that passes each line to your handler and starts no Kafka client.',
   misplaced: (line: string) =>
     `The program printed "${line}", but not as an answer. Print exactly one answer for each record, on standard output, and end it with a line break.`,

@@ -22,7 +22,7 @@ import { suite } from './suite.js';
 /** All report messages. */
 export const en = {
   deliberateBug: 'deliberate bug',
-  branch: (name: string, number: number, of: number) => `Branch ${number} of ${of}: ${name}`,
+  branch: (name: string, number: number, total: number) => `Branch ${number} of ${total}: ${name}`,
   /** The author's question before a step. */
   question: (text: string) => `Question: ${text}`,
   noRows: 'no rows',
@@ -88,6 +88,7 @@ export const en = {
   atStep: (step: number) => (step === 0 ? '' : ` (step ${step})`),
   evidence: readableEvidence('en'),
 
+  /** `as-announced` is the stored code for "as expected". */
   run: {
     'as-announced': 'The run ended as expected.',
     'not-as-announced': 'The run did not end as expected.',

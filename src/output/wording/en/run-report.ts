@@ -73,8 +73,8 @@ export const runReport = {
   tables: 'tables',
   groups: 'consumer groups',
   size: (table: string, rows: number) => `${table} ${rows === 0 ? 'empty' : pluralize(rows, 'row')}`,
-  sizeWithUncommitted: (table: string, rows: number, inserted: number, mayBeMore: boolean) =>
-    `${table} ${pluralize(rows, 'row')} + ${mayBeMore ? 'at least ' : ''}${inserted} uncommitted`,
+  sizeWithUncommitted: (table: string, rows: number, inserted: number, isLowerBound: boolean) =>
+    `${table} ${pluralize(rows, 'row')} + ${isLowerBound ? 'at least ' : ''}${inserted} uncommitted`,
   /** `topic` and `partition` are null if there is only one. */
   logTitle: (topic: string | null, partition: number | null) =>
     partition === null
@@ -147,8 +147,8 @@ export const runReport = {
     keys: 'Space next · b back · a all · q quit',
     playing: (step: number) => `running step ${step} …`,
   },
-  unknownBranch: (wanted: string, known: string) =>
-    `there is no branch "${wanted}"; ${known === '' ? 'this scenario has no branches' : `choose ${known} or all`}`,
+  unknownBranch: (requested: string, knownNames: string) =>
+    `there is no branch "${requested}"; ${knownNames === '' ? 'this scenario has no branches' : `choose ${knownNames} or all`}`,
 };
 
 export type RunReportWording = typeof runReport;

@@ -5,6 +5,7 @@ export const sandbox = {
   commands: {
     help: 'show this help',
     look: 'show all tables, logs and offsets',
+    /** The user types this command as `judge`. */
     judge: 'check the invariants as if the scenario ended here',
     undo: 'undo the last step',
     save: 'save the steps as a scenario: save [file]',
@@ -12,8 +13,11 @@ export const sandbox = {
   },
   steps: 'Type SQL or a step, for example:',
   /** Which database and group a line without an actor uses. */
-  guest: (database: string | undefined, group: string | undefined) =>
-    `You act as guest${database ? `; SQL goes to database ${database}` : ''}${group ? `; offsets go to group ${group}` : ''}.`,
+  guest: (database: string | undefined, group: string | undefined) => {
+    const databaseNote = database ? `; SQL goes to database ${database}` : '';
+    const groupNote = group ? `; offsets go to group ${group}` : '';
+    return `You act as guest${databaseNote}${groupNote}.`;
+  },
   notUnderstood: (line: string) => `"${line}" is not a step, a command or SQL.`,
   didYouMean: (line: string) => `Try: ${line}`,
   forExample: (line: string) => `For example: ${line}`,

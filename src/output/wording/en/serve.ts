@@ -8,8 +8,8 @@ import { pluralize } from './pluralize.js';
 /** Counts of the events that `serve` did not print. */
 export type OmittedCounts = Readonly<Record<'records' | 'commits' | 'transactions' | 'other', number>>;
 
-const by = (client: string | null) => (client === null ? '' : ` by ${client}`);
-const example = '"commit-offset past 1: lost-reply"';
+const byClient = (client: string | null) => (client === null ? '' : ` by ${client}`);
+const exampleRule = '"commit-offset past 1: lost-reply"';
 
 /** Messages for `serve`. Each line is escaped as a whole, so callers pass names unescaped. */
 export const serve = {
@@ -28,62 +28,79 @@ export const serve = {
     `Requests are forwarded to the cluster at ${address}. Only new topics and groups are allowed, and they are removed on exit.`,
   hints: {
     stop: 'Ctrl-C stops it.',
-    lines: `Type a rule such as ${example}, or release, disarm or expire CLIENT. Ctrl-C stops it.`,
+    lines: `Type a rule such as ${exampleRule}, or release, disarm or expire CLIENT. Ctrl-C stops it.`,
   },
-  loaded: (scenario: string, branch: string | null, topics: number, records: number, offsets: number) =>
-    `From ${scenario}${branch === null ? '' : `, branch ${branch}`}: ${pluralize(topics, 'topic')}, ${pluralize(records, 'record')}${offsets > 0 ? `, ${pluralize(offsets, 'committed offset')}` : ''}.`,
+  loaded: (scenario: string, branch: string | null, topics: number, records: number, offsets: number) => {
+    const branchNote = branch === null ? '' : `, branch ${branch}`;
+    const offsetsNote = offsets > 0 ? `, ${pluralize(offsets, 'committed offset')}` : '';
+    return `From ${scenario}${branchNote}: ${pluralize(topics, 'topic')}, ${pluralize(records, 'record')}${offsetsNote}.`;
+  },
   stoppedAt: (step: number) => `Step ${step} is not a producer step, so it and all later steps are skipped.`,
   settings: (settings: string) => `Broker settings: ${settings}.`,
   notApplied: (settings: string) => `Not applied to the real cluster: ${settings}.`,
   preparing: (done: number) => `Preparing the scenario's records: ${done}`,
-  loading: (done: number, all: number) => `Sending the scenario's records: ${done} of ${all}`,
+  loading: (done: number, total: number) => `Sending the scenario's records: ${done} of ${total}`,
 
   topicCreated: (topic: string, partitions: number, client: string | null) =>
-    `topic ${topic} is created${by(client)}, with ${pluralize(partitions, 'partition')}`,
-  topicDeleted: (topic: string, client: string | null) => `topic ${topic} is deleted${by(client)}`,
+    `topic ${topic} is created${byClient(client)}, with ${pluralize(partitions, 'partition')}`,
+  topicDeleted: (topic: string, client: string | null) => `topic ${topic} is deleted${byClient(client)}`,
   partitionsAdded: (topic: string, from: number, to: number) => `topic ${topic} grows from ${from} to ${to} partitions`,
-  record: (place: string, client: string | null, content: string, transactionalId: string | null) =>
-    `${place}${client === null ? '' : ` from ${client}`}${transactionalId === null ? '' : `, in the transaction of ${transactionalId}`}: ${content}`,
-  content: (key: string | null, value: string | null) =>
-    `${key === null ? 'no key' : `key ${key}`}, ${value === null ? 'no value (a tombstone)' : `value ${value}`}`,
+  record: (place: string, client: string | null, content: string, transactionalId: string | null) => {
+    const sender = client === null ? '' : ` from ${client}`;
+    const transactionNote = transactionalId === null ? '' : `, in the transaction of ${transactionalId}`;
+    return `${place}${sender}${transactionNote}: ${content}`;
+  },
+  content: (key: string | null, value: string | null) => {
+    const keyText = key === null ? 'no key' : `key ${key}`;
+    const valueText = value === null ? 'no value (a tombstone)' : `value ${value}`;
+    return `${keyText}, ${valueText}`;
+  },
   batch: (count: number, first: string) => `${count} records; the first has ${first}`,
   bytes: (count: number) => `${count} bytes`,
   repeated: (client: string, place: string) =>
     `${client} sends ${place} again; the producer is idempotent, so the broker drops the duplicate`,
-  committed: (group: string, log: string, offset: number, client: string | null, backFrom: number | null) =>
-    `group ${group}: offset ${offset} of ${log} is committed${by(client)}${backFrom === null ? '' : `, back from ${backFrom}`}`,
+  committed: (
+    group: string,
+    partitionName: string,
+    offset: number,
+    client: string | null,
+    previousOffset: number | null,
+  ) =>
+    `group ${group}: offset ${offset} of ${partitionName} is committed${byClient(client)}${previousOffset === null ? '' : `, back from ${previousOffset}`}`,
   groupDeleted: (group: string) => `group ${group} is deleted`,
   joins: (member: string, group: string) => `${member} joins group ${group}`,
-  rebalanced: (group: string, generation: number, shares: string) =>
-    `group ${group} has rebalanced (generation ${generation}): ${shares}`,
+  rebalanced: (group: string, generation: number, assignments: string) =>
+    `group ${group} has rebalanced (generation ${generation}): ${assignments}`,
   share: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
   handedOver: (partitions: string) => `${partitions} unassigned until the next rebalance`,
-  compacted: (log: string, counts: readonly (readonly [CompactionCause, number])[]) =>
-    `${log}: compaction removes ${counts
-      .map(([cause, count]) =>
-        pluralize(
-          count,
-          {
-            superseded: 'outdated record',
-            tombstone: 'tombstone',
-            aborted: 'aborted record',
-            marker: 'transaction marker',
-          }[cause],
-        ),
-      )
-      .join(', ')}`,
+  compacted: (partitionName: string, counts: readonly (readonly [CompactionCause, number])[]) => {
+    const nouns = {
+      superseded: 'outdated record',
+      tombstone: 'tombstone',
+      aborted: 'aborted record',
+      marker: 'transaction marker',
+    };
+    const removed = counts.map(([cause, count]) => pluralize(count, nouns[cause]));
+    return `${partitionName}: compaction removes ${removed.join(', ')}`;
+  },
   transactions: {
-    initialized: (client: string, id: string, epoch: number, fenced: string | null) =>
-      `${client} has the transactional id ${id} (epoch ${epoch})${fenced === null ? '' : `; the earlier producer ${fenced} is fenced`}`,
+    initialized: (client: string, id: string, epoch: number, fencedProducer: string | null) =>
+      `${client} has the transactional id ${id} (epoch ${epoch})${fencedProducer === null ? '' : `; the earlier producer ${fencedProducer} is fenced`}`,
     committed: (id: string) => `the transaction of ${id} is committed`,
-    aborted: (id: string, cause: TransactionEndCause) =>
-      `the transaction of ${id} is aborted${{ producer: ' by its producer', timeout: ': transaction.timeout.ms has passed', fenced: ': a producer has initialized this id again' }[cause]}`,
+    aborted: (id: string, cause: TransactionEndCause) => {
+      const reasons = {
+        producer: ' by its producer',
+        timeout: ': transaction.timeout.ms has passed',
+        fenced: ': a producer has initialized this id again',
+      };
+      return `the transaction of ${id} is aborted${reasons[cause]}`;
+    },
     marker: (place: string, outcome: TransactionOutcome, id: string) => `${place}: the ${outcome} marker of ${id}`,
-    offsetSent: (group: string, log: string, offset: number, id: string) =>
-      `group ${group}: offset ${offset} of ${log} waits for the transaction of ${id}`,
+    offsetSent: (group: string, partitionName: string, offset: number, id: string) =>
+      `group ${group}: offset ${offset} of ${partitionName} waits for the transaction of ${id}`,
     idExpired: (id: string) => `the transactional id ${id} has expired (transactional.id.expiration.ms)`,
     timingOut: (id: string) => `timing out: the transaction of ${id}`,
-    noneOpen: (wanted: string) => `not timed out: ${wanted} has no open transaction`,
+    noneOpen: (requested: string) => `not timed out: ${requested} has no open transaction`,
   },
   replicas: {
     node: {
@@ -91,10 +108,11 @@ export const serve = {
       stalled: (node: number) => `stalled: broker ${node} copies no records as a follower`,
       stopped: (node: number) => `stopped: broker ${node}`,
     },
-    offline: (log: string) => `${log} has no leader`,
-    elected: (log: string, leader: number, isUnclean: boolean, inSync: string) =>
-      `${log}: broker ${leader} is the new leader${isUnclean ? ' after an unclean election' : ''}; in sync: ${inSync}`,
-    inSync: (log: string, now: string, before: string) => `${log}: in sync: ${now} (before: ${before})`,
+    offline: (partitionName: string) => `${partitionName} has no leader`,
+    elected: (partitionName: string, leader: number, isUnclean: boolean, inSync: string) =>
+      `${partitionName}: broker ${leader} is the new leader${isUnclean ? ' after an unclean election' : ''}; in sync: ${inSync}`,
+    inSync: (partitionName: string, currentReplicas: string, previousReplicas: string) =>
+      `${partitionName}: in sync: ${currentReplicas} (before: ${previousReplicas})`,
     realCluster: 'The brokers of a real cluster cannot be changed from here.',
     none: 'No topic has several replicas. Create one with a replication factor of 2 or more.',
     noSuchNode: (count: number) => `The brokers are numbered from 1 to ${count}.`,
@@ -104,17 +122,19 @@ export const serve = {
       stopped: (node: number) => `Broker ${node} is stopped. Type "start ${node}".`,
     },
   },
-  leftOut: ({ records, commits, transactions, other }: OmittedCounts) =>
-    `too many lines; not shown: ${[
-      ...(records > 0 ? [pluralize(records, 'stored record')] : []),
-      ...(commits > 0 ? [pluralize(commits, 'offset commit')] : []),
-      ...(transactions > 0 ? [pluralize(transactions, 'transaction')] : []),
-      ...(other > 0 ? [pluralize(other, 'other line')] : []),
-    ].join(', ')}`,
+  leftOut: ({ records, commits, transactions, other }: OmittedCounts) => {
+    const parts: string[] = [];
+    if (records > 0) parts.push(pluralize(records, 'stored record'));
+    if (commits > 0) parts.push(pluralize(commits, 'offset commit'));
+    if (transactions > 0) parts.push(pluralize(transactions, 'transaction'));
+    if (other > 0) parts.push(pluralize(other, 'other line'));
+    return `too many lines; not shown: ${parts.join(', ')}`;
+  },
 
-  /** `about` names the partitions or the group. */
-  request: (operation: string, client: string, about: string) => `${operation} by ${client}${about && ` (${about})`}`,
-  offsetOf: (offset: number, log: string) => `offset ${offset} of ${log}`,
+  /** `target` names the partitions or the group. */
+  request: (operation: string, client: string, target: string) =>
+    `${operation} by ${client}${target && ` (${target})`}`,
+  offsetOf: (offset: number, partitionName: string) => `offset ${offset} of ${partitionName}`,
   ofGroup: (group: string) => `group ${group}`,
   injectedError: 'the reply is an error',
   injectedPartitionError: 'the reply has an error for the matching partitions',
@@ -164,7 +184,8 @@ export const serve = {
     inSchema: (database: string, schema: string) => `${database} is in the schema ${schema}`,
     noTables: (database: string, detail: string) => `cannot create the tables of ${database}: ${detail}`,
     rows: (count: number) => pluralize(count, 'row'),
-    confirmed: (slot: string, left: number) => `slot ${slot}: position confirmed; unconfirmed transactions: ${left}`,
+    confirmed: (slot: string, unconfirmedCount: number) =>
+      `slot ${slot}: position confirmed; unconfirmed transactions: ${unconfirmedCount}`,
     keepsLocks: 'PostgreSQL has not committed yet and still holds the locks',
     refused: (why: string) => `a PostgreSQL client is rejected: ${why}`,
     refusals: {
@@ -174,8 +195,8 @@ export const serve = {
         'it requests physical replication, which would copy the whole server. For logical replication, connect with replication=database.',
       'slot-name': 'the name of its replication slot has more than 56 characters. Choose a shorter one.',
       'not-postgres': 'it uses a different protocol, such as HTTP or TLS. Give DATABASE_URL to a PostgreSQL driver.',
-      'unknown-database': (name: string, known: string) =>
-        `it requests the database ${name}, but "databases" lists only ${known}. Rename a database there to match, or pass \${postgres.database} to the service.`,
+      'unknown-database': (name: string, knownNames: string) =>
+        `it requests the database ${name}, but "databases" lists only ${knownNames}. Rename a database there to match, or pass \${postgres.database} to the service.`,
       'broken-message': (detail: string) => `its message cannot be parsed (${detail}), so the connection is closed.`,
       server: (detail: string) => `the server rejected the connection (${detail}).`,
       messageBytes: (size: number) => `a statement or a row is larger than ${size} MiB. Use smaller values.`,
@@ -183,7 +204,7 @@ export const serve = {
     needed: '--postgres-port and commit faults need PostgreSQL; add --postgres local',
     needsLocal: (flag: string) => `${flag} applies to a temporary server; use it with --postgres local`,
     notArmed: 'not armed: a commit fault needs PostgreSQL; start serve with --postgres local',
-    left: (place: string) => `the database ${place} could not be dropped; the next run on this server drops it`,
+    notDropped: (place: string) => `the database ${place} could not be dropped; the next run on this server drops it`,
   },
 
   armed: (rule: string) => `armed: ${rule}`,
@@ -193,23 +214,24 @@ export const serve = {
   expiring: (member: string, group: string) => `expiring: ${member} in group ${group}, as if its session had timed out`,
   notExpired: (member: string, detail: string) => `not expired: ${member} (${detail})`,
   nothingToExpire: 'not expired: there is no member to expire',
-  noSuchMember: (wanted: string, known: string) =>
-    `not expired: there is no member ${wanted}; the members are ${known}`,
+  noSuchMember: (requested: string, knownNames: string) =>
+    `not expired: there is no member ${requested}; the members are ${knownNames}`,
   notUnderstood: (line: string, why: string) => `not understood: "${line}". ${why}`,
-  unknownCommand: `Write a rule such as ${example}, or release, disarm, expire CLIENT, time-out CLIENT, or stall, catch-up, stop or start with a broker's number.`,
+  unknownCommand: `Write a rule such as ${exampleRule}, or release, disarm, expire CLIENT, time-out CLIENT, or stall, catch-up, stop or start with a broker's number.`,
   wrongRule: {
-    operation: (all: string) => `A rule begins with an operation: ${all}. For example: ${example}.`,
-    colon: (form: string) => `A colon must come before the fault. The form is: ${form}`,
-    condition: (operation: string, word: string, form: string) =>
-      `"${word}" is not a condition of ${operation}. The form is: ${form}`,
-    twice: (word: string, form: string) => `"${word}" repeats a condition. The form is: ${form}`,
-    needsNumber: (word: string, form: string) => `"${word}" needs a whole number. The form is: ${form}`,
-    needsName: (word: string, form: string) => `"${word}" needs a name. The form is: ${form}`,
+    operation: (choices: string) => `A rule begins with an operation: ${choices}. For example: ${exampleRule}.`,
+    colon: (syntax: string) => `A colon must come before the fault. The form is: ${syntax}`,
+    condition: (operation: string, word: string, syntax: string) =>
+      `"${word}" is not a condition of ${operation}. The form is: ${syntax}`,
+    twice: (word: string, syntax: string) => `"${word}" repeats a condition. The form is: ${syntax}`,
+    needsNumber: (word: string, syntax: string) => `"${word}" needs a whole number. The form is: ${syntax}`,
+    needsName: (word: string, syntax: string) => `"${word}" needs a name. The form is: ${syntax}`,
     fault:
       'After the colon, write one of: lost-request, lost-reply, error NAME, partition-error NAME, delay [DURATION], late-reply [DURATION]. "N times" may follow.',
     partitionError:
       'partition-error needs a produce to a topic or partition, such as "produce to orders partition 1: partition-error NOT_ENOUGH_REPLICAS".',
-    error: (operation: string, all: string) => `After "error", write an error that ${operation} can return: ${all}.`,
+    error: (operation: string, choices: string) =>
+      `After "error", write an error that ${operation} can return: ${choices}.`,
     sqlState:
       'After "error", write the SQLSTATE of an error, such as 40001 (serialization_failure) or 53100 (disk_full).',
     duration: (kind: string, max: string) =>
@@ -229,7 +251,8 @@ export const serve = {
   },
 
   neverFired: (rule: string) => `This fault never fired: ${rule}`,
-  firedInPart: (rest: string) => `This fault fired fewer times than you asked for. Still armed: ${rest}`,
+  firedInPart: (remainingRule: string) =>
+    `This fault fired fewer times than you asked for. Still armed: ${remainingRule}`,
   cleaningUp: 'Removing the topics and groups that this run created. Press Ctrl-C to skip.',
   /** This message and the next follow a colon. */
   topics: (names: string, count: number) => `${count === 1 ? 'topic' : 'topics'} ${names}`,

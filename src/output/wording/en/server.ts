@@ -39,10 +39,13 @@ export const server = {
       ].join('\n'),
     noSuchVersion: (version: number, installed: string) =>
       `PostgreSQL ${version} was not found. Install it, or choose an installed version: ${installed}.`,
-    passedOver: (place: string, reason: string) => `Skipped ${place}: ${reason}.`,
+    skippedLocation: (place: string, reason: string) => `Skipped ${place}: ${reason}.`,
     tooOld: (version: number) => `version ${version} is too old`,
-    cannotRun: (user: string | null, reason: string) =>
-      `${user === null ? 'it does not run' : `the user ${user} cannot run it`}${reason === '' ? '' : ` (${reason})`}`,
+    cannotRun: (user: string | null, reason: string) => {
+      const problem = user === null ? 'it does not run' : `the user ${user} cannot run it`;
+      const detail = reason === '' ? '' : ` (${reason})`;
+      return `${problem}${detail}`;
+    },
     noUser:
       'PostgreSQL does not run as root, and this machine has no other user; create one, or give --postgres the URL of a server',
     noFolder: (folder: string, reason: string, variable: string) =>

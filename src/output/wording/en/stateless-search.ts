@@ -9,10 +9,10 @@ export const statelessSearch = {
   mistake: (name: string) => `Bug: ${name}.`,
   warning: (name: string) => `A bug that violates no invariant of this scenario: ${name}.`,
   programFailed: 'In at least one schedule your handler fails before it answers.',
-  complete: (executed: string) =>
-    `Complete. Schedules run: ${executed}, each with a fresh database and fresh processes.`,
-  incomplete: (executed: string) =>
-    `Incomplete. Schedules run: ${executed}, each with a fresh database and fresh processes.`,
+  complete: (executedCount: string) =>
+    `Complete. Schedules run: ${executedCount}, each with a fresh database and fresh processes.`,
+  incomplete: (executedCount: string) =>
+    `Incomplete. Schedules run: ${executedCount}, each with a fresh database and fresh processes.`,
   reduced: 'Interleavings that differ only in the order of independent operations count as one.',
   leftOut: (withoutFaults: string, withFaults: string) =>
     `Planned schedules not run: ${withoutFaults} without faults and ${withFaults} with faults. Each may lead to more.`,
@@ -30,8 +30,11 @@ export const statelessSearch = {
   heldSoFar: 'ok?',
   heldSoFarNote: 'ok?: held in the schedules that were run, but the search is incomplete',
   saved: (file: string, command: string) => `Saved as ${file}. It fails until the handler is fixed: ${command}`,
-  progress: (executed: string, queued: string | null, found: boolean) =>
-    `${executed} schedules run${queued === null ? '' : `, ${queued} planned`}${found ? ', violation found' : ''}`,
+  progress: (executedCount: string, queued: string | null, hasViolation: boolean) => {
+    const queuedNote = queued === null ? '' : `, ${queued} planned`;
+    const violationNote = hasViolation ? ', violation found' : '';
+    return `${executedCount} schedules run${queuedNote}${violationNote}`;
+  },
   seconds: (used: number, budget: number) => `${used}/${budget} s`,
   shortening: 'Minimizing the failing schedule',
 };

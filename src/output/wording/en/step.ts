@@ -12,7 +12,15 @@ export const step = {
   ofStep: (step: number, text: string) => `step ${step}: ${text}`,
   ofSteps: (steps: readonly number[], text: string) => `steps ${steps.join(', ')}: ${text}`,
   /** Reports a consumer's new position. `place` names the partition with a leading space, or is empty. */
-  position: (place: string, offset: number, cause: PositionMoved['cause'], reset: string) =>
-    `continues from offset ${offset}${place} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'there is nothing to deliver before it', truncated: 'the new leader has a shorter log' }[cause]})`,
+  position: (place: string, offset: number, cause: PositionMoved['cause'], reset: string) => {
+    const reasons = {
+      committed: 'the committed offset',
+      reset: `no usable offset, auto.offset.reset=${reset}`,
+      seek: 'seek',
+      skipped: 'there is nothing to deliver before it',
+      truncated: 'the new leader has a shorter log',
+    };
+    return `continues from offset ${offset}${place} (${reasons[cause]})`;
+  },
   clock: (iso: string) => `the time is ${iso}`,
 };

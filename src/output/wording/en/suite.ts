@@ -10,6 +10,7 @@ const status: Readonly<Record<CaseStatus, string>> = {
   bug: 'stopped by an internal error',
 };
 
+/** Keyed by the JSON code for why a run ended early. `obstacle` is a setup error. */
 const notRun: Readonly<
   Record<'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle', (count: number) => string>
 > = {
@@ -70,11 +71,13 @@ export const suite = {
     const parts = CASE_STATUSES.toReversed().flatMap((caseStatus) =>
       counts[caseStatus] > 0 ? [`${counts[caseStatus]} ${status[caseStatus]}`] : [],
     );
-    const rest = notRun > 0 ? [`${notRun} not run`] : [];
-    return `${all} ${all === 1 ? 'case' : 'cases'}: ${[...parts, ...rest].join(', ')}`;
+    if (notRun > 0) parts.push(`${notRun} not run`);
+    return `${all} ${all === 1 ? 'case' : 'cases'}: ${parts.join(', ')}`;
   },
   snapshots: (written: number, updated: number) => {
-    const parts = [...(written > 0 ? [`${written} written`] : []), ...(updated > 0 ? [`${updated} updated`] : [])];
+    const parts: string[] = [];
+    if (written > 0) parts.push(`${written} written`);
+    if (updated > 0) parts.push(`${updated} updated`);
     return `snapshots: ${parts.join(', ')}`;
   },
   /** Printed above the names of unused snapshots. */

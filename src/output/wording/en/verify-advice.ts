@@ -13,10 +13,10 @@ export const advice = {
     'Stop the program that uses the port. Better still, remove this "port" from the service file and read the address from an environment variable. On Linux, --isolate runs each instance in its own network, where all ports are free.',
   exits: (process: string, status: string) => `the process ${process} keeps exiting (${status})`,
   notFound: 'The shell cannot find or execute the command. Build the service first, and check the path.',
-  lacksCode: 'The service is missing a file or a library. Build it, install its dependencies, and check the path.',
-  endsAtOnce: 'The command must run in the foreground until it is stopped. Put migrations in "setup".',
+  missingCode: 'The service is missing a file or a library. Build it, install its dependencies, and check the path.',
+  mustStayInForeground: 'The command must run in the foreground until it is stopped. Put migrations in "setup".',
   needsTables: 'The database starts empty. If the service does not create its tables, add its migrations to the setup.',
-  ownVariables:
+  providedVariables:
     'The service receives DATABASE_URL, PG*, KAFKA_BROKERS and PORT, and inherits almost nothing from your environment. If it reads other variables, set them explicitly.',
   noPostgres: 'the service did not connect to the test database',
   noDatabase: (name: string) => `no process connected to the test database ${name}`,
@@ -38,10 +38,10 @@ export const advice = {
     `The connection to ${server} was refused, so the service probably uses an address other than that of the test server.`,
   connectionRefused:
     'The service connects to an address where nothing is listening. Only PostgreSQL and Kafka are started for it. In the service file, add other servers, such as Redis, to "processes" with "helper: true", and HTTP dependencies to "stubs".',
-  ownPort: 'The port is passed in PORT. If the process reads a different variable, set that variable too.',
+  providedPort: 'The port is passed in PORT. If the process reads a different variable, set that variable too.',
   topicNotRead: (topic: string) => `the service does not consume the input topic ${topic}`,
-  readsOthers: (topics: string) => `It consumes ${topics}. Send the input there.`,
-  readsNothing: 'It connected to Kafka but consumes no topics. Check that the command starts the consumer.',
+  consumesOtherTopics: (topics: string) => `It consumes ${topics}. Send the input there.`,
+  consumesNothing: 'It connected to Kafka but consumes no topics. Check that the command starts the consumer.',
   requestFailed: (input: string, status: number | null) =>
     `even without faults, ${input} ${status === null ? 'gets no response' : `gets status ${status}`}`,
   response: (body: string) => `Response: ${body}`,
@@ -56,17 +56,18 @@ export const advice = {
   notSaved: (input: string, from: string) => `the response to ${input} has no ${from} to save`,
   checkSave: 'A saved value must be a string, a number or a boolean. Correct its path in "save".',
   helperExits: (process: string, status: string) => `the helper ${process} exited (${status})`,
-  helperStays: 'A helper must run in the foreground until it is stopped. Put one-off commands in "setup".',
+  helperMustStayInForeground:
+    'A helper must run in the foreground until it is stopped. Put one-off commands in "setup".',
   helperNotListening: (process: string, port: number) => `the helper ${process} is not listening on port ${port}`,
   helperPort: `Each schedule starts the helper on a different port. Pass the port to the command, for example --port \${port}.`,
-  needsPeer: 'If the service calls another service, replace that dependency with a stub.',
+  needsStub: 'If the service calls another service, replace that dependency with a stub.',
   checkStub: 'If the service needs data from a stub\'s response, add it to the stub\'s "json".',
   nothingChanged: 'the input caused no database writes, events or stub calls',
   statuses: (statuses: string) => `Response statuses: ${statuses}.`,
   checkRequest: 'Check that the path, body and headers match what the service expects.',
   checkRecord: 'Check that the records have the format that the service expects.',
   needsRows: 'If the input refers to rows, such as an account, add them in the setup.',
-  neverQuiet: (input: string | null) =>
+  neverIdle: (input: string | null) =>
     input === null
       ? 'the service keeps writing before it receives any input'
       : `the service never becomes idle after ${input}`,
@@ -83,7 +84,7 @@ export const advice = {
   findRace:
     'The same input must produce the same side effects. Look for an async call that is not awaited, a race condition or a random choice.',
   unhandled: (input: string) => `Stuck at ${input}, even without faults`,
-  leavesRecord: (group: string, topic: string, recoveryTimeout: string) =>
+  recordUncommitted: (group: string, topic: string, recoveryTimeout: string) =>
     `The record had no effect, and group ${group} did not commit its offset within ${recoveryTimeout}. Later records in ${topic} are blocked too.`,
   poison: (lesson: string) =>
     `Likely cause: a poison record is retried forever. Send it to a dead-letter topic or table and commit its offset. Also commit the offsets of records that you skip. Lesson: ${lesson}`,
@@ -103,7 +104,7 @@ export const advice = {
     `The table ${table} looks like an outbox, but some of its rows were never published in the baseline run, so their relay is not tested.`,
   sentAgain: (topic: string, copies: number) =>
     `In the baseline run, the service sent the same event to ${topic} ${copies} times.`,
-  markFails:
+  relayFailsToMark:
     'Likely cause: the relay fails to mark the row as sent and resends it on every poll. If the duplicates are intended, ignore them:',
   relayElsewhere:
     'Start the relay in "processes" and declare its topics in "topics". If you left the relay out on purpose, add this setting.',
@@ -115,7 +116,7 @@ export const advice = {
     `In the baseline run, the relay left transactions unconfirmed in its replication slot (${source}). Every restart redelivers them, which can hide message loss.`,
   confirmsRarely:
     'Confirm the position more often (offset.flush.interval.ms in Kafka Connect). If the relay stores its position elsewhere, add this setting.',
-  oneCopy:
+  singleSlotReader:
     'A replication slot allows only one reader, so no schedule starts a second instance. To test two instances of a consumer, verify it without the relay.',
   offsetsElsewhere: 'If the consumer stores its offsets outside Kafka, for example in a table, add this setting.',
 
@@ -136,9 +137,9 @@ export const advice = {
         : 'They are compared byte for byte, except for embedded UUIDs.'
     }`,
   noAcks: (topic: string) => `The service produces to ${topic} with acks=0, so it cannot detect a lost record.`,
-  noFreePair: (table: string) =>
+  noIndependentInputs: (table: string) =>
     `The relay does not mark rows in ${table} as sent, so it may skip a row that commits late. The current inputs cannot test this, because they lock the same row or share a partition. Add an input for a different order or customer. If the inputs are records, also give the topic two partitions.`,
   addRecord: 'Add a second record with the same key and a different id.',
   addLine: (file: string) => `Add a second line to ${file} with a different id.`,
-  addCause: 'Add an input that produces a second record with the same key.',
+  addProducingInput: 'Add an input that produces a second record with the same key.',
 };

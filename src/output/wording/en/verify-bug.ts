@@ -7,7 +7,8 @@ export const bug = {
   suspected: (name: string) => `Suspected: ${name}`,
   known: (name: string) => `Known: ${name}`,
   name: (outcome: string, place: string) => `${outcome} in ${place}`,
-  harms: {
+  /** Keyed by outcome code. `doubled` is the stored code for "duplicated". */
+  impacts: {
     lost: 'A write is lost',
     doubled: 'A side effect is duplicated',
     'half-done': 'The database and the outgoing messages are inconsistent',
@@ -26,8 +27,9 @@ export const bug = {
     'not-confirmed': 'The final state may differ from the baseline',
   },
   inputsReordered: 'Inputs take effect out of order',
-  sentence: (harm: string, when: string, isOverlap: boolean) => `${harm}${isOverlap ? ':' : ' when'} ${when}.`,
-  beginsIn: (database: string) => `The difference originates in ${database}.`,
+  sentence: (harm: string, faultDescription: string, isOverlap: boolean) =>
+    `${harm}${isOverlap ? ':' : ' when'} ${faultDescription}.`,
+  originatesIn: (database: string) => `The difference originates in ${database}.`,
   labels: {
     difference: 'Difference',
     database: 'Database',
@@ -44,11 +46,11 @@ export const bug = {
     accept: 'Mark as known',
   },
   knownCount: (count: number) => pluralize(count, 'known bug'),
-  cameRight: (id: string) => `Schedule ${id} matched the baseline after all.`,
-  more: 'Use --verbose for details.',
-  also: (places: string) => `also in ${places}`,
-  answer: (status: number | null, body: string, usual: number | null) => {
-    const baseline = usual === null ? '' : `; baseline: ${usual}`;
+  matchedAfterAll: (id: string) => `Schedule ${id} matched the baseline after all.`,
+  verboseHint: 'Use --verbose for details.',
+  alsoIn: (places: string) => `also in ${places}`,
+  httpResponse: (status: number | null, body: string, baselineStatus: number | null) => {
+    const baseline = baselineStatus === null ? '' : `; baseline: ${baselineStatus}`;
     if (status === null) return `no response (${body})${baseline}`;
     return `returned ${status} with ${body === '' ? 'an empty body' : body}${baseline}`;
   },
@@ -58,5 +60,6 @@ export const bug = {
   },
   howToAccept: (file: string | null) =>
     `To keep a bug from failing the run, add its "Mark as known" line under "known:" in ${file ?? 'a service file'}.`,
-  staleLine: (line: string) => `No finding matches the known bug ${line}. If the bug is fixed, remove this entry.`,
+  staleKnownEntry: (line: string) =>
+    `No finding matches the known bug ${line}. If the bug is fixed, remove this entry.`,
 };

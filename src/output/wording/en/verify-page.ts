@@ -17,6 +17,7 @@ export const verifyPage = {
   replayed: (ids: string) => `Only these schedules were run: ${ids}.`,
   contents: 'Contents',
   headings: {
+    /** The setup error. These keys are also the anchors of the sections. */
     obstacle: 'Why verification stopped',
     bugs: 'Findings',
     inputs: 'What each input did',
@@ -37,9 +38,9 @@ export const verifyPage = {
     about:
       'Each row is a side effect from the baseline run, and each column is a fault type. Each mark is one schedule; select it for details. Empty cells were not tested.',
     change: 'Side effect',
-    ofInput: 'Other faults at this input',
+    otherFaultsAtInput: 'Other faults at this input',
     allInputs: 'Several inputs',
-    ofFeed: 'Duplicates, a backlog or random faults',
+    otherFaults: 'Duplicates, a backlog or random faults',
     legend: 'Legend',
     severities: {
       passed: 'Passed',

@@ -4,16 +4,16 @@ import { pluralize } from './pluralize.js';
 /** Messages for stress schedules. */
 export const stress = {
   planned: (seed: number) => `bursts of inputs under random faults (seed ${seed})`,
-  ran: ({ inputs, instances, hasTransactions, hasSmallFetches }: StressSummary, faults: readonly string[]) =>
-    [
-      `${pluralize(inputs, 'input')} in a stress run${instances === 2 ? ' on two instances' : ''}`,
-      ...(hasTransactions ? ['records are written in a Kafka transaction'] : []),
-      ...(hasSmallFetches ? ['fetches return few records'] : []),
-      ...faults,
-    ].join('; '),
+  ran: ({ inputs, instances, hasTransactions, hasSmallFetches }: StressSummary, faults: readonly string[]) => {
+    const parts = [`${pluralize(inputs, 'input')} in a stress run${instances === 2 ? ' on two instances' : ''}`];
+    if (hasTransactions) parts.push('records are written in a Kafka transaction');
+    if (hasSmallFetches) parts.push('fetches return few records');
+    parts.push(...faults);
+    return parts.join('; ');
+  },
   manyFaults: (count: number) => pluralize(count, 'random fault'),
-  stall: (change: string, seconds: number, holdsReply: boolean) =>
-    `${holdsReply ? 'the reply to ' : ''}${change} is delayed by ${seconds} s`,
+  stall: (sideEffect: string, seconds: number, holdsReply: boolean) =>
+    `${holdsReply ? 'the reply to ' : ''}${sideEffect} is delayed by ${seconds} s`,
   serverRestart: (server: string) => `${server} restarts`,
   copy: (input: string, copy: number) => `copy ${copy} of ${input}`,
   reproduced: (times: number, runs: number) => `These inputs and faults failed in ${times} of ${runs} runs.`,

@@ -1,4 +1,4 @@
-/** Messages for a schedule's faults and timeline. A `change` is a side effect, such as `produce to orders`. */
+/** Messages for a schedule's faults and timeline. A `sideEffect` is a phrase such as `produce to orders`. */
 export const narration = {
   produce: (topic: string) => `produce to ${topic}`,
   offsetCommit: (topic: string) => `offset commit (${topic})`,
@@ -6,38 +6,44 @@ export const narration = {
   'send-offsets': 'send offsets to the Kafka transaction',
   'commit-transaction': 'Kafka transaction commit',
   call: (method: string, stub: string) => `${method} to ${stub}`,
-  input: (numbers: string, count: number, what: string) => `${count === 1 ? 'input' : 'inputs'} ${numbers} (${what})`,
+  input: (numbers: string, count: number, description: string) =>
+    `${count === 1 ? 'input' : 'inputs'} ${numbers} (${description})`,
   record: (topic: string, key: string | null) => `record in ${topic}${key === null ? '' : `, key ${key}`}`,
 
-  kill: (change: string, next: string | null) =>
-    `the service is killed right after ${change}${next === null ? '' : `, before ${next}`}`,
-  killProcess: (process: string, change: string) => `only the process ${process} is killed right after ${change}`,
-  error: (change: string, code: string | null) => `${change} fails once${code === null ? '' : ` with error ${code}`}`,
-  outage: (change: string, code: string | null) =>
-    `${change} fails repeatedly${code === null ? '' : ` with error ${code}`}`,
-  hold: (change: string, hasCommittedOffset: boolean) =>
-    `${change} is delayed${hasCommittedOffset ? ', the offset is committed in the meantime,' : ','} and then the service is killed`,
-  at: {
-    'lost-request': (change: string) => `${change} never reaches the server`,
-    'lost-reply': (change: string) => `${change} succeeds, but its reply is lost`,
-    takeover: (change: string) =>
-      `the service is paused at ${change}, a second instance takes over its work, and the first instance resumes`,
-    delay: (change: string) => `${change} is delayed while the service keeps running`,
-    stall: (change: string) => `${change} takes several seconds`,
-    sigterm: (change: string) => `the service receives SIGTERM during ${change}`,
-    join: (change: string) => `a second instance joins the group during ${change}`,
-    leave: (change: string) => `a second instance leaves the group during ${change}`,
+  kill: (sideEffect: string, nextSideEffect: string | null) =>
+    `the service is killed right after ${sideEffect}${nextSideEffect === null ? '' : `, before ${nextSideEffect}`}`,
+  killProcess: (process: string, sideEffect: string) =>
+    `only the process ${process} is killed right after ${sideEffect}`,
+  error: (sideEffect: string, code: string | null) =>
+    `${sideEffect} fails once${code === null ? '' : ` with error ${code}`}`,
+  outage: (sideEffect: string, code: string | null) =>
+    `${sideEffect} fails repeatedly${code === null ? '' : ` with error ${code}`}`,
+  hold: (sideEffect: string, hasCommittedOffset: boolean) =>
+    `${sideEffect} is delayed${hasCommittedOffset ? ', the offset is committed in the meantime,' : ','} and then the service is killed`,
+  faultAtSideEffect: {
+    'lost-request': (sideEffect: string) => `${sideEffect} never reaches the server`,
+    'lost-reply': (sideEffect: string) => `${sideEffect} succeeds, but its reply is lost`,
+    takeover: (sideEffect: string) =>
+      `the service is paused at ${sideEffect}, a second instance takes over its work, and the first instance resumes`,
+    delay: (sideEffect: string) => `${sideEffect} is delayed while the service keeps running`,
+    stall: (sideEffect: string) => `${sideEffect} takes several seconds`,
+    sigterm: (sideEffect: string) => `the service receives SIGTERM during ${sideEffect}`,
+    join: (sideEffect: string) => `a second instance joins the group during ${sideEffect}`,
+    leave: (sideEffect: string) => `a second instance leaves the group during ${sideEffect}`,
   },
   backlog: (inputs: string) => `a backlog of inputs ${inputs}`,
   inBacklog: (backlog: string, fault: string) => `in ${backlog}, ${fault}`,
   whileArriving: (fault: string) => `while more inputs arrive, ${fault}`,
-  ofInput: (what: string, number: number) => `${what} for input ${number}`,
-  race: (held: number, other: number, change: string, hasCopies: boolean) =>
-    `input ${other} arrives${held === other ? ' again' : ''} while ${change} for input ${held} is delayed${hasCopies ? ', with two instances running' : ''}`,
+  ofInput: (description: string, number: number) => `${description} for input ${number}`,
+  race: (heldInput: number, otherInput: number, sideEffect: string, hasTwoInstances: boolean) => {
+    const repeatNote = heldInput === otherInput ? ' again' : '';
+    const instancesNote = hasTwoInstances ? ', with two instances running' : '';
+    return `input ${otherInput} arrives${repeatNote} while ${sideEffect} for input ${heldInput} is delayed${instancesNote}`;
+  },
   andThen: (first: string, second: string) => `${first}, and then ${second}`,
   login: 'a PostgreSQL connection attempt',
-  statement: (statement: string, trouble: string) => `${statement} fails with ${trouble}`,
-  troubles: {
+  statement: (statement: string, failure: string) => `${statement} fails with ${failure}`,
+  statementFailures: {
     deadlock: 'a deadlock',
     timeout: 'a timeout',
     'read-only': 'a read-only error after a failover',
@@ -51,8 +57,8 @@ export const narration = {
   retention: (topic: string) => `retention passes the committed offset in ${topic} while the service is down`,
   retentionAtStartup: (topic: string) => `retention empties ${topic} while the starting service reads it`,
   expired: (topic: string) => `retention deletes unread records in ${topic}`,
-  longBacklog: (copies: string) => `a long backlog builds up (${copies})`,
-  copies: (count: number, input: number) => `input ${input} ×${count}`,
+  longBacklog: (copyCounts: string) => `a long backlog builds up (${copyCounts})`,
+  inputCopies: (count: number, input: number) => `input ${input} ×${count}`,
   garbage: (input: number) => `a malformed record precedes input ${input}`,
   refusal: (input: number, statement: string) => `PostgreSQL always rejects input ${input} at ${statement}`,
   twice: 'each input is delivered twice',
@@ -64,13 +70,13 @@ export const narration = {
     fetched: (record: string, isRepeat: boolean) => `reads ${record}${isRepeat ? ' again' : ''}`,
     exit: (code: number | null) => (code === null ? 'the command is terminated' : `exit code ${code}`),
     offset: (offset: number) => `commits offset ${offset}`,
-    fails: (change: string) => `${change} fails`,
+    fails: (sideEffect: string) => `${sideEffect} fails`,
     exits: (process: string) => `${process} exits`,
     aborted: 'the Kafka transaction is aborted',
     fetchedUpTo: (record: string) => `reads up to ${record}`,
     responseTo: (response: string, input: number) => `${response} to input ${input}`,
-    held: (change: string) => `${change} is delayed`,
-    lostRequest: (change: string) => `${change} is lost`,
+    held: (sideEffect: string) => `${sideEffect} is delayed`,
+    lostRequest: (sideEffect: string) => `${sideEffect} is lost`,
     lostReply: 'the reply is lost',
     away: (server: string) => `${server} is down`,
     silent: () => 'the replication stream stalls',
@@ -87,20 +93,18 @@ export const narration = {
     nothing: 'no further activity',
   },
 
-  comes: (input: string, isRepeat: boolean, toSecond: boolean) =>
-    `${input} arrives${isRepeat ? ' again' : ''}${toSecond ? ' at the second instance' : ''}`,
+  inputArrives: (input: string, isRepeat: boolean, isToSecondInstance: boolean) =>
+    `${input} arrives${isRepeat ? ' again' : ''}${isToSecondInstance ? ' at the second instance' : ''}`,
   aged: (columns: string) => `inbox-sim moves ${columns} back in time, so that the lease or backoff expires now`,
-  garbageComes: (topic: string) => `a malformed record arrives in ${topic}`,
-  gates: {
-    grows: 'fetches and reads of the outbox or job table are paused to build up a backlog',
-    'is-free': 'the backlog is ready, and the service resumes',
-  },
+  malformedRecordArrives: (topic: string) => `a malformed record arrives in ${topic}`,
+  backlogBuildsUp: 'fetches and reads of the outbox or job table are paused to build up a backlog',
+  backlogReleased: 'the backlog is ready, and the service resumes',
   server: {
     silent: (server: string) => `${server} drops the replication connection without closing it, as in a failover`,
     away: (server: string) => `${server} closes all connections and refuses new ones`,
     back: (server: string) => `${server} accepts connections again`,
   },
-  connectionDies: 'the connection breaks',
+  connectionBreaks: 'the connection breaks',
   process: (name: string, isKilled: boolean) => `the process ${name} ${isKilled ? 'is killed (SIGKILL)' : 'restarts'}`,
   responds: (status: number | null, input: number) =>
     status === null ? `input ${input} gets no response` : `the service responds to input ${input} with ${status}`,
@@ -108,7 +112,7 @@ export const narration = {
   commandEnds: (code: number | null, input: number) =>
     `the command for input ${input} ${code === null ? 'is terminated' : `exits with code ${code}`}`,
   inBackground: (sentence: string, count: number) => `${sentence} in the background (${count} in this run)`,
-  commits: (change: string) => `the service executes ${change}`,
+  commits: (sideEffect: string) => `the service executes ${sideEffect}`,
   decoded: (source: string) => `the relay receives a transaction from its slot (${source})`,
   confirms: (source: string) => `the relay confirms its position to the slot (${source})`,
   calls: (stub: string, request: string) => `the service calls ${stub}: ${request}`,
@@ -126,18 +130,19 @@ export const narration = {
   },
   removed: (member: string, group: string) => `${member} is removed from group ${group}`,
   exited: (process: string, status: string) => `the process ${process} exits unexpectedly (${status}) and is restarted`,
-  leftOut: (count: number) => `${count} more events are not shown`,
+  omittedEvents: (count: number) => `${count} more events are not shown`,
 
   /** Messages used only by the HTML report. */
   page: {
     summary: 'This schedule ran against the real service. The diagram shows what the servers observed.',
-    bothCopies:
+    afterResumeNote:
       'The servers cannot distinguish the two instances, so the diagram attributes all later activity to the first.',
-    whichCopy:
+    secondInstanceNote:
       'The servers cannot distinguish the two instances, so the diagram may attribute activity to the wrong one.',
     same: 'The final state matches the baseline.',
     again: 'Run this schedule again.',
     lesson: 'The lesson about this bug.',
+    /** The labels of marks in the diagram, by the `kind` or `what` of a timeline event. */
     labels: {
       response: 'response',
       killed: 'kill',
@@ -158,7 +163,13 @@ export const narration = {
       thawed: 'resume',
       exited: 'exit',
     },
-    knows: { ok: 'Success', error: 'Error', 'no-reply': 'Outcome unknown', crashed: 'Killed', waiting: 'No reply yet' },
-    has: { done: 'Done', nothing: 'Not received', refused: 'Not executed', pending: 'Nothing yet' },
+    clientStates: {
+      ok: 'Success',
+      error: 'Error',
+      'no-reply': 'Outcome unknown',
+      crashed: 'Killed',
+      waiting: 'No reply yet',
+    },
+    serverStates: { done: 'Done', nothing: 'Not received', refused: 'Not executed', pending: 'Nothing yet' },
   },
 };

@@ -11,7 +11,7 @@ import { stress } from './verify-stress.js';
 import { narration } from './verify-timeline.js';
 
 const schedules = (count: number) => pluralize(count, 'schedule');
-const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
+const itemNouns: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
 
 type Counts = Readonly<
   Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'notTested' | 'inapplicable' | 'undecided', number>
@@ -31,7 +31,7 @@ export const verify = {
   narration,
   stress,
 
-  begins: (target: string) => `Verifying ${target}, starting with a baseline run (no faults).`,
+  opening: (target: string) => `Verifying ${target}, starting with a baseline run (no faults).`,
   baseline: 'Side effects in the baseline run:',
   noChange: 'no side effects',
   sameChanges: 'same side effects, not tested separately',
@@ -39,8 +39,8 @@ export const verify = {
   more: (count: number) => `and ${count} more`,
   planned: (count: number) =>
     `Running ${schedules(count)}. A schedule is one test run of the same inputs with an injected fault, a backlog or a race. In an id such as 1a, the number identifies the side effect. The final state must match a fault-free run of the inputs in some order.`,
-  plannedBriefly: (changes: number, count: number) =>
-    `The baseline has ${pluralize(changes, 'side effect')}. Running ${schedules(count)} (test runs with faults).`,
+  plannedBriefly: (sideEffectCount: number, count: number) =>
+    `The baseline has ${pluralize(sideEffectCount, 'side effect')}. Running ${schedules(count)} (test runs with faults).`,
   listed: (count: number) => `${schedules(count)}, grouped by kind. Pass ids or kinds to --replay.`,
   noFailures: 'Nothing failed last time, so all schedules will run.',
   parts: {
@@ -51,8 +51,9 @@ export const verify = {
   followUps: (count: number) =>
     `Recovery from some faults caused new side effects. Adding ${schedules(count)} to inject a second fault there.`,
   shard: (index: number, count: number) => `This is shard ${index} of ${count}.`,
-  replays: (id: string, description: string) => `Schedule ${id}: ${description}`,
+  scheduleHeading: (id: string, description: string) => `Schedule ${id}: ${description}`,
 
+  /** The display name of each outcome code. */
   names: {
     lost: 'Lost',
     doubled: 'Duplicated',
@@ -80,17 +81,17 @@ export const verify = {
     suspected: 'Suspected',
     'out-of-time': 'Not tested',
   },
-  at: (input: string) => `At ${input}.`,
-  afterwards: 'After the fault:',
-  inOrder: 'Timeline:',
-  fates: {
+  atInput: (input: string) => `At ${input}.`,
+  afterFault: 'After the fault:',
+  timelineLabel: 'Timeline:',
+  poisonHandling: {
     blocks: 'The service did not get past this record within the recovery timeout, so later records are blocked.',
     drops: 'The service skipped this record without dead-lettering it.',
     parks: (place: string) => `The service saved this record to ${place} and continued.`,
   },
-  ifMeant: 'If this behavior is intended, add this setting.',
-  like: (other: string) => `like ${other}`,
-  meanings: {
+  ifIntended: 'If this behavior is intended, add this setting.',
+  likeSchedule: (other: string) => `like ${other}`,
+  diagnoses: {
     lostEvent: 'The input was only partly processed: an event or an external call is missing.',
     phantom: 'An event or an external call was sent, but the matching database write is missing.',
     unreclaimed: (columns: string) =>
@@ -103,7 +104,7 @@ export const verify = {
       'The service acknowledged these inputs one after the other, but the result matches only a different order. This is a warning, because independent jobs may be reordered.',
     parkedByOutage: (seconds: number) =>
       `An outage of ${pluralize(seconds, 'second')} is enough to park every event that is retried throughout it.`,
-    orderDemanded: 'Events with the same key are out of order in a topic that has "ordered: true".',
+    orderRequired: 'Events with the same key are out of order in a topic that has "ordered: true".',
     interleaved:
       "Each input is processed in several transactions, and one input saw another's intermediate state. No sequential order of the inputs produces this final state. Your business rules may allow it, so this is a warning.",
     crashLoop: (process: string) => `The process ${process} is in a crash loop.`,
@@ -126,17 +127,17 @@ export const verify = {
   question: {
     heading: 'Is this difference from the baseline a bug?',
     byName: 'Judging by its name, this is internal metadata, but verify could not confirm that.',
-    byLikeness: 'It looks like a harmless duplicate or internal metadata, but it could be business data.',
+    bySimilarity: 'It looks like a harmless duplicate or internal metadata, but it could be business data.',
     byOrder:
       'Only the order of key-value pairs differs. That is harmless in a Protobuf map, but may matter in a repeated field.',
     byGrouping: 'It may only mean that the service processed several inputs in one batch.',
-    settle: (file: string | null) => `To answer, add one line to ${file ?? 'a service file'}.`,
-    halfWay: (input: string) =>
+    howToAnswer: (file: string | null) => `To answer, add one line to ${file ?? 'a service file'}.`,
+    partialCommand: (input: string) =>
       `The command for ${input} has several side effects and failed partway through. This is harmless if they are independent requests. To answer, add one line next to its "run" key.`,
     atomicOnPage: (input: number) =>
       `The command for input ${input} failed partway through its side effects. To answer, add "atomic: false" or "atomic: true" next to its "run" key.`,
-    harmless: 'If it is harmless:',
-    work: 'If it is a bug:',
+    ifHarmless: 'If it is harmless:',
+    ifBug: 'If it is a bug:',
     onPage: (entry: string) => `To answer, add "${entry}" to "ignore" or to "compare" in the service file.`,
   },
 
@@ -145,20 +146,20 @@ export const verify = {
   differsFromOrders: 'Compared with the closest sequential, fault-free run of these inputs:',
   place: ({ kind, name }: Place) => `${kind} ${name}`,
   count: (kind: Place['kind'], found: number, expected: number) =>
-    `${pluralize(found, items[kind])} instead of ${expected}`,
+    `${pluralize(found, itemNouns[kind])} instead of ${expected}`,
   extra: 'extra',
   missing: 'missing',
   changed: (field: string, found: string, expected: string) => `${field} is ${found} instead of ${expected}`,
-  early: (event: string, other: string) => `${event} arrived before ${other}`,
+  arrivedEarly: (event: string, other: string) => `${event} arrived before ${other}`,
   log: 'Last lines of output:',
   noLog: 'The service printed nothing.',
-  lesson: 'Lesson:',
-  again: 'Replay:',
+  lessonLabel: 'Lesson:',
+  replayLabel: 'Replay:',
   mayIgnore: 'If this difference is harmless, exclude it from the comparison.',
 
-  renamed: 'Normalized before comparison:',
-  leftOut: 'Not compared:',
-  whys: {
+  normalizedHeading: 'Normalized before comparison:',
+  notComparedHeading: 'Not compared:',
+  ignoreReasons: {
     id: 'generated ids',
     sequence: 'sequence values',
     time: 'timestamps',
@@ -179,13 +180,13 @@ export const verify = {
   tableOfDatabase: (example: string) => `With several databases, a table is written as ${example}.`,
   refused: (server: 'kafka' | 'postgres', why: string) =>
     `${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} rejected a request from the service: ${why}`,
-  tried: (what: string) => `Tested: ${what}.`,
-  notTried: (kinds: string) =>
+  tested: (what: string) => `Tested: ${what}.`,
+  notTestedKinds: (kinds: string) =>
     `${kinds === '' ? '' : `Not covered in this run: ${kinds}. `}Only stress schedules combine independent faults, or more than two inputs in a race. Other faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
   noRoute: (stub: string, request: string) =>
     `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
-  helpers: (names: string) =>
-    `No faults were injected into helper processes (${names}), and their data is not compared.`,
+  helpers: (outcomeNames: string) =>
+    `No faults were injected into helper processes (${outcomeNames}), and their data is not compared.`,
   noLongBacklog:
     'To test a long backlog, add "repeat: 200" to a "send" or "http" input in the service file, and put ${n} in its id.',
   oneInstance: 'Two instances were not tested, because the service file has "instances: 1".',
@@ -197,16 +198,15 @@ export const verify = {
   simulatedBroker:
     'Kafka was simulated: groups had no initial rebalance delay, dead members were removed immediately, and fetches waited at most 100 ms.',
   realBroker: 'Kafka was real, but dead group members were removed immediately, and fetches waited at most 100 ms.',
-  total: ({ all, failed, warned, passed, known, notTested, inapplicable, undecided }: Counts) =>
-    `${schedules(all)}: ${[
-      `${passed} passed`,
-      `${failed} failed`,
-      ...(known > 0 ? [`${known} with a known bug`] : []),
-      ...(warned > 0 ? [`${warned} with a warning`] : []),
-      ...(notTested > 0 ? [`${notTested} not tested`] : []),
-      ...(inapplicable > 0 ? [`${inapplicable} cannot apply`] : []),
-      ...(undecided > 0 ? [`${undecided} undecided`] : []),
-    ].join(', ')}.`,
+  total: ({ all, failed, warned, passed, known, notTested, inapplicable, undecided }: Counts) => {
+    const parts = [`${passed} passed`, `${failed} failed`];
+    if (known > 0) parts.push(`${known} with a known bug`);
+    if (warned > 0) parts.push(`${warned} with a warning`);
+    if (notTested > 0) parts.push(`${notTested} not tested`);
+    if (inapplicable > 0) parts.push(`${inapplicable} cannot apply`);
+    if (undecided > 0) parts.push(`${undecided} undecided`);
+    return `${schedules(all)}: ${parts.join(', ')}.`;
+  },
   otherWarnings: (count: number) => `${pluralize(count, 'other warning')}.`,
   strict: 'With --strict, warnings count as failures.',
   noFaultFired: 'No fault was injected, so nothing was verified.',
@@ -215,7 +215,8 @@ export const verify = {
     `The time budget of ${budget} ran out. Increase --budget, or split the schedules with --shard.`,
   outOfTimeEarly: (budget: string) =>
     `The time budget of ${budget} ran out during the baseline run, so nothing was verified. Increase --budget.`,
-  interrupted: (left: number) => (left > 0 ? `Interrupted: ${schedules(left)} did not finish.` : 'Interrupted.'),
+  interrupted: (unfinishedCount: number) =>
+    unfinishedCount > 0 ? `Interrupted: ${schedules(unfinishedCount)} did not finish.` : 'Interrupted.',
   /** The test case name that represents the whole run in a reporter. */
   wholeRun: 'overall verification',
 

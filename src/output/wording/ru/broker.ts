@@ -2,25 +2,30 @@ import type * as en from '../en/broker.js';
 
 export const brokerFacts = {
   groupRebalancing: (group, members) => `в группе ${group} идёт ребаланс${members && ` (участники: ${members})`}`,
-  groupStable: (group, generation, shares) => `группа ${group} стабильна (generation ${generation}): ${shares}`,
+  groupStable: (group, generation, assignments) =>
+    `группа ${group} стабильна (generation ${generation}): ${assignments}`,
   groupEmpty: (group) => `в группе ${group} нет участников`,
   groupDeleted: (group) => `пустая группа ${group} удалена`,
-  removed: (member, group, why) =>
-    `${member} больше не в группе ${group}: ${
-      {
-        left: 'его клиент отправил LeaveGroup',
-        'session-timeout': 'нет heartbeat за session.timeout.ms',
-        'rebalance-timeout': 'он не успел войти в группу заново',
-        'sync-timeout': 'он не успел забрать свои партиции',
-        fenced: 'его group.instance.id занял другой участник',
-      }[why]
-    }`,
-  logStart: (partition, from, offset, cause) =>
-    `${partition}: ${offset - from === 1 ? `запись ${from} удалена` : `записи с ${from} по ${offset - 1} удалены`} (${
-      { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
-        cause
-      ]
-    }); лог начинается с ${offset}`,
+  removed: (member, group, why) => {
+    const reasons = {
+      left: 'его клиент отправил LeaveGroup',
+      'session-timeout': 'нет heartbeat за session.timeout.ms',
+      'rebalance-timeout': 'он не успел войти в группу заново',
+      'sync-timeout': 'он не успел забрать свои партиции',
+      fenced: 'его group.instance.id занял другой участник',
+    };
+    return `${member} больше не в группе ${group}: ${reasons[why]}`;
+  },
+  logStart: (partition, oldStart, offset, cause) => {
+    const deletedRecords =
+      offset - oldStart === 1 ? `запись ${oldStart} удалена` : `записи с ${oldStart} по ${offset - 1} удалены`;
+    const settingByCause = {
+      'retention-time': 'retention.ms',
+      'retention-size': 'retention.bytes',
+      'delete-records': 'DeleteRecords',
+    };
+    return `${partition}: ${deletedRecords} (${settingByCause[cause]}); лог начинается с ${offset}`;
+  },
   truncated: (partition, offset) => `${partition}: у нового лидера нет записей начиная с offset ${offset}`,
   expired: (group, partition, offset) =>
     `группа ${group}: закоммиченный offset ${offset} в ${partition} истёк и удалён (offsets.retention.minutes)`,

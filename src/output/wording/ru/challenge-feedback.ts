@@ -2,13 +2,14 @@ import { durationText } from '../../../common/text/duration.js';
 import type { FeedbackWording } from '../en/challenge-feedback.js';
 import { pluralize } from './pluralize.js';
 
-const list = (items: readonly string[], type: Intl.ListFormatType = 'conjunction') =>
+const formatList = (items: readonly string[], type: Intl.ListFormatType = 'conjunction') =>
   new Intl.ListFormat('ru', { type }).format(items);
-const spelled: Readonly<Record<string, string>> = { 2: 'два', 3: 'три', 4: 'четыре' };
-const spelledGenitive: Readonly<Record<number, string>> = { 2: 'двух', 3: 'трёх', 4: 'четырёх' };
+const numberWords: Readonly<Record<string, string>> = { 2: 'два', 3: 'три', 4: 'четыре' };
+const genitiveNumberWords: Readonly<Record<number, string>> = { 2: 'двух', 3: 'трёх', 4: 'четырёх' };
 /** Spells out the small number that a masculine noun phrase starts with. */
-const spellCount = (phrase: string) => phrase.replace(/^\d+/, (digits) => spelled[digits] ?? digits);
-const unseen = 'поэтому не увидели изменений друг друга';
+const spellCount = (phrase: string) => phrase.replace(/^\d+/, (digits) => numberWords[digits] ?? digits);
+const millisecondsPerDay = 86_400_000;
+const unseenChangeClause = 'поэтому не увидели изменений друг друга';
 /** The course's customers have Latin names in the data, and Russian ones in the text. */
 const customers = new Map([
   ['Anna', 'Анна'],
@@ -67,16 +68,16 @@ export const challengeFeedback: FeedbackWording = {
       commit: (line, tables) => `строка ${line} закоммитила изменения в ${tables}`,
     },
     race: {
-      beforeLine: (check, commit) =>
-        `оба инстанса выполнили строку ${check} раньше, чем хоть один дошёл до строки ${commit}, ${unseen}`,
-      beforeCommit: (check, commit) =>
-        `оба инстанса выполнили строку ${check} раньше, чем хоть один закоммитил результат строки ${commit}, ${unseen}`,
+      beforeLine: (checkLine, commitLine) =>
+        `оба инстанса выполнили строку ${checkLine} раньше, чем хоть один дошёл до строки ${commitLine}, ${unseenChangeClause}`,
+      beforeCommit: (checkLine, commitLine) =>
+        `оба инстанса выполнили строку ${checkLine} раньше, чем хоть один закоммитил результат строки ${commitLine}, ${unseenChangeClause}`,
       inStatement: (line) =>
-        `оба инстанса выполнили строку ${line} раньше, чем хоть один закоммитил её результат, ${unseen}`,
-      oneSided: (reader, check, writer, commit) =>
-        `${reader} выполнил строку ${check} раньше, чем ${writer} сделал коммит в строке ${commit}, поэтому не увидел его изменений`,
-      oldSnapshot: (reader, snapshot, writer, commit, check) =>
-        `${reader} взял снапшот в строке ${snapshot} раньше, чем ${writer} сделал коммит в строке ${commit}, поэтому строка ${check} не увидела его изменений`,
+        `оба инстанса выполнили строку ${line} раньше, чем хоть один закоммитил её результат, ${unseenChangeClause}`,
+      oneSided: (reader, checkLine, writer, commitLine) =>
+        `${reader} выполнил строку ${checkLine} раньше, чем ${writer} сделал коммит в строке ${commitLine}, поэтому не увидел его изменений`,
+      oldSnapshot: (reader, snapshotLine, writer, commitLine, checkLine) =>
+        `${reader} взял снапшот в строке ${snapshotLine} раньше, чем ${writer} сделал коммит в строке ${commitLine}, поэтому строка ${checkLine} не увидела его изменений`,
       snapshot:
         'REPEATABLE READ здесь не помогает: снапшот скрывает строки другой транзакции, а конфликт возникает, только если обе меняют или блокируют одну и ту же строку',
       missingRow: (clause, line) =>
@@ -89,26 +90,27 @@ export const challengeFeedback: FeedbackWording = {
         'такую блокировку не снимают ни COMMIT, ни ROLLBACK; берите pg_advisory_xact_lock внутри транзакции',
     },
     sharedKey: {
-      sameValue: (line, values, other) =>
-        `то же значение (${values}) строка ${line} уже использовала для другого события, ${other}`,
+      sameValue: (line, values, otherEvent) =>
+        `то же значение (${values}) строка ${line} уже использовала для другого события, ${otherEvent}`,
       kafkaKey: 'с одним ключом Kafka приходят разные события, поэтому искать по нему дубли нельзя',
     },
     again: {
       handled: (event) => `код обработал событие ${event} ещё раз`,
-      duplicate: (event, gap) => `${gap > 0 ? `через ${delay(gap)} ` : ''}отдельной записью пришёл дубль ${event}`,
+      duplicate: (event, gapMilliseconds) =>
+        `${gapMilliseconds > 0 ? `через ${delayText(gapMilliseconds)} ` : ''}отдельной записью пришёл дубль ${event}`,
       afterFailure: (failure, event) => `${failure}, поэтому событие ${event} пришло повторно`,
       bothInstances: (event) => `событие ${event} получили оба инстанса`,
       noOffsetCommit: (event) =>
         `код завершился без «commit offset», поэтому после перезапуска событие ${event} пришло повторно`,
     },
     secondWrite: {
-      afterCleanup: (cleanup, marker, line, table) =>
-        `строка ${cleanup} уже удалила его id из ${marker}, и строка ${line} снова записала данные в ${table}`,
+      afterCleanup: (cleanupLine, inboxTable, line, table) =>
+        `строка ${cleanupLine} уже удалила его id из ${inboxTable}, и строка ${line} снова записала данные в ${table}`,
       afterCheck: (result, line, table) => `для дубля ${result}, и строка ${line} снова записала данные в ${table}`,
-      noConflict: (check, line, table) =>
-        `конфликта по уникальному ключу в строке ${check} не возникло, и строка ${line} снова записала данные в ${table}`,
-      despiteCheck: (check, line, table) =>
-        `на этот раз строка ${check} ничего не вставила, но строка ${line} всё равно записала данные в ${table}`,
+      noConflict: (checkLine, line, table) =>
+        `конфликта по уникальному ключу в строке ${checkLine} не возникло, и строка ${line} снова записала данные в ${table}`,
+      despiteCheck: (checkLine, line, table) =>
+        `на этот раз строка ${checkLine} ничего не вставила, но строка ${line} всё равно записала данные в ${table}`,
       unchecked: (line, table) => `ничто не помешало строке ${line} снова записать данные в ${table}`,
     },
     twiceInOnePass: (first, second, event, table) =>
@@ -116,8 +118,8 @@ export const challengeFeedback: FeedbackWording = {
         ? `строка ${first} записала ${event} в ${table} несколько раз`
         : `строки ${first} и ${second} обе записали ${event} в ${table}`,
     interrupted: (effects, failure) => (effects.length > 0 ? `${effects.join(', ')}, а потом ${failure}` : failure),
-    unacknowledged: (effects, crashed) =>
-      `${effects.join(', ')}, ${crashed ? `а потом ${crashed} упал` : 'но ответ потерялся'}`,
+    unacknowledged: (effects, crashedActor) =>
+      `${effects.join(', ')}, ${crashedActor ? `а потом ${crashedActor} упал` : 'но ответ потерялся'}`,
     soNeverRan: (failure, line) => `${failure}, поэтому до строки ${line} дело не дошло`,
     soRolledBack: (failure, line) => `${failure}, поэтому результат строки ${line} откатился`,
     meanwhile: (actor, clause) => `тем временем у ${actor} ${clause}`,
@@ -132,9 +134,12 @@ export const challengeFeedback: FeedbackWording = {
     forEvent: (event, clause) => `для события ${event} ${clause}`,
     skipped: (result, line) => `${result}, поэтому строка ${line} не выполнилась`,
     notCommitted: (line) => `строка ${line} выполнилась, но COMMIT после неё не было, и транзакция откатилась`,
-    rolledBack: (rollback, line) => `строка ${rollback} откатила результат строки ${line}`,
-    noWork: (event, tables, maySend) =>
-      `код ${[...tables.map((table) => `не записал ${event} в таблицу ${table}`), ...(maySend ? [`не отправил ${event} в Kafka`] : [])].join(' и ')}`,
+    rolledBack: (rollbackLine, line) => `строка ${rollbackLine} откатила результат строки ${line}`,
+    noWork: (event, tables, maySend) => {
+      const missingActions = tables.map((table) => `не записал ${event} в таблицу ${table}`);
+      if (maySend) missingActions.push(`не отправил ${event} в Kafka`);
+      return `код ${missingActions.join(' и ')}`;
+    },
     deleted: (line, event, table) => `строка ${line} удалила ${event} из ${table}`,
     wrote: (line, values, table) => `строка ${line} записала в ${table} значения (${values})`,
     sent: (line, value) => `строка ${line} отправила ${value}`,
@@ -145,12 +150,12 @@ export const challengeFeedback: FeedbackWording = {
     storedAfterQuery: (event, line) => `событие ${event} закоммитили уже после выборки в строке ${line}`,
     markedUnsent: (line, event, table) =>
       `строка ${line} изменила ${event} в ${table}, хотя в Kafka это событие не ушло`,
-    neverSelected: (line, event, higher) =>
-      `${higher ? `сначала ушло событие ${higher}, у которого id больше, а ` : ''}запрос в строке ${line} так и не вернул ${event}`,
+    neverSelected: (line, event, higherId) =>
+      `${higherId ? `сначала ушло событие ${higherId}, у которого id больше, а ` : ''}запрос в строке ${line} так и не вернул ${event}`,
   },
 
   win: {
-    sentence: (tried, untried) => `Код выдержал ${list(tried)}. Что не проверялось: ${list(untried)}.`,
+    sentence: (tried, untried) => `Код выдержал ${formatList(tried)}. Что не проверялось: ${formatList(untried)}.`,
     faultNames: {
       crash: 'падение',
       'crash-before': 'падение перед запросом',
@@ -161,21 +166,21 @@ export const challengeFeedback: FeedbackWording = {
       error: 'ошибка',
     },
     faults: (names, max) =>
-      `${max === 1 ? 'сбой на любом шаге' : `до ${spelledGenitive[max] ?? max} сбоев на любых шагах`} (${list(names, 'disjunction')})`,
+      `${max === 1 ? 'сбой на любом шаге' : `до ${genitiveNumberWords[max] ?? max} сбоев на любых шагах`} (${formatList(names, 'disjunction')})`,
     noFaults: 'любой порядок операций',
     anyFaults: 'сбои',
     moreFaults: (count) => `${spellCount(pluralize(count, 'сбой', 'сбоя', 'сбоев'))} за один прогон`,
     instances: (count) => `${spellCount(pluralize(count, 'инстанс', 'инстанса', 'инстансов'))} одновременно`,
     secondInstance: (lesson) => `второй инстанс${lesson ? ` (он появится в уроке ${lesson})` : ''}`,
     outOfOrder: 'id не по порядку',
-    duplicate: (gap) => `дубль${gap > 0 ? ` через ${delay(gap)}` : ''}`,
+    duplicate: (gapMilliseconds) => `дубль${gapMilliseconds > 0 ? ` через ${delayText(gapMilliseconds)}` : ''}`,
     innerRaces: 'гонки внутри одного запроса или функции',
     lateDuplicate: 'поздний дубль',
   },
 };
 
-function delay(milliseconds: number): string {
-  const days = Math.floor(milliseconds / 86_400_000);
+function delayText(milliseconds: number): string {
+  const days = Math.floor(milliseconds / millisecondsPerDay);
   if (days === 0) return durationText(milliseconds, 'ru');
   return days === 1 ? 'сутки' : pluralize(days, 'день', 'дня', 'дней');
 }

@@ -15,7 +15,7 @@ export const challenge: ChallengeWording = {
   howToWatch: 'Чтобы посмотреть как обычный сценарий:',
   menu: {
     question: 'Что дальше?',
-    hint: (number, of) => `Подсказка (${number} из ${of})`,
+    hint: (number, total) => `Подсказка (${number} из ${total})`,
     solution: 'Показать решение',
     takeSolution: 'Заменить мой код решением',
     overview: 'Показать цель и весь код',
@@ -38,7 +38,7 @@ export const challenge: ChallengeWording = {
     further: 'Отмените ход или добавьте ещё один:',
     how: 'Что произойдёт?',
     undo: 'Отменить последний ход',
-    undone: (left) => (left === 0 ? 'Сбоев больше нет.' : `Осталось ходов: ${left}.`),
+    undone: (remainingMoves) => (remainingMoves === 0 ? 'Сбоев больше нет.' : `Осталось ходов: ${remainingMoves}.`),
     impossible: 'Такой сбой здесь невозможен. Выберите другой.',
     operations: {
       fetch: (name, event) => (event ? `${name} читает ${event} из Kafka` : `${name} не находит в Kafka новых записей`),
@@ -50,14 +50,14 @@ export const challenge: ChallengeWording = {
     },
     faults: faultMoves.ru,
     move: (operation, fault) => `Выберите «${operation}». Затем: ${fault}.`,
-    won: (moves, fewest) =>
-      `Цель достигнута за ${pluralize(moves, 'ход', 'хода', 'ходов')}; возможный минимум — ${fewest}.`,
-    missed: (instead) => `Пока нет. ${instead}`,
+    won: (moves, fewestMoves) =>
+      `Цель достигнута за ${pluralize(moves, 'ход', 'хода', 'ходов')}; возможный минимум — ${fewestMoves}.`,
+    missed: (actualResult) => `Пока нет. ${actualResult}`,
     sameTables: 'В таблицах в итоге то же, что и без сбоя.',
-    otherTable: (table, rows, usual) =>
-      rows === usual
+    otherTable: (table, rows, expectedRows) =>
+      rows === expectedRows
         ? `От запуска без сбоя отличаются только значения в ${table}.`
-        : `В ${table} в итоге ${pluralize(rows, 'строка', 'строки', 'строк')} вместо ${usual}, но цель не в этом.`,
+        : `В ${table} в итоге ${pluralize(rows, 'строка', 'строки', 'строк')} вместо ${expectedRows}, но цель не в этом.`,
     otherHarm: (harm) => `Сломалось другое: ${harm}`,
   },
 
@@ -73,7 +73,7 @@ export const challenge: ChallengeWording = {
   attack: {
     start: 'Атаковать код сбоями',
     begun: 'Пробуем каждый сбой на каждой строке…',
-    progress: (executed) => `проверено прогонов: ${executed}`,
+    progress: (executedCount) => `проверено прогонов: ${executedCount}`,
     lost: (faults) =>
       faults === 0
         ? 'Код ломается даже без сбоев:'

@@ -39,10 +39,11 @@ export const ru = {
   duplicateSnapshotId: (other) => `у ${other} тот же id, а снапшот называется по id; поменяйте id в одном из файлов`,
 
   missingCommand: 'Может быть, вы имели в виду эту команду?',
-  noScenario: (name, suggestions, path) =>
-    `сценария "${name}" нет; ${suggestions === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${suggestions}?`}${
-      path === null ? '' : ` Если это файл, укажите путь: ${path}`
-    }`,
+  noScenario: (name, suggestions, path) => {
+    const suggestion = suggestions === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${suggestions}?`;
+    const pathHint = path === null ? '' : ` Если это файл, укажите путь: ${path}`;
+    return `сценария "${name}" нет; ${suggestion}${pathHint}`;
+  },
   noScenarioFolder: (name, suggestions) =>
     `папки "${name}" нет${suggestions === '' ? '' : `; может быть, ${suggestions}?`}`,
   noFolderOrLesson: (name) => `нет ни папки, ни урока "${name}"`,
@@ -54,22 +55,22 @@ export const ru = {
   isServiceFile: (path) => `${path} — файл сервиса, а не сценарий; запустите его так: "inbox-sim verify ${path}"`,
   onlyDefinitions: (path) => `в ${path} только определения; укажите сценарий, который их подключает`,
   noScenarioIn: (folder) => `в папке ${folder} нет сценариев: ни одного файла .yaml или .yml`,
-  noVariant: (name, suggestions, known) => {
+  noVariant: (name, suggestions, knownNames) => {
     if (suggestions !== '') return `варианта "${name}" нет; может быть, ${suggestions}?`;
-    if (known === '') return `варианта "${name}" нет; в этом сценарии вариантов нет.`;
-    return `варианта "${name}" нет; в этом сценарии есть ${known}.`;
+    if (knownNames === '') return `варианта "${name}" нет; в этом сценарии вариантов нет.`;
+    return `варианта "${name}" нет; в этом сценарии есть ${knownNames}.`;
   },
-  variantOfOtherProgram: (name, program, used) =>
-    `"${name}" — вариант программы ${program}, а этот сценарий её не запускает; он запускает ${used}.`,
+  variantOfOtherProgram: (name, program, usedPrograms) =>
+    `"${name}" — вариант программы ${program}, а этот сценарий её не запускает; он запускает ${usedPrograms}.`,
   variantTwice: (name) => `"${name}" указан дважды; выберите два разных варианта`,
   variantsOfDifferentPrograms: (one, other) =>
     `"${one}" и "${other}" — варианты разных программ; выберите два варианта одной программы`,
   nothingToCompare: (scenario) =>
     `в ${scenario} нет программ, поэтому сравнивать нечего; просто запустите его: inbox-sim run ${scenario}`,
-  noBranch: (name, suggestions, known) => {
+  noBranch: (name, suggestions, knownNames) => {
     if (suggestions !== '') return `ветки "${name}" нет; может быть, ${suggestions}?`;
-    if (known === '') return `ветки "${name}" нет; в этом сценарии веток нет.`;
-    return `ветки "${name}" нет; в этом сценарии есть ${known}.`;
+    if (knownNames === '') return `ветки "${name}" нет; в этом сценарии веток нет.`;
+    return `ветки "${name}" нет; в этом сценарии есть ${knownNames}.`;
   },
   replicaNotExplored: (scenario, replica) =>
     `${scenario} не подходит для explore: база ${replica} — реплика, а её отставание перебор не моделирует`,

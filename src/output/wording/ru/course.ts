@@ -25,21 +25,25 @@ export const ru: CourseWording = {
   notChosen: 'примечание: это встроенный курс; для курса из этой папки добавьте --course course.yaml',
   maybeOwn: 'Для урока из курса в этой папке добавьте --course course.yaml.',
   nothingToCheck: 'в уроках этого курса нет консьюмера, который можно заменить вашим обработчиком',
-  checked: (count, all, program) =>
-    `Ваш обработчик заменяет консьюмер «${program}». Уроков с ним в курсе: ${count} из ${all}.`,
+  checked: (count, total, program) =>
+    `Ваш обработчик заменяет консьюмер «${program}». Уроков с ним в курсе: ${count} из ${total}.`,
   unexpectedEnd: (file) =>
     `предупреждение: ${file} заканчивается не так, как описано в сценарии; разницу покажет "inbox-sim test"`,
   homeworkNext: 'это последний урок; дальше домашнее задание',
 
   list: {
     homework: 'Домашнее задание',
-    done: (done, all) => `прочитано ${done} из ${all}`,
+    done: (done, total) => `прочитано ${done} из ${total}`,
     next: 'Дальше:',
     chapter: 'Одна глава:',
     all: 'Все уроки:',
     tasks: 'Задание:',
-    noChapter: (name, count, parts) =>
-      `главы «${name}» нет; укажите ${[...(count > 0 ? [`номер от 1 до ${count}`] : []), ...parts].join(' или ')}`,
+    noChapter: (name, count, parts) => {
+      const choices: string[] = [];
+      if (count > 0) choices.push(`номер от 1 до ${count}`);
+      choices.push(...parts);
+      return `главы «${name}» нет; укажите ${choices.join(' или ')}`;
+    },
   },
 
   results: {
@@ -59,7 +63,7 @@ export const ru: CourseWording = {
       checkPassed: 'check: пройдено',
       checkTotal: 'check: всего',
     },
-    outOf: (column, all) => `${column} (из ${all})`,
+    outOf: (column, total) => `${column} (из ${total})`,
     size: (students, lessons, questions) =>
       [
         pluralize(students, 'студент', 'студента', 'студентов'),
@@ -67,9 +71,9 @@ export const ru: CourseWording = {
         pluralize(questions, 'вопрос', 'вопроса', 'вопросов'),
       ].join(', '),
     notCounted: '* В итоги не входит: эту главу начали меньше половины студентов.',
-    own: (read, lessons, answered, questions, right) =>
-      `Прочитано уроков: ${read} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${right}.`,
-    ownWins: (won, all) => `Решено задач: ${won} из ${all}.`,
+    own: (read, lessons, answered, questions, correct) =>
+      `Прочитано уроков: ${read} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${correct}.`,
+    ownWins: (won, total) => `Решено задач: ${won} из ${total}.`,
     ownCheck: (passed, total) => `Последний check: пройдено ${passed} из ${total}.`,
     checkKept: 'Результат сохранён в вашем прогрессе. Посмотреть или сдать его:',
     wrongAnswer: (question, answer, students) =>
@@ -85,8 +89,8 @@ export const ru: CourseWording = {
     saveWithFolder: '--save сохраняет ваши результаты, папка ему не нужна; таблицу группы записывает --out',
     needsFolder: (flag) => `${flag} относится к таблице группы; укажите папку с файлами студентов`,
     separatorNeedsCsv: '--separator работает только вместе с --format csv',
-    noSuchFormat: (ending, csv) =>
-      `results не записывает файлы .${ending}; укажите --out ${csv}: такой файл откроют Excel и другие редакторы таблиц`,
+    noSuchFormat: (extension, csv) =>
+      `results не записывает файлы .${extension}; укажите --out ${csv}: такой файл откроют Excel и другие редакторы таблиц`,
     otherFormat: (path, format) => `расширение файла ${path} не совпадает с --format ${format}; измените одно из двух`,
     saved: (path) => `Сохранено в ${path}. Отправьте этот файл преподавателю.`,
     written: (path) => `Таблица записана в ${path}.`,
@@ -104,7 +108,7 @@ export const ru: CourseWording = {
       'no-name': 'в нём нет имени',
       archive: 'это архив; распакуйте его',
     },
-    otherCourse: (found, wanted) => `он от курса «${found}», а не «${wanted}»; укажите файл того курса в --course`,
+    otherCourse: (found, expected) => `он от курса «${found}», а не «${expected}»; укажите файл того курса в --course`,
     conflicts: (name, count, files) =>
       `предупреждение: в файлах с именем ${name} расходятся ответы (${count}), они засчитаны как неверные: ${files}. Если это два разных студента, измените "name" в одном из файлов.`,
     reordered: (names) =>

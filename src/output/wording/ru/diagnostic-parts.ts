@@ -3,7 +3,7 @@ import type { Expected } from '../../../common/model/expected.js';
 import type * as en from '../en/diagnostic-parts.js';
 import { yamlParts } from './diagnostic-yaml.js';
 
-const plain = {
+const plainExpectations = {
   text: 'строка',
   list: 'список',
   mapping: 'словарь',
@@ -97,7 +97,7 @@ const plain = {
 } satisfies typeof en.parts.plain;
 
 function describeExpected(expected: Expected): string {
-  if (typeof expected === 'string') return plain[expected];
+  if (typeof expected === 'string') return plainExpectations[expected];
   switch (expected.is) {
     case 'described':
       return expected.text.ru;
@@ -151,7 +151,7 @@ function describeExpected(expected: Expected): string {
 }
 
 export const parts = {
-  plain,
+  plain: plainExpectations,
   expected: describeExpected,
   found: (found) => {
     if (typeof found !== 'string') return `«${found.text}»`;

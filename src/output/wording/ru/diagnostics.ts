@@ -12,8 +12,8 @@ export const ru = {
   errors: (count) => `ошибок: ${count}`,
   invalidScenario: (file, errors) => `${file} не прошёл проверку (${errors}):`,
   further: (count) => `... и ещё ${count}; сначала исправьте эти`,
-  totals: (files, wrong, warnings, hasService = false) =>
-    `${hasService ? 'файлов' : 'сценариев'}: ${files}, с ошибками: ${wrong}, предупреждений: ${warnings}`,
+  totals: (files, invalidCount, warnings, hasService = false) =>
+    `${hasService ? 'файлов' : 'сценариев'}: ${files}, с ошибками: ${invalidCount}, предупреждений: ${warnings}`,
   explain: (code) => `Подробнее, с примерами: inbox-sim explain ${code}`,
   refusals,
   sentences: {
@@ -31,8 +31,11 @@ export const ru = {
     },
     'unquoted-text': ({ rest }) =>
       `«${rest}» читается как ключ без значения: в фигурных скобках запятая обрывает строку; если это часть строки, возьмите всю строку в кавычки`,
-    'look-alike-letter': ({ name, meant, letter, alphabet }) =>
-      `буква «${letter}» (${formatCodePoint(letter)}) в «${name}» ${alphabet === 'cyrillic' ? 'кириллическая' : 'латинская'}, а в ${meant} на её месте похожая ${alphabet === 'cyrillic' ? 'латинская' : 'кириллическая'}; наберите её заново`,
+    'look-alike-letter': ({ name, meant, letter, alphabet }) => {
+      const foundAlphabet = alphabet === 'cyrillic' ? 'кириллическая' : 'латинская';
+      const expectedAlphabet = alphabet === 'cyrillic' ? 'латинская' : 'кириллическая';
+      return `буква «${letter}» (${formatCodePoint(letter)}) в «${name}» ${foundAlphabet}, а в ${meant} на её месте похожая ${expectedAlphabet}; наберите её заново`;
+    },
     'actor-runs': ({ actor, example }) =>
       `${actor} — актор, программы у него нет; каждая его операция — отдельный шаг, например "${actor}: ${example}"`,
     'operation-as-sql': ({ actor, found, right }) => `«${found}» — не SQL и не операция; напишите "${actor}: ${right}"`,
@@ -81,14 +84,23 @@ export const ru = {
       const reason = given === 0 ? 'у шага нет "params"' : `значений в "params": ${given}`;
       return `для ${parameter} нет значения (${reason}); добавьте его в "params" или напишите вместо ${parameter} выражение ${'${name}'}`;
     },
-    'not-remembered': ({ actor, name, nearest, known }) =>
-      `у ${actor} на этом шаге нет сохранённого значения «${name}»${nearest.length === 0 && known.length === 0 ? `; сохраните его через "as: ${name}" в более раннем шаге ${actor}` : suggest(nearest, known)}`,
+    'not-remembered': ({ actor, name, nearest, known }) => {
+      const hasCandidates = nearest.length > 0 || known.length > 0;
+      const hint = hasCandidates
+        ? suggest(nearest, known)
+        : `; сохраните его через "as: ${name}" в более раннем шаге ${actor}`;
+      return `у ${actor} на этом шаге нет сохранённого значения «${name}»${hint}`;
+    },
     'modifier-not-here': ({ modifier, action }) =>
       `ключ «${modifier}» неприменим к ${action}; уберите его или перенесите в нужный шаг`,
     'expectation-not-here': ({ key, action }) =>
       `от ${action} нельзя ожидать «${key}»; уберите этот ключ или перенесите в нужный шаг`,
-    'refused-statement': ({ why, words, place, file }) =>
-      `${file === undefined ? '' : `${file}: `}команда ${words} ${place === 'step' ? 'в шаге' : 'в схеме'} запрещена: ${refusals[why].why}; ${refusals[why].instead}${file !== undefined && why === 'copy' ? ' («pg_dump --inserts» пишет INSERT)' : ''}`,
+    'refused-statement': ({ why, words, place, file }) => {
+      const filePrefix = file === undefined ? '' : `${file}: `;
+      const placeText = place === 'step' ? 'в шаге' : 'в схеме';
+      const dumpHint = file !== undefined && why === 'copy' ? ' («pg_dump --inserts» пишет INSERT)' : '';
+      return `${filePrefix}команда ${words} ${placeText} запрещена: ${refusals[why].why}; ${refusals[why].instead}${dumpHint}`;
+    },
     'several-statements': () => 'в шаге может быть только один SQL-запрос; вынесите этот в отдельный шаг',
     'schema-file': ({ file, problem }) => `файл ${file} использовать нельзя: ${parts.fileProblem[problem]}`,
     'not-simulated': ({ setting, value, reason }) =>
@@ -223,8 +235,11 @@ function describeUnreachableFault({
   }
 }
 
+const commaBeforeLastItem = /, ([^,]*)$/;
+
 function suggest(nearest: readonly string[], known: readonly string[]): string {
-  if (nearest.length > 0) return `; возможно, имелось в виду ${nearest.join(', ').replace(/, ([^,]*)$/, ' или $1')}?`;
+  if (nearest.length > 0)
+    return `; возможно, имелось в виду ${nearest.join(', ').replace(commaBeforeLastItem, ' или $1')}?`;
   return known.length > 0 ? `; доступны: ${formatNames(known)}` : '; сначала добавьте определение в сценарий';
 }
 

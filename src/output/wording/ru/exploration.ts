@@ -5,13 +5,15 @@ import { statelessSearch } from './stateless-search.js';
 const formatFaults = (count: number) => pluralize(count, 'сбой', 'сбоя', 'сбоев');
 
 export const exploration = {
-  bound: (faults, kinds, crashes) =>
-    `Не больше ${faults} ${faults % 10 === 1 && faults !== 11 ? 'сбоя' : 'сбоев'} за прогон (${kinds})${crashes === null ? '' : `, из них падений — не больше ${crashes}`}.`,
+  bound: (faults, kinds, crashes) => {
+    const takesSingular = faults % 10 === 1 && faults !== 11;
+    return `Не больше ${faults} ${takesSingular ? 'сбоя' : 'сбоев'} за прогон (${kinds})${crashes === null ? '' : `, из них падений — не больше ${crashes}`}.`;
+  },
   noFaults: 'Без сбоев: меняется только порядок операций.',
-  complete: (schedules, states, executed, queries) =>
-    `Перебор полный. Прогонов учтено: ${schedules}, выполнено: ${executed}; состояний: ${states}; запросов: ${queries}.`,
-  incomplete: (schedules, states, executed, queries) =>
-    `Перебор неполный. Прогонов учтено: ${schedules}, выполнено: ${executed}; состояний: ${states}; запросов: ${queries}.`,
+  complete: (schedules, states, executedCount, queries) =>
+    `Перебор полный. Прогонов учтено: ${schedules}, выполнено: ${executedCount}; состояний: ${states}; запросов: ${queries}.`,
+  incomplete: (schedules, states, executedCount, queries) =>
+    `Перебор неполный. Прогонов учтено: ${schedules}, выполнено: ${executedCount}; состояний: ${states}; запросов: ${queries}.`,
   stateLimitReached: (states) =>
     `Перебор упёрся в лимит состояний: ${states}. Уменьшите число сбоев, процессов или событий.`,
   refused: (count, reasons) =>
@@ -102,6 +104,6 @@ export const exploration = {
   },
   replay: 'Воспроизвести:',
   saved: (file) => `Сохранено в ${file}. Запуск: "inbox-sim run" или "inbox-sim test".`,
-  progress: (executed, states, rate, found) =>
-    `прогонов: ${executed}, состояний: ${states}, в секунду: ${rate}${found ? ', есть нарушения' : ''}`,
+  progress: (executedCount, states, rate, hasViolation) =>
+    `прогонов: ${executedCount}, состояний: ${states}, в секунду: ${rate}${hasViolation ? ', есть нарушения' : ''}`,
 } satisfies typeof en.exploration;

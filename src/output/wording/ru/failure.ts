@@ -5,7 +5,7 @@ import { refusals } from './refusals.js';
 /** Errors that stop a run. */
 export const failure = {
   postgresSays: (message) => `PostgreSQL сообщает: ${message}`,
-  refused: (words) => `${words} не допускается`,
+  refused: (statement) => `${statement} не допускается`,
   invariantWrites: (message) =>
     `инвариант должен только читать, а этот запрос меняет данные; PostgreSQL сообщает: ${message}`,
   noQuery: 'инвариант должен быть выборкой, а эта команда строк не возвращает',
@@ -13,8 +13,8 @@ export const failure = {
   extensionInUse: (extension, schema) =>
     `на сервере расширение ${extension} стоит в схеме ${schema}, где есть объекты, которые сценарию трогать нельзя; укажите в --postgres пустую базу`,
   transactionLeftOpen: 'в SQL схемы не закрыта транзакция',
-  noTable: (table, known) => `таблицы "${table}" нет${known === '' ? '' : `; есть ${known}`}`,
-  noColumn: (table, column, known) => `в ${table} нет столбца "${column}"; есть ${known}`,
+  noTable: (table, knownNames) => `таблицы "${table}" нет${knownNames === '' ? '' : `; есть ${knownNames}`}`,
+  noColumn: (table, column, knownNames) => `в ${table} нет столбца "${column}"; есть ${knownNames}`,
   afterTheSteps: 'после шагов',
   stepLabel: (step) => `шаг ${step}`,
   engine: engineRefusals,

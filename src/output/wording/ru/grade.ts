@@ -15,7 +15,7 @@ export const grade = {
   },
   noCommand: "сначала укажите в кавычках команду запуска обработчика: inbox-sim check 'go run ./history'",
   unquoted: (word, command) => `урока "${word}" нет. Если это часть команды, возьмите команду в кавычки:\n  ${command}`,
-  misspelt: (word, near) => `урока "${word}" нет; может быть, ${near}?`,
+  misspelt: (word, nearestName) => `урока "${word}" нет; может быть, ${nearestName}?`,
   notGraded: (id) => `урок ${id} не проверяет консьюмер history. Для check подходят:`,
   noConsumer: (file) =>
     `в ${file} нет процесса, который можно заменить вашим обработчиком. Нужен процесс с "program: history" или консьюмеры с одной и той же программой.`,
@@ -40,8 +40,10 @@ export const grade = {
   notRun: 'не выполнен',
   remarks: 'На результат не повлияло, но стоит исправить',
   totals: (lessons, trials, schedules) => {
-    const part = ({ passed, all }: typeof lessons, word: string) => (all > 0 ? `${word}: ${passed} из ${all}` : []);
-    const parts = [part(lessons, 'уроков'), part(trials, 'испытаний')].flat();
+    const score = ({ passed, all }: typeof lessons, word: string) => `${word}: ${passed} из ${all}`;
+    const parts: string[] = [];
+    if (lessons.all > 0) parts.push(score(lessons, 'уроков'));
+    if (trials.all > 0) parts.push(score(trials, 'испытаний'));
     return `Пройдено ${parts.join(', ')} (${pluralize(schedules, 'прогон', 'прогона', 'прогонов')}).`;
   },
   notTested: 'Не проверялись: несколько записей сразу и ваш собственный цикл консьюмера.',

@@ -21,27 +21,31 @@ export const kafka = {
 
   topic: (name, form) => `${form === 'alone' ? 'топик' : 'топика'} ${name}`,
   registered: (id, owner, epoch) => `брокер закрепляет id ${id} за ${owner}, эпоха ${epoch}`,
-  fences: (id, owner, epoch, previous) =>
-    `брокер закрепляет id ${id} за ${owner}, эпоха ${epoch}: ${previous === owner ? 'его старый продюсер' : previous} больше не может писать (fencing)`,
+  fences: (id, owner, epoch, previousOwner) =>
+    `брокер закрепляет id ${id} за ${owner}, эпоха ${epoch}: ${previousOwner === owner ? 'его старый продюсер' : previousOwner} больше не может писать (fencing)`,
   abortedBy: {
     timeout: (owner) => `брокер отменяет транзакцию ${owner}: истёк transaction.timeout.ms`,
     fenced: (owner) => `брокер отменяет транзакцию, которую ${owner} не завершил`,
   },
-  flushed: (event, offset, note) =>
-    `сначала доходит отправленная ранее запись${event === null ? '' : ` ${event}`}: offset ${offset}${note}`,
-  markerTakes: (outcome, offset, note) => `${marker(outcome)} занимает offset ${offset}${note}`,
-  offsetPending: (group, offset, note) =>
-    `группа ${group} получит offset ${offset}${note} только после коммита транзакции`,
-  offsetCommitted: (group, offset, note) => `у группы ${group} теперь закоммичен offset ${offset}${note}`,
+  flushed: (event, offset, partitionNote) =>
+    `сначала доходит отправленная ранее запись${event === null ? '' : ` ${event}`}: offset ${offset}${partitionNote}`,
+  markerTakes: (outcome, offset, partitionNote) => `${marker(outcome)} занимает offset ${offset}${partitionNote}`,
+  offsetPending: (group, offset, partitionNote) =>
+    `группа ${group} получит offset ${offset}${partitionNote} только после коммита транзакции`,
+  offsetCommitted: (group, offset, partitionNote) =>
+    `у группы ${group} теперь закоммичен offset ${offset}${partitionNote}`,
   recordIn: { open: ', транзакция открыта', aborted: ', транзакция отменена' },
   tombstone: (key) => `tombstone ключа ${key}`,
   skipsAborted: (records, count) =>
     `в режиме read_committed ${count === 1 ? 'отменённая запись пропущена' : 'отменённые записи пропущены'}: ${records}`,
-  movesPast: (offset, note, what) =>
-    `переходит на offset ${offset}${note}, минуя ${{ marker: 'маркер транзакции', aborted: 'отменённые записи', gap: 'пропуск в логе' }[what]}`,
+  movesPast: (offset, partitionNote, what) => {
+    const descriptions = { marker: 'маркер транзакции', aborted: 'отменённые записи', gap: 'пропуск в логе' };
+    return `переходит на offset ${offset}${partitionNote}, минуя ${descriptions[what]}`;
+  },
   emptyTransaction: 'она пуста, запрос не нужен',
   emptyFetchReasons: {
-    transaction: (offset, note) => `открытая транзакция держит last stable offset на ${offset}${note}`,
+    transaction: (offset, partitionNote) =>
+      `открытая транзакция держит last stable offset на ${offset}${partitionNote}`,
     'pending-offset': 'offset группы лежит в открытой транзакции',
     paused: (partition) => `чтение ${partition} приостановлено`,
     'no-leader': (partition) => `у ${partition} нет лидера`,
@@ -85,21 +89,21 @@ export const kafka = {
     `${topic} (${partitions.length === 1 ? 'партиция' : 'партиции'} ${partitions.join(', ')})`,
   hasPartitions: (member, partitions) => `${member} читает ${partitions}`,
 
-  compacts: (partition, records, cause, count) =>
-    `компакция удаляет из ${partition} ${records}: ${
-      {
-        superseded: count === 1 ? 'с этим ключом есть запись новее' : 'с этими ключами есть записи новее',
-        tombstone: 'истёк delete.retention.ms',
-        aborted: 'транзакция была отменена',
-        marker: 'записей этой транзакции не осталось',
-      }[cause]
-    }`,
+  compacts: (partition, records, cause, count) => {
+    const reasons = {
+      superseded: count === 1 ? 'с этим ключом есть запись новее' : 'с этими ключами есть записи новее',
+      tombstone: 'истёк delete.retention.ms',
+      aborted: 'транзакция была отменена',
+      marker: 'записей этой транзакции не осталось',
+    };
+    return `компакция удаляет из ${partition} ${records}: ${reasons[cause]}`;
+  },
   markerAt: (offset) => `маркер транзакции (offset ${offset})`,
 
-  inSync: (partition, ids, all) =>
-    ids.length === all
+  inSync: (partition, ids, total) =>
+    ids.length === total
       ? `${partition}: все реплики синхронны`
-      : `${partition}: синхронных реплик ${ids.length} из ${all} (${ids.length === 1 ? 'брокер' : 'брокеры'} ${ids.join(', ')})`,
+      : `${partition}: синхронных реплик ${ids.length} из ${total} (${ids.length === 1 ? 'брокер' : 'брокеры'} ${ids.join(', ')})`,
   belowMinimum: (minimum) => `min.insync.replicas=${minimum} не набирается, поэтому запись с acks=all не пройдёт`,
   elected: (partition, leader) => `${partition}: лидером становится брокер ${leader}`,
   electedUnclean: (partition, leader) =>
@@ -117,10 +121,12 @@ export const kafka = {
   markers: (count) => pluralize(count, 'маркер транзакции', 'маркера транзакций', 'маркеров транзакций'),
   lag: (lag) => `с лагом ${lag}`,
   isPaused: (consumer) => `${consumer} на паузе`,
-  inSyncCount: (count, all) => `синхронных реплик ${count} из ${all}`,
+  inSyncCount: (count, total) => `синхронных реплик ${count} из ${total}`,
   noLeader: 'лидера нет',
   replicaColumns: ['брокер', 'роль', 'синхронна', 'конец лога'],
-  role: (isLeader, state) =>
-    isLeader ? 'лидер' : { running: 'фолловер', stalled: 'зависший фолловер', stopped: 'остановлен' }[state],
-  yesOrNo: (isSo) => (isSo ? 'да' : 'нет'),
+  role: (isLeader, state) => {
+    const followerRoles = { running: 'фолловер', stalled: 'зависший фолловер', stopped: 'остановлен' };
+    return isLeader ? 'лидер' : followerRoles[state];
+  },
+  yesOrNo: (isTrue) => (isTrue ? 'да' : 'нет'),
 } satisfies typeof en.kafka;

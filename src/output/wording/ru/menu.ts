@@ -23,5 +23,5 @@ export const menu = {
     explore: 'перебрать сбои и порядок операций',
     open: 'открыть в браузере',
   },
-  done: (done, all) => `пройдено уроков: ${done} из ${all}`,
+  done: (done, total) => `пройдено уроков: ${done} из ${total}`,
 } satisfies typeof en.menu;

@@ -1,7 +1,7 @@
 import type { MistypedStep } from '../../../common/model/not-a-step.js';
 
 export function describeMistakenWord({ word, why, actor, right }: MistypedStep): string {
-  return {
+  const messages = {
     'share-groups': `«${word}» относится к share groups (KIP-932), а они не симулируются; используйте consumer group с fetch и commit-offset`,
     'consumer-protocol': `«${word}» относится к протоколу групп из KIP-848, а он не симулируется; для ребалансировки без остановки задайте "partition.assignment.strategy: cooperative-sticky"`,
     'two-phase-commit': `«${word}» относится к двухфазному коммиту (KIP-939), а он не симулируется; используйте commit-transaction или abort-transaction`,
@@ -12,5 +12,6 @@ export function describeMistakenWord({ word, why, actor, right }: MistypedStep):
     flush: `«${word}» — не шаг: "produce" сам ждёт ответа, а записи после "enqueue" отправляет "ack"`,
     'world-step': `«${word}» — тип шага, а не операция актора; напишите "${word}: ${actor}"`,
     'sql-word': `«${word}» — это SQL, а ${actor} работает только с Kafka; напишите "${actor}: ${right}" или добавьте ему "database" в "actors"`,
-  }[why];
+  };
+  return messages[why];
 }

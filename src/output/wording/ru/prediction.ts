@@ -2,7 +2,7 @@ import type * as en from '../en/prediction.js';
 
 export const prediction = {
   title: 'Квиз: что будет дальше?',
-  branch: (number, of) => `Ветка ${number} из ${of}${number > 1 ? ': начинаем заново' : ''}`,
+  branch: (number, total) => `Ветка ${number} из ${total}${number > 1 ? ': начинаем заново' : ''}`,
   yourAnswer: 'Ваш ответ',
   next: (step) => `Следующий шаг: ${step}`,
   ask: {
@@ -59,7 +59,7 @@ export const prediction = {
     records: 'Каждый запрос, который брокер принял, добавляет запись, пришёл ответ или нет',
     offset: 'Offset сдвигается, только когда консьюмер его коммитит, и указывает на следующую запись',
   },
-  score: (right, all) => `Верных ответов: ${right} из ${all}.`,
+  score: (correct, total) => `Верных ответов: ${correct} из ${total}.`,
   invalidAnswer: (line, answers) => `«${line}» — такого ответа нет; варианты: ${answers}`,
   nothingToAsk: 'В этом сценарии нет шагов, по которым можно задать вопрос.',
 } satisfies typeof en.prediction;

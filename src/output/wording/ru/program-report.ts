@@ -1,7 +1,7 @@
 import type { programReport as en } from '../en/program-report.js';
 import { mistakes } from './bug-patterns.js';
 
-const answers = 'На каждую запись нужна одна строка: applied, already-applied или unknown: TEXT.';
+const answerFormatHint = 'На каждую запись нужна одна строка: applied, already-applied или unknown: TEXT.';
 const noMigrations = 'Таблицы уже создал сценарий, поэтому отключите Flyway, Liquibase и другие миграции при старте.';
 
 export const programReport = {
@@ -33,17 +33,17 @@ export const programReport = {
   killed: (signal) => `Программа завершилась по сигналу ${signal}, не ответив на запись.`,
   silent: (limit) =>
     `Программа не ответила за ${limit}. Сбрасывайте буфер stdout (flush) после каждого ответа и не ждите конца ввода. Если ей просто нужно больше времени, увеличьте --program-timeout.`,
-  fellSilent: (limit) =>
+  stoppedAnswering: (limit) =>
     `Программа отвечала на прошлые записи, а на эту не ответила за ${limit}. В каждой ветке кода нужно вывести ответ и вернуть соединение в пул, в том числе после дубля, ошибки и неудачного ROLLBACK. Если ей просто нужно больше времени, увеличьте --program-timeout.`,
   garbage: (line) =>
-    `Программа вывела "${line}", но так и не ответила. ${answers} После неё сбросьте буфер (flush). Если программе просто нужно больше времени, увеличьте --program-timeout.`,
-  nearMiss: (line, wanted) => `Программа вывела "${line}", а ответ должен быть в точности "${wanted}".`,
+    `Программа вывела "${line}", но так и не ответила. ${answerFormatHint} После неё сбросьте буфер (flush). Если программе просто нужно больше времени, увеличьте --program-timeout.`,
+  nearMiss: (line, expected) => `Программа вывела "${line}", а ответ должен быть в точности "${expected}".`,
   cannotReject: (line) =>
     `Программа вывела "${line}", но здесь это не ответ. Отвечать "rejected: TEXT" можно только на невалидную запись и только если у группы есть DLQ: тогда её имя лежит в DEAD_LETTER_TOPIC. В остальных случаях отвечайте "unknown: TEXT".`,
   missingTable: (message) =>
     `При старте она обратилась к таблице, которой нет в сценарии (${message}). ${noMigrations}`,
   refusedAtStart: `Программа отправила это ещё до первой записи; обычно так делают миграции. ${noMigrations}`,
-  wantsBroker:
+  triesToReachBroker:
     'В её логе упоминается брокер Kafka, а подключаться тут не к чему: записи приходят через stdin. Напишите точку входа, которая передаёт каждую строку обработчику и не запускает клиент Kafka.',
   misplaced: (line) =>
     `Программа вывела "${line}", но ответом это не считается. На каждую запись нужен ровно один ответ: в stdout и с переводом строки в конце.`,

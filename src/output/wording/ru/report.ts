@@ -18,7 +18,7 @@ import { suite } from './suite.js';
 
 export const ru = {
   deliberateBug: 'с намеренным багом',
-  branch: (name, number, of) => `Ветка ${number} из ${of}: ${name}`,
+  branch: (name, number, total) => `Ветка ${number} из ${total}: ${name}`,
   question: (text) => `Вопрос: ${text}`,
   noRows: 'строк нет',
   nothingCommitted: 'в логе пусто, закоммиченных offset нет',

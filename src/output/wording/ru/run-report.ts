@@ -79,8 +79,8 @@ export const runReport = {
   tables: 'таблицы',
   groups: 'группы консьюмеров',
   size: (table, count) => `${table} ${rows(count)}`,
-  sizeWithUncommitted: (table, count, inserted, mayBeMore) =>
-    `${table} ${rows(count)} + ${mayBeMore ? 'минимум ' : ''}${pluralize(inserted, 'незакоммиченная', 'незакоммиченные', 'незакоммиченных')}`,
+  sizeWithUncommitted: (table, count, inserted, isLowerBound) =>
+    `${table} ${rows(count)} + ${isLowerBound ? 'минимум ' : ''}${pluralize(inserted, 'незакоммиченная', 'незакоммиченные', 'незакоммиченных')}`,
   logTitle: (topic, partition) =>
     partition === null
       ? `лог Kafka${topic === null ? '' : `, топик ${topic}`}`
@@ -144,6 +144,6 @@ export const runReport = {
     keys: 'Пробел дальше · b назад · a всё · q выйти',
     playing: (step) => `идёт шаг ${step} …`,
   },
-  unknownBranch: (wanted, known) =>
-    `ветки "${wanted}" нет; ${known === '' ? 'в этом сценарии нет веток' : `выберите ${known} или all`}`,
+  unknownBranch: (requested, knownNames) =>
+    `ветки "${requested}" нет; ${knownNames === '' ? 'в этом сценарии нет веток' : `выберите ${knownNames} или all`}`,
 } satisfies typeof en.runReport;

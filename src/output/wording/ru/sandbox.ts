@@ -19,8 +19,11 @@ export const sandbox = {
     quit: 'выйти (или Ctrl-D)',
   },
   steps: 'Вводите SQL или шаги, например:',
-  guest: (database, group) =>
-    `Вы — guest${database ? `, SQL идёт в базу ${database}` : ''}${group ? `, offset коммитится в группу ${group}` : ''}.`,
+  guest: (database, group) => {
+    const databaseNote = database ? `, SQL идёт в базу ${database}` : '';
+    const groupNote = group ? `, offset коммитится в группу ${group}` : '';
+    return `Вы — guest${databaseNote}${groupNote}.`;
+  },
   notUnderstood: (line) => `Не понимаю "${line}".`,
   didYouMean: (line) => `Попробуйте: ${line}`,
   forExample: (line) => `Например: ${line}`,

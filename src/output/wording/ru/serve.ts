@@ -3,9 +3,9 @@ import type { ServeWording } from '../en/serve.js';
 import { brokerFacts, sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
-const from = (client: string | null) => (client === null ? '' : ` от ${client}`);
+const fromClient = (client: string | null) => (client === null ? '' : ` от ${client}`);
 const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');
-const example = '"commit-offset past 1: lost-reply"';
+const exampleRule = '"commit-offset past 1: lost-reply"';
 
 export const serve = {
   facts: brokerFacts,
@@ -23,57 +23,72 @@ export const serve = {
     `Запросы уходят в кластер ${address}. Доступны только новые топики и группы, в конце они будут удалены.`,
   hints: {
     stop: 'Остановить: Ctrl-C.',
-    lines: `Введите правило, например ${example}, либо release, disarm или expire КЛИЕНТ. Остановить: Ctrl-C.`,
+    lines: `Введите правило, например ${exampleRule}, либо release, disarm или expire КЛИЕНТ. Остановить: Ctrl-C.`,
   },
-  loaded: (scenario, branch, topics, count, offsets) =>
-    `Из ${scenario}${branch === null ? '' : `, ветка ${branch}`}: ${pluralize(topics, 'топик', 'топика', 'топиков')}, ${records(count)}${offsets > 0 ? `, закоммиченных offset: ${offsets}` : ''}.`,
+  loaded: (scenario, branch, topics, count, offsets) => {
+    const branchNote = branch === null ? '' : `, ветка ${branch}`;
+    const offsetsNote = offsets > 0 ? `, закоммиченных offset: ${offsets}` : '';
+    return `Из ${scenario}${branchNote}: ${pluralize(topics, 'топик', 'топика', 'топиков')}, ${records(count)}${offsetsNote}.`;
+  },
   stoppedAt: (step) => `Шаг ${step} выполняет не продюсер, поэтому он и следующие шаги не выполняются.`,
   settings: (settings) => `Настройки брокера: ${settings}.`,
   notApplied: (settings) => `К настоящему кластеру не применяются: ${settings}.`,
   preparing: (done) => `Подготовка записей сценария: ${done}`,
-  loading: (done, all) => `Отправка записей сценария: ${done} из ${all}`,
+  loading: (done, total) => `Отправка записей сценария: ${done} из ${total}`,
 
   topicCreated: (topic, partitions, client) =>
     `${client === null ? 'создан' : `${client} создал`} топик ${topic}: ${pluralize(partitions, 'партиция', 'партиции', 'партиций')}`,
   topicDeleted: (topic, client) => `${client === null ? 'удалён' : `${client} удалил`} топик ${topic}`,
-  partitionsAdded: (topic, before, now) => `партиций в топике ${topic} теперь ${now}, было ${before}`,
+  partitionsAdded: (topic, previousReplicas, currentReplicas) =>
+    `партиций в топике ${topic} теперь ${currentReplicas}, было ${previousReplicas}`,
   record: (place, client, content, id) =>
-    `${place}${from(client)}${id === null ? '' : `, в транзакции ${id}`}: ${content}`,
-  content: (key, value) =>
-    `${key === null ? 'без ключа' : `ключ ${key}`}, ${value === null ? 'без значения (tombstone)' : `значение ${value}`}`,
+    `${place}${fromClient(client)}${id === null ? '' : `, в транзакции ${id}`}: ${content}`,
+  content: (key, value) => {
+    const keyText = key === null ? 'без ключа' : `ключ ${key}`;
+    const valueText = value === null ? 'без значения (tombstone)' : `значение ${value}`;
+    return `${keyText}, ${valueText}`;
+  },
   batch: (count, first) => `${records(count)}; первая: ${first}`,
   bytes: (count) => pluralize(count, 'байт', 'байта', 'байт'),
   repeated: (client, place) => `${client} снова отправил ${place}; продюсер идемпотентный, и брокер отбросил дубль`,
-  committed: (group, log, offset, client, backFrom) =>
-    `группа ${group}: ${client === null ? 'закоммичен' : `${client} закоммитил`} offset ${offset} в ${log}${backFrom === null ? '' : `, откат с ${backFrom}`}`,
+  committed: (group, partitionName, offset, client, previousOffset) =>
+    `группа ${group}: ${client === null ? 'закоммичен' : `${client} закоммитил`} offset ${offset} в ${partitionName}${previousOffset === null ? '' : `, откат с ${previousOffset}`}`,
   groupDeleted: (group) => `группа ${group} удалена`,
   joins: (member, group) => `${member} вступает в группу ${group}`,
-  rebalanced: (group, generation, shares) => `ребаланс группы ${group} завершён (generation ${generation}): ${shares}`,
+  rebalanced: (group, generation, assignments) =>
+    `ребаланс группы ${group} завершён (generation ${generation}): ${assignments}`,
   share: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
   handedOver: (partitions) => `${partitions} до следующего ребаланса никто не читает`,
-  compacted: (log, counts) =>
-    `${log}: compaction удаляет ${counts
-      .map(
-        ([cause, count]) =>
-          ({
-            superseded: pluralize(count, 'устаревшую запись', 'устаревшие записи', 'устаревших записей'),
-            tombstone: `${count} tombstone`,
-            aborted: pluralize(count, 'отменённую запись', 'отменённые записи', 'отменённых записей'),
-            marker: pluralize(count, 'маркер транзакции', 'маркера транзакций', 'маркеров транзакций'),
-          })[cause],
-      )
-      .join(', ')}`,
+  compacted: (partitionName, counts) => {
+    const removed = counts.map(([cause, count]) => {
+      const phrases = {
+        superseded: pluralize(count, 'устаревшую запись', 'устаревшие записи', 'устаревших записей'),
+        tombstone: `${count} tombstone`,
+        aborted: pluralize(count, 'отменённую запись', 'отменённые записи', 'отменённых записей'),
+        marker: pluralize(count, 'маркер транзакции', 'маркера транзакций', 'маркеров транзакций'),
+      };
+      return phrases[cause];
+    });
+    return `${partitionName}: compaction удаляет ${removed.join(', ')}`;
+  },
   transactions: {
-    initialized: (client, id, epoch, fenced) =>
-      `${client} получил transactional.id ${id} (эпоха ${epoch})${fenced === null ? '' : `; прежний продюсер ${fenced} отстранён (fenced)`}`,
+    initialized: (client, id, epoch, fencedProducer) =>
+      `${client} получил transactional.id ${id} (эпоха ${epoch})${fencedProducer === null ? '' : `; прежний продюсер ${fencedProducer} отстранён (fenced)`}`,
     committed: (id) => `транзакция ${id} закоммичена`,
-    aborted: (id, cause) =>
-      `транзакция ${id} отменена${{ producer: ' своим продюсером', timeout: ': истёк transaction.timeout.ms', fenced: ': продюсер заново инициализировал этот id' }[cause]}`,
+    aborted: (id, cause) => {
+      const reasons = {
+        producer: ' своим продюсером',
+        timeout: ': истёк transaction.timeout.ms',
+        fenced: ': продюсер заново инициализировал этот id',
+      };
+      return `транзакция ${id} отменена${reasons[cause]}`;
+    },
     marker: (place, outcome, id) => `${place}: маркер ${outcome === 'commit' ? 'коммита' : 'отмены'} транзакции ${id}`,
-    offsetSent: (group, log, offset, id) => `группа ${group}: offset ${offset} в ${log} ждёт конца транзакции ${id}`,
+    offsetSent: (group, partitionName, offset, id) =>
+      `группа ${group}: offset ${offset} в ${partitionName} ждёт конца транзакции ${id}`,
     idExpired: (id) => `transactional.id ${id} истёк и удалён (transactional.id.expiration.ms)`,
     timingOut: (id) => `отменяем транзакцию ${id}, как по таймауту`,
-    noneOpen: (wanted) => `отменять нечего: у ${wanted} нет открытой транзакции`,
+    noneOpen: (requested) => `отменять нечего: у ${requested} нет открытой транзакции`,
   },
   replicas: {
     node: {
@@ -81,10 +96,11 @@ export const serve = {
       stalled: (node) => `брокер ${node} завис: как фолловер он не копирует записи`,
       stopped: (node) => `брокер ${node} остановлен`,
     },
-    offline: (log) => `${log}: лидера нет`,
-    elected: (log, leader, isUnclean, inSync) =>
-      `${log}: новый лидер — брокер ${leader}${isUnclean ? ' (unclean election)' : ''}; в ISR: ${inSync}`,
-    inSync: (log, now, before) => `${log}: в ISR теперь ${now} (было: ${before})`,
+    offline: (partitionName) => `${partitionName}: лидера нет`,
+    elected: (partitionName, leader, isUnclean, inSync) =>
+      `${partitionName}: новый лидер — брокер ${leader}${isUnclean ? ' (unclean election)' : ''}; в ISR: ${inSync}`,
+    inSync: (partitionName, currentReplicas, previousReplicas) =>
+      `${partitionName}: в ISR теперь ${currentReplicas} (было: ${previousReplicas})`,
     realCluster: 'Брокерами настоящего кластера отсюда управлять нельзя.',
     none: 'Нет топика с несколькими репликами. Создайте топик с replication factor от 2.',
     noSuchNode: (count) => `Номера брокеров: от 1 до ${count}.`,
@@ -94,16 +110,17 @@ export const serve = {
       stopped: (node) => `Брокер ${node} остановлен. Напишите "start ${node}".`,
     },
   },
-  leftOut: ({ records: count, commits, transactions, other }) =>
-    `слишком много строк; не показано: ${[
-      ...(count > 0 ? [records(count)] : []),
-      ...(commits > 0 ? [`${pluralize(commits, 'коммит', 'коммита', 'коммитов')} offset`] : []),
-      ...(transactions > 0 ? [pluralize(transactions, 'транзакция', 'транзакции', 'транзакций')] : []),
-      ...(other > 0 ? [pluralize(other, 'другая строка', 'другие строки', 'других строк')] : []),
-    ].join(', ')}`,
+  leftOut: ({ records: count, commits, transactions, other }) => {
+    const parts: string[] = [];
+    if (count > 0) parts.push(records(count));
+    if (commits > 0) parts.push(`${pluralize(commits, 'коммит', 'коммита', 'коммитов')} offset`);
+    if (transactions > 0) parts.push(pluralize(transactions, 'транзакция', 'транзакции', 'транзакций'));
+    if (other > 0) parts.push(pluralize(other, 'другая строка', 'другие строки', 'других строк'));
+    return `слишком много строк; не показано: ${parts.join(', ')}`;
+  },
 
-  request: (operation, client, about) => `${operation} от ${client}${about && ` (${about})`}`,
-  offsetOf: (offset, log) => `offset ${offset} в ${log}`,
+  request: (operation, client, target) => `${operation} от ${client}${target && ` (${target})`}`,
+  offsetOf: (offset, partitionName) => `offset ${offset} в ${partitionName}`,
   ofGroup: (group) => `группа ${group}`,
   injectedError: 'в ответе ошибка',
   injectedPartitionError: 'в ответе ошибка для партиций из правила',
@@ -150,7 +167,8 @@ export const serve = {
     inSchema: (database, schema) => `из базы ${database} — в схеме ${schema}`,
     noTables: (database, detail) => `не удалось создать таблицы базы ${database}: ${detail}`,
     rows: (count) => pluralize(count, 'строка', 'строки', 'строк'),
-    confirmed: (slot, left) => `слот ${slot}: позиция подтверждена; неподтверждённых транзакций: ${left}`,
+    confirmed: (slot, unconfirmedCount) =>
+      `слот ${slot}: позиция подтверждена; неподтверждённых транзакций: ${unconfirmedCount}`,
     keepsLocks: 'PostgreSQL ещё не закоммитил и держит блокировки',
     refused: (why) => `отказ клиенту PostgreSQL: ${why}`,
     refusals: {
@@ -160,8 +178,8 @@ export const serve = {
         'ему нужна физическая репликация, а она копирует весь сервер. Для логической подключайтесь с replication=database.',
       'slot-name': 'имя его слота репликации длиннее 56 символов. Выберите имя покороче.',
       'not-postgres': 'у него другой протокол, например HTTP или TLS. Передайте DATABASE_URL драйверу PostgreSQL.',
-      'unknown-database': (name, known) =>
-        `он подключается к базе ${name}, а в "databases" есть только ${known}. Назовите там базу так же, как в конфиге сервиса, или передайте сервису \${postgres.database}.`,
+      'unknown-database': (name, knownNames) =>
+        `он подключается к базе ${name}, а в "databases" есть только ${knownNames}. Назовите там базу так же, как в конфиге сервиса, или передайте сервису \${postgres.database}.`,
       'broken-message': (detail) => `его сообщение не читается (${detail}), поэтому соединение закрыто.`,
       server: (detail) => `сервер отклонил подключение (${detail}).`,
       messageBytes: (size) => `запрос или строка больше ${size} МиБ. Уменьшите значения.`,
@@ -169,7 +187,7 @@ export const serve = {
     needed: 'для --postgres-port и сбоев commit нужен PostgreSQL; добавьте --postgres local',
     needsLocal: (flag) => `${flag} относится к временному серверу; укажите --postgres local`,
     notArmed: 'не включён: для сбоя commit нужен PostgreSQL; запустите serve с --postgres local',
-    left: (place) => `не удалось удалить базу ${place}; её удалит следующий запуск на этом сервере`,
+    notDropped: (place) => `не удалось удалить базу ${place}; её удалит следующий запуск на этом сервере`,
   },
 
   armed: (rule) => `сбой включён: ${rule}`,
@@ -179,21 +197,21 @@ export const serve = {
   expiring: (member, group) => `исключаем ${member} из группы ${group}, как по таймауту сессии`,
   notExpired: (member, detail) => `не удалось исключить ${member} (${detail})`,
   nothingToExpire: 'исключать некого: участников нет',
-  noSuchMember: (wanted, known) => `исключать некого: участника ${wanted} нет; есть ${known}`,
+  noSuchMember: (requested, knownNames) => `исключать некого: участника ${requested} нет; есть ${knownNames}`,
   notUnderstood: (line, why) => `не понимаю "${line}". ${why}`,
-  unknownCommand: `Напишите правило, например ${example}, либо release, disarm, expire КЛИЕНТ, time-out КЛИЕНТ, либо stall, catch-up, stop или start с номером брокера.`,
+  unknownCommand: `Напишите правило, например ${exampleRule}, либо release, disarm, expire КЛИЕНТ, time-out КЛИЕНТ, либо stall, catch-up, stop или start с номером брокера.`,
   wrongRule: {
-    operation: (all) => `Правило начинается с операции: ${all}. Например: ${example}.`,
-    colon: (form) => `Перед сбоем нужно двоеточие. Формат: ${form}`,
-    condition: (operation, word, form) => `У ${operation} нет условия "${word}". Формат: ${form}`,
-    twice: (word, form) => `"${word}" повторяет условие. Формат: ${form}`,
-    needsNumber: (word, form) => `После "${word}" нужно целое число. Формат: ${form}`,
-    needsName: (word, form) => `После "${word}" нужно имя. Формат: ${form}`,
+    operation: (choices) => `Правило начинается с операции: ${choices}. Например: ${exampleRule}.`,
+    colon: (syntax) => `Перед сбоем нужно двоеточие. Формат: ${syntax}`,
+    condition: (operation, word, syntax) => `У ${operation} нет условия "${word}". Формат: ${syntax}`,
+    twice: (word, syntax) => `"${word}" повторяет условие. Формат: ${syntax}`,
+    needsNumber: (word, syntax) => `После "${word}" нужно целое число. Формат: ${syntax}`,
+    needsName: (word, syntax) => `После "${word}" нужно имя. Формат: ${syntax}`,
     fault:
       'После двоеточия укажите один из сбоев: lost-request, lost-reply, error ИМЯ, partition-error ИМЯ, delay [ВРЕМЯ], late-reply [ВРЕМЯ]. В конце можно добавить "N times".',
     partitionError:
       'partition-error работает только для produce с топиком или партицией, например "produce to orders partition 1: partition-error NOT_ENOUGH_REPLICAS".',
-    error: (operation, all) => `После "error" укажите ошибку, которая бывает у ${operation}: ${all}.`,
+    error: (operation, choices) => `После "error" укажите ошибку, которая бывает у ${operation}: ${choices}.`,
     sqlState: 'После "error" укажите SQLSTATE ошибки, например 40001 (serialization_failure) или 53100 (disk_full).',
     duration: (kind, max) =>
       `Укажите длительность не больше ${max}, например "${kind} 5s". Просто "${kind}" держит сообщение, пока вы его не отпустите.`,
@@ -217,7 +235,7 @@ export const serve = {
   },
 
   neverFired: (rule) => `Этот сбой не сработал: ${rule}`,
-  firedInPart: (rest) => `Этот сбой сработал меньше раз, чем задано. Осталось: ${rest}`,
+  firedInPart: (remainingRule) => `Этот сбой сработал меньше раз, чем задано. Осталось: ${remainingRule}`,
   cleaningUp: 'Удаляем из кластера то, что создал этот запуск. Прервать: Ctrl-C.',
   topics: (names, count) => `${count === 1 ? 'топик' : 'топики'} ${names}`,
   groups: (names, count) => `${count === 1 ? 'группа' : 'группы'} ${names}`,

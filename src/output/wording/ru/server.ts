@@ -37,10 +37,13 @@ export const server = {
       ].join('\n'),
     noSuchVersion: (version, installed) =>
       `PostgreSQL ${version} не найден. Установите его или выберите одну из установленных версий: ${installed}.`,
-    passedOver: (place, reason) => `Не подошёл ${place}: ${reason}.`,
+    skippedLocation: (place, reason) => `Не подошёл ${place}: ${reason}.`,
     tooOld: (version) => `версия ${version} слишком старая`,
-    cannotRun: (user, reason) =>
-      `не запускается${user === null ? '' : ` от пользователя ${user}`}${reason === '' ? '' : ` (${reason})`}`,
+    cannotRun: (user, reason) => {
+      const problem = user === null ? '' : ` от пользователя ${user}`;
+      const detail = reason === '' ? '' : ` (${reason})`;
+      return `не запускается${problem}${detail}`;
+    },
     noUser:
       'PostgreSQL не работает от root, а других пользователей в системе нет; создайте пользователя или укажите в --postgres URL сервера',
     noFolder: (folder, reason, variable) =>

@@ -10,9 +10,10 @@ export const statelessSearch = {
   mistake: (name) => `Баг: ${name}.`,
   warning: (name) => `Баг, который в этом сценарии не нарушает инвариантов: ${name}.`,
   programFailed: 'Как минимум в одном прогоне ваш обработчик так и не ответил на запись.',
-  complete: (executed) => `Перебор полный. Выполнено прогонов: ${executed}, каждый с чистой базой и новыми процессами.`,
-  incomplete: (executed) =>
-    `Перебор неполный. Выполнено прогонов: ${executed}, каждый с чистой базой и новыми процессами.`,
+  complete: (executedCount) =>
+    `Перебор полный. Выполнено прогонов: ${executedCount}, каждый с чистой базой и новыми процессами.`,
+  incomplete: (executedCount) =>
+    `Перебор неполный. Выполнено прогонов: ${executedCount}, каждый с чистой базой и новыми процессами.`,
   reduced: 'Перестановки независимых операций считаются одним прогоном.',
   leftOut: (withoutFaults, withFaults) =>
     `В очереди остались прогоны: ${withoutFaults} без сбоев и ${withFaults} со сбоями. Каждый может добавить новые.`,
@@ -29,8 +30,11 @@ export const statelessSearch = {
   heldSoFar: 'ок?',
   heldSoFarNote: 'ок? — в выполненных прогонах нарушений нет, но перебор неполный',
   saved: (file, command) => `Сохранено в ${file}. Сценарий будет падать, пока вы не исправите обработчик: ${command}`,
-  progress: (executed, queued, found) =>
-    `прогонов: ${executed}${queued === null ? '' : `, в очереди: ${queued}`}${found ? ', есть нарушения' : ''}`,
+  progress: (executedCount, queued, hasViolation) => {
+    const queuedNote = queued === null ? '' : `, в очереди: ${queued}`;
+    const violationNote = hasViolation ? ', есть нарушения' : '';
+    return `прогонов: ${executedCount}${queuedNote}${violationNote}`;
+  },
   seconds: (used, budget) => `${used}/${budget} с`,
   shortening: 'Сокращаем найденный пример',
 } satisfies typeof en.statelessSearch;

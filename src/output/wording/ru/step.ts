@@ -10,7 +10,15 @@ export const step = {
   skipped,
   ofStep: (step, text) => `шаг ${step}: ${afterColon(text)}`,
   ofSteps: (steps, text) => `шаги ${steps.join(', ')}: ${afterColon(text)}`,
-  position: (place, offset, cause, reset) =>
-    `продолжит с offset ${offset}${place} (${{ committed: 'последний закоммиченный', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'до него читать нечего', truncated: 'у нового лидера лог короче' }[cause]})`,
+  position: (place, offset, cause, reset) => {
+    const reasons = {
+      committed: 'последний закоммиченный',
+      reset: `подходящего offset нет, auto.offset.reset=${reset}`,
+      seek: 'seek',
+      skipped: 'до него читать нечего',
+      truncated: 'у нового лидера лог короче',
+    };
+    return `продолжит с offset ${offset}${place} (${reasons[cause]})`;
+  },
   clock: (iso) => `на часах ${iso}`,
 } satisfies typeof en.step;

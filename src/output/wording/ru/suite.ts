@@ -52,11 +52,13 @@ export const suite = {
     const parts = CASE_STATUSES.toReversed().flatMap((caseStatus) =>
       counts[caseStatus] > 0 ? [`${status[caseStatus]} ${counts[caseStatus]}`] : [],
     );
-    const rest = notRun > 0 ? [`не запускалось ${notRun}`] : [];
-    return `всего ${all}: ${[...parts, ...rest].join(', ')}`;
+    if (notRun > 0) parts.push(`не запускалось ${notRun}`);
+    return `всего ${all}: ${parts.join(', ')}`;
   },
   snapshots: (written, updated) => {
-    const parts = [...(written > 0 ? [`записано ${written}`] : []), ...(updated > 0 ? [`обновлено ${updated}`] : [])];
+    const parts: string[] = [];
+    if (written > 0) parts.push(`записано ${written}`);
+    if (updated > 0) parts.push(`обновлено ${updated}`);
     return `снапшоты: ${parts.join(', ')}`;
   },
   obsolete: (count) => `лишние снапшоты (${count}); их удалит --prune:`,

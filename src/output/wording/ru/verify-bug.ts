@@ -7,7 +7,7 @@ export const bug: typeof en = {
   suspected: (name) => `Под подозрением: ${name}`,
   known: (name) => `Известный баг: ${name}`,
   name: (outcome, place) => `${outcome} (${place})`,
-  harms: {
+  impacts: {
     lost: 'Данные теряются',
     doubled: 'Побочный эффект дублируется',
     'half-done': 'База и исходящие сообщения расходятся',
@@ -26,8 +26,8 @@ export const bug: typeof en = {
     'not-confirmed': 'Итоговое состояние может отличаться от эталонного',
   },
   inputsReordered: 'Входы применяются не по порядку',
-  sentence: (harm, when, isOverlap) => `${harm}${isOverlap ? ':' : ', когда'} ${when}.`,
-  beginsIn: (database) => `Расхождение начинается в ${database}.`,
+  sentence: (harm, faultDescription, isOverlap) => `${harm}${isOverlap ? ':' : ', когда'} ${faultDescription}.`,
+  originatesIn: (database) => `Расхождение начинается в ${database}.`,
   labels: {
     difference: 'Отличие',
     database: 'База',
@@ -44,11 +44,11 @@ export const bug: typeof en = {
     accept: 'Принять',
   },
   knownCount: (count) => pluralize(count, 'известный баг', 'известных бага', 'известных багов'),
-  cameRight: (id) => `Расписание ${id} в итоге совпало с эталоном.`,
-  more: 'Подробности покажет --verbose.',
-  also: (places) => `а также в ${places}`,
-  answer: (status, body, usual) => {
-    const baseline = usual === null ? '' : `; без сбоев — ${usual}`;
+  matchedAfterAll: (id) => `Расписание ${id} в итоге совпало с эталоном.`,
+  verboseHint: 'Подробности покажет --verbose.',
+  alsoIn: (places) => `а также в ${places}`,
+  httpResponse: (status, body, baselineStatus) => {
+    const baseline = baselineStatus === null ? '' : `; без сбоев — ${baselineStatus}`;
     if (status === null) return `ответа нет (${body})${baseline}`;
     return `ответ ${status}${body === '' ? ' с пустым телом' : `: ${body}`}${baseline}`;
   },
@@ -58,5 +58,6 @@ export const bug: typeof en = {
   },
   howToAccept: (file) =>
     `Чтобы отметить баг как известный, добавьте его строку «Принять» в список «known:» в ${file ?? 'файле сервиса'}.`,
-  staleLine: (line) => `Ни одна находка не подходит под известный баг ${line}. Если он исправлен, удалите эту строку.`,
+  staleKnownEntry: (line) =>
+    `Ни одна находка не подходит под известный баг ${line}. Если он исправлен, удалите эту строку.`,
 };

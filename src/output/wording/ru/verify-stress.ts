@@ -3,15 +3,17 @@ import { pluralize } from './pluralize.js';
 
 export const stress = {
   planned: (seed) => `входы пачками под случайными сбоями (seed ${seed})`,
-  ran: ({ inputs, instances, hasTransactions, hasSmallFetches }, faults) =>
-    [
+  ran: ({ inputs, instances, hasTransactions, hasSmallFetches }, faults) => {
+    const parts = [
       `${pluralize(inputs, 'вход', 'входа', 'входов')} в стресс-прогоне${instances === 2 ? ' на двух инстансах' : ''}`,
-      ...(hasTransactions ? ['записи пишутся в транзакции Kafka'] : []),
-      ...(hasSmallFetches ? ['fetch возвращает мало записей'] : []),
-      ...faults,
-    ].join('; '),
+    ];
+    if (hasTransactions) parts.push('записи пишутся в транзакции Kafka');
+    if (hasSmallFetches) parts.push('fetch возвращает мало записей');
+    parts.push(...faults);
+    return parts.join('; ');
+  },
   manyFaults: (count) => pluralize(count, 'случайный сбой', 'случайных сбоя', 'случайных сбоев'),
-  stall: (change, seconds, holdsReply) => `${holdsReply ? 'ответ на ' : ''}${change} задержан на ${seconds} с`,
+  stall: (sideEffect, seconds, holdsReply) => `${holdsReply ? 'ответ на ' : ''}${sideEffect} задержан на ${seconds} с`,
   serverRestart: (server) => `${server} перезапускается`,
   copy: (input, copy) => `${input}, копия ${copy}`,
   reproduced: (times, runs) => `С этими входами и сбоями баг проявился в ${times} из ${runs} прогонов.`,

@@ -9,36 +9,40 @@ export const narration = {
   'send-offsets': 'send offsets в транзакцию Kafka',
   'commit-transaction': 'commit транзакции Kafka',
   call: (method, stub) => `${method} в ${stub}`,
-  input: (numbers, count, what) => `${count === 1 ? 'вход' : 'входы'} ${numbers} (${what})`,
+  input: (numbers, count, description) => `${count === 1 ? 'вход' : 'входы'} ${numbers} (${description})`,
   record: (topic, key) => `запись в ${topic}${key === null ? '' : `, ключ ${key}`}`,
 
-  kill: (change, next) => `сервис убит сразу после ${change}${next === null ? '' : `, до ${next}`}`,
-  killProcess: (process, change) => `убит только процесс ${process}, сразу после ${change}`,
-  error: (change, code) => `${change} один раз получает ошибку${withCode(code)}`,
-  outage: (change, code) => `${change} какое-то время получает ошибку${withCode(code)}`,
-  hold: (change, hasCommittedOffset) =>
-    `${change} застрял в сети, ${hasCommittedOffset ? 'сервис тем временем коммитит offset, и его' : 'и сервис'} убивают`,
-  at: {
-    'lost-request': (change) => `${change} не доходит до сервера`,
-    'lost-reply': (change) => `${change} выполнен, но ответ потерялся`,
-    takeover: (change) =>
-      `сервис приостановлен на ${change}, его работу забирает второй инстанс, затем первый продолжает работу`,
-    delay: (change) => `${change} задержан, а сервис работает дальше`,
-    stall: (change) => `${change} занимает несколько секунд`,
-    sigterm: (change) => `сервис получает SIGTERM во время ${change}`,
-    join: (change) => `второй инстанс входит в группу во время ${change}`,
-    leave: (change) => `второй инстанс выходит из группы во время ${change}`,
+  kill: (sideEffect, nextSideEffect) =>
+    `сервис убит сразу после ${sideEffect}${nextSideEffect === null ? '' : `, до ${nextSideEffect}`}`,
+  killProcess: (process, sideEffect) => `убит только процесс ${process}, сразу после ${sideEffect}`,
+  error: (sideEffect, code) => `${sideEffect} один раз получает ошибку${withCode(code)}`,
+  outage: (sideEffect, code) => `${sideEffect} какое-то время получает ошибку${withCode(code)}`,
+  hold: (sideEffect, hasCommittedOffset) =>
+    `${sideEffect} застрял в сети, ${hasCommittedOffset ? 'сервис тем временем коммитит offset, и его' : 'и сервис'} убивают`,
+  faultAtSideEffect: {
+    'lost-request': (sideEffect) => `${sideEffect} не доходит до сервера`,
+    'lost-reply': (sideEffect) => `${sideEffect} выполнен, но ответ потерялся`,
+    takeover: (sideEffect) =>
+      `сервис приостановлен на ${sideEffect}, его работу забирает второй инстанс, затем первый продолжает работу`,
+    delay: (sideEffect) => `${sideEffect} задержан, а сервис работает дальше`,
+    stall: (sideEffect) => `${sideEffect} занимает несколько секунд`,
+    sigterm: (sideEffect) => `сервис получает SIGTERM во время ${sideEffect}`,
+    join: (sideEffect) => `второй инстанс входит в группу во время ${sideEffect}`,
+    leave: (sideEffect) => `второй инстанс выходит из группы во время ${sideEffect}`,
   },
   backlog: (inputs) => `очередь из входов ${inputs}`,
   inBacklog: (backlog, fault) => `${backlog}; ${fault}`,
   whileArriving: (fault) => `входы продолжают приходить; ${fault}`,
-  ofInput: (what, number) => `${what} для входа ${number}`,
-  race: (held, other, change, hasCopies) =>
-    `${held === other ? 'снова ' : ''}приходит вход ${other}, пока задержан ${change} для входа ${held}${hasCopies ? '; работают два инстанса' : ''}`,
+  ofInput: (description, number) => `${description} для входа ${number}`,
+  race: (heldInput, otherInput, sideEffect, hasTwoInstances) => {
+    const repeatNote = heldInput === otherInput ? 'снова ' : '';
+    const instancesNote = hasTwoInstances ? '; работают два инстанса' : '';
+    return `${repeatNote}приходит вход ${otherInput}, пока задержан ${sideEffect} для входа ${heldInput}${instancesNote}`;
+  },
   andThen: (first, second) => `${first}, а затем ${second}`,
   login: 'подключение к PostgreSQL',
-  statement: (statement, trouble) => `${statement} не проходит: ${trouble}`,
-  troubles: {
+  statement: (statement, failure) => `${statement} не проходит: ${failure}`,
+  statementFailures: {
     deadlock: 'deadlock',
     timeout: 'таймаут',
     'read-only': 'после failover сервер доступен только для чтения',
@@ -52,8 +56,8 @@ export const narration = {
   retention: (topic) => `retention обгоняет закоммиченный offset в ${topic}, пока сервис остановлен`,
   retentionAtStartup: (topic) => `retention очищает ${topic}, пока сервис читает его при запуске`,
   expired: (topic) => `retention удаляет непрочитанные записи в ${topic}`,
-  longBacklog: (copies) => `копится длинная очередь (${copies})`,
-  copies: (count, input) => `вход ${input} ×${count}`,
+  longBacklog: (copyCounts) => `копится длинная очередь (${copyCounts})`,
+  inputCopies: (count, input) => `вход ${input} ×${count}`,
   garbage: (input) => `перед входом ${input} стоит битая запись`,
   refusal: (input, statement) => `PostgreSQL всякий раз отклоняет вход ${input} на ${statement}`,
   twice: 'каждый вход доставляется дважды',
@@ -64,13 +68,13 @@ export const narration = {
     fetched: (record, isRepeat) => `${isRepeat ? 'снова ' : ''}читает ${record}`,
     exit: (code) => (code === null ? 'команда прервана' : `код выхода ${code}`),
     offset: (offset) => `коммитит offset ${offset}`,
-    fails: (change) => `ошибка на ${change}`,
+    fails: (sideEffect) => `ошибка на ${sideEffect}`,
     aborted: 'транзакция Kafka отменена',
     exits: (process) => `${process} завершается`,
     fetchedUpTo: (record) => `читает записи по ${record}`,
     responseTo: (response, input) => `${response} на вход ${input}`,
-    held: (change) => `${change} задержан`,
-    lostRequest: (change) => `${change} не доходит`,
+    held: (sideEffect) => `${sideEffect} задержан`,
+    lostRequest: (sideEffect) => `${sideEffect} не доходит`,
     lostReply: 'ответ теряется',
     silent: () => 'поток репликации зависает',
     away: (server) => `${server}: связи нет`,
@@ -87,27 +91,25 @@ export const narration = {
     nothing: 'больше ничего',
   },
 
-  comes: (input, isRepeat, toSecond) =>
-    `${toSecond ? 'во второй инстанс ' : ''}${isRepeat ? 'снова ' : ''}приходит ${input}`,
+  inputArrives: (input, isRepeat, isToSecondInstance) =>
+    `${isToSecondInstance ? 'во второй инстанс ' : ''}${isRepeat ? 'снова ' : ''}приходит ${input}`,
   aged: (columns) => `inbox-sim сдвигает ${columns} в прошлое, чтобы не ждать конца lease или паузы перед ретраем`,
-  garbageComes: (topic) => `в ${topic} приходит битая запись`,
-  gates: {
-    grows: 'чтение топиков, outbox и таблицы задач приостановлено, чтобы накопилась очередь',
-    'is-free': 'очередь накопилась, и сервис может работать дальше',
-  },
+  malformedRecordArrives: (topic) => `в ${topic} приходит битая запись`,
+  backlogBuildsUp: 'чтение топиков, outbox и таблицы задач приостановлено, чтобы накопилась очередь',
+  backlogReleased: 'очередь накопилась, и сервис может работать дальше',
   server: {
     silent: (server) => `${server} теряет соединение репликации, не закрыв его, как при failover`,
     away: (server) => `${server} закрывает все соединения и не принимает новых`,
     back: (server) => `${server} снова принимает соединения`,
   },
-  connectionDies: 'соединение оборвано',
+  connectionBreaks: 'соединение оборвано',
   process: (name, isKilled) => `процесс ${name} ${isKilled ? 'убит (SIGKILL)' : 'запускается снова'}`,
   responds: (status, input) =>
     status === null ? `вход ${input} остаётся без ответа` : `сервис отвечает ${status} на вход ${input}`,
   fetched: (record, isRepeat) => `сервис ${isRepeat ? 'снова ' : ''}читает записи по ${record}`,
   commandEnds: (code, input) => `команда входа ${input} ${code === null ? 'прервана' : `завершается с кодом ${code}`}`,
   inBackground: (sentence, count) => `${sentence} в фоне (всего за прогон: ${count})`,
-  commits: (change) => `сервис выполняет ${change}`,
+  commits: (sideEffect) => `сервис выполняет ${sideEffect}`,
   decoded: (source) => `relay получает транзакцию из слота (${source})`,
   confirms: (source) => `relay подтверждает позицию в слоте (${source})`,
   calls: (stub, request) => `сервис вызывает ${stub}: ${request}`,
@@ -125,12 +127,13 @@ export const narration = {
   },
   removed: (member, group) => `${member} исключён из группы ${group}`,
   exited: (process, status) => `процесс ${process} завершился сам (${status}) и запускается снова`,
-  leftOut: (count) => `не показано событий: ${count}`,
+  omittedEvents: (count) => `не показано событий: ${count}`,
 
   page: {
     summary: 'Это расписание выполнял настоящий сервис. На схеме то, что видели его серверы.',
-    bothCopies: 'Серверы не различают инстансы, поэтому дальше все действия на схеме отнесены к первому.',
-    whichCopy: 'Серверы не различают инстансы, поэтому действия одного на схеме могут быть отнесены к другому.',
+    afterResumeNote: 'Серверы не различают инстансы, поэтому дальше все действия на схеме отнесены к первому.',
+    secondInstanceNote:
+      'Серверы не различают инстансы, поэтому действия одного на схеме могут быть отнесены к другому.',
     same: 'Итоговое состояние совпадает с эталонным.',
     again: 'Повторить это расписание.',
     lesson: 'Урок об этом баге.',
@@ -154,13 +157,13 @@ export const narration = {
       thawed: 'разморозка',
       exited: 'выход',
     },
-    knows: {
+    clientStates: {
       ok: 'Успех',
       error: 'Ошибка',
       'no-reply': 'Результат неизвестен',
       crashed: 'Убит',
       waiting: 'Ответа пока нет',
     },
-    has: { done: 'Выполнено', nothing: 'Запрос не дошёл', refused: 'Не выполнено', pending: 'Пока ничего' },
+    serverStates: { done: 'Выполнено', nothing: 'Запрос не дошёл', refused: 'Не выполнено', pending: 'Пока ничего' },
   },
 } satisfies typeof en.narration;

@@ -74,7 +74,7 @@ test('an unreclaimed lease names its column, and says that a rare sweeper looks 
   });
   const [bug] = groupIntoBugs([result], baselineSummary, ofFile);
   expect(buildBugEntry(bug!, baselineSummary, view).sentence).toContain(
-    view.words.meanings.unreclaimed('outbox.claimed_at'),
+    view.words.diagnoses.unreclaimed('outbox.claimed_at'),
   );
 });
 

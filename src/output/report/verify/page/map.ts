@@ -74,8 +74,8 @@ function legendMarkup(baselineSummary: BaselineSummary, view: PageView): Markup 
 }
 
 function rowMarkup({ input, site, number, schedules }: MapRow, kinds: Schedule['kind'][], view: PageView): Markup {
-  const { ofFeed, ofInput } = view.page.map;
-  const generalHeading = input === null ? ofFeed : ofInput;
+  const { otherFaults, otherFaultsAtInput } = view.page.map;
+  const generalHeading = input === null ? otherFaults : otherFaultsAtInput;
   const heading = site ? html`<code>${faultPointText(site, view)}</code>` : generalHeading;
   const cells = kinds.map((kind) => {
     const marks = schedules
@@ -107,7 +107,7 @@ function markMarkup({ schedule, result, severity, bug }: Mark, view: PageView): 
     class="report-note" id="schedule-${id}" popover>
     <button type="button" popovertarget="schedule-${id}" popovertargetaction="hide" aria-label="${page.map.close}">✕</button>
     <h3>${signMarkup(severity, view)} ${outcome}</h3>
-    <p>${words.replays(id, sentence)}.</p>
+    <p>${words.scheduleHeading(id, sentence)}.</p>
     ${remark && html`<p class="report-aside">${remark}</p>`}
     <p><code>${subject.verifyCommand(subject.invocation, id)}</code></p>
     ${timelineLink(id, view, 'button')}
