@@ -13,7 +13,7 @@ export function checkObject(name: string, value: unknown, expected = 'an object'
   return value;
 }
 
-/** Accepts an object that has no keys other than `known`. */
+/** Accepts an object that has no keys other than `knownKeys`. */
 export function checkFields(name: string, value: unknown, knownKeys: readonly string[]): Fields {
   const expected = knownKeys.length > maxListedKeys ? 'an object' : `an object with { ${knownKeys.join(', ')} }`;
   const fields = checkObject(name, value, expected);

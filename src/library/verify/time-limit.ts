@@ -35,7 +35,7 @@ export class TimeLimit {
     return Math.max(0, this.#deadline - performance.now());
   }
 
-  /** Returns null if `work` is still running `grace` milliseconds after the limit is reached. */
+  /** Returns null if `work` is still running `graceMilliseconds` after the limit is reached. */
   async awaitWork<Result>(work: Promise<Result>, graceMilliseconds: number): Promise<Result | null> {
     const result = await unlessAborted(work, this.signal);
     if (result !== null) return result;
