@@ -46,7 +46,7 @@ export function readScenario(target: string): ScenarioFile {
   const known = catalog().map(({ id }) => id);
   const similarNames = findSimilarNames(target, [...new Set([...(customPaths?.keys() ?? []), ...known])]);
   const path = files.exists(target) ? `./${escapeControlChars(target)}` : null;
-  const hint = hasUnusedLocalCourse() ? `\n${courseMessages().maybeOwn}` : '';
+  const hint = hasUnusedLocalCourse() ? `\n${courseMessages().localCourseHint}` : '';
   throw new UsageError(cliMessages().noScenario(escapeControlChars(target), similarNames.join(', '), path) + hint);
 }
 

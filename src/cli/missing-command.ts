@@ -6,7 +6,7 @@ import { readText } from '../app/scenario-files.js';
 import { quoteArgument } from '../common/text/shell.js';
 import { escapeControlChars } from '../common/text/visible.js';
 import { findSimilarNames } from '../common/yaml/nearest.js';
-import { launcher } from '../library/launcher.js';
+import { launchCommand } from '../library/launcher.js';
 import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
 import { isYaml } from './scenario-paths.js';
 import { detectDiagnosticLayout } from './terminal/terminal.js';
@@ -17,7 +17,7 @@ export function suggestMissingCommand([target = '', ...rest]: readonly string[])
   if (commandWords === null) return null;
   // A server's URL may contain a password.
   const options = rest.some((arg) => arg.includes('://')) ? [] : rest;
-  const command = [launcher(), ...[...commandWords, ...options].map(quoteArgument)].join(' ');
+  const command = [launchCommand(), ...[...commandWords, ...options].map(quoteArgument)].join(' ');
   return `${cliMessages().missingCommand}\n  ${escapeControlChars(command)}\n`;
 }
 

@@ -3,7 +3,7 @@ import { cliMessages, setLanguage } from '../app/cli-messages.js';
 import { courseMessages } from '../app/course-messages.js';
 import { exploreBounds } from '../app/explore-defaults.js';
 import { defaultFaults } from '../common/model/fault.js';
-import { launcher, withLauncher } from '../library/launcher.js';
+import { launchCommand, withLauncher } from '../library/launcher.js';
 import { SUITE_REPORTERS } from '../output/report/reporters/reporter.js';
 import { addAuthoringCommands } from './authoring-commands.js';
 import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
@@ -43,7 +43,10 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
     .description(help.program.about)
     .version(version(), '-V, --version', help.program.version)
     .showSuggestionAfterError()
-    .addHelpText('after', () => `\n${help.program.startHere}\n  ${launcher()} list\n  ${launcher()} run duplicate-900`)
+    .addHelpText(
+      'after',
+      () => `\n${help.program.startHere}\n  ${launchCommand()} list\n  ${launchCommand()} run duplicate-900`,
+    )
     .addHelpText('after', () => `\n${withLauncher(help.program.otherLanguage)}`)
     .addHelpText('after', exitCodesHelp('run'));
   // Only commands created after this call inherit these settings.

@@ -25,7 +25,7 @@ const suggestedCommandName =
 const lineOutsideCodeFrame = /^(?! *\d* \|).*/gm;
 
 /** Returns the command prefix that starts this installation. `script` is the path that it was started with. */
-export function launcher(env = process.env, script = process.argv[1] ?? ''): string {
+export function launchCommand(env = process.env, script = process.argv[1] ?? ''): string {
   // Check for a package manager first, because it extends PATH only for the commands that it runs.
   const packageManager = env.npm_config_user_agent?.split('/')[0] ?? '';
   const runners = packageRunners.get(packageManager);
@@ -42,7 +42,7 @@ export function launcher(env = process.env, script = process.argv[1] ?? ''): str
 
 /** Rewrites the commands in a message to start inbox-sim the way the user did. Quoted scenario lines are unchanged. */
 export function withLauncher(text: string): string {
-  return text.replace(lineOutsideCodeFrame, (line) => line.replace(suggestedCommandName, () => launcher()));
+  return text.replace(lineOutsideCodeFrame, (line) => line.replace(suggestedCommandName, () => launchCommand()));
 }
 
 function isOwnScript(path: string): boolean {

@@ -2,7 +2,7 @@ import { relative } from 'node:path';
 import type { LimitOptions } from '../app/limits.js';
 import { formatDuration } from '../common/base/time.js';
 import { quoteArgument, quoteHandlerCommand } from '../common/text/shell.js';
-import { launcher } from './launcher.js';
+import { launchCommand } from './launcher.js';
 import { localServer } from './local-postgres/option.js';
 
 const userVariableName = /^(?!npm_)[a-z]\w*$/i;
@@ -26,7 +26,7 @@ export function suggestCommand(args: string, flags: RepeatedFlags, env = process
   // A package script runs in its package's folder, wherever the user started it.
   const folder = env.INIT_CWD ? relative(env.INIT_CWD, process.cwd()) : '';
   const command = [
-    launcher(env),
+    launchCommand(env),
     args,
     ...flagArguments({ course: flags.course }),
     ...(flags.program ?? []).flatMap((program) => ['--program', quoteHandlerCommand(program)]),

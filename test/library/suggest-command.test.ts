@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { wrap } from '../../src/common/text/layout.js';
 import { quoteForPosix } from '../../src/common/text/visible.js';
-import { launcher } from '../../src/library/launcher.js';
+import { launchCommand } from '../../src/library/launcher.js';
 import { suggestCommand } from '../../src/library/suggest-command.js';
 import { bin, cli, inFolder, shell } from '../support/cli.js';
 
@@ -38,7 +38,7 @@ test(
       symlinkSync('../inbox-sim.js', join(folder, 'other/inbox-sim'));
       writeFileSync(join(folder, 'wrapper/inbox-sim'), '#!/bin/sh');
       const started = (script: string, ...path: string[]) =>
-        launcher({ PATH: path.map((name) => join(folder, name)).join(':') }, script);
+        launchCommand({ PATH: path.map((name) => join(folder, name)).join(':') }, script);
       expect([started(link, 'link'), started(bin, 'wrapper'), started(bin), started(bin, 'other', 'link')]).toEqual([
         'inbox-sim',
         'inbox-sim',
@@ -46,7 +46,9 @@ test(
         'node bin/inbox-sim.js',
       ]);
       expect(started(link)).toMatch(/\/link\/inbox-sim$/);
-      expect(launcher({ npm_config_user_agent: 'pnpm/10' }, '/cache/pnpm/dlx/1/bin.js')).toBe('pnpm dlx inbox-sim');
+      expect(launchCommand({ npm_config_user_agent: 'pnpm/10' }, '/cache/pnpm/dlx/1/bin.js')).toBe(
+        'pnpm dlx inbox-sim',
+      );
     }),
 );
 

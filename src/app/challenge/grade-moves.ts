@@ -32,7 +32,7 @@ export async function gradeMoves(
       return { kind: 'mistake', index, why: solutionMessages.noOperation(move.step, describePoint(edit.at), known) };
     }
     edited = await withEdit(edited, edit, server);
-    if (edited.edits.at(-1)?.leftOut) {
+    if (edited.edits.at(-1)?.skipReason) {
       const known = target.faults.filter((fault) => fault !== move.fault).join(', ');
       return { kind: 'mistake', index, why: solutionMessages.impossibleFault(move.fault, move.operation, known) };
     }

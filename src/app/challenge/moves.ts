@@ -55,7 +55,7 @@ export function scoreMoves(
   edited: EditedRun,
   challenge: BreakChallenge,
 ): { readonly isWon: boolean; readonly moves: number } {
-  const appliedEdits = edited.edits.flatMap(({ edit, leftOut }) => (leftOut === null ? edit : []));
+  const appliedEdits = edited.edits.flatMap(({ edit, skipReason }) => (skipReason === null ? edit : []));
   const isFair = appliedEdits.every(
     (edit) =>
       edit.kind === 'fault' &&

@@ -98,8 +98,11 @@ export function indexMoments({ moments }: Picture) {
 }
 
 /** Finds the operation that a fault edit affects after all later edits are applied. */
-function changedOperation(edited: EditedRun, { edit, fault, leftOut }: AppliedEdit): OperationDone | null | undefined {
-  if (leftOut || edit.kind !== 'fault') return null;
+function changedOperation(
+  edited: EditedRun,
+  { edit, fault, skipReason }: AppliedEdit,
+): OperationDone | null | undefined {
+  if (skipReason || edit.kind !== 'fault') return null;
   if (!fault)
     return edited.points.find(({ at, operation }) => pointKey(at) === pointKey(edit.at) && !operation?.fault)
       ?.operation;

@@ -21,7 +21,7 @@ export async function diagnose({ source }: { readonly source: Source }): Promise
 function toProblem(diagnostic: Diagnostic, isPlayable: boolean): TextProblem {
   const isError = !isWarning(diagnostic.code);
   const sentence = (lang: Language) =>
-    (isError && isPlayable ? `${editMessages[lang].unfitExpectation} ` : '') +
+    (isError && isPlayable ? `${editMessages[lang].expectationDropped} ` : '') +
     includedPrefix(diagnostic) +
     diagnosticSentence(diagnostic, lang);
   return {

@@ -27,7 +27,7 @@ export function describeEdit({ edit, operation }: AppliedEdit): LocalText {
   });
 }
 
-export function explainSkippedEdit({ leftOut: skipReason }: AppliedEdit): LocalText | null {
+export function explainSkippedEdit({ skipReason }: AppliedEdit): LocalText | null {
   if (!skipReason) return null;
   if (typeof skipReason === 'string') return editText((words) => words.why[skipReason]);
   return editText((_, lang) => explainStepFailure(skipReason, lang));
@@ -36,6 +36,6 @@ export function explainSkippedEdit({ leftOut: skipReason }: AppliedEdit): LocalT
 export function skippedEditNotices({ edits }: EditedRun): LocalText[] {
   return edits.flatMap((edit) => {
     const why = explainSkippedEdit(edit);
-    return why ? editText((words, lang) => words.leftOut(describeEdit(edit)[lang], why[lang])) : [];
+    return why ? editText((words, lang) => words.editSkipped(describeEdit(edit)[lang], why[lang])) : [];
   });
 }

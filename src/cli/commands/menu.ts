@@ -3,7 +3,7 @@ import { cliMessages, setLanguage } from '../../app/cli-messages.js';
 import { courseLessonTexts } from '../../app/lesson-texts.js';
 import type { Language } from '../../common/model/text.js';
 import { quoteArgument } from '../../common/text/shell.js';
-import { launcher } from '../../library/launcher.js';
+import { launchCommand } from '../../library/launcher.js';
 import { searchLessons } from '../../output/explain/lesson-search.js';
 import { renderHomework } from '../../output/report/listing/lesson-list.js';
 import { renderRecap } from '../../output/report/listing/path-list.js';
@@ -115,7 +115,7 @@ class Menu {
     const { done } = this.#progress();
     const lessons = path?.map(({ lesson }) => lesson) ?? this.#lessons;
     const count = cliMessages().menu.done(lessons.filter(({ id }) => done.includes(id)).length, lessons.length);
-    return path ? `${count}, ${pathWordings[this.lang].left(minutesLeft)}` : count;
+    return path ? `${count}, ${pathWordings[this.lang].remainingTime(minutesLeft)}` : count;
   }
 
   #browseChoices(): Choice<Action>[] {
@@ -258,7 +258,7 @@ class Menu {
       ...(plain && command === 'explore' ? ['--no-pager'] : []),
       ...(!progress && command === 'run' ? ['--no-progress'] : []),
     ];
-    process.stdout.write(`\n$ ${launcher()} ${allArgs.map(quoteArgument).join(' ')}\n\n`);
+    process.stdout.write(`\n$ ${launchCommand()} ${allArgs.map(quoteArgument).join(' ')}\n\n`);
     // Leave the input to the child process.
     process.stdin.pause();
     const code = await ignoreCtrlCDuring(

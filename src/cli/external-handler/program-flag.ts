@@ -41,7 +41,7 @@ export function programReplacer(
   const handlerByProcess = new Map<string | null, ExternalHandler>();
   for (const text of flags.program ?? []) {
     const { name, command } = splitValue(text, processes);
-    if (handlerByProcess.has(name)) throw new UsageError(adaptExample(texts.twice(name)));
+    if (handlerByProcess.has(name)) throw new UsageError(adaptExample(texts.duplicateCommand(name)));
     handlerByProcess.set(name, childProgram(command, flags));
   }
   const defaultReplacedProgram = handlerByProcess.has(null)
@@ -78,7 +78,7 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
  * programs.
  */
 function defaultProgram(consumers: readonly ProcessSpec[]): string {
-  if (consumers.length === 0) throw new UsageError(adaptExample(cliMessages().programFlag.twice(null)));
+  if (consumers.length === 0) throw new UsageError(adaptExample(cliMessages().programFlag.duplicateCommand(null)));
   const program = replacedProgram(consumers);
   if (program === null) throw new UsageError(adaptExample(cliMessages().programFlag.whichProcess(namesOf(consumers))));
   return program;

@@ -21,7 +21,7 @@ const executeBits = { owner: 0o100, group: 0o010, others: 0o001 };
  * Picks an existing unprivileged user to run the server. Returns null if this process is not running as root.
  * @throws UsageError if root is the only user.
  */
-export function serverUser(): ServerUser | null {
+export function pickServerUser(): ServerUser | null {
   if (process.geteuid?.() !== 0) return null;
   const user = unprivilegedUserIn(readUsers());
   if (!user) throw new UsageError(cliMessages().server.local.noUser);

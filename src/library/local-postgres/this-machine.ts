@@ -1,6 +1,6 @@
 import { findInstallation } from './installation.js';
 import { type LocalServer, type StartOptions, startLocalServer } from './local-server.js';
-import { serverUser } from './server-user.js';
+import { pickServerUser } from './server-user.js';
 
 /**
  * Finds and starts a local PostgreSQL server.
@@ -10,7 +10,7 @@ export async function startOnThisMachine(
   maxConnections: number,
   { prefersContrib = false, ...options }: StartOptions & { readonly prefersContrib?: boolean } = {},
 ): Promise<LocalServer> {
-  const user = serverUser();
+  const user = pickServerUser();
   const installation = findInstallation(
     { env: process.env, cwd: process.cwd(), root: '', user },
     prefersContrib,

@@ -5,7 +5,7 @@ import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 export interface Backend {
   readonly cluster: Cluster;
   /** A description for the startup banner. */
-  readonly about: string;
+  readonly description: string;
   /** A note on how the scenario's settings were applied; null if it has none. */
   readonly settingsNote: string | null;
   /** Called for every port event. */

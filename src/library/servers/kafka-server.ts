@@ -13,13 +13,13 @@ import { checkTopicName, readKafkaContents } from './kafka-options.js';
 import { openBackendPort, portOption } from './listen.js';
 import { Monitor } from './monitor.js';
 import { readKafkaRule } from './rule-argument.js';
-import { simulatedBackend } from './simulated-backend.js';
+import { createSimulatedBackend } from './simulated-backend.js';
 
 export async function createKafkaServer(options: KafkaOptions): Promise<KafkaServer> {
   checkFields('options', options, ['topics', 'config', 'port', 'waitTimeout']);
   const contents = readKafkaContents(options.topics, options.config);
   const monitor = new Monitor(options.waitTimeout);
-  const backend = simulatedBackend(contents, words, () => {});
+  const backend = createSimulatedBackend(contents, words, () => {});
   const { broker, cluster } = backend;
   const history = new ConsumerHistory((topicId) => cluster.topicName(topicId));
   const reader = new BrokerReader(broker, history, Object.keys(options.topics ?? {}));

@@ -18,7 +18,7 @@ export class PortFaults {
     else this.kafka.arm(rule);
   }
 
-  armed(): ServeRule[] {
+  armedRules(): ServeRule[] {
     return [...this.kafka.armed(), ...(this.postgres?.armed() ?? [])];
   }
 
@@ -27,7 +27,7 @@ export class PortFaults {
     this.postgres?.disarm();
   }
 
-  holding(): number {
+  heldCount(): number {
     return this.kafka.heldCount() + (this.postgres?.heldCount() ?? 0);
   }
 

@@ -17,7 +17,7 @@ import { RealNames } from './real-names.js';
 export interface ProxiedDatabase {
   readonly url: string;
   /** Where the database is, for the startup banner. */
-  readonly about: string;
+  readonly description: string;
   readonly faults: CommitFaults;
   rewrites(): Rewrite[];
   /** Rejects if the database could not be removed from the user's server. */
@@ -71,7 +71,7 @@ export async function openProxiedDatabase(options: DatabaseOptions): Promise<Pro
     });
     return {
       url: `postgres://app:app@${proxy.address.host}:${proxy.address.port}/app?sslmode=disable`,
-      about: upstream.ownsServer ? words.postgres.local : words.postgres.onServer(place),
+      description: upstream.ownsServer ? words.postgres.local : words.postgres.onServer(place),
       faults: proxy.faults,
       rewrites: () => databases.rewrites.all,
       async close() {

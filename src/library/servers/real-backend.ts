@@ -16,7 +16,7 @@ const minSegmentBytes = 1024 * 1024;
 const loaderClientId = '';
 
 /** @throws UsageError if the cluster cannot be used. */
-export async function realBackend(
+export async function createRealBackend(
   address: Address,
   contents: KafkaContents,
   words: ServeWording,
@@ -32,7 +32,7 @@ export async function realBackend(
   let conflictMessage: string | null = null;
   return {
     cluster,
-    about: words.forwarded(addressText(address)),
+    description: words.forwarded(addressText(address)),
     settingsNote: skipped === '' ? null : words.notApplied(skipped),
     observe(portEvent) {
       if (portEvent.kind === 'refused' && portEvent.refusal.reason === 'foreign') {

@@ -9,7 +9,7 @@ import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-c
 import type { KafkaContents } from '../../simulator/engine/kafka-contents.js';
 
 /** Populates the broker before the port opens, so that no client can create one of the scenario's topics first. */
-export function simulatedBackend(
+export function createSimulatedBackend(
   { settings, topics, records, offsets }: KafkaContents,
   words: ServeWording,
   report: (event: PortEvent) => void,
@@ -28,7 +28,7 @@ export function simulatedBackend(
   return {
     broker,
     cluster: simulatedCluster(broker),
-    about: words.simulated,
+    description: words.simulated,
     settingsNote: appliedSettings === '' ? null : words.settings(appliedSettings),
     observe: () => {},
     fill: async () => {},

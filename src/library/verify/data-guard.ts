@@ -45,7 +45,7 @@ async function requireIsolation({ lang }: ReportView): Promise<void> {
 }
 
 export function describeDataRisks(risks: readonly DataRisk[], view: ReportView): string[] {
-  const words = safetyWordings[view.lang].dangers;
+  const words = safetyWordings[view.lang].dataRisks;
   const texts = risks.map((risk) => {
     if (risk.kind === 'listener') return words.listener(risk.port, serverNames[risk.server]);
     const path = relative('.', risk.path) || '.';

@@ -1,7 +1,7 @@
 import type { ReportView } from '../../output/report/verify/view.js';
 import { safetyWordings } from '../../output/wording/safety-wordings.js';
 import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
-import { secretMask } from './secret-mask.js';
+import { createSecretMask } from './secret-mask.js';
 
 /** The lists are truncated because they can be long. For example, a dump sets the owner of every table. */
 const maxShownPerKind = { usual: 3, skipped: 20 };
@@ -10,7 +10,7 @@ const maxShownPerKind = { usual: 3, skipped: 20 };
 export function renderRewrites(rewrites: readonly Rewrite[], view: ReportView): string {
   if (rewrites.length === 0) return '';
   const words = safetyWordings[view.lang].rewrites;
-  const mask = secretMask(view.service);
+  const mask = createSecretMask(view.service);
   const maskedRewrites = mask(rewrites);
   const lines = [...new Set(maskedRewrites.map(({ kind }) => kind))].flatMap((kind) => {
     const statements = maskedRewrites.filter((rewrite) => rewrite.kind === kind).map(({ statement }) => statement);

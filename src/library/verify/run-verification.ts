@@ -28,7 +28,7 @@ export interface RunControl extends Pick<PipelineOptions, 'budget' | 'signal' | 
 }
 
 export interface VerificationRun {
-  readonly ending: ReportedVerification;
+  readonly verification: ReportedVerification;
   /** All planned schedules, including those that were not requested. */
   readonly plan: readonly Schedule[];
   readonly rewrites: readonly Rewrite[];
@@ -84,12 +84,12 @@ export async function runVerification(
     });
     const verification = await limit.awaitWork(verifying, exitsAfterwards ? shutdownMilliseconds : cleanupMilliseconds);
     if (!verification) limit.signal.throwIfAborted();
-    run = { ending: { ...listener.partialResult(null), ...verification } };
+    run = { verification: { ...listener.partialResult(null), ...verification } };
   } catch (error) {
-    if (signal.aborted) run = { ending: listener.partialResult('interrupt') };
-    else if (error instanceof CannotVerify) run = { ending: listener.partialResult(error) };
-    else if (limit.signal.aborted) run = { ending: listener.partialResult(null) };
-    else run = { ending: listener.partialResult('interrupt'), failure: error };
+    if (signal.aborted) run = { verification: listener.partialResult('interrupt') };
+    else if (error instanceof CannotVerify) run = { verification: listener.partialResult(error) };
+    else if (limit.signal.aborted) run = { verification: listener.partialResult(null) };
+    else run = { verification: listener.partialResult('interrupt'), failure: error };
   }
   listener.isOver = true;
   observer.onCleanup?.();

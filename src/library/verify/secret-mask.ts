@@ -28,7 +28,7 @@ const base64Padding = /=+$/;
 const regExpSyntax = /[\\^$.*+?()[\]{}|]/g;
 
 /** Masks the values of all `${env.NAME}` in the service file, and the tokens saved up to the time of each call. */
-export function secretMask(service: Service, userEnv = process.env): SecretMask {
+export function createSecretMask(service: Service, userEnv = process.env): SecretMask {
   const { env, files, processes, helpers, stubs, input, setup } = service;
   const templates = JSON.stringify([
     env,

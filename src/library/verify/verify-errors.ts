@@ -8,7 +8,7 @@ import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js'
 import { ClusterUnavailable } from '../../servers/wire/kafka/forward/cluster-unavailable.js';
 import { KafkaWriteFailed } from '../../servers/wire/kafka/internal-client.js';
 import { UnknownSchedule } from '../../verify/model/result.js';
-import { secretMask } from './secret-mask.js';
+import { createSecretMask } from './secret-mask.js';
 
 /** Turns an error that the user can fix into a `UsageError`, and returns any other unchanged. */
 export function explainVerifyError(error: unknown, view: ReportView): unknown {
@@ -23,7 +23,7 @@ export function explainVerifyError(error: unknown, view: ReportView): unknown {
     return new UsageError([words.notStored(error.topic, error.message), ...note].join('\n'));
   }
   if (!(error instanceof UnknownSchedule)) return error;
-  const mask = secretMask(view.service);
+  const mask = createSecretMask(view.service);
   const lines = scheduleLines(mask(error.schedules), view);
   return new UsageError([words.unknownSchedule(escapeControlChars(error.id)), ...lines].join('\n'));
 }

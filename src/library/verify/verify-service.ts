@@ -14,7 +14,7 @@ import { describeDataRisks, guardRealData } from './data-guard.js';
 import { listFindings } from './list-findings.js';
 import { renderRewrites } from './render-rewrites.js';
 import { runVerification } from './run-verification.js';
-import { secretMask, withSecretsMasked } from './secret-mask.js';
+import { createSecretMask, withSecretsMasked } from './secret-mask.js';
 import type { VerifySettings } from './settings.js';
 import { createReportSubject, toInvocation } from './subject.js';
 import { toServicePath, toSettings } from './verify-arguments.js';
@@ -73,23 +73,23 @@ async function runAndCollect(
   earlierNotes: string,
 ): Promise<VerificationResult> {
   const { subject } = view;
-  const mask = secretMask(subject.service);
+  const mask = createSecretMask(subject.service);
   const report = withSecretsMasked(new TextReport(view), mask);
   const sections = [report.begin()];
-  const { ending, rewrites, failure } = await runVerification(
+  const { verification, rewrites, failure } = await runVerification(
     subject,
     settings,
     { budget: settings.budget, signal },
     { onSection: (render) => sections.push(render(report)) },
   );
   if (failure) throw explainVerifyError(failure, view);
-  const verdict = verificationStatus(ending, subject);
-  const summary = report.end(ending);
+  const verdict = verificationStatus(verification, subject);
+  const summary = report.end(verification);
   const notes = earlierNotes + renderRewrites(rewrites, view);
   if (verdict === 'invalid') throw new UsageError(`${summary.trim()}\n\n${notes.trim()}`.trim());
   return {
     verdict,
-    ...listFindings(mask(ending), view),
+    ...listFindings(mask(verification), view),
     text: escapeText([...sections, summary].join('')),
     notes: escapeText(notes),
   };

@@ -27,7 +27,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
     // Only YAML examples have a valid version. The example for a rejected statement is plain SQL.
     const isYaml = right !== null;
-    const omissionNote = term.isOfService ? wording.service.restLeftOut : wording.restLeftOut;
+    const omissionNote = term.isOfService ? wording.service.restOmitted : wording.restOmitted;
     return [
       `${title} · ${wording.kinds[kind].one}`,
       ...paragraphs.flatMap((text) => ['', ...wrapParagraph(text, 0, columns)]),

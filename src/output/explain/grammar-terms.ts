@@ -73,7 +73,8 @@ function buildKeyTerms(key: GrammarKey, wording: ExplainWording): Term[] {
   }
   if (parentKeys.includes('fault') && FAULT_KINDS.some((kind) => kind === name))
     return [plainTerm('fault', name, [], places)];
-  if (parentKeys.includes('processes') && optionNames.includes(name)) return [plainTerm('knob', name, [], places)];
+  if (parentKeys.includes('processes') && optionNames.includes(name))
+    return [plainTerm('program-option', name, [], places)];
   const text = describeKey(key, parentKeys, wording);
   const paragraphs = [text, ...(innerKeys.length > 0 ? [wording.innerKeys(innerKeys.join(', '))] : [])];
   const values = [...key.values, ...(unlistedValues[`${parentKeys[0]}.${name}`] ?? [])];

@@ -24,7 +24,9 @@ export function programTerms(language: Language): readonly Term[] {
         [`processes.<name>.program: ${name}`],
       ),
     ),
-    ...[...programOptions.values()].map((option) => plainTerm('knob', option.name, describeOption(option, language))),
+    ...[...programOptions.values()].map((option) =>
+      plainTerm('program-option', option.name, describeOption(option, language)),
+    ),
   ];
 }
 

@@ -1,7 +1,7 @@
 import type { Language } from '../../common/model/text.js';
 import { glossary as en, type GlossaryEntry } from './en/glossary.js';
 import { glossary as ru } from './ru/glossary.js';
-import { type TermMention, termFinder } from './term-finder.js';
+import { createTermFinder, type TermMention } from './term-finder.js';
 
 /** A glossary term. `inbox-sim explain` also accepts it with hyphens instead of spaces. */
 export type GlossaryTerm = keyof typeof en;
@@ -12,7 +12,7 @@ export const glossaries: Readonly<Record<Language, Readonly<Record<GlossaryTerm,
 const finders: Partial<Record<Language, (sentence: string) => TermMention<GlossaryTerm>[]>> = {};
 
 export function termsInSentence(sentence: string, language: Language): TermMention<GlossaryTerm>[] {
-  finders[language] ??= termFinder(
+  finders[language] ??= createTermFinder(
     GLOSSARY_TERMS.map((term) => ({ term, forms: glossaries[language][term].forms })),
     language,
   );

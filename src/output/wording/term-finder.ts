@@ -58,7 +58,7 @@ const termsInCapitals = ['COMMIT', 'ROLLBACK', 'DLQ', 'ISR', 'LSO'];
  * Returns a function that finds the terms in a sentence, in order and without overlaps. If two start at the same word,
  * the longer one wins.
  */
-export function termFinder<Term extends string>(
+export function createTermFinder<Term extends string>(
   terms: readonly { readonly term: Term; readonly forms: readonly string[] }[],
   language: Language,
 ): (sentence: string) => TermMention<Term>[] {

@@ -5,7 +5,7 @@ export const TERM_KINDS = [
   'outcome',
   'program',
   // A program option.
-  'knob',
+  'program-option',
   'variant',
   'step',
   'operation',

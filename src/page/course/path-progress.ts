@@ -32,6 +32,6 @@ export function showPath(progress: PageProgress) {
   return {
     hasBegun,
     next: next?.element.querySelector('a'),
-    summary: next ? `${words.title}: ${words.left(minutesLeft)}` : words.finished,
+    summary: next ? `${words.title}: ${words.remainingTime(minutesLeft)}` : words.finished,
   };
 }

@@ -2,7 +2,7 @@ import { type ComponentChildren, createContext } from 'preact';
 import { useContext, useMemo } from 'preact/hooks';
 import type { Language, LocalText } from '../../common/model/text.js';
 import type { PictureTerm } from '../../output/picture/picture.js';
-import { termFinder } from '../../output/wording/term-finder.js';
+import { createTermFinder } from '../../output/wording/term-finder.js';
 import { useOpenPopup } from './popup.js';
 
 interface TermsProps {
@@ -14,7 +14,7 @@ const Terms = createContext(createTermsContext({ terms: [], lang: 'en' }));
 
 function createTermsContext({ terms, lang }: TermsProps) {
   const forms = terms.map(({ term, forms }) => ({ term, forms: forms[lang] }));
-  return { terms, lang, find: termFinder(forms, lang) };
+  return { terms, lang, find: createTermFinder(forms, lang) };
 }
 
 export function TermsProvider({ terms, lang, children }: TermsProps & { readonly children: ComponentChildren }) {

@@ -16,7 +16,7 @@ import { findRunDivergence, type RunDivergence } from './run-divergence.js';
 import {
   applyVariation,
   extraVariations,
-  isAsWritten,
+  isUnchanged,
   lastStepVariations,
   retryVariations,
   runsProcess,
@@ -28,7 +28,7 @@ export interface LessonGrade {
   /** The first schedule that the program did not pass; null if it passed the lesson. */
   readonly failure: Failure | null;
   /** The bugs found in the failing schedule, or in any schedule if none failed. */
-  readonly mistakes: readonly BugPatternKind[];
+  readonly bugs: readonly BugPatternKind[];
   /** For a passed lesson, the variation in which each of `bugs` first appears. */
   readonly seenIn?: readonly Variation[];
   readonly schedules: number;
@@ -93,19 +93,19 @@ export async function gradeLesson(
     const bugs = findBugPatterns({ trace: run.trace, invariants: failure?.violated ?? [] }).map(
       (pattern) => pattern.kind,
     );
-    if (isAsWritten(variation)) unchangedRuns.push({ variation, run });
-    if (failure?.kind === 'stopped') return { failure, mistakes: bugs, ...summary() };
+    if (isUnchanged(variation)) unchangedRuns.push({ variation, run });
+    if (failure?.kind === 'stopped') return { failure, bugs, ...summary() };
     const isFirstRun = !hasStarted && schedules === 1;
     if (failure?.kind === 'program' && isFirstRun && failsAtOnce(run))
-      return { failure: { ...failure, kind: 'no-start' }, mistakes: [], schedules };
+      return { failure: { ...failure, kind: 'no-start' }, bugs: [], schedules };
     if (failure) {
       const secondRun = await runVariation(withHandler, variation, server);
       const divergence = summarizeResult(secondRun) === summarizeResult(run) ? null : findRunDivergence(run, secondRun);
-      return { failure: { ...failure, divergence }, mistakes: bugs, ...summary() };
+      return { failure: { ...failure, divergence }, bugs, ...summary() };
     }
     for (const bug of bugs) if (!firstVariationByBug.has(bug)) firstVariationByBug.set(bug, variation);
     if (kind === 'trial') queue.push(...retryVariations(variation, run));
-    if (!isAsWritten(variation)) continue;
+    if (!isUnchanged(variation)) continue;
     // A correct program relies on the unique key, so only one that relies on a SELECT is tested without that key.
     if (firstVariationByBug.has('select-then-insert')) queue.unshift(...keylessVariations.splice(0));
     queue.push(...planVariations(lesson, variation.branch, run, options));
@@ -118,7 +118,7 @@ export async function gradeLesson(
   firstVariationByBug.delete('no-reconnect');
   return {
     failure,
-    mistakes: [...firstVariationByBug.keys()],
+    bugs: [...firstVariationByBug.keys()],
     ...(firstVariationByBug.size > 0 && { seenIn: [...firstVariationByBug.values()] }),
     ...summary(),
   };

@@ -25,7 +25,7 @@ export interface Variation {
   readonly withDrain?: { readonly without: readonly string[] };
 }
 
-export function isAsWritten({ added, pausedWrite, withDrain }: Variation): boolean {
+export function isUnchanged({ added, pausedWrite, withDrain }: Variation): boolean {
   return !added && !pausedWrite && !withDrain;
 }
 

@@ -59,6 +59,6 @@ export function findDeadLettered(
   const isStoredBy = (reader: GroupInfo) =>
     topicsOf(reader).includes(copy.topic) &&
     world.effectTablesOf(reader.name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
-  const isStillInLog = copies.some((record) => world.holds(record));
+  const isStillInLog = copies.some((record) => world.isInLog(record));
   return { copy, isSafe: isStillInLog || [...world.groups.values()].some(isStoredBy) };
 }

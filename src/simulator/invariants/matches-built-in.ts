@@ -69,7 +69,7 @@ export interface BuiltInReference {
   readonly processes: readonly string[];
   readonly database: string;
   /** How the built-in variant handles each record, keyed by {@link recordContentKey}. */
-  readonly handlings: ReadonlyMap<string, BuiltInResult>;
+  readonly resultsByRecord: ReadonlyMap<string, BuiltInResult>;
 }
 
 export function recordContentKey({ key, value, headers }: Pick<LogRecord, 'key' | 'value' | 'headers'>): string {
@@ -85,7 +85,7 @@ export function compareWithBuiltIn(
   const findings = newFindings<MatchEvidenceCode>();
   let reason: Verdict<MatchEvidenceCode>['reason'];
   for (const reference of references) {
-    const results = [...reference.handlings.values()];
+    const results = [...reference.resultsByRecord.values()];
     const [first] = results;
     if (first?.kind === 'fails' && results.every(({ kind }) => kind === 'fails')) {
       reason = { code: 'built-in-cannot-run', args: { error: first.error } };
@@ -144,7 +144,7 @@ class Comparison {
 
   #trackDelivery(process: string, name: string): void {
     const record = this.#records.get(name);
-    const result = record && this.reference.handlings.get(recordContentKey(record));
+    const result = record && this.reference.resultsByRecord.get(recordContentKey(record));
     this.#currentResults.set(process, result);
     if (result?.kind === 'fails')
       this.skipReason ??= { code: 'built-in-fails-record', args: { record: name, error: result.error } };
@@ -174,8 +174,8 @@ class Comparison {
   }
 
   checkRows(): void {
-    const { handlings, database } = this.reference;
-    const rows = [...handlings.values()].flatMap(referenceRows);
+    const { resultsByRecord, database } = this.reference;
+    const rows = [...resultsByRecord.values()].flatMap(referenceRows);
     for (const name of new Set(rows.map(({ table }) => table))) {
       const table = this.world.table(database, name);
       const { columns, binding } = table.info;

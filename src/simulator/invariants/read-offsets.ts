@@ -102,7 +102,7 @@ export function nextReadOffset(world: WorldState, group: GroupInfo, { topic, par
 }
 
 export function isReachable(world: WorldState, group: GroupInfo, record: PartitionOffset): boolean {
-  return world.holds(record) && record.offset >= nextReadOffset(world, group, record);
+  return world.isInLog(record) && record.offset >= nextReadOffset(world, group, record);
 }
 
 export function wasReadBeforeRun(

@@ -14,10 +14,10 @@ import { type Edit, type FaultEdit, pointKey, type StepEdit } from './edit.js';
 import {
   insertBefore,
   type ManualRunFailure,
+  originalSchedule,
   possibleFaults,
   runManually,
   splitFaults,
-  stepsAsWritten,
   toEditable,
   withFault,
   withoutNarration,
@@ -31,7 +31,7 @@ export interface AppliedEdit {
   /** The injected fault. Object identity is used to find it again after its step is split. */
   readonly fault: Fault | null;
   /** Why the edit was skipped; null if it was applied. */
-  readonly leftOut: 'no-point' | 'impossible' | 'follows-left-out' | ManualRunFailure | null;
+  readonly skipReason: 'no-point' | 'impossible' | 'follows-left-out' | ManualRunFailure | null;
 }
 
 export interface EditedRun extends ScheduledRun {
@@ -42,7 +42,7 @@ export interface EditedRun extends ScheduledRun {
 
 /** Creates the starting point for edits. `run` is the unmodified branch, run with `withPicture`. */
 export function uneditedRun(base: BaseScenario, run: Run): EditedRun {
-  const steps = stepsAsWritten(run.branch).map((step, index): EditedStep => {
+  const steps = originalSchedule(run.branch).map((step, index): EditedStep => {
     // `concludes` applies to a failed statement only while the step expects an error.
     const { concludes, expect } = present(run.branch.steps[index], 'step');
     return { ...step, section: index + 1, ...(concludes && expect?.error && { errors: expect.error.value }) };
@@ -52,7 +52,7 @@ export function uneditedRun(base: BaseScenario, run: Run): EditedRun {
 }
 
 export function isChanged({ edits }: EditedRun): boolean {
-  return edits.some(({ leftOut }) => leftOut === null);
+  return edits.some(({ skipReason }) => skipReason === null);
 }
 
 /** Reruns with one more edit. If the edit cannot be applied, the run is unchanged and the reason is recorded. */
@@ -61,9 +61,9 @@ export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseSe
   const point = points.find(({ at }) => pointKey(at) === pointKey(edit.at));
   const operation = point?.operation ?? null;
   const fault = edit.kind === 'fault' && edit.fault && operation ? createFault(edit.fault, operation.name) : null;
-  const withEditResult = (leftOut: AppliedEdit['leftOut']) => ({
+  const withEditResult = (skipReason: AppliedEdit['skipReason']) => ({
     ...before,
-    edits: [...edits, { edit, operation, fault, leftOut }],
+    edits: [...edits, { edit, operation, fault, skipReason }],
   });
   if (!point) return withEditResult('no-point');
   if (edits.some((earlier) => mayShiftPoint(earlier, edit, selectedBranch(base))))
@@ -82,8 +82,8 @@ export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseSe
  * Whether a skipped insertion may make a later point in the same section refer to a different operation than the user
  * intended.
  */
-function mayShiftPoint({ edit, leftOut }: AppliedEdit, later: Edit, branch: BranchSpec): boolean {
-  return leftOut !== null && edit.kind !== 'fault' && sectionOf(edit, branch) === sectionOf(later, branch);
+function mayShiftPoint({ edit, skipReason }: AppliedEdit, later: Edit, branch: BranchSpec): boolean {
+  return skipReason !== null && edit.kind !== 'fault' && sectionOf(edit, branch) === sectionOf(later, branch);
 }
 
 function sectionOf({ at }: Edit, { steps }: BranchSpec): number {
@@ -171,7 +171,12 @@ function splitAround(edited: EditedRun, index: number, next: OperationDone, inse
   const resumesUnit = edited.points.some(
     ({ step, operation }) => step < index && operation?.actor === next.actor && operation.unit === next.unit,
   );
-  const stop = { step: 0, next: occurrenceOf(next, sent), done: operationsBeforeSplit(next.unit), resumesUnit };
+  const stop = {
+    step: 0,
+    next: occurrenceOf(next, sent),
+    sentOperations: operationsBeforeSplit(next.unit),
+    resumesUnit,
+  };
   parts.push(...present(insertBefore([current], branch, stop, inserted), 'split step'));
   return until === 'idle' ? parts.with(-1, { ...present(parts.at(-1), 'step'), until }) : parts;
 }

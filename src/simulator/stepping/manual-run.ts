@@ -24,7 +24,7 @@ import type { TraceEvent } from '../trace/event.js';
 import type { Stop } from './stops.js';
 
 /** The unedited schedule of a branch. */
-export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
+export function originalSchedule({ steps }: BranchSpec): ScheduledStep[] {
   return steps.map((_, index) => ({ step: index }));
 }
 
@@ -83,16 +83,16 @@ export function insertBefore(
   stop: Omit<Stop, 'at' | 'actor'>,
   other: ScheduledStep,
 ): ScheduledStep[] | null {
-  const { step: index, next, done } = stop;
+  const { step: index, next, sentOperations } = stop;
   const step = toEditable(present(steps[index], 'step'), branch);
-  if (done.length === 0 || !next) return steps.toSpliced(index, 0, other);
+  if (sentOperations.length === 0 || !next) return steps.toSpliced(index, 0, other);
   if (!('run' in step) || step.until === 'idle') return null;
-  const timesSent = (operation: Operation) => done.filter((name) => name === operation).length;
+  const timesSent = (operation: Operation) => sentOperations.filter((name) => name === operation).length;
   const { run, until, faults = [] } = step;
-  const [earlierFaults, laterFaults] = splitFaults(faults, done);
+  const [earlierFaults, laterFaults] = splitFaults(faults, sentOperations);
   // When a step resumes a paused unit of work, `until` does not count the step's first operation.
   const countedByUntil = (operation: Operation) =>
-    timesSent(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
+    timesSent(operation) - (stop.resumesUnit && sentOperations[0] === operation ? 1 : 0);
   const pause = { operation: next.operation, occurrence: countedByUntil(next.operation) + 1 };
   const remaining =
     until && until.occurrence - countedByUntil(until.operation) - (until.operation === next.operation ? 1 : 0);

@@ -14,7 +14,7 @@ export interface Stop {
   /** The step's next operation, if any. */
   readonly next: OperationOccurrence | null;
   /** The operations that the step has already sent. */
-  readonly done: readonly Operation[];
+  readonly sentOperations: readonly Operation[];
   /** Whether the step resumes a unit of work that an earlier step paused. */
   readonly resumesUnit: boolean;
 }
@@ -35,9 +35,12 @@ export function findStops(trace: readonly TraceEvent[]): Stop[] {
     const resumesUnit = trace.slice(0, index).some((event) => isSentBy(event, actor) && event.unit === sent[0]?.unit);
     const addStop = (sentCount: number, at: number) => {
       const operation = names[sentCount];
-      const done = names.slice(0, sentCount);
-      const next = operation && { operation, occurrence: done.filter((name) => name === operation).length + 1 };
-      stops.push({ at, step: step - 1, actor, next: next ?? null, done, resumesUnit });
+      const sentOperations = names.slice(0, sentCount);
+      const next = operation && {
+        operation,
+        occurrence: sentOperations.filter((name) => name === operation).length + 1,
+      };
+      stops.push({ at, step: step - 1, actor, next: next ?? null, sentOperations, resumesUnit });
     };
     addStop(0, index);
     if (action !== 'run') continue;

@@ -14,7 +14,7 @@ export function deadLetteredRecords(world: WorldState): DeadLetteredRecord[] {
     const byCopy = new Map<LogRecord, DeadLetteredRecord>();
     for (const stored of world.deadLetters.recordsOf(group)) {
       const copy = world.deadLetters.findCopy(group, stored);
-      if (copy && world.holds(copy) && !byCopy.has(copy)) byCopy.set(copy, { ...stored, group: group.name, copy });
+      if (copy && world.isInLog(copy) && !byCopy.has(copy)) byCopy.set(copy, { ...stored, group: group.name, copy });
     }
     return [...byCopy.values()];
   });

@@ -187,7 +187,7 @@ export class WorldState {
   }
 
   /** Whether the record is still in the log, rather than removed by retention, `delete-records` or compaction. */
-  holds({ topic, partition, offset }: PartitionOffset): boolean {
+  isInLog({ topic, partition, offset }: PartitionOffset): boolean {
     const log = this.partition(topic, partition);
     return offset >= log.start && log.atIncludingRemoved(offset) === log.at(offset);
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
-import { mistakes } from '../../../src/output/wording/en/bug-patterns.js';
+import { bugPatterns } from '../../../src/output/wording/en/bug-patterns.js';
 import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { sharedServer } from '../../support/embedded-server.js';
@@ -46,7 +46,7 @@ async function outcomesOf(language: ExampleName, scenario: string): Promise<stri
 function mistakesIn(report: string): string[] {
   // A lesson's title can contain the name of a bug.
   const findings = report.replaceAll(/^\S [a-z\d-]+ · .*/gm, '');
-  return Object.entries(mistakes).flatMap(([kind, { name }]) => (findings.includes(name) ? [kind] : []));
+  return Object.entries(bugPatterns).flatMap(([kind, { name }]) => (findings.includes(name) ? [kind] : []));
 }
 
 part('build', (language) => {

@@ -8,7 +8,7 @@ import pg from 'pg';
 import { expect, test } from 'vitest';
 import { findPackage } from '../../../src/library/local-postgres/embedded-package.js';
 import { startLocalServer } from '../../../src/library/local-postgres/local-server.js';
-import { serverUser } from '../../../src/library/local-postgres/server-user.js';
+import { pickServerUser } from '../../../src/library/local-postgres/server-user.js';
 import { bin, cli, ended, inFolder } from '../../support/cli.js';
 import { listCommandLines } from '../../support/processes.js';
 
@@ -47,7 +47,7 @@ test("a run prints the same, even if the environment describes the user's own se
 test('the server listens on loopback, needs its password, and compares text as the embedded one does', {
   tags: 'slow',
 }, async () => {
-  const user = serverUser();
+  const user = pickServerUser();
   const server = await startLocalServer({ ...findPackage('.')!, needsCopy: true }, user);
   const ask = async (url: string, text: string) => {
     const client = new pg.Client({ connectionString: url });

@@ -53,9 +53,9 @@ test.each(['OutcomeApplied', 'OutcomeAlreadyApplied', 'OutcomeUnknown', 'ErrNoRo
 );
 
 test('"батч" finds the term before the option with the same name', () => {
-  expect(findTerms('батч', 'ru')).toMatchObject([{ kind: 'word', name: 'batch' }, { kind: 'knob' }]);
+  expect(findTerms('батч', 'ru')).toMatchObject([{ kind: 'word', name: 'batch' }, { kind: 'program-option' }]);
 });
 
 test('the column event_id and the option event-id are different terms', () => {
-  expect(findTerms('event-id', 'en')).toMatchObject([{ kind: 'knob' }]);
+  expect(findTerms('event-id', 'en')).toMatchObject([{ kind: 'program-option' }]);
 });

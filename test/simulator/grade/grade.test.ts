@@ -47,7 +47,7 @@ it.each([
   ['checksTablesAtStart', 'storage-unavailable', 5],
   ['rollsBackAfterAnswer', 'crash-before-offset-commit', 1],
 ] as const)('%s passes %s', async (handler, lesson, schedules) => {
-  expect(await grade(correct[handler], lesson)).toEqual({ failure: null, mistakes: [], schedules });
+  expect(await grade(correct[handler], lesson)).toEqual({ failure: null, bugs: [], schedules });
 });
 
 withSlowRows(it, { only: ['beginsOnPool', 'noRollback'] }).each([
@@ -81,16 +81,16 @@ withSlowRows(it, { only: ['beginsOnPool', 'noRollback'] }).each([
   ['answersFirst', 'two-events-901', ['answer-before-commit']],
   ['noRollback', 'crash-before-offset-commit', ['transaction-left-open']],
 ] as const)('%s fails %s', async (handler, lesson, expected) => {
-  const { failure, mistakes } = await grade(wrong[handler], lesson);
-  expect([failure?.kind, mistakes]).toEqual(['violation', expected]);
+  const { failure, bugs } = await grade(wrong[handler], lesson);
+  expect([failure?.kind, bugs]).toEqual(['violation', expected]);
 });
 
 it.each([
   ['exitsOnError', 'commit-never-arrived', 'program', 'exits-on-error'],
   ['autocommits', 'two-events-901', undefined, 'two-transactions'],
 ] as const)('identifies the bug of %s, which violates no invariant', async (handler, lesson, kind, mistake) => {
-  const { failure, mistakes } = await grade(wrong[handler], lesson);
-  expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
+  const { failure, bugs } = await grade(wrong[handler], lesson);
+  expect([failure?.kind, bugs]).toEqual([kind, [mistake]]);
 });
 
 describe('the trials', { tags: 'slow' }, () => {
@@ -102,7 +102,7 @@ describe('the trials', { tags: 'slow' }, () => {
   it.each(trials)('%s holds for the built-in variant and for a correct program', async (id) => {
     const verdicts = (await runAllBranches(trialOf(id), server)).map(({ verdict }) => verdict);
     expect([...new Set(verdicts)]).toEqual(['as-announced']);
-    expect(await tryOut(correct.inbox, id)).toMatchObject({ failure: null, mistakes: [] });
+    expect(await tryOut(correct.inbox, id)).toMatchObject({ failure: null, bugs: [] });
   });
 
   withSlowRows(it, { only: ['readsAfterwards'] }).each([
@@ -112,7 +112,7 @@ describe('the trials', { tags: 'slow' }, () => {
     ['retries', 'error-in-a-race'],
     ['oneStatement', 'again-without-restart'],
   ] as const)('%s passes %s', async (handler, id) => {
-    expect(await tryOut(correct[handler], id)).toMatchObject({ failure: null, mistakes: [] });
+    expect(await tryOut(correct[handler], id)).toMatchObject({ failure: null, bugs: [] });
   });
 
   withSlowRows(it, { only: ['leaksOnDuplicate', 'neverReconnects'] }).each([
@@ -139,8 +139,8 @@ describe('the trials', { tags: 'slow' }, () => {
     ['lowersId', 'unusual-values', 'violation', 'other-key'],
     ['concatenates', 'unusual-values', 'violation', 'never-stored'],
   ] as const)('%s fails %s', async (handler, id, kind, mistake) => {
-    const { failure, mistakes } = await tryOut(wrong[handler], id);
-    expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
+    const { failure, bugs } = await tryOut(wrong[handler], id);
+    expect([failure?.kind, bugs]).toEqual([kind, [mistake]]);
   });
 });
 
@@ -163,7 +163,7 @@ it('shows the end of the log with a violation, and tabs as spaces', async () => 
 it('tries each given fault at each operation', async () => {
   const fault = { kind: 'lost-reply' } as const;
   const options = { everyFault: true, faultsOf: () => [fault] };
-  expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, mistakes: [], schedules: 13 });
+  expect(await grade(correct.inbox, 'duplicate-900', options)).toEqual({ failure: null, bugs: [], schedules: 13 });
   const { failure } = await grade(wrong.swallowsLostMarker, 'duplicate-900', options);
   expect(failure?.variation).toEqual({ branch: 0, added: { step: 5, operation: 'begin', occurrence: 1, fault } });
 });

@@ -160,8 +160,8 @@ describe('on PGlite', () => {
     };
     const check = (event: string) => {
       const rows = [{ table: 'a', event, columns: ['v'], values: [event] }];
-      const handlings = new Map([[recordContentKey(world.recordsOf('7')[0]!), { kind: 'valid', rows } as const]]);
-      const comparison = compareWithBuiltIn([{ processes: ['C'], database: 'd', handlings }], trace, world);
+      const resultsByRecord = new Map([[recordContentKey(world.recordsOf('7')[0]!), { kind: 'valid', rows } as const]]);
+      const comparison = compareWithBuiltIn([{ processes: ['C'], database: 'd', resultsByRecord }], trace, world);
       return [comparison?.verdict, allowsOutcome(progress, 'applied', event, ['effect'])];
     };
     expect([check('7'), check('8')]).toEqual([

@@ -4,7 +4,7 @@ import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { type Run, runBranch } from '../../../src/simulator/engine/run.js';
 import { CachingServerPool } from '../../../src/simulator/explore/reply-cache/caching-server-pool.js';
 import type { ScheduledStep } from '../../../src/simulator/scenario/generate/schedule.js';
-import { insertBefore, runManually, stepsAsWritten } from '../../../src/simulator/stepping/manual-run.js';
+import { insertBefore, originalSchedule, runManually } from '../../../src/simulator/stepping/manual-run.js';
 import { findStops } from '../../../src/simulator/stepping/stops.js';
 import { bundledIds, bundledScenario, bundledText } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
@@ -53,7 +53,7 @@ describe('an interactive run', () => {
     async (id) => {
       for (const { scenario, branch, play, server } of branchesOf(id)) {
         const written = endOf(await runBranch(scenario, branch, server));
-        expect(endOf(await play(stepsAsWritten(branch)))).toEqual(written);
+        expect(endOf(await play(originalSchedule(branch)))).toEqual(written);
       }
     },
   );
@@ -69,7 +69,7 @@ describe('an interactive run', () => {
     async (id) => {
       const [first] = branchesOf(id);
       const { branch, play } = present(first, 'branch');
-      const steps = stepsAsWritten(branch);
+      const steps = originalSchedule(branch);
       const whole = await play(steps);
       const nothing: ScheduledStep = { yaml: 'say: {en: nothing, ru: nothing}' };
       for (const stop of findStops(whole.trace)) {
@@ -77,7 +77,7 @@ describe('an interactive run', () => {
         if (divided === null) continue;
         const once = await play(divided);
         expect(endOf(once), `before event ${stop.at}`).toEqual(endOf(whole));
-        const next = findStops(once.trace).find(({ at, done }) => at > stop.at && done.length > 0);
+        const next = findStops(once.trace).find(({ at, sentOperations }) => at > stop.at && sentOperations.length > 0);
         const again = next && insertBefore(divided, branch, next, nothing);
         if (again) expect(endOf(await play(again)), `and before event ${next.at}`).toEqual(endOf(whole));
       }

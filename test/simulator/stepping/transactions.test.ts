@@ -44,7 +44,7 @@ withSlowRows(test, { except: ['lost-reply'] }).each(FAULT_KINDS)(
         eventsOf(edited.run.trace, 'operation').find((operation) => operation.fault),
         'fault',
       );
-      expect([edited.edits[0]?.leftOut, hit.name, hit.fault?.kind]).toEqual([null, operation?.name, fault]);
+      expect([edited.edits[0]?.skipReason, hit.name, hit.fault?.kind]).toEqual([null, operation?.name, fault]);
       expect(await scenarioToSave(base, edited.steps, server), hit.name).not.toBeNull();
     }
   },

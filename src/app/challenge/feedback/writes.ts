@@ -18,7 +18,7 @@ export function flatten(instructions: readonly Instruction[]): Instruction[] {
 }
 
 function nestedInstructions(instruction: Instruction): readonly Instruction[] {
-  if (instruction.kind === 'if') return [...instruction.withRow, ...instruction.without];
+  if (instruction.kind === 'if') return [...instruction.ifRowBody, ...instruction.ifNoRowBody];
   return instruction.kind === 'each' ? instruction.body : [];
 }
 

@@ -41,7 +41,7 @@ export async function showAttack(
       );
     const place = result.line === null ? '' : `${screen.texts.editor.line(result.line)}: `;
     screen.show([
-      ...format.item(`✗ ${texts.mistake}`, 0).map(paint.bad),
+      ...format.item(`✗ ${texts.cannotRun}`, 0).map(paint.bad),
       ...format.prose(place + result.why[language], 2),
     ]);
   }

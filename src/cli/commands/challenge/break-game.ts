@@ -96,7 +96,7 @@ export class BreakGame implements Game {
     ]);
     if (fault === null) return;
     const next = await withEdit(current, { kind: 'fault', at, fault }, await server());
-    if (next.edits.at(-1)?.leftOut) return void screen.say(texts.moves.impossible, format.paint.warning);
+    if (next.edits.at(-1)?.skipReason) return void screen.say(texts.moves.impossible, format.paint.warning);
     this.#runsAfterMoves.push(next);
     const { isWon, moves } = scoreMoves(next, this.challenge);
     this.isWon = isWon;

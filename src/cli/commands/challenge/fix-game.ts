@@ -78,7 +78,7 @@ export class FixGame implements Game {
       })),
       externalEditor !== undefined && {
         value: () => this.#editInFile(externalEditor),
-        name: editor.outside(externalEditor),
+        name: editor.openExternally(externalEditor),
       },
       this.#hints.choice(),
       this.#hints.hasShownSolution && {
@@ -166,8 +166,8 @@ export class FixGame implements Game {
 
   async #restart(): Promise<undefined> {
     const { screen } = this.context;
-    const { sure, keep, discard } = screen.texts.editor;
-    if (await screen.confirm(sure, keep, discard))
+    const { confirmDiscard, keep, discard } = screen.texts.editor;
+    if (await screen.confirm(confirmDiscard, keep, discard))
       this.#replace(Object.fromEntries(this.#editableParts.map(({ id, start }) => [id, start])));
   }
 }

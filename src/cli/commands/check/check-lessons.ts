@@ -19,7 +19,7 @@ import { createFault } from '../../../simulator/explore/free-run/move.js';
 import { encodeReplayToken } from '../../../simulator/explore/replay.js';
 import { type GradeOptions, gradeLesson } from '../../../simulator/grade/grade.js';
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
-import { isAsWritten, type Variation, variationToSchedule } from '../../../simulator/grade/variations.js';
+import { isUnchanged, type Variation, variationToSchedule } from '../../../simulator/grade/variations.js';
 import { replacedProgram } from '../../../simulator/scenario/external-handlers.js';
 import { whyImpossible } from '../../../simulator/scenario/grammar/fault.js';
 import { runInOrder } from '../../../simulator/suite/in-order.js';
@@ -82,7 +82,7 @@ export async function checkLessons(
         const result = await checkLesson(request, lesson, server, (executed, planned) => {
           // Once the report has ended, a lesson in progress must start no further process.
           reportEnded.signal.throwIfAborted();
-          status.update(() => cliMessages().grade.playing(lesson.scenario.id, executed + 1, planned));
+          status.update(() => cliMessages().grade.progress(lesson.scenario.id, executed + 1, planned));
         });
         return { ...result, durationMs: Math.round(performance.now() - start) };
       },
@@ -170,7 +170,7 @@ function commandToShow(
     schedule: variationToSchedule(branch, variation),
     violated: variation.withDrain ? ['drained'] : [],
   };
-  const selectionFlags = isAsWritten(variation)
+  const selectionFlags = isUnchanged(variation)
     ? { branch: branch.name ?? undefined }
     : { replay: encodeReplayToken(base, changed) };
   // `--program` would read `debug=1 ./history` as the command of a process named debug.

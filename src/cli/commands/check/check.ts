@@ -58,12 +58,12 @@ function resolveTargets(
   if (resolveLesson(word) !== word) return [resolveLesson(word)];
   if (bundledIds.includes(word)) return [word];
   if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
-  const { notGraded, misspelt, unquoted } = cliMessages().grade;
+  const { notGraded, misspelled, unquoted } = cliMessages().grade;
   if (isLesson(word)) throw new UsageError([notGraded(word), ...bundledIds].join('\n  '));
   // A word from an unquoted command, such as `run`, could match part of a trial name, so suggest trials only for
   // hyphenated words.
   const similarNames = findSimilarNames(word, word.includes('-') ? bundledIds : gradedLessons);
-  if (similarNames.length > 0) throw new UsageError(misspelt(escapeControlChars(word), similarNames.join(', ')));
+  if (similarNames.length > 0) throw new UsageError(misspelled(escapeControlChars(word), similarNames.join(', ')));
   const quotedCommand = quoteHandlerCommand(
     [command, ...lessonArguments.filter((target) => !isLesson(target)).map(quoteArgument)].join(' '),
   );

@@ -55,7 +55,7 @@ async function warnAboutUnusedCourse(command: Command): Promise<void> {
     (['open', 'test'].includes(name) && command.args.length === 0);
   if (!takesWholeCourse || !existsSync('course.yaml')) return;
   const { hasUnusedLocalCourse } = await import('../../../app/scenario-files.js');
-  if (hasUnusedLocalCourse()) writeStderr(`${courseMessages().notChosen}\n`);
+  if (hasUnusedLocalCourse()) writeStderr(`${courseMessages().bundledCourseNote}\n`);
 }
 
 /** Defines the `list` command. The caller attaches its action. */

@@ -2,7 +2,7 @@ import { currentLanguage } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { escapeControlChars } from '../../../common/text/visible.js';
-import { launcher } from '../../../library/launcher.js';
+import { launchCommand } from '../../../library/launcher.js';
 import { suggestCommand } from '../../../library/suggest-command.js';
 import {
   renderCatalog,
@@ -66,7 +66,7 @@ export function listOptions({ course, lang }: CourseFlags): ListOptions {
     language: currentLanguage(),
     ...detectDisplay(process.stdout, process.env, false),
     done: [],
-    launcher: launcher(),
+    launcher: launchCommand(),
     toCommand: (args) => suggestCommand(args, { course, lang }),
   };
 }

@@ -6,10 +6,10 @@ import type { LocatedViolation } from '../../../simulator/invariants/violations/
 export function newViolations(run: Run, before: Run | undefined, stepNumber: number): Lookahead {
   // The later steps of `before` belong to its drain phase, which the user has not seen.
   const reported = new Set(
-    (before ? buildLookahead(before).breaches : []).filter(({ step }) => step < stepNumber).map(violationKey),
+    (before ? buildLookahead(before).violations : []).filter(({ step }) => step < stepNumber).map(violationKey),
   );
   return {
-    breaches: buildLookahead(run).breaches.filter((violation) => !reported.has(violationKey(violation))),
+    violations: buildLookahead(run).violations.filter((violation) => !reported.has(violationKey(violation))),
     questions: [],
     from: stepNumber,
   };

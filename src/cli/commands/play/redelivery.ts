@@ -20,7 +20,7 @@ export function redeliveryHints(trace: readonly TraceEvent[], stepNumber: number
   const { process, unit, record } = concluded;
   const { topic, partition, offset } = record;
   const group = world.groupOf(process);
-  if (!group || !world.holds(record)) return [];
+  if (!group || !world.isInLog(record)) return [];
   const { again } = cliMessages().sandbox;
   const isScriptedConsumer = unit === 0;
   const readCommand = isScriptedConsumer ? `${process}: fetch` : `run ${process}`;

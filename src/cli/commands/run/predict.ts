@@ -171,7 +171,8 @@ class QuizSession {
     const given = line !== null && codes.includes(line) ? line : null;
     if (line !== null && given === null)
       writeStderr(`inbox-sim: ${prediction.invalidAnswer(escapeControlChars(line), codes.join(', '))}\n`);
-    if (given !== null && question.written) this.options.lessonProgress?.addAnswer(question.written, Number(given));
+    if (given !== null && question.authoredQuestion)
+      this.options.lessonProgress?.addAnswer(question.authoredQuestion, Number(given));
     this.answered.push({
       branch: branch.name,
       step,

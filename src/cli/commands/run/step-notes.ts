@@ -11,9 +11,9 @@ import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 
 /** One line for each fault of the step that has not fired before `stop`. */
-export function armedFaults({ faults }: Step, { done }: Stop): string[] {
+export function armedFaults({ faults }: Step, { sentOperations }: Stop): string[] {
   return faults
-    .filter(({ operation, occurrence }) => occurrence > done.filter((name) => name === operation).length)
+    .filter(({ operation, occurrence }) => occurrence > sentOperations.filter((name) => name === operation).length)
     .map((planned) =>
       cliMessages().stepping.armed(faultText(planned.fault).replace(': ', ' '), occurrenceText(planned)),
     );

@@ -15,10 +15,10 @@ import {
   guestStep,
   insertBefore,
   type ManualRun,
+  originalSchedule,
   possibleFaults,
   runManually,
   scenarioToSave,
-  stepsAsWritten,
   stepsUpTo,
   withFault,
   withoutNarration,
@@ -79,7 +79,7 @@ export class Stepper {
     screen: StepScreen,
     prompter: Prompter,
   ): Promise<Stepper> {
-    const steps = stepsAsWritten(selectedBranch(base));
+    const steps = originalSchedule(selectedBranch(base));
     const outcome = await runWithSessions(base, steps, server);
     if ('problems' in outcome && outcome.refused) throw outcome.refused;
     assert('run' in outcome, 'a valid scenario failed to reload');
@@ -116,7 +116,7 @@ export class Stepper {
 
   #nextLine(stop: Stop, step: Step): string {
     const texts = cliMessages().stepping;
-    if (stop.done.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
+    if (stop.sentOperations.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
     const { events } = this.manualRun.scenario;
     this.screen.showQuestion(step);
     const text = step.action === 'say' ? texts.remark : escapeControlChars(stepText({ ...step, faults: [] }, events));

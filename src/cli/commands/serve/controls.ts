@@ -61,7 +61,7 @@ export class Controls {
   arm(rule: ServeRule): void {
     const { words } = this.narrator;
     if (rule.operation === 'commit' && !this.faults.hasPostgres) this.#print(words.postgres.notArmed, 'bad');
-    else if (this.faults.armed().length >= maxArmedRules) this.#print(words.tooManyRules(maxArmedRules), 'bad');
+    else if (this.faults.armedRules().length >= maxArmedRules) this.#print(words.tooManyRules(maxArmedRules), 'bad');
     else {
       this.faults.arm(rule);
       this.#unfiredRules.add(rule);
@@ -70,21 +70,21 @@ export class Controls {
   }
 
   disarm(): void {
-    this.#print(this.narrator.words.disarmed(this.faults.armed().length));
+    this.#print(this.narrator.words.disarmed(this.faults.armedRules().length));
     this.faults.disarm();
   }
 
   release(): void {
-    this.#print(this.narrator.words.released(this.faults.holding()));
+    this.#print(this.narrator.words.released(this.faults.heldCount()));
     this.faults.release();
   }
 
   /** Lists the rules that are still armed, for printing at shutdown. */
   unfiredLines(): ServeLine[] {
-    const { neverFired, firedInPart } = this.narrator.words;
-    return this.faults.armed().map((armed) => {
+    const { neverFired, partlyFired } = this.narrator.words;
+    return this.faults.armedRules().map((armed) => {
       const rule = ruleText(armed);
-      const text = this.#unfiredRules.has(armed) ? neverFired(rule) : firedInPart(rule);
+      const text = this.#unfiredRules.has(armed) ? neverFired(rule) : partlyFired(rule);
       return { text, tone: 'warning', json: () => [{ type: 'unfired', rule, message: text }] };
     });
   }

@@ -34,7 +34,7 @@ export class Keyboard {
     stdout.on('resize', redraw);
     screen.setLegend((columns, rows) =>
       legend.rows(
-        { armed: controls.faults.armed(), held: controls.faults.holding(), members: this.#choices },
+        { armed: controls.faults.armedRules(), held: controls.faults.heldCount(), members: this.#choices },
         columns,
         rows,
       ),

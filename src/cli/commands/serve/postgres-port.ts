@@ -67,7 +67,10 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
   const schemas = files.map(({ path }, index) => words.postgres.inSchema(path, index === 0 ? 'public' : path));
   return {
     ...database,
-    about: schemas.length === 0 ? database.about : `${database.about} ${words.postgres.tables(schemas.join(', '))}`,
+    about:
+      schemas.length === 0
+        ? database.description
+        : `${database.description} ${words.postgres.tables(schemas.join(', '))}`,
     async close() {
       try {
         await database.close();

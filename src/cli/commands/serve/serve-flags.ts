@@ -3,7 +3,7 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { limits } from '../../../common/base/limits.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import { parseHostAndPort } from '../../../library/address.js';
-import { launcher } from '../../../library/launcher.js';
+import { launchCommand } from '../../../library/launcher.js';
 import { isLocaleName, versionRange } from '../../../library/local-postgres/option.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { parseInteger } from '../../flag-parsers.js';
@@ -46,8 +46,8 @@ const exampleRules = [
 export function defineServe(program: Command): Command {
   const help = cliMessages().help.serve;
   const examples = () => [
-    ...exampleRules.map((rule) => `  ${launcher()} serve --fault ${quoteArgument(rule)}`),
-    `  ${launcher()} serve --postgres local --fault ${quoteArgument('commit: lost-reply')}`,
+    ...exampleRules.map((rule) => `  ${launchCommand()} serve --fault ${quoteArgument(rule)}`),
+    `  ${launchCommand()} serve --postgres local --fault ${quoteArgument('commit: lost-reply')}`,
   ];
   return program
     .command('serve')

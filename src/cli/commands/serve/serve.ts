@@ -72,7 +72,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   }
   const controls = new Controls(new PortFaults(port.faults, postgres?.faults ?? null), backend.cluster, narrator, feed);
   for (const rule of rules) controls.arm(rule);
-  const paragraphs = [[backend.about, hint], [...sentences, backend.settingsNote], [postgres?.about ?? null]].map(
+  const paragraphs = [[backend.description, hint], [...sentences, backend.settingsNote], [postgres?.about ?? null]].map(
     (parts) => parts.filter((part) => part !== null).join(' '),
   );
   const code = await untilStopped(signal, (stop) => {
@@ -92,7 +92,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
 function checkPostgresFlags(flags: ServeFlags, rules: readonly ServeRule[], words: ServeWording): void {
   const { postgres, postgresPort, postgresVersion, postgresLocale, postgresMapNames } = flags;
   const needsPostgres = postgresPort !== undefined || rules.some(({ operation }) => operation === 'commit');
-  if (postgres === undefined && needsPostgres) throw new UsageError(words.postgres.needed);
+  if (postgres === undefined && needsPostgres) throw new UsageError(words.postgres.missingFlag);
   if (postgres === localServer) return;
   if (postgresVersion !== undefined) throw new UsageError(words.postgres.needsLocal('--postgres-version'));
   if (postgresLocale !== undefined) throw new UsageError(words.postgres.needsLocal('--postgres-locale'));
@@ -130,8 +130,8 @@ async function createBackend(
   signal: AbortSignal,
 ): Promise<Backend> {
   return kafka
-    ? (await import('../../../library/servers/real-backend.js')).realBackend(kafka, contents, words, signal)
-    : (await import('../../../library/servers/simulated-backend.js')).simulatedBackend(contents, words, report);
+    ? (await import('../../../library/servers/real-backend.js')).createRealBackend(kafka, contents, words, signal)
+    : (await import('../../../library/servers/simulated-backend.js')).createSimulatedBackend(contents, words, report);
 }
 
 async function fillWithStatus(backend: Backend, address: Address, { records }: KafkaContents, words: ServeWording) {
@@ -151,7 +151,7 @@ function formatAddresses({ host, port }: Address, databaseUrl: string | null, { 
 }
 
 function describeOmitted(counts: OmittedCounts, narrator: PortNarrator): ServeLine {
-  const message = narrator.words.leftOut(counts);
+  const message = narrator.words.omittedLines(counts);
   return { ...narrator.line('…', message, 'quiet'), json: () => [{ type: 'omitted', message }] };
 }
 

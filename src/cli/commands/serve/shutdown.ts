@@ -29,7 +29,7 @@ export async function closePort({ port, backend, feed, words, signal }: Shutdown
   const createdNames = namesOf(backend.created() ?? { topics: [], groups: [] });
   let isDone = createdNames === '';
   const warnIfUnfinished = () => {
-    if (!isDone) warn(words.cutShort(createdNames));
+    if (!isDone) warn(words.cleanupInterrupted(createdNames));
   };
   feed.finish(createdNames === '' ? [] : [{ text: words.cleaningUp, tone: 'quiet' }]);
   // A second signal ends the process. After `q`, the first one only aborts `signal`.

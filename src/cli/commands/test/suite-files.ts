@@ -79,7 +79,7 @@ function externalHandlerEntries(all: readonly SuiteEntry[], flags: ProgramFlags)
     return scenario ? [{ ...entry, name: scenario.id, suiteCase: createCase(scenario, null) }] : [];
   });
   if (entries.length < firstEntryPerFile.length)
-    writeStderr(`${cliMessages().programFlag.leftOut(firstEntryPerFile.length - entries.length)}\n`);
+    writeStderr(`${cliMessages().programFlag.skippedScenarios(firstEntryPerFile.length - entries.length)}\n`);
   return entries;
 }
 

@@ -12,7 +12,7 @@ import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
  */
 export async function confirmDataRisks(risks: readonly DataRisk[], view: ReportView): Promise<void> {
   if (risks.length === 0) return;
-  const words = safetyWordings[view.lang].dangers;
+  const words = safetyWordings[view.lang].dataRisks;
   const lines = [
     ...describeDataRisks(risks, view),
     ...(process.platform === 'linux' ? view.prose(words.orIsolate, 0) : []),

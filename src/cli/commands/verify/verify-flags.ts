@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { formatDuration, parseDuration } from '../../../common/base/time.js';
-import { launcher } from '../../../library/launcher.js';
+import { launchCommand } from '../../../library/launcher.js';
 import { defaultBudget, type VerifySettings, verifyLimits } from '../../../library/verify/settings.js';
 import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import { parseInteger } from '../../flag-parsers.js';
@@ -63,7 +63,7 @@ export function defineVerify(program: Command): Command {
     .addOption(forceOption())
     .addOption(languageOption())
     .addHelpText('after', () =>
-      ['', verifyHelp.examples, ...examples.map((args) => `  ${launcher()} verify ${args}`)].join('\n'),
+      ['', verifyHelp.examples, ...examples.map((args) => `  ${launchCommand()} verify ${args}`)].join('\n'),
     )
     .addHelpText('after', exitCodesHelp('verify'));
 }

@@ -3,7 +3,7 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import type { Language } from '../../../common/model/text.js';
 import { escapeCiCommands } from '../../../common/text/visible.js';
-import { secretMask, withSecretsMasked } from '../../../library/verify/secret-mask.js';
+import { createSecretMask, withSecretsMasked } from '../../../library/verify/secret-mask.js';
 import { toSuiteSummary } from '../../../output/report/verify/cases.js';
 import { TextReport } from '../../../output/report/verify/text-report.js';
 import type { ReportedVerification } from '../../../output/report/verify/verdict.js';
@@ -49,7 +49,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
   checkDestinations(flags);
   const { invocation, service } = subject;
   const inputs = [invocation.target, ...service.sources, ...findCommandPaths(service).files];
-  const mask = secretMask(service);
+  const mask = createSecretMask(service);
   const overwritePolicy = { inputs, force: flags.force };
   const isPage = flags.format === 'html';
   const targets = flags.reporter ?? [{ reporter: 'default', file: isPage ? null : (flags.out ?? null) }];

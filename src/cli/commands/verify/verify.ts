@@ -61,17 +61,17 @@ export async function verify(operands: readonly string[], givenFlags: VerifyFlag
     writeStderr(await guardRealData(stderrView, flags.yes === true, confirmDataRisks));
     if (flags.failed && lastFailures.isEmpty) writeStderr(`${stderrView.prose(words.noFailures, 0).join('\n')}\n`);
     outputs.print((report) => report.begin());
-    const { ending, plan, failure } = await runAndPrint(flags, budget, lastFailures, outputs, stderrView);
-    if (flags.list && ending.baselineSummary && !failure) {
+    const { verification, plan, failure } = await runAndPrint(flags, budget, lastFailures, outputs, stderrView);
+    if (flags.list && verification.baselineSummary && !failure) {
       await outputs.finish(null);
       return exitCodeByStatus.passed;
     }
-    lastFailures.remember(ending, plan);
-    if (!failure || ending.baselineSummary) await outputs.finish(ending);
+    lastFailures.remember(verification, plan);
+    if (!failure || verification.baselineSummary) await outputs.finish(verification);
     if (failure) throw failure;
-    return ending.stoppedBy === 'interrupt'
+    return verification.stoppedBy === 'interrupt'
       ? (interruptSignal().reason as number)
-      : exitCodeByStatus[verificationStatus(ending, subject)];
+      : exitCodeByStatus[verificationStatus(verification, subject)];
   } catch (error) {
     if (error instanceof PromptCancelled) return error.exitCode;
     throw explainVerifyError(error, stderrView);

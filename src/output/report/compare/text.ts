@@ -117,7 +117,7 @@ function stepsAsLines(
 ) {
   const run = runs[side];
   // A step that is the same in both variants may break an invariant in only one of them.
-  const violatingStepsOf = (variantRun: Run) => new Set(buildLookahead(variantRun).breaches.map(({ step }) => step));
+  const violatingStepsOf = (variantRun: Run) => new Set(buildLookahead(variantRun).violations.map(({ step }) => step));
   const violatingSteps = { left: violatingStepsOf(runs.left), right: violatingStepsOf(runs.right) };
   const causesViolation = (step: ComparedStep) =>
     sides.some((candidate) => violatingSteps[candidate].has(step[candidate]?.began.step ?? 0));

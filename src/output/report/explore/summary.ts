@@ -128,11 +128,11 @@ function externalHandlerTexts(
   if (!divergence && !processes.some(({ externalHandler }) => externalHandler)) return null;
   const allViolated = violatedInvariants(exploration);
   const violated = allViolated.filter((name) => name !== programFailed).join(', ');
-  const result = violated === '' ? [] : [texts.breaks, outcome.violated(violated)];
+  const result = violated === '' ? [] : [texts.handlerFails, outcome.violated(violated)];
   if (allViolated.includes(programFailed)) result.push(texts.programFailed);
   const unavoidable = exploration.stateless?.unavoidable.violated.join(', ');
   if (unavoidable) {
-    const passTexts = exploration.complete ? [texts.passes] : [texts.passesSoFar, outcome.incomplete];
+    const passTexts = exploration.complete ? [texts.handlerPasses] : [texts.passesSoFar, outcome.incomplete];
     if (allViolated.length === 0 && !divergence) result.push(...passTexts);
     result.push(texts.notCounted(unavoidable));
   }
@@ -187,7 +187,7 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
   if (hasExternalConsumer) sentences.push(texts.redelivery);
   sentences.push(texts[complete ? 'complete' : 'incomplete'](format(runCount)));
   if (queued && participantCount > 1) sentences.push(texts.reduced);
-  if (withoutFaults + withFaults > 0) sentences.push(texts.leftOut(format(withoutFaults), format(withFaults)));
+  if (withoutFaults + withFaults > 0) sentences.push(texts.unrunSchedules(format(withoutFaults), format(withFaults)));
   if (unavoidable.schedules > 0) sentences.push(texts.notCountedIn(format(unavoidable.schedules)));
   if (diverged > 0) sentences.push(texts.abandoned(format(diverged)));
   sentences.push(...varyingStatements.map((statement) => texts.varying(escapeControlChars(statement))));

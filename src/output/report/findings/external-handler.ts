@@ -28,7 +28,7 @@ export function comparisonNotes(invariants: Run['invariants'], { evidence }: Pic
 export function describeHandlerBugs(run: Run, { programReport: texts }: Messages): string[] {
   return findBugsInFailedRun(run).map(({ kind, step }) => {
     const { name, what, advice } = texts.mistakes[kind];
-    return `${texts.mistake(step, name)} ${what} ${advice}`;
+    return `${texts.bugInStep(step, name)} ${what} ${advice}`;
   });
 }
 

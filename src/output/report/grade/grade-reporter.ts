@@ -55,7 +55,7 @@ function isBugAdvice({ code }: LessonResult['findings'][number]): boolean {
 }
 
 function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
-  const { toChange, noVerdict, shownIn } = gradeMessages[layout.lang];
+  const { suggestedFix, noVerdict, shownIn } = gradeMessages[layout.lang];
   const causes = new Map<string, LessonResult[]>();
   for (const result of results.filter(({ status }) => status !== 'passed')) {
     const { causeKey, text = '' } = result.findings[0] ?? {};
@@ -76,7 +76,7 @@ function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
       ...textLines(reason?.brief ?? reason?.text ?? '', 4, layout),
     ];
   });
-  return [layout.paint.heading(results.some(({ status }) => status === 'failed') ? toChange : noVerdict), ...lines];
+  return [layout.paint.heading(results.some(({ status }) => status === 'failed') ? suggestedFix : noVerdict), ...lines];
 }
 
 /**

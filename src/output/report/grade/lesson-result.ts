@@ -42,7 +42,7 @@ const findingCodeByFailure = {
 /** Converts a grade to a test case result. `commandFor` returns the shell command that shows a schedule. */
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
-  { failure, mistakes: bugKinds, seenIn, schedules, notCompared }: LessonGrade,
+  { failure, bugs: bugKinds, seenIn, schedules, notCompared }: LessonGrade,
   commandFor: (variation: Variation) => string,
   lang: Language,
 ): LessonResult {
@@ -88,7 +88,7 @@ function buildAdvice(bugKinds: readonly BugPatternKind[], failure: Failure | nul
   if (bugKinds.length === 0 && invariant) {
     const builtIn = INVARIANTS.find((name) => name === invariant.name);
     return [
-      gradeMessages[lang].keep(
+      gradeMessages[lang].invariantAdvice(
         escapeControlChars(invariant.name),
         builtIn && invariantTexts(builtIn).explanation[lang],
       ),

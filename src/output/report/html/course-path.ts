@@ -33,7 +33,7 @@ export function pathParts(course: Course): { navigation: string; sections: strin
   const furtherReadingTitle = renderMessage((words) => words.deeper);
   const furtherReadingHeading = `<section id="deeper" class="deeper">
 <h2>${furtherReadingTitle}</h2>
-<p class="audience">${renderMessage((words) => words.deeperSize(chapters.length, courseLessons({ chapters }).length))}</p>
+<p class="audience">${renderMessage((words) => words.advancedSize(chapters.length, courseLessons({ chapters }).length))}</p>
 </section>`;
   const recapLink = recap ? `\n<a href="#recap">${renderMessage((words) => words.recap.name)}</a>` : '';
   return {

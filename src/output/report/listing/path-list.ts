@@ -65,8 +65,8 @@ export function recapHints({ recap }: Course, { language }: ListOptions): Hint[]
 }
 
 export function furtherReadingLines({ chapters }: Course, { language, columns, color }: ListOptions): string[] {
-  const { deeper, deeperSize } = pathWordings[language];
-  const text = `${deeper}: ${deeperSize(chapters.length, courseLessons({ chapters }).length)}`;
+  const { deeper, advancedSize } = pathWordings[language];
+  const text = `${deeper}: ${advancedSize(chapters.length, courseLessons({ chapters }).length)}`;
   return wrapParagraph(text, 0, columns).map(createPalette(color).heading);
 }
 
@@ -120,7 +120,7 @@ function formatHeading(course: Course, { language, done, wins = [] }: ListOption
   const texts = pathWordings[language];
   const stops = pathStops(course);
   const { hasBegun, minutesLeft } = findPathPosition(stops, { done, wins });
-  const timeLeftNote = hasBegun && minutesLeft > 0 ? ` · ${texts.left(minutesLeft)}` : '';
+  const timeLeftNote = hasBegun && minutesLeft > 0 ? ` · ${texts.remainingTime(minutesLeft)}` : '';
   return `${texts.title}: ${texts.size(course.path?.length ?? 0, totalMinutes(stops))}${timeLeftNote}`;
 }
 

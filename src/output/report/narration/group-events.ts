@@ -57,7 +57,7 @@ export function assignmentMoment(event: AssignmentChanged, { events, scenario }:
   const label = cause === 'discovered' ? 'add-partitions' : 'rebalance';
   if (cause === 'revoked' && removed)
     return backgroundMoment(event, brokerId, label, (_, { wording: { kafka } }) =>
-      kafka.givesUp(process, kafka.partitionsOf(topic, removed)),
+      kafka.releasesPartitions(process, kafka.partitionsOf(topic, removed)),
     );
   // A group that reads several topics emits one assignment event per topic.
   const hasSeveralTopics = scenario.topics.length > 1;

@@ -101,7 +101,7 @@ function skippedStatement(began: StepBegan, statement: string, key: 'each' | 'un
     event: began,
     actor: began.actor,
     label: ({ wording }) => wording.moments.skippedLabel(statementKeyword(statement)),
-    sentences: ({ wording }) => [wording.moments.does.skip[key](began.actor ?? '', statementName(statement))],
+    sentences: ({ wording }) => [wording.moments.actions.skip[key](began.actor ?? '', statementName(statement))],
     brief: () => [],
   };
 }

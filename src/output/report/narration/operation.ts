@@ -36,7 +36,7 @@ export function operationMoment(request: Request, context: StepContext, causedMo
     label: () => shortLabel(operation),
     sentences: (format) => {
       if (name === 'respond') return [responseSentence(request, format)];
-      if (isOneWay(operation)) return [format.wording.moments.does.produceOneWay(session, subject ?? '')];
+      if (isOneWay(operation)) return [format.wording.moments.actions.produceOneWay(session, subject ?? '')];
       return [isImmediateSuccess(operation) ? successSentence(request, format) : failureSentence(request, format)];
     },
     brief: (format) => {
@@ -146,61 +146,61 @@ function responseSentence({ operation: { client, subject }, session }: Request, 
 }
 
 function successSentence(request: Request, format: Formatter): string {
-  const { does } = format.wording.moments;
+  const { actions } = format.wording.moments;
   const { operation, session } = request;
   const { name, subject } = operation;
   const reply = summarizeReply(request, format);
   const call = TRANSACTION_OPERATIONS.find((operation) => operation === name);
-  if (call === 'send-offsets') return format.wording.kafka.does[call](session, reply);
-  if (call) return format.wording.kafka.does[call](session) + (reply && `: ${reply}`);
-  if (name === 'begin') return does.begin(session);
-  if (name === 'commit') return does.commit(session);
-  if (name === IMPLICIT_COMMIT) return does.implicitCommit(session);
-  if (name === 'rollback') return does.rollback(session);
-  if (name === 'join') return does.join(session);
-  if (name === 'leave') return does.leave(session);
-  if (name === 'fetch') return does.fetch(session, reply);
-  if (name === 'effect') return does.effect(session, subject?.endsWith(reply) ? subject : `${subject} ${reply}`);
-  if (reply === '') return does.run(session, fullName(request));
-  if (name === 'produce') return does.produce(session, subject ?? '', reply);
-  if (name === 'commit-offset') return does.commitOffset(session, reply);
-  return `${does.run(session, fullName(request))} → ${reply}`;
+  if (call === 'send-offsets') return format.wording.kafka.actions[call](session, reply);
+  if (call) return format.wording.kafka.actions[call](session) + (reply && `: ${reply}`);
+  if (name === 'begin') return actions.begin(session);
+  if (name === 'commit') return actions.commit(session);
+  if (name === IMPLICIT_COMMIT) return actions.implicitCommit(session);
+  if (name === 'rollback') return actions.rollback(session);
+  if (name === 'join') return actions.join(session);
+  if (name === 'leave') return actions.leave(session);
+  if (name === 'fetch') return actions.fetch(session, reply);
+  if (name === 'effect') return actions.effect(session, subject?.endsWith(reply) ? subject : `${subject} ${reply}`);
+  if (reply === '') return actions.run(session, fullName(request));
+  if (name === 'produce') return actions.produce(session, subject ?? '', reply);
+  if (name === 'commit-offset') return actions.commitOffset(session, reply);
+  return `${actions.run(session, fullName(request))} → ${reply}`;
 }
 
 /** Describes a failed, waiting or late operation. */
 function failureSentence(request: Request, format: Formatter): string {
-  const { does } = format.wording.moments;
+  const { actions } = format.wording.moments;
   const { operation, session } = request;
   const { client, server, blockedBy, fault, arrived, resumed, sql } = operation;
   const { words } = format;
   const name = fullName(request);
-  if (client === 'waiting' && blockedBy) return does.wait(session, name, blockedBy.join(', '));
-  if (client === 'not-sent' && operation.name === 'rollback') return does.cannotRollBack(session);
+  if (client === 'waiting' && blockedBy) return actions.wait(session, name, blockedBy.join(', '));
+  if (client === 'not-sent' && operation.name === 'rollback') return actions.cannotRollBack(session);
   if (isLocalCall(operation.name) && client === 'crashed')
     return `${session}: ${name}: ${describeCause(operation, format)}`;
   if (isLocalCall(operation.name))
     return `${session}: ${words.refusedByClient(name, clientRefusalText(operation, format))}`;
   if (client === 'not-sent')
-    return does.cannotSend(session, name, sql ? words.connectionGone : clientRefusalText(operation, format));
+    return actions.cannotSend(session, name, sql ? words.connectionGone : clientRefusalText(operation, format));
   const requestEffect = effectOnRequest(fault?.kind);
   if (arrived) {
     const isLateReply = isDelay(fault?.kind) && requestEffect === 'executed';
     const isReply = (request.wasExecuted || isLateReply) && (client === 'ok' || client === 'error');
     const describeArrival = resumed === undefined ? words.endsLate : words.resumes;
-    const text = isReply ? does.getReply(session, name) : `${session}: ${describeArrival(name)}`;
+    const text = isReply ? actions.getReply(session, name) : `${session}: ${describeArrival(name)}`;
     const result = isImmediateSuccess({ ...operation, arrived: false })
       ? summarizeReply(request, format)
       : describeCause(operation, format);
     return result === '' ? text : `${text} → ${result}`;
   }
-  if (requestEffect === 'delayed') return does.delay(session, name);
+  if (requestEffect === 'delayed') return actions.delay(session, name);
   const isUnsent = requestEffect === 'unsent' || requestEffect === 'lost';
   const isExecuted = server === 'done' && requestEffect !== 'refused';
   // A fault's own sentence says whether the server executed the request, so it must match what happened.
   const matchesFaultSentence = isUnsent || isExecuted;
   if (fault && !('connection' in fault) && matchesFaultSentence)
     return faultTexts[fault.kind].sentence(session, name)[format.language];
-  return `${does.send(session, name)}: ${describeCause(operation, format)}`;
+  return `${actions.send(session, name)}: ${describeCause(operation, format)}`;
 }
 
 /** A sent record's key and value (with `--payloads`), and a note if its partition already contains the same event. */

@@ -52,7 +52,9 @@ export function outcomeMoment(
       // A paused process may still commit, and the offset of a rejected record depends on the send that follows.
       if (status === 'stays' && began.subject.until !== 'commit-offset' && outcome !== 'rejected') {
         const hasSentCommit = operations.some(({ name, client }) => name === 'commit' && client !== 'not-sent');
-        return [{ text: outcome === 'unknown' ? words.comesAgain(hasSentCommit) : words.offsetStays, tone: 'warning' }];
+        return [
+          { text: outcome === 'unknown' ? words.mayBeRedelivered(hasSentCommit) : words.offsetStays, tone: 'warning' },
+        ];
       }
       const isSkipped = outcome === 'unknown' && typeof status === 'object';
       return isSkipped ? [{ text: wording.checkpointPasses(status.past), tone: 'bad' }] : [];

@@ -153,7 +153,7 @@ function clientRefusalReason({ name, error }: OperationDone, kafka: Formatter['w
   const isAboutState =
     error?.code === 'IllegalStateException' || state === 'abortable-error' || state === 'fatal-error';
   if (!state || !isAboutState) return null;
-  return name === 'init-transactions' && state === 'ready' ? kafka.initializedTwice : kafka.producerIs[state];
+  return name === 'init-transactions' && state === 'ready' ? kafka.initializedTwice : kafka.producerStates[state];
 }
 
 export function describeCause(operation: OperationDone, { words, wording, language }: Formatter): string {

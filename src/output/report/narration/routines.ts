@@ -2,7 +2,7 @@
 
 import { present } from '../../../common/base/assert.js';
 import { sessionName } from '../../../common/model/session-name.js';
-import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
+import { runsDefaultVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
@@ -37,7 +37,7 @@ const ordinaryEvents: readonly TraceEvent['kind'][] = [
 
 /** Only a course lesson that runs as written has routines. In any other run, each step may be the one that matters. */
 export function collapsesRoutines(scenario: Scenario, { target, variant }: ReportOptions): boolean {
-  return target === scenario.id && !scenario.challenge && runsAsWritten(scenario, variant);
+  return target === scenario.id && !scenario.challenge && runsDefaultVariants(scenario, variant);
 }
 
 /** `keptSteps` stay outside routines, as does every step with a remark, a question, a fault, an error or a wait. */

@@ -148,7 +148,7 @@ function resultText(facts: OperationFacts, words: Messages, format: Formatter): 
   const reply = summarizeReply(facts, format);
   if (isRead(facts.operation)) return server.returned(readText(facts, words, format));
   const call = TRANSACTION_OPERATIONS.find((operation) => operation === name);
-  if (call) return format.wording.kafka.has[call];
+  if (call) return format.wording.kafka.serverStates[call];
   switch (result?.kind) {
     case 'sql':
       return sqlResultText(result.tag, facts, words);

@@ -22,7 +22,7 @@ export interface Violation {
 
 /** Facts from the finished run that are needed to narrate its earlier steps. */
 export interface Lookahead {
-  readonly breaches: readonly LocatedViolation[];
+  readonly violations: readonly LocatedViolation[];
   /** The steps that begin with a question to the reader. */
   readonly questions: readonly number[];
   /** The topics that the run does not use. Their replicas are omitted from the report. */
@@ -40,10 +40,12 @@ export function buildLookahead(run: Run): Lookahead {
   const checkedInvariants = new Set(
     run.invariants.flatMap(({ name, applies }) => (applies && name !== 'drained' ? name : [])),
   );
-  const breaches = locateViolations(run).filter(({ invariant, step }) => step > 0 && checkedInvariants.has(invariant));
-  const violatingSteps = breaches.map(({ step }) => step);
+  const violations = locateViolations(run).filter(
+    ({ invariant, step }) => step > 0 && checkedInvariants.has(invariant),
+  );
+  const violatingSteps = violations.map(({ step }) => step);
   return {
-    breaches,
+    violations,
     routines: run.verdict === 'as-announced' ? findRoutines(run.trace, violatingSteps) : [],
     questions: eventsOf(run.trace, 'step-began').flatMap(({ ask, step }) => (ask ? step : [])),
     unusedTopics: findUnusedTopics(run),
@@ -65,8 +67,8 @@ export class ViolationQueue {
   readonly #lastQuestion: number;
   readonly #firstShownStep: number;
 
-  constructor({ breaches, questions, from = 0 }: Lookahead) {
-    this.#waiting = breaches;
+  constructor({ violations, questions, from = 0 }: Lookahead) {
+    this.#waiting = violations;
     this.#lastQuestion = questions.reduce((last, step) => Math.max(last, step), 0);
     this.#firstShownStep = from;
   }
@@ -91,7 +93,9 @@ function buildViolation(occurrences: readonly LocatedViolation[], reportedAt: nu
   const { invariant, step } = first;
   const earlierStep = step === reportedAt ? null : step;
   const text: LazyText<string> = (format) => {
-    const sentence = format.truncate(format.words.breaks(invariant, earlierStep, describeViolation(first, format)));
+    const sentence = format.truncate(
+      format.words.invariantFails(invariant, earlierStep, describeViolation(first, format)),
+    );
     return occurrences.length > 1 ? `${sentence} ${format.wording.furtherItems(occurrences.length - 1)}` : sentence;
   };
   return { invariant, step, occurrences, text };

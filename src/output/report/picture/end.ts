@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import { quoteForPosix } from '../../../common/text/visible.js';
-import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
+import { runsDefaultVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
@@ -37,7 +37,7 @@ export function buildPictureEnd(report: Report, run: Run): PictureEnd {
       ...describeHandlerBugs(run, format.wording),
       blocked && format.wording.atEnd.stillBlocked(blocked),
     ]),
-    teaches: runsAsWritten(scenario, options.variant) && run.verdict === 'as-announced' ? scenario.teaches : null,
+    teaches: runsDefaultVariants(scenario, options.variant) && run.verdict === 'as-announced' ? scenario.teaches : null,
     next: buildSuggestions(report),
   };
 }

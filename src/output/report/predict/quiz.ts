@@ -1,5 +1,5 @@
 import type { AuthoredQuestion } from '../../../simulator/course/questions.js';
-import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
+import { runsDefaultVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { groupBySteps } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
@@ -26,7 +26,7 @@ export interface QuizQuestion {
   readonly right: string;
   readonly because: string;
   /** Absent if the question is generated. */
-  readonly written?: AuthoredQuestion;
+  readonly authoredQuestion?: AuthoredQuestion;
 }
 
 /**
@@ -36,7 +36,7 @@ export interface QuizQuestion {
 export function buildQuiz(report: RunReport, runs: readonly Run[]): QuizQuestion[][] {
   const { scenario, options, format } = report;
   const isOriginalLesson =
-    runsAsWritten(scenario, options.variant) && runs.every(({ verdict }) => verdict !== 'not-as-announced');
+    runsDefaultVariants(scenario, options.variant) && runs.every(({ verdict }) => verdict !== 'not-as-announced');
   const authored = runs.map((run) => authoredQuestions(run, format));
   const all = isOriginalLesson && authored.flat().length > 0 ? authored : generatedQuestions(report, runs);
   const asked = new Set<string>();
@@ -64,7 +64,7 @@ function authoredQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
         options,
         right: String(quiz.right),
         because: quiz.because[language],
-        written: { text: ask, ...quiz },
+        authoredQuestion: { text: ask, ...quiz },
       },
     ];
   });

@@ -87,7 +87,7 @@ export function renderOwnResults(
     .filter(({ isRead, answered }) => isRead || answered > 0)
     .map(({ id, isRead, answered, questions, right }) => [id, isRead ? '✓' : null, `${answered}/${questions}`, right]);
   const totals = [
-    texts.own(ownResult.read, countLessons(ownResult), ownResult.answered, ownResult.questions, ownResult.right),
+    texts.ownSummary(ownResult.read, countLessons(ownResult), ownResult.answered, ownResult.questions, ownResult.right),
     ...(ownResult.challenges > 0 ? [texts.ownWins(ownResult.wins.length, ownResult.challenges)] : []),
     ...(ownResult.check ? [texts.ownCheck(ownResult.check.passed, ownResult.check.total)] : []),
   ];

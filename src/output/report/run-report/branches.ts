@@ -60,7 +60,9 @@ function verdictCell({ invariants, verdict }: Run, { words }: Formatter): string
   const violated = invariants
     .filter((invariant) => invariant.verdict === 'violated')
     .map(({ name }) => `✗${noBreakSpace}${escapeControlChars(name)}`);
-  const holds = invariants.some((invariant) => invariant.verdict === 'holds') ? `✓${noBreakSpace}${words.hold}` : '';
+  const holds = invariants.some((invariant) => invariant.verdict === 'holds')
+    ? `✓${noBreakSpace}${words.invariantsHold}`
+    : '';
   const lines = [violated.join('\n') || holds, verdict === 'as-announced' ? '' : words.branchVerdict[verdict]];
   return lines.filter(Boolean).join('\n') || '-';
 }

@@ -46,7 +46,7 @@ export function nextInChapters(course: Course, id: string, language: Language): 
   const lessons = courseLessons({ chapters: course.chapters }).map((lesson) => lesson.id);
   const companion = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
   const suggestCompanion = ({ isNext }: { isNext: boolean }) =>
-    companion ? [{ command: `run ${companion}`, why: suggestions.twin(isNext) }] : [];
+    companion ? [{ command: `run ${companion}`, why: suggestions.pairedLesson(isNext) }] : [];
   if (!lessons.includes(id)) {
     const isAlreadySuggested = nextOnPath(course, id, language).some(({ command }) => command === `run ${companion}`);
     return isAlreadySuggested ? [] : suggestCompanion({ isNext: false });

@@ -88,7 +88,7 @@ export function uncommittedNote(logs: readonly PartitionState[], { wording }: Fo
       (sum, { records }) => sum + records.filter(({ transaction }) => transaction?.state === wanted).length,
       0,
     );
-  const note = wording.kafka.ofThem(count('open'), count('aborted'));
+  const note = wording.kafka.transactionCounts(count('open'), count('aborted'));
   return note && ` (${note})`;
 }
 
@@ -104,6 +104,6 @@ export function withChanges(
     const isNewStore = !earlier.has(count.key) && !count.key.startsWith('group ');
     const previous = isNewStore ? 0 : earlier.get(count.key);
     if (previous === undefined || previous === count.value) return count;
-    return { ...count, text: `${count.text} (${words.was(previous)})` };
+    return { ...count, text: `${count.text} (${words.previousValue(previous)})` };
   });
 }

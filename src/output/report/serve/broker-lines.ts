@@ -140,7 +140,7 @@ function groupText(view: GroupView, revoked: Assignment, names: MemberNames, wor
       ? words.share(name, formatAssignment(decodeAssignment(member.assignment)))
       : name;
   });
-  if (revoked.size > 0) assignmentTexts.push(words.handedOver(formatAssignment(revoked)));
+  if (revoked.size > 0) assignmentTexts.push(words.unassignedPartitions(formatAssignment(revoked)));
   return words.rebalanced(nameText(group), generation, assignmentTexts.join('; '));
 }
 

@@ -7,7 +7,7 @@ export interface BugPatternText {
   readonly advice: string;
 }
 
-export const mistakes: Readonly<Record<BugPatternKind, BugPatternText>> = {
+export const bugPatterns: Readonly<Record<BugPatternKind, BugPatternText>> = {
   'offset-as-key': {
     name: 'Deduplication by offset',
     what: 'A republished event gets a new offset, so the inbox does not recognize the duplicate.',

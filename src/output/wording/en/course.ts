@@ -25,8 +25,8 @@ export const en = {
   notCourse: (path: string) => `${path} is not a course file; a course has "title" and "chapters"`,
   isCourseFile: (path: string) => `${path} is a course file, not a scenario; pass it as --course ${path}`,
   invalidCourse: (path: string) => `${path} is not a valid course`,
-  notChosen: 'note: this is the bundled course; for the one in this folder, add --course course.yaml',
-  maybeOwn: 'For a lesson of the course in this folder, add --course course.yaml.',
+  bundledCourseNote: 'note: this is the bundled course; for the one in this folder, add --course course.yaml',
+  localCourseHint: 'For a lesson of the course in this folder, add --course course.yaml.',
   nothingToCheck: 'no lesson of this course has a consumer that your handler can replace',
   checked: (count: number, total: number, program: string) =>
     `Your handler replaces the consumer "${program}", which runs in ${count} of the course's ${pluralize(total, 'lesson')}.`,
@@ -69,7 +69,7 @@ export const en = {
     size: (students: number, lessons: number, questions: number) =>
       [pluralize(students, 'student'), pluralize(lessons, 'lesson'), pluralize(questions, 'question')].join(', '),
     notCounted: '* Not in the totals: less than half of the class began this chapter.',
-    own: (read: number, lessons: number, answered: number, questions: number, correct: number) =>
+    ownSummary: (read: number, lessons: number, answered: number, questions: number, correct: number) =>
       `Lessons read: ${read} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${correct}.`,
     ownWins: (won: number, total: number) => `Challenges won: ${won} of ${total}.`,
     ownCheck: (passed: number, total: number) => `Your last check: ${passed} of ${total} passed.`,

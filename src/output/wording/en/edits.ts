@@ -3,14 +3,14 @@ import { faultNames } from '../fault-names.js';
 
 /** Messages about a run that the reader modified in the browser. */
 export const edits = {
-  unfitExpectation: 'The run continues without this expectation.',
+  expectationDropped: 'The run continues without this expectation.',
   fault: (fault: FaultKind, operation: string) => `${operation}: ${faultNames.en[fault].toLowerCase()}`,
   noFault: (operation: string) => `${operation}: no fault`,
   wait: 'wait a minute',
   before: (operation: string) => `before ${operation}`,
   beforeStep: (step: number) => `before step ${step} of the original`,
   atEnd: 'after the last step',
-  leftOut: (edit: string, why: string) => `The change "${edit}" was skipped. ${why}`,
+  editSkipped: (edit: string, why: string) => `The change "${edit}" was skipped. ${why}`,
   why: {
     'no-point': 'This run never reaches that point.',
     impossible: 'It is not possible at that point in this run.',

@@ -15,7 +15,7 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   identifier: { one: 'identifier in the lessons', many: 'identifiers in the lessons' },
   outcome: { one: 'outcome', many: 'outcomes' },
   program: { one: 'program', many: 'programs' },
-  knob: { one: 'program option', many: 'program options' },
+  'program-option': { one: 'program option', many: 'program options' },
   variant: { one: 'program variant', many: 'program variants' },
   step: { one: 'step', many: 'steps' },
   operation: { one: 'operation', many: 'operations' },
@@ -43,7 +43,7 @@ export const en = {
   right: 'Correct:',
   example: 'Example:',
   /** Follows an example that is not a complete scenario. */
-  restLeftOut: '(The rest of the scenario is omitted.)',
+  restOmitted: '(The rest of the scenario is omitted.)',
   /** Shows how to look up the YAML key with the same name. */
   asKey: (name: string) => `As a key in a file: inbox-sim explain ${name}:`,
   shownBy: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
@@ -81,7 +81,7 @@ export const en = {
     template:
       'In a service file, a placeholder for an address or a path in the current run. It works in "run", "cwd", "env" and "files".',
     otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} the folder of the service file, and \${env.NAME} an environment variable. In the input, \${saved.NAME} is a value saved from an earlier reply. Write $\${ for a literal \${.`,
-    restLeftOut: '(The rest of the service file is omitted.)',
+    restOmitted: '(The rest of the service file is omitted.)',
     /** Empty, because the English descriptions are in the grammar. */
     keys: {} as Readonly<Record<string, string>>,
   },

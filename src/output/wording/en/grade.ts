@@ -22,15 +22,15 @@ export const grade = {
     "the first argument must be the command that starts your handler, in quotes: inbox-sim check 'go run ./history'",
   unquoted: (word: string, command: string) =>
     `there is no lesson "${word}". If it is part of your command, put the command in quotes:\n  ${command}`,
-  misspelt: (word: string, nearestName: string) => `there is no lesson "${word}"; did you mean ${nearestName}?`,
+  misspelled: (word: string, nearestName: string) => `there is no lesson "${word}"; did you mean ${nearestName}?`,
   notGraded: (id: string) => `${id} does not test the history consumer. check runs these lessons and trials:`,
   noConsumer: (file: string) =>
     `${file} has no process that your handler can replace. It needs a process with "program: history", or consumers that all run one program.`,
-  playing: (id: string, number: number, planned: number) => `${id}: schedule ${number} of ${planned}`,
+  progress: (id: string, number: number, planned: number) => `${id}: schedule ${number} of ${planned}`,
   violated: (invariant: string, evidence: string) => `${invariant} is violated: ${evidence}`,
   rowDiffers: (event: string, table: string) =>
     `The row of ${event} in ${table}, from the built-in variant (-) and from your handler (+):`,
-  keep: (invariant: string, explanation: string | undefined) =>
+  invariantAdvice: (invariant: string, explanation: string | undefined) =>
     `The invariant ${invariant} must hold. ${explanation ?? 'The scenario defines it.'}\nRun the command below, and change what your handler does in the step that violates it.`,
   keepRunning:
     'The program must start with the given command, and run until its input ends.\nFix the error shown at the end of its output. If a record fails, answer "unknown: TEXT" and keep reading.',
@@ -44,7 +44,7 @@ export const grade = {
   diverged: (step: number) =>
     `A confirmation run had a different result. The runs diverged at step ${step} (- first, + second):`,
   nothing: '(no statement and no answer)',
-  toChange: 'Suggested fix',
+  suggestedFix: 'Suggested fix',
   noVerdict: 'Why there is no verdict',
   notRun: 'not run',
   remarks: 'Warnings (these do not fail any lesson)',

@@ -59,7 +59,7 @@ export const kafka = {
     'no-leader': (partition: string) => `${partition} has no leader`,
   },
   /** Why the client rejects a call. */
-  producerIs: {
+  producerStates: {
     uninitialized: 'init-transactions must be called first',
     initializing: mustRepeat('init-transactions'),
     ready: 'no transaction is open',
@@ -79,13 +79,13 @@ export const kafka = {
     NOT_LEADER_OR_FOLLOWER: 'no leader responds',
     NOT_ENOUGH_REPLICAS: 'too few replicas are in sync',
   },
-  does: {
+  actions: {
     'init-transactions': (name: string) => `${name} registers its transactional.id`,
     'send-offsets': (name: string, offsets: string) => `${name} adds ${offsets} to the Kafka transaction`,
     'commit-transaction': (name: string) => `${name} commits the Kafka transaction`,
     'abort-transaction': (name: string) => `${name} aborts the Kafka transaction`,
   } satisfies Record<TransactionOperation, unknown>,
-  has: {
+  serverStates: {
     'init-transactions': 'The producer has a new epoch',
     'send-offsets': 'The offset is pending until commit',
     'commit-transaction': 'The Kafka transaction is committed',
@@ -93,7 +93,7 @@ export const kafka = {
   } satisfies Record<TransactionOperation, string>,
   nothingToSend: 'The transaction was empty: no request',
 
-  givesUp: (process: string, partitions: string) =>
+  releasesPartitions: (process: string, partitions: string) =>
     `${process} releases only ${partitions}, which a second rebalance reassigns`,
   unpaused: (process: string, topic: string) =>
     `the rebalance unpauses the partitions of topic ${topic} that it revokes from ${process}`,
@@ -130,7 +130,7 @@ export const kafka = {
   transactionCell: { open: 'open', committed: 'committed', aborted: 'aborted' },
   lastStableOffset: (offset: number) => `last stable offset ${offset}`,
   highWatermark: (offset: number) => `high watermark ${offset}`,
-  ofThem: (open: number, aborted: number) =>
+  transactionCounts: (open: number, aborted: number) =>
     [open > 0 && `${open} not committed`, aborted > 0 && `${aborted} aborted`].filter(Boolean).join(', '),
   markers: (count: number) => pluralize(count, 'transaction marker'),
   lag: (lag: number) => `with lag ${lag}`,

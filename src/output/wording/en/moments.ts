@@ -64,7 +64,7 @@ export const moments = {
     unknown: (name: string, event: string) => `${name} cannot confirm that ${event} is stored, and returns unknown`,
     rejected: (name: string, event: string) => `${name} rejects ${event}, which belongs in the dead-letter topic`,
   },
-  does: {
+  actions: {
     begin: (name: string) => `${name} opens a transaction`,
     commit: (name: string) => `${name} commits the transaction`,
     implicitCommit: (name: string) => `Only now does PostgreSQL commit the statement from ${name} (autocommit)`,

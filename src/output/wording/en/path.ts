@@ -4,12 +4,12 @@ import { pluralize } from './pluralize.js';
 export const path = {
   title: 'Learning path',
   size: (lessons: number, minutes: number) => `${pluralize(lessons, 'lesson')}, about ${pluralize(minutes, 'minute')}`,
-  left: (minutes: number) => `~${minutes} min left`,
+  remainingTime: (minutes: number) => `~${minutes} min left`,
   minutes: (minutes: number) => `${minutes} min`,
   finished: 'You finished the learning path. The rest is optional.',
   end: 'The learning path ends here. The rest is optional.',
   deeper: 'Advanced',
-  deeperSize: (chapters: number, lessons: number) =>
+  advancedSize: (chapters: number, lessons: number) =>
     `${pluralize(lessons, 'lesson')} in ${pluralize(chapters, 'chapter')}; read only what you need`,
   beforeChallenge: 'Challenge:',
   final: 'Final challenge',

@@ -9,7 +9,7 @@ export const programFlag = {
     `--program: there is no process "${name}"; you can replace ${consumers}. To set an environment variable, write "env ${name}=..."`,
   notConsumer: (name: string, consumers: string) =>
     `--program: ${name} does not read Kafka, so it has no records for your handler; you can replace ${consumers}`,
-  twice: (name: string | null) =>
+  duplicateCommand: (name: string | null) =>
     `--program gives two commands for ${name ?? 'the same process'}; give each process one: --program 'process=command'`,
   whichProcess: (consumers: string) =>
     `${consumers} run different programs; say which one to replace: --program 'process=command'`,
@@ -17,7 +17,7 @@ export const programFlag = {
     `--variant and --program both choose the program of ${process}; keep one, or use "inbox-sim compare"`,
   notInFile: '--program is not saved in the scenario file: pass it again when you run the file.',
   oneVariant: 'with --program, name one variant to compare with your handler',
-  leftOut: (count: number) => `Scenarios skipped because they have no consumer to replace: ${count}`,
+  skippedScenarios: (count: number) => `Scenarios skipped because they have no consumer to replace: ${count}`,
   waiting: (hasStarted: boolean, waited: string, limit: string) =>
     `Waiting for your handler to ${hasStarted ? 'answer' : 'start'}: ${waited} of ${limit}`,
 };

@@ -1,5 +1,5 @@
 import type { RunVerdict } from '../../../simulator/engine/run.js';
-import { mistakes } from './bug-patterns.js';
+import { bugPatterns } from './bug-patterns.js';
 
 const answerFormatHint = 'Answer each record with one line: applied, already-applied or unknown: TEXT.';
 const noMigrations =
@@ -18,8 +18,8 @@ export const programReport = {
   unavoidable: (names: string) => `Ignored because the correct built-in program fails here too: ${names}.`,
   faultUnused: (step: number, operation: string, fault: string) =>
     `Step ${step}: ${fault} never triggered, because your handler did not reach ${operation}.`,
-  mistake: (step: number, name: string) => `Bug in step ${step}: ${name}.`,
-  mistakes,
+  bugInStep: (step: number, name: string) => `Bug in step ${step}: ${name}.`,
+  mistakes: bugPatterns,
   log: (process: string) => `The last lines that ${process} printed:`,
   statements: (step: number) => `Your handler in step ${step}:`,
   compare: (variant: string) => `compare your handler with the correct variant ${variant}`,

@@ -34,7 +34,7 @@ export const runReport = {
   errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,
   programError: (message: string) => `an application error: "${message}"`,
   offsetStays: 'the committed offset does not change',
-  comesAgain: (hasSentCommit: boolean) =>
+  mayBeRedelivered: (hasSentCommit: boolean) =>
     `no confirmed ${hasSentCommit ? 'COMMIT' : 'success'} and no offset commit: the record can be redelivered`,
 
   timedOut: 'the client times out; the connection stays open',
@@ -68,7 +68,7 @@ export const runReport = {
   furtherColumns: (count: number) => `... ${pluralize(count, 'more column')}`,
   updated: (columns: string) => `updated ${columns}`,
   /** Follows a count or an offset that has just changed. */
-  was: (value: number | null) => `was ${value ?? 'none'}`,
+  previousValue: (value: number | null) => `was ${value ?? 'none'}`,
   unchanged: 'unchanged',
   tables: 'tables',
   groups: 'consumer groups',
@@ -112,14 +112,14 @@ export const runReport = {
   expandRoutines: 'To see these steps one by one, add --sql.',
   allBranches: 'All branches',
   branchColumns: ['branch', 'at the end', 'invariants'],
-  hold: 'hold',
+  invariantsHold: 'hold',
   branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive', refused: 'not run' },
   branchStopped: (step: number | null) =>
     `This branch stopped ${step === null ? 'after the steps' : `at step ${step}`} and was not checked.`,
   whatYouSaw: 'What you saw',
   violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
   /** Reports an invariant violation. `step` is null if the current step caused it. */
-  breaks: (name: string, step: number | null, what: string) =>
+  invariantFails: (name: string, step: number | null, what: string) =>
     `Invariant ${name} ${step === null ? 'fails here' : `failed at step ${step}`}: ${what}`,
   foundRow: (row: string) => `the invariant's query returned ${row || 'a row'}`,
   isLost: (event: string) => `${event} is lost.`,
@@ -137,7 +137,7 @@ export const runReport = {
   suggestions: {
     compare: (name: string, isCorrect: boolean, summary: string) =>
       `the ${isCorrect ? 'correct' : 'buggy'} variant ${name} ${summary}`,
-    twin: (isNext: boolean) =>
+    pairedLesson: (isNext: boolean) =>
       `${isNext ? 'the next lesson, paired with this one' : 'the paired lesson'}: compare the two`,
     next: 'the next lesson',
     newScenario: 'the course ends here; write a scenario of your own',

@@ -72,7 +72,7 @@ export const serve = {
   rebalanced: (group: string, generation: number, assignments: string) =>
     `group ${group} has rebalanced (generation ${generation}): ${assignments}`,
   share: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
-  handedOver: (partitions: string) => `${partitions} unassigned until the next rebalance`,
+  unassignedPartitions: (partitions: string) => `${partitions} unassigned until the next rebalance`,
   compacted: (partitionName: string, counts: readonly (readonly [CompactionCause, number])[]) => {
     const nouns = {
       superseded: 'outdated record',
@@ -122,7 +122,7 @@ export const serve = {
       stopped: (node: number) => `Broker ${node} is stopped. Type "start ${node}".`,
     },
   },
-  leftOut: ({ records, commits, transactions, other }: OmittedCounts) => {
+  omittedLines: ({ records, commits, transactions, other }: OmittedCounts) => {
     const parts: string[] = [];
     if (records > 0) parts.push(pluralize(records, 'stored record'));
     if (commits > 0) parts.push(pluralize(commits, 'offset commit'));
@@ -201,7 +201,7 @@ export const serve = {
       server: (detail: string) => `the server rejected the connection (${detail}).`,
       messageBytes: (size: number) => `a statement or a row is larger than ${size} MiB. Use smaller values.`,
     },
-    needed: '--postgres-port and commit faults need PostgreSQL; add --postgres local',
+    missingFlag: '--postgres-port and commit faults need PostgreSQL; add --postgres local',
     needsLocal: (flag: string) => `${flag} applies to a temporary server; use it with --postgres local`,
     notArmed: 'not armed: a commit fault needs PostgreSQL; start serve with --postgres local',
     notDropped: (place: string) => `the database ${place} could not be dropped; the next run on this server drops it`,
@@ -251,7 +251,7 @@ export const serve = {
   },
 
   neverFired: (rule: string) => `This fault never fired: ${rule}`,
-  firedInPart: (remainingRule: string) =>
+  partlyFired: (remainingRule: string) =>
     `This fault fired fewer times than you asked for. Still armed: ${remainingRule}`,
   cleaningUp: 'Removing the topics and groups that this run created. Press Ctrl-C to skip.',
   /** This message and the next follow a colon. */
@@ -259,7 +259,7 @@ export const serve = {
   groups: (names: string, count: number) => `${count === 1 ? 'group' : 'groups'} ${names}`,
   removed: (what: string) => `Removed from the cluster: ${what || 'nothing, because this run created nothing'}.`,
   left: (what: string) => `still in the cluster, delete manually: ${what}`,
-  cutShort: (what: string) => `cleanup was interrupted; the cluster may still have: ${what}`,
+  cleanupInterrupted: (what: string) => `cleanup was interrupted; the cluster may still have: ${what}`,
 
   wrongFlag: (rule: string, why: string) => `--fault "${rule}" is not understood.\n${why}`,
   branchNeedsScenario: '--branch needs a scenario: the id of a lesson or a YAML file',

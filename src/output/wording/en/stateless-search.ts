@@ -1,7 +1,7 @@
 /** Messages for `explore` with `--program` or `--postgres`. */
 export const statelessSearch = {
-  breaks: 'Your handler fails.',
-  passes: 'Your handler passes.',
+  handlerFails: 'Your handler fails.',
+  handlerPasses: 'Your handler passes.',
   passesSoFar: 'Your handler passes so far.',
   notCounted: (invariants: string) =>
     `Ignored: ${invariants} in schedules where the correct built-in variant fails in the same way. The scenario causes those violations.`,
@@ -14,7 +14,7 @@ export const statelessSearch = {
   incomplete: (executedCount: string) =>
     `Incomplete. Schedules run: ${executedCount}, each with a fresh database and fresh processes.`,
   reduced: 'Interleavings that differ only in the order of independent operations count as one.',
-  leftOut: (withoutFaults: string, withFaults: string) =>
+  unrunSchedules: (withoutFaults: string, withFaults: string) =>
     `Planned schedules not run: ${withoutFaults} without faults and ${withFaults} with faults. Each may lead to more.`,
   redelivery: 'A failed record is also redelivered without a restart.',
   onlyOneEvent:

@@ -2,7 +2,7 @@ import type { Rewrite } from '../../../servers/wire/postgres-proxy/rewrites.js';
 
 /** Messages about isolating the service from the user's real data. */
 export const safety = {
-  dangers: {
+  dataRisks: {
     heading: 'The service could reach your real data:',
     envFile: (path: string) => `${path} may contain the addresses of real servers`,
     tooLarge: (path: string) => `${path} has too many folders to search them all for .env files`,

@@ -1,6 +1,6 @@
-import type { mistakes as english } from '../en/bug-patterns.js';
+import type { bugPatterns as english } from '../en/bug-patterns.js';
 
-export const mistakes = {
+export const bugPatterns = {
   'offset-as-key': {
     name: 'Дедупликация по offset',
     what: 'При повторной публикации у события новый offset, и inbox не видит дубля.',

@@ -79,7 +79,7 @@ export const challenge: ChallengeWording = {
         ? 'Код ломается даже без сбоев:'
         : `Код ломается после ${pluralize(faults, 'сбоя', 'сбоев', 'сбоев')}:`,
     otherInput: 'В этом прогоне другие тестовые данные: код должен работать с любыми.',
-    mistake: 'Код не запускается.',
+    cannotRun: 'Код не запускается.',
     undecided: 'Проверка не дала результата.',
     won: 'Победа!',
     violations: 'Показать нарушенные инварианты',
@@ -87,7 +87,7 @@ export const challenge: ChallengeWording = {
 
   editor: {
     change: { schema: (name) => `Изменить таблицы ${name}`, code: (name) => `Изменить код ${name}` },
-    outside: (editor) => `Открыть в ${editor}`,
+    openExternally: (editor) => `Открыть в ${editor}`,
     whichLine: 'Какая строка?',
     append: 'Добавить строки в конец',
     done: 'Готово',
@@ -126,7 +126,7 @@ export const challenge: ChallengeWording = {
     restored: 'Это ваш код с прошлого раза. «Начать заново» вернёт исходный.',
     kept: 'Ваш код сохранён до следующего раза.',
     notKept: 'Сохранить код не удалось: после выхода он пропадёт.',
-    sure: 'Сбросить ваши изменения?',
+    confirmDiscard: 'Сбросить ваши изменения?',
     keep: 'Нет, оставить',
     discard: 'Да, начать заново',
   },

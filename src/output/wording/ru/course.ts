@@ -22,8 +22,8 @@ export const ru: CourseWording = {
   notCourse: (path) => `${path} — не файл курса; в курсе должны быть "title" и "chapters"`,
   isCourseFile: (path) => `${path} — файл курса, а не сценарий; укажите его так: --course ${path}`,
   invalidCourse: (path) => `в курсе ${path} есть ошибки`,
-  notChosen: 'примечание: это встроенный курс; для курса из этой папки добавьте --course course.yaml',
-  maybeOwn: 'Для урока из курса в этой папке добавьте --course course.yaml.',
+  bundledCourseNote: 'примечание: это встроенный курс; для курса из этой папки добавьте --course course.yaml',
+  localCourseHint: 'Для урока из курса в этой папке добавьте --course course.yaml.',
   nothingToCheck: 'в уроках этого курса нет консьюмера, который можно заменить вашим обработчиком',
   checked: (count, total, program) =>
     `Ваш обработчик заменяет консьюмер «${program}». Уроков с ним в курсе: ${count} из ${total}.`,
@@ -71,7 +71,7 @@ export const ru: CourseWording = {
         pluralize(questions, 'вопрос', 'вопроса', 'вопросов'),
       ].join(', '),
     notCounted: '* В итоги не входит: эту главу начали меньше половины студентов.',
-    own: (read, lessons, answered, questions, correct) =>
+    ownSummary: (read, lessons, answered, questions, correct) =>
       `Прочитано уроков: ${read} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${correct}.`,
     ownWins: (won, total) => `Решено задач: ${won} из ${total}.`,
     ownCheck: (passed, total) => `Последний check: пройдено ${passed} из ${total}.`,

@@ -2,14 +2,14 @@ import type * as en from '../en/edits.js';
 import { faultNames } from '../fault-names.js';
 
 export const edits = {
-  unfitExpectation: 'Прогон продолжится без этой проверки.',
+  expectationDropped: 'Прогон продолжится без этой проверки.',
   fault: (fault, operation) => `${operation}: ${faultNames.ru[fault].toLowerCase()}`,
   noFault: (operation) => `${operation}: без сбоя`,
   wait: 'подождать минуту',
   before: (operation) => `перед ${operation}`,
   beforeStep: (step) => `перед шагом ${step} исходного сценария`,
   atEnd: 'после последнего шага',
-  leftOut: (edit, why) => `Изменение «${edit}» пропущено. ${why}`,
+  editSkipped: (edit, why) => `Изменение «${edit}» пропущено. ${why}`,
   why: {
     'no-point': 'В этом прогоне до него дело не доходит.',
     impossible: 'В этом прогоне так сделать нельзя.',

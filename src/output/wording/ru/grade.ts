@@ -15,14 +15,14 @@ export const grade = {
   },
   noCommand: "сначала укажите в кавычках команду запуска обработчика: inbox-sim check 'go run ./history'",
   unquoted: (word, command) => `урока "${word}" нет. Если это часть команды, возьмите команду в кавычки:\n  ${command}`,
-  misspelt: (word, nearestName) => `урока "${word}" нет; может быть, ${nearestName}?`,
+  misspelled: (word, nearestName) => `урока "${word}" нет; может быть, ${nearestName}?`,
   notGraded: (id) => `урок ${id} не проверяет консьюмер history. Для check подходят:`,
   noConsumer: (file) =>
     `в ${file} нет процесса, который можно заменить вашим обработчиком. Нужен процесс с "program: history" или консьюмеры с одной и той же программой.`,
-  playing: (id, number, planned) => `${id}: прогон ${number} из ${planned}`,
+  progress: (id, number, planned) => `${id}: прогон ${number} из ${planned}`,
   violated: (invariant, evidence) => `Нарушен ${invariant}: ${evidence}`,
   rowDiffers: (event, table) => `Строка ${event} в ${table} у встроенного варианта (-) и у вашего обработчика (+):`,
-  keep: (invariant, explanation) =>
+  invariantAdvice: (invariant, explanation) =>
     `Должен выполняться инвариант ${invariant}. ${explanation ?? 'Он задан в сценарии.'}\nЗапустите команду ниже и исправьте то, что обработчик делает на шаге, где он нарушен.`,
   keepRunning:
     'Программа должна запускаться указанной командой и работать до конца ввода.\nИсправьте ошибку из последних строк её вывода. Если запись не обработалась, ответьте "unknown: TEXT" и читайте дальше.',
@@ -35,7 +35,7 @@ export const grade = {
   lastLines: 'Последние строки вывода:',
   diverged: (step) => `Повторный прогон закончился иначе. Прогоны разошлись на шаге ${step} (- первый, + второй):`,
   nothing: '(ни запроса, ни ответа)',
-  toChange: 'Как исправить',
+  suggestedFix: 'Как исправить',
   noVerdict: 'Почему нет вердикта',
   notRun: 'не выполнен',
   remarks: 'На результат не повлияло, но стоит исправить',

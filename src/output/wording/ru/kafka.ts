@@ -50,7 +50,7 @@ export const kafka = {
     paused: (partition) => `чтение ${partition} приостановлено`,
     'no-leader': (partition) => `у ${partition} нет лидера`,
   },
-  producerIs: {
+  producerStates: {
     uninitialized: 'сначала нужен init-transactions',
     initializing: mustRepeat('init-transactions'),
     ready: 'открытой транзакции нет',
@@ -69,13 +69,13 @@ export const kafka = {
     NOT_LEADER_OR_FOLLOWER: 'лидер не отвечает',
     NOT_ENOUGH_REPLICAS: 'синхронных реплик слишком мало',
   },
-  does: {
+  actions: {
     'init-transactions': (name) => `${name} регистрирует свой transactional.id`,
     'send-offsets': (name, offsets) => `${name} добавляет ${offsets} в транзакцию Kafka`,
     'commit-transaction': (name) => `${name} коммитит транзакцию Kafka`,
     'abort-transaction': (name) => `${name} отменяет транзакцию Kafka`,
   },
-  has: {
+  serverStates: {
     'init-transactions': 'У продюсера новая эпоха',
     'send-offsets': 'Offset ждёт коммита транзакции',
     'commit-transaction': 'Транзакция Kafka закоммичена',
@@ -83,7 +83,8 @@ export const kafka = {
   },
   nothingToSend: 'Транзакция пуста, запроса не было',
 
-  givesUp: (process, partitions) => `${process} отдаёт только ${partitions}; нового владельца назначит второй ребаланс`,
+  releasesPartitions: (process, partitions) =>
+    `${process} отдаёт только ${partitions}; нового владельца назначит второй ребаланс`,
   unpaused: (process, topic) => `ребаланс снимает паузу с партиций топика ${topic}, которые забирает у ${process}`,
   partitionsOf: (topic, partitions) =>
     `${topic} (${partitions.length === 1 ? 'партиция' : 'партиции'} ${partitions.join(', ')})`,
@@ -116,7 +117,7 @@ export const kafka = {
   transactionCell: { open: 'открыта', committed: 'закоммичена', aborted: 'отменена' },
   lastStableOffset: (offset) => `last stable offset на ${offset}`,
   highWatermark: (offset) => `high watermark на ${offset}`,
-  ofThem: (open, aborted) =>
+  transactionCounts: (open, aborted) =>
     [open > 0 && `без коммита: ${open}`, aborted > 0 && `отменено: ${aborted}`].filter(Boolean).join(', '),
   markers: (count) => pluralize(count, 'маркер транзакции', 'маркера транзакций', 'маркеров транзакций'),
   lag: (lag) => `с лагом ${lag}`,

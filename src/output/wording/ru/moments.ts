@@ -60,7 +60,7 @@ export const moments = {
     unknown: (name, event) => `${name} не может подтвердить, что событие ${event} сохранено: результат неизвестен`,
     rejected: (name, event) => `${name} отклоняет ${event}: эту запись нужно отправить в DLQ`,
   },
-  does: {
+  actions: {
     begin: (name) => `${name} открывает транзакцию`,
     commit: (name) => `${name} коммитит транзакцию`,
     implicitCommit: (name) => `Только теперь PostgreSQL коммитит запрос от ${name} (autocommit)`,

@@ -5,12 +5,12 @@ export const path = {
   title: 'Маршрут',
   size: (lessons, minutes) =>
     `${pluralize(lessons, 'урок', 'урока', 'уроков')}, около ${pluralize(minutes, 'минуты', 'минут', 'минут')}`,
-  left: (minutes) => `осталось около ${minutes} мин`,
+  remainingTime: (minutes) => `осталось около ${minutes} мин`,
   minutes: (minutes) => `${minutes} мин`,
   finished: 'Маршрут пройден. На этом можно остановиться.',
   end: 'Конец маршрута: на этом можно остановиться.',
   deeper: 'Дополнительно',
-  deeperSize: (chapters, lessons) =>
+  advancedSize: (chapters, lessons) =>
     `${pluralize(lessons, 'урок', 'урока', 'уроков')} в ${pluralize(chapters, 'главе', 'главах', 'главах')}; выбирайте то, что нужно вам`,
   beforeChallenge: 'Задача:',
   final: 'Итоговая задача',

@@ -10,7 +10,7 @@ export const programFlag = {
     `--program: процесса "${name}" нет; заменить можно ${consumers}. Чтобы задать переменную, напишите "env ${name}=..."`,
   notConsumer: (name, consumers) =>
     `--program: ${name} не читает Kafka, и записей для вашего обработчика у него нет; заменить можно ${consumers}`,
-  twice: (name) =>
+  duplicateCommand: (name) =>
     `в --program две команды для ${name ?? 'одного процесса'}; каждому процессу нужна одна: --program 'процесс=команда'`,
   whichProcess: (consumers) =>
     `у ${consumers} разные программы; укажите, какой процесс заменить: --program 'процесс=команда'`,
@@ -18,7 +18,7 @@ export const programFlag = {
     `и --variant, и --program задают программу для ${process}; оставьте один флаг или запустите "inbox-sim compare"`,
   notInFile: 'Команда в сценарии не сохраняется: запускайте его с тем же --program.',
   oneVariant: 'с --program нужен один вариант: он сравнивается с вашим обработчиком',
-  leftOut: (count) => `Пропущено сценариев без подходящего консьюмера: ${count}`,
+  skippedScenarios: (count) => `Пропущено сценариев без подходящего консьюмера: ${count}`,
   waiting: (hasStarted, waited, limit) =>
     `Ждём ${hasStarted ? 'ответа' : 'запуска'} вашего обработчика: ${waited} из ${limit}`,
 } satisfies typeof en;

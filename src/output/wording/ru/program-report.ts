@@ -1,5 +1,5 @@
 import type { programReport as en } from '../en/program-report.js';
-import { mistakes } from './bug-patterns.js';
+import { bugPatterns } from './bug-patterns.js';
 
 const answerFormatHint = 'На каждую запись нужна одна строка: applied, already-applied или unknown: TEXT.';
 const noMigrations = 'Таблицы уже создал сценарий, поэтому отключите Flyway, Liquibase и другие миграции при старте.';
@@ -16,8 +16,8 @@ export const programReport = {
     `Не считается ошибкой, потому что здесь не справляется и корректная встроенная программа: ${names}.`,
   faultUnused: (step, operation, fault) =>
     `Шаг ${step}: ваш обработчик не дошёл до ${operation}, где был запланирован ${fault}.`,
-  mistake: (step, name) => `Баг на шаге ${step}: ${name}.`,
-  mistakes,
+  bugInStep: (step, name) => `Баг на шаге ${step}: ${name}.`,
+  mistakes: bugPatterns,
   log: (process) => `Последние строки вывода ${process}:`,
   statements: (step) => `Ваш обработчик на шаге ${step}:`,
   compare: (variant) => `сравнить ваш обработчик с корректным вариантом ${variant}`,

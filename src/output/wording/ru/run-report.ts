@@ -43,7 +43,7 @@ export const runReport = {
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
   programError: (message) => `ошибку "${message}"`,
   offsetStays: 'закоммиченный offset не меняется',
-  comesAgain: (hasSentCommit) =>
+  mayBeRedelivered: (hasSentCommit) =>
     `${hasSentCommit ? 'COMMIT' : 'успех'} не подтверждён, поэтому offset на месте и запись может прийти снова`,
 
   timedOut: 'у клиента сработал таймаут, но соединение осталось открытым',
@@ -74,7 +74,7 @@ export const runReport = {
   skippedBy: { each: 'пропущен: нечего обрабатывать', unless: 'пропущен: уже найдено' },
   furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
   updated: (columns) => `изменилось: ${columns}`,
-  was: (value) => (value === null ? 'раньше не было' : `было ${value}`),
+  previousValue: (value) => (value === null ? 'раньше не было' : `было ${value}`),
   unchanged: 'без изменений',
   tables: 'таблицы',
   groups: 'группы консьюмеров',
@@ -115,12 +115,12 @@ export const runReport = {
   expandRoutines: 'Чтобы увидеть эти шаги по одному, добавьте --sql.',
   allBranches: 'Все ветки',
   branchColumns: ['ветка', 'в конце', 'инварианты'],
-  hold: 'ок',
+  invariantsHold: 'ок',
   branchVerdict: { 'not-as-announced': 'не по сценарию', inconclusive: 'не проверено', refused: 'не выполнена' },
   branchStopped: (step) => `Эта ветка остановлена ${step === null ? 'после шагов' : `на шаге ${step}`} и не проверена.`,
   whatYouSaw: 'Итог',
   violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
-  breaks: (name, step, what) =>
+  invariantFails: (name, step, what) =>
     `${step === null ? 'Здесь' : `На шаге ${step}`} нарушен инвариант ${name}: ${afterColon(what)}`,
   foundRow: (row) => `проверочный запрос вернул ${row || 'строку'}`,
   isLost: (event) => `событие ${event} потеряно.`,
@@ -135,7 +135,7 @@ export const runReport = {
   tryNext: 'Что попробовать дальше',
   suggestions: {
     compare: (name, isCorrect, summary) => `${name} (${isCorrect ? 'без багов' : 'с багом'}) ${summary}`,
-    twin: (isNext) => `${isNext ? 'следующий урок, парный к этому' : 'парный урок'}: сравните их`,
+    pairedLesson: (isNext) => `${isNext ? 'следующий урок, парный к этому' : 'парный урок'}: сравните их`,
     next: 'следующий урок',
     newScenario: 'это последний урок; напишите свой сценарий',
     step: 'пройти по одной операции',

@@ -58,7 +58,7 @@ export const serve = {
   rebalanced: (group, generation, assignments) =>
     `ребаланс группы ${group} завершён (generation ${generation}): ${assignments}`,
   share: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
-  handedOver: (partitions) => `${partitions} до следующего ребаланса никто не читает`,
+  unassignedPartitions: (partitions) => `${partitions} до следующего ребаланса никто не читает`,
   compacted: (partitionName, counts) => {
     const removed = counts.map(([cause, count]) => {
       const phrases = {
@@ -110,7 +110,7 @@ export const serve = {
       stopped: (node) => `Брокер ${node} остановлен. Напишите "start ${node}".`,
     },
   },
-  leftOut: ({ records: count, commits, transactions, other }) => {
+  omittedLines: ({ records: count, commits, transactions, other }) => {
     const parts: string[] = [];
     if (count > 0) parts.push(records(count));
     if (commits > 0) parts.push(`${pluralize(commits, 'коммит', 'коммита', 'коммитов')} offset`);
@@ -184,7 +184,7 @@ export const serve = {
       server: (detail) => `сервер отклонил подключение (${detail}).`,
       messageBytes: (size) => `запрос или строка больше ${size} МиБ. Уменьшите значения.`,
     },
-    needed: 'для --postgres-port и сбоев commit нужен PostgreSQL; добавьте --postgres local',
+    missingFlag: 'для --postgres-port и сбоев commit нужен PostgreSQL; добавьте --postgres local',
     needsLocal: (flag) => `${flag} относится к временному серверу; укажите --postgres local`,
     notArmed: 'не включён: для сбоя commit нужен PostgreSQL; запустите serve с --postgres local',
     notDropped: (place) => `не удалось удалить базу ${place}; её удалит следующий запуск на этом сервере`,
@@ -235,13 +235,13 @@ export const serve = {
   },
 
   neverFired: (rule) => `Этот сбой не сработал: ${rule}`,
-  firedInPart: (remainingRule) => `Этот сбой сработал меньше раз, чем задано. Осталось: ${remainingRule}`,
+  partlyFired: (remainingRule) => `Этот сбой сработал меньше раз, чем задано. Осталось: ${remainingRule}`,
   cleaningUp: 'Удаляем из кластера то, что создал этот запуск. Прервать: Ctrl-C.',
   topics: (names, count) => `${count === 1 ? 'топик' : 'топики'} ${names}`,
   groups: (names, count) => `${count === 1 ? 'группа' : 'группы'} ${names}`,
   removed: (what) => (what ? `Удалено из кластера: ${what}.` : 'Удалять нечего: этот запуск ничего не создал.'),
   left: (what) => `осталось в кластере, удалите сами: ${what}`,
-  cutShort: (what) => `очистка прервана; в кластере могли остаться: ${what}`,
+  cleanupInterrupted: (what) => `очистка прервана; в кластере могли остаться: ${what}`,
 
   wrongFlag: (rule, why) => `не понимаю --fault "${rule}".\n${why}`,
   branchNeedsScenario: 'для --branch нужен сценарий: id урока или файл YAML',

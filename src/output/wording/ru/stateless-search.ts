@@ -1,8 +1,8 @@
 import type * as en from '../en/stateless-search.js';
 
 export const statelessSearch = {
-  breaks: 'Ваш обработчик не прошёл проверку.',
-  passes: 'Ваш обработчик прошёл проверку.',
+  handlerFails: 'Ваш обработчик не прошёл проверку.',
+  handlerPasses: 'Ваш обработчик прошёл проверку.',
   passesSoFar: 'Пока ваш обработчик проходит проверку.',
   notCounted: (invariants) =>
     `Не засчитаны нарушения ${invariants} в прогонах, где так же ломается и корректный встроенный вариант: там причина в сценарии.`,
@@ -15,7 +15,7 @@ export const statelessSearch = {
   incomplete: (executedCount) =>
     `Перебор неполный. Выполнено прогонов: ${executedCount}, каждый с чистой базой и новыми процессами.`,
   reduced: 'Перестановки независимых операций считаются одним прогоном.',
-  leftOut: (withoutFaults, withFaults) =>
+  unrunSchedules: (withoutFaults, withFaults) =>
     `В очереди остались прогоны: ${withoutFaults} без сбоев и ${withFaults} со сбоями. Каждый может добавить новые.`,
   redelivery: 'Необработанная запись приходит повторно и без перезапуска.',
   onlyOneEvent:

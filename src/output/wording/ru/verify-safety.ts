@@ -1,7 +1,7 @@
 import type { SafetyWording } from '../en/verify-safety.js';
 
 export const safety: SafetyWording = {
-  dangers: {
+  dataRisks: {
     heading: 'Сервис может добраться до ваших настоящих данных:',
     envFile: (path) => `в ${path} могут быть адреса настоящих серверов`,
     tooLarge: (path) => `в ${path} слишком много папок, чтобы поискать файлы .env во всех`,

@@ -28,7 +28,7 @@ export interface EnqueuedRecord {
 
 /** The result of delivering a record to the broker. */
 export interface Acknowledgement {
-  /** Stays `pending` while acks=all waits for the follower. Call `ack` again later to get the reply. */
+  /** Stays `pending` while acks=all waits for the follower. Call `deliverRecord` again later to get the reply. */
   readonly enqueued: EnqueuedRecord;
   /** The record in the log; null if the broker rejected it and acks=0 hides the error. */
   readonly appended: LogRecord | null;
@@ -39,9 +39,9 @@ export interface Acknowledgement {
 }
 
 /**
- * The simulated `KafkaProducer`: call `enqueue`, then `ack` or `nack`. A second `ack` of one send is a client retry,
- * which the broker deduplicates if the producer is idempotent (rule P5). A second `enqueue` of the same data is always
- * a new record, in this session or the next (rules P4, P7).
+ * The simulated `KafkaProducer`: call `enqueue`, then `deliverRecord` or `abandonRecord`. A second `deliverRecord` of
+ * one send is a client retry, which the broker deduplicates if the producer is idempotent (rule P5). A second `enqueue`
+ * of the same data is always a new record, in this session or the next (rules P4, P7).
  */
 export class Producer {
   readonly config: ProducerConfig;
@@ -115,7 +115,7 @@ export class Producer {
    * @throws KafkaRefusal the broker's error, unless acks=0. After OUT_OF_ORDER_SEQUENCE_NUMBER the client keeps the
    * record, to retry it after the earlier one.
    */
-  ack(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
+  deliverRecord(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
     const outcome = this.#transactionRecords.outcomeOf(enqueued.send);
     if (outcome instanceof KafkaRefusal) throw outcome;
     if (outcome) return outcome;
@@ -156,7 +156,7 @@ export class Producer {
    * Abandons a send after a permanent error or after `delivery.timeout.ms`. An idempotent producer starts a new epoch
    * for the partition and renumbers the remaining sends (KIP-360). A transactional one can only abort (rule X8).
    */
-  nack(enqueued: EnqueuedRecord, code = 'REQUEST_TIMED_OUT'): EnqueuedRecord {
+  abandonRecord(enqueued: EnqueuedRecord, code = 'REQUEST_TIMED_OUT'): EnqueuedRecord {
     if (this.transactions.id === null) this.#sequences.renumber(enqueued, { isAbandoned: true });
     else if (enqueued.send >= this.#firstSendOfTransaction) this.transactions.failRecord(code);
     this.#removeFromInFlight(enqueued);
@@ -168,7 +168,7 @@ export class Producer {
    * (`TransactionManager.maybeTransitionToErrorState`).
    */
   handleSendError(enqueued: EnqueuedRecord, code: string): void {
-    this.nack(enqueued, code);
+    this.abandonRecord(enqueued, code);
     this.#hasFatalError ||= code === 'CLUSTER_AUTHORIZATION_FAILED' && this.config['enable.idempotence'];
   }
 
@@ -194,11 +194,11 @@ export class Producer {
   #flush(now: Instant): boolean {
     for (const enqueued of this.#transactionRecords.unanswered()) {
       try {
-        if (this.ack(enqueued, now).offset === null) return false;
+        if (this.deliverRecord(enqueued, now).offset === null) return false;
       } catch (error) {
         if (!(error instanceof KafkaRefusal)) throw error;
         // The earlier records have their replies, so no retry can close the gap.
-        if (error.code === 'OUT_OF_ORDER_SEQUENCE_NUMBER') this.nack(enqueued, error.code);
+        if (error.code === 'OUT_OF_ORDER_SEQUENCE_NUMBER') this.abandonRecord(enqueued, error.code);
         if (this.#transactionRecords.isUnanswered(enqueued.send)) return false;
         this.#transactionRecords.setOutcome(enqueued.send, error);
         if (this.transactions.state !== 'aborting') return false;

@@ -54,7 +54,7 @@ export async function checkExternalHandlers({ options }: World): Promise<NamedVe
       selectRecords(processes, topicsOf(groupOf(spec, branch)), recorder.events),
       options,
     );
-    references.push({ processes, database: present(spec.database, 'database'), handlings: resultsByRecord });
+    references.push({ processes, database: present(spec.database, 'database'), resultsByRecord });
   }
   const verdict = compareWithBuiltIn(references, recorder.events, recorder.monitor.world);
   return verdict ? [{ name: matchesBuiltIn, applies: true, ...verdict }] : [];

@@ -67,8 +67,8 @@ export class ProduceCall extends KafkaCall {
   #send(enqueued: EnqueuedRecord): Acknowledgement {
     const { client } = this.producer;
     try {
-      const acknowledgement = client.ack(enqueued, this.world.now());
-      if (acknowledgement.offset === null && !this.#staysQueued) client.nack(enqueued);
+      const acknowledgement = client.deliverRecord(enqueued, this.world.now());
+      if (acknowledgement.offset === null && !this.#staysQueued) client.abandonRecord(enqueued);
       return acknowledgement;
     } catch (error) {
       if (error instanceof KafkaRefusal && error.message === injectedMessage) {
@@ -76,7 +76,7 @@ export class ProduceCall extends KafkaCall {
         client.handleSendError(enqueued, error.code);
         throw new KafkaRefusal(error.code, error.message, this.#exceptionFor(error.code));
       }
-      if (!this.#staysQueued) client.nack(enqueued);
+      if (!this.#staysQueued) client.abandonRecord(enqueued);
       throw error;
     }
   }
@@ -104,7 +104,7 @@ export class ProduceCall extends KafkaCall {
   }
 
   override async loseConnection(): Promise<void> {
-    if (!this.#staysQueued) this.producer.client.nack(this.#record());
+    if (!this.#staysQueued) this.producer.client.abandonRecord(this.#record());
     else if (!this.isServerDown()) this.producer.client.markSent(this.#record());
   }
 

@@ -40,6 +40,6 @@ export function isScenarioVariant({ variants }: Scenario, override: string | nul
   return variants?.some(({ name }) => name === override) === true;
 }
 
-export function runsAsWritten(scenario: Scenario, override: string | null): boolean {
+export function runsDefaultVariants(scenario: Scenario, override: string | null): boolean {
   return overriddenProcesses(scenario, override).size === 0 && !isScenarioVariant(scenario, override);
 }

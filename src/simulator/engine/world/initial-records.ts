@@ -15,7 +15,7 @@ export function appendInitialRecords({ broker, network, recorder }: KafkaWorld, 
     for (const initial of records) {
       for (let number = 1; number <= initial.count; number++) {
         const enqueued = producer.enqueue(numberedRecord(initial, number, initial.count, eventId), initial.timestamp);
-        producer.ack(enqueued, network.now);
+        producer.deliverRecord(enqueued, network.now);
         for (const event of takeBrokerEvents(broker, recorder.monitor.world))
           recorder.emit(event.kind === 'record-appended' ? { ...event, initial: true } : event);
       }

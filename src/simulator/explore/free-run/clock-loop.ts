@@ -66,7 +66,7 @@ export class ClockLoop {
     if (!this.time.kafkaDataExpires && !this.time.mayCompact) return this.#frozenClients;
     const { events, monitor } = this.world.recorder;
     const deleted = events.flatMap((event) => {
-      if (event.kind !== 'record-appended' || monitor.world.holds(event.record)) return [];
+      if (event.kind !== 'record-appended' || monitor.world.isInLog(event.record)) return [];
       return JSON.stringify([event.record, monitor.world.stored(event.record)?.transaction?.state]);
     });
     return [this.#frozenClients, deleted.sort()];

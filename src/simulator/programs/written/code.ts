@@ -24,7 +24,7 @@ export type Instruction = { readonly line: number } & (
   /** `topic` is null for the process's own topic. `key` names the value that becomes the record's key. */
   | { readonly kind: 'send'; readonly topic: string | null; readonly key: string | null }
   | { readonly kind: 'respond'; readonly status: number }
-  | { readonly kind: 'if'; readonly withRow: Instruction[]; readonly without: Instruction[] }
+  | { readonly kind: 'if'; readonly ifRowBody: Instruction[]; readonly ifNoRowBody: Instruction[] }
   | { readonly kind: 'each'; readonly body: Instruction[] }
 );
 
@@ -93,10 +93,10 @@ export function parseCode(text: string, role: CodeRole): Code {
     } else if (blockStartPattern.test(words)) {
       const innerBody: Instruction[] = [];
       const elseBody: Instruction[] = [];
-      const [withRow, without] = words.includes('no') ? [elseBody, innerBody] : [innerBody, elseBody];
+      const [ifRowBody, ifNoRowBody] = words.includes('no') ? [elseBody, innerBody] : [innerBody, elseBody];
       const isLoop = words.startsWith('for');
       body.push(
-        isLoop ? { line: number, kind: 'each', body: innerBody } : { line: number, kind: 'if', withRow, without },
+        isLoop ? { line: number, kind: 'each', body: innerBody } : { line: number, kind: 'if', ifRowBody, ifNoRowBody },
       );
       openBlocks.push({ line, outerBody: body, elseBody: isLoop ? null : elseBody });
       body = innerBody;
@@ -149,7 +149,7 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
 export function listInstructions({ main, catches }: Code): Instruction[] {
   const flatten = (instructions: readonly Instruction[]): Instruction[] =>
     instructions.flatMap((instruction) => {
-      if (instruction.kind === 'if') return flatten([...instruction.withRow, ...instruction.without]);
+      if (instruction.kind === 'if') return flatten([...instruction.ifRowBody, ...instruction.ifNoRowBody]);
       return instruction.kind === 'each' ? flatten(instruction.body) : instruction;
     });
   return flatten([...main, ...catches.flatMap(({ body }) => body)]);
@@ -174,7 +174,7 @@ function mayBeOpenAfter(instructions: readonly Instruction[], wasOpen: boolean):
   for (const instruction of instructions) {
     switch (instruction.kind) {
       case 'if':
-        isOpen = mayBeOpenAfter(instruction.withRow, isOpen) || mayBeOpenAfter(instruction.without, isOpen);
+        isOpen = mayBeOpenAfter(instruction.ifRowBody, isOpen) || mayBeOpenAfter(instruction.ifNoRowBody, isOpen);
         break;
       case 'each':
         isOpen ||= mayBeOpenAfter(instruction.body, isOpen);

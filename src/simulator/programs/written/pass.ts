@@ -91,7 +91,7 @@ export class CodeExecution {
   }
 
   #selectBranch(instruction: Instruction & { readonly kind: 'if' }): Instruction[] {
-    return rowCount(this.#lastResult) > 0 ? instruction.withRow : instruction.without;
+    return rowCount(this.#lastResult) > 0 ? instruction.ifRowBody : instruction.ifNoRowBody;
   }
 
   /** Replaces each `if` with the block that it would run now. */

@@ -36,7 +36,7 @@ withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
         await student.pick(editor.done);
         const mistake = await student.pick(attack.start);
         expect(mistake).toContain('▶ 8  SELECT :nothing');
-        expect(mistake).toContain(attack.mistake);
+        expect(mistake).toContain(attack.cannotRun);
         await student.pick(menu.quit, new RegExp(editor.kept));
         expect(await student.terminal.ended).toBe(3);
 
@@ -95,7 +95,7 @@ it('$EDITOR gets the parts without YAML, and --no-progress keeps nothing', { tag
     writeFileSync(join(folder, 'editor.cjs'), script);
     const student = new Student([id, '--no-progress'], folder, { EDITOR: 'node editor.cjs' });
     await student.read();
-    expect(await student.pick(editor.outside('node editor.cjs'))).toContain('6  COMMIT');
+    expect(await student.pick(editor.openExternally('node editor.cjs'))).toContain('6  COMMIT');
     expect(readFileSync(join(folder, 'seen.sql'), 'utf8')).toMatch(/:event_id, :customer[\s\S]*==\nCREATE TABLE/);
     expect(await student.pick(attack.start, next)).toContain('You win!');
     await student.terminal.ended;

@@ -12,7 +12,7 @@ function openFeed() {
   const written: string[] = [];
   const write = (lines: readonly ServeLine[]) => void written.push(...lines.map(({ text }) => text));
   const sink = { linesPerSecond: 2, backlog: 0, write };
-  const feed = new LineFeed(sink, (leftOut) => line(serve.leftOut(leftOut)));
+  const feed = new LineFeed(sink, (leftOut) => line(serve.omittedLines(leftOut)));
   const worded: string[] = [];
   const add = (text: string, kind: 'records' | 'commits' | 'other', count = 1) =>
     feed.add(() => [line(worded[worded.push(text) - 1] ?? '')], { kind, count });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { openVerifyOutputs } from '../../../../src/cli/commands/verify/verify-outputs.js';
-import { secretMask } from '../../../../src/library/verify/secret-mask.js';
+import { createSecretMask } from '../../../../src/library/verify/secret-mask.js';
 import { CannotVerify } from '../../../../src/verify/model/setup-error.js';
 import { recordSavedValue } from '../../../../src/verify/service-file/saved-tokens.js';
 import { made, ofFile, service } from '../../../output/report/verify/result-fixtures.js';
@@ -12,7 +12,7 @@ import { writeFiles } from '../../../support/write-files.js';
 
 const label = '${env.TOKEN}';
 const withToken = { ...service, env: { API_KEY: `Bearer ${label}` } };
-const maskOf = (TOKEN: string) => secretMask(withToken, { TOKEN, OTHER: 'not named' });
+const maskOf = (TOKEN: string) => createSecretMask(withToken, { TOKEN, OTHER: 'not named' });
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -110,7 +110,7 @@ test.each([
   ['input', { input: [{ ...command, kind: 'run' }] }],
   ['stubs', { stubs: [{ name: 'auth', routes: [{ body: label }] }] }],
 ])('masks a secret that is used only in %s', (_, part: object) => {
-  expect(secretMask({ ...service, ...part }, { TOKEN: 's3cr3t-t0ken' })('key=s3cr3t-t0ken')).toBe(`key=${label}`);
+  expect(createSecretMask({ ...service, ...part }, { TOKEN: 's3cr3t-t0ken' })('key=s3cr3t-t0ken')).toBe(`key=${label}`);
 });
 
 const id = '5f0c2d1e-1111-4222-8333-444455556666';
@@ -125,7 +125,7 @@ test.each([
 ])('a value saved from $from and sent in $header is masked: $isMasked', ({ from, header, saved, logged, isMasked }) => {
   const part = { name: 'value', from };
   const inputs: object = { input: [{ kind: 'http', saves: [part], headers: { [header]: '${saved.value}' } }] };
-  const mask = secretMask({ ...service, ...inputs }, {});
+  const mask = createSecretMask({ ...service, ...inputs }, {});
   recordSavedValue(part, 'from-an-earlier-run');
   mask('an earlier report');
   recordSavedValue(part, saved);

@@ -100,8 +100,8 @@ export const producerRules: readonly Rule[] = [
       const producer = new Producer(lab);
       const enqueued = producer.enqueue(row);
       const pending = [enqueued, stored(lab)];
-      const nacked = [producer.nack(enqueued), stored(lab)];
-      const { enqueued: acked, appended } = producer.ack(enqueued, 7);
+      const nacked = [producer.abandonRecord(enqueued), stored(lab)];
+      const { enqueued: acked, appended } = producer.deliverRecord(enqueued, 7);
       return [pending, nacked, [acked, appended, stored(lab)]];
     },
     expected: [
@@ -121,8 +121,8 @@ export const producerRules: readonly Rule[] = [
       const lab = labWith(0, 0, 0);
       const producer = new Producer(lab);
       // The broker appended the record even though the reply was lost.
-      producer.ack(producer.enqueue(row), 0);
-      producer.ack(producer.enqueue(row), 0);
+      producer.deliverRecord(producer.enqueue(row), 0);
+      producer.deliverRecord(producer.enqueue(row), 0);
       return stored(lab);
     },
     expected: [
@@ -135,7 +135,7 @@ export const producerRules: readonly Rule[] = [
     says: 'a second send of the same row in the same session is a new record with a new offset',
     seen: () => {
       const producer = new Producer(labWith(0, 0, 0));
-      return [1, 2].map(() => producer.ack(producer.enqueue(row), 0).offset);
+      return [1, 2].map(() => producer.deliverRecord(producer.enqueue(row), 0).offset);
     },
     expected: [0, 1],
   },
@@ -146,7 +146,7 @@ export const producerRules: readonly Rule[] = [
       const lab = labWith(0, 0, 0);
       for (let session = 1; session <= 2; session++) {
         const producer = new Producer(lab);
-        producer.ack(producer.enqueue(row), session);
+        producer.deliverRecord(producer.enqueue(row), session);
       }
       return [stored(lab), lab.broker.partitions(topic).map(bounds)];
     },

@@ -16,7 +16,7 @@ function session(config: ProducerOverrides = {}) {
     /** `duplicate` is true if the broker reports no append. */
     retry: (enqueued: EnqueuedRecord, now: number) => {
       lab.broker.takeEvents();
-      return { ...producer.ack(enqueued, now), duplicate: lab.take('batch-appended').length === 0 };
+      return { ...producer.deliverRecord(enqueued, now), duplicate: lab.take('batch-appended').length === 0 };
     },
     values: () => recordsOf(log).map(({ value }) => value),
   };
@@ -68,7 +68,8 @@ export const sendingRules: readonly Rule[] = [
     seen: () => {
       const lab = labWith(0, 0, 0);
       const producer = new Producer(lab);
-      const place = () => producer.ack(producer.enqueue(newRecord({ key: 'order-1' })), 0).appended?.partition;
+      const place = () =>
+        producer.deliverRecord(producer.enqueue(newRecord({ key: 'order-1' })), 0).appended?.partition;
       const before = place();
       lab.admin.createPartitions(topic, 4, 0);
       const seen = [299_999, 300_000].map((now) => {
@@ -108,7 +109,7 @@ export const sendingRules: readonly Rule[] = [
         const third = send('c');
         const sent = () => [first, second, third].map((record) => answer(() => producer.checkInFlight(record)));
         const before = sent();
-        producer.ack(first, 0);
+        producer.deliverRecord(first, 0);
         return [before, sent()];
       }),
     expected: [
@@ -127,9 +128,9 @@ export const sendingRules: readonly Rule[] = [
     says: 'acks 0 learns no offset, and does not learn of a refusal',
     seen: () => {
       const { producer, send, values } = session({ acks: '0' });
-      const accepted = producer.ack(send('a'), 0);
+      const accepted = producer.deliverRecord(send('a'), 0);
       const late = producer.enqueue(newRecord({ value: 'b' }), 9_000_000);
-      const refused = producer.ack(late, 0);
+      const refused = producer.deliverRecord(late, 0);
       const learnt = [accepted, refused].map(({ enqueued, offset, refusal }) => [
         enqueued.state,
         offset,
@@ -150,9 +151,9 @@ export const sendingRules: readonly Rule[] = [
     says: 'acks 1 is answered by the leader alone, and lost when the leader dies before the follower has it',
     seen: () => {
       const { lab, producer, log, send, values } = session({ acks: '1' });
-      producer.ack(send('a'), 0);
+      producer.deliverRecord(send('a'), 0);
       lab.broker.pauseReplication(topic);
-      const { enqueued, offset } = producer.ack(send('b'), 0);
+      const { enqueued, offset } = producer.deliverRecord(send('b'), 0);
       const read = readAll(reader(lab, { reset: 'earliest' }));
       const before = bounds(log);
       lab.broker.failOver(topic, 5);
@@ -173,12 +174,12 @@ export const sendingRules: readonly Rule[] = [
     seen: () => {
       const { lab, producer, send, retry, values } = session();
       lab.broker.pauseReplication(topic);
-      const first = producer.ack(send('a'), 0);
+      const first = producer.deliverRecord(send('a'), 0);
       const waiting = [first.enqueued.state, first.offset];
       lab.broker.resumeReplication(topic, lab.now);
       const again = retry(first.enqueued, 0);
       lab.broker.pauseReplication(topic);
-      const lost = producer.ack(send('b'), 0).enqueued;
+      const lost = producer.deliverRecord(send('b'), 0).enqueued;
       lab.broker.failOver(topic, lab.now);
       const sentAgain = retry(lost, 0);
       return [
@@ -228,7 +229,7 @@ export const sendingRules: readonly Rule[] = [
       const { producer, send, retry, values } = session();
       const first = send('a');
       const answers = [retry(first, 0), retry(first, 9)];
-      producer.ack(send('b'), 9);
+      producer.deliverRecord(send('b'), 9);
       answers.push(retry(first, 10));
       return [answers.map(({ offset, duplicate }) => [offset, duplicate]), values()];
     },
@@ -247,7 +248,10 @@ export const sendingRules: readonly Rule[] = [
     seen: () => {
       const { producer, send, values } = session(withoutIdempotence);
       const first = send('a');
-      return [[producer.ack(first, 0), producer.ack(first, 9)].map(({ offset }) => offset), values()];
+      return [
+        [producer.deliverRecord(first, 0), producer.deliverRecord(first, 9)].map(({ offset }) => offset),
+        values(),
+      ];
     },
     expected: [
       [0, 1],
@@ -261,8 +265,8 @@ export const sendingRules: readonly Rule[] = [
       const { producer, send, values } = session(withoutIdempotence);
       const one = send('one');
       const two = send('two');
-      producer.ack(two, 0);
-      producer.ack(one, 0);
+      producer.deliverRecord(two, 0);
+      producer.deliverRecord(one, 0);
       return values();
     },
     expected: ['two', 'one'],
@@ -272,12 +276,12 @@ export const sendingRules: readonly Rule[] = [
     says: 'with idempotence the broker refuses batch 2 until batch 1 is there, and the order holds',
     seen: () => {
       const { producer, send, values } = session();
-      producer.ack(send('zero'), 0);
+      producer.deliverRecord(send('zero'), 0);
       const one = send('one');
       const two = send('two');
-      const early = answer(() => producer.ack(two, 0));
-      producer.ack(one, 0);
-      producer.ack(two, 0);
+      const early = answer(() => producer.deliverRecord(two, 0));
+      producer.deliverRecord(one, 0);
+      producer.deliverRecord(two, 0);
       return [early, values()];
     },
     expected: ['OUT_OF_ORDER_SEQUENCE_NUMBER', ['zero', 'one', 'two']],
@@ -289,8 +293,8 @@ export const sendingRules: readonly Rule[] = [
       const { producer, send, values } = session();
       const one = send('one');
       const two = send('two');
-      producer.ack(two, 0);
-      return [answer(() => producer.ack(one, 0)), values()];
+      producer.deliverRecord(two, 0);
+      return [answer(() => producer.deliverRecord(one, 0)), values()];
     },
     expected: ['OUT_OF_ORDER_SEQUENCE_NUMBER', ['two']],
   },
@@ -300,8 +304,8 @@ export const sendingRules: readonly Rule[] = [
     seen: () => {
       const { producer, send } = session();
       const sends = ['a', 'b', 'c', 'd', 'e', 'f'].map(send);
-      for (const enqueued of sends) producer.ack(enqueued, 0);
-      return sends.slice(0, 2).map((enqueued) => answer(() => producer.ack(enqueued, 0)));
+      for (const enqueued of sends) producer.deliverRecord(enqueued, 0);
+      return sends.slice(0, 2).map((enqueued) => answer(() => producer.deliverRecord(enqueued, 0)));
     },
     expected: ['OUT_OF_ORDER_SEQUENCE_NUMBER', 'accepted'],
   },
@@ -310,13 +314,13 @@ export const sendingRules: readonly Rule[] = [
     says: 'a send that is given up begins a new epoch: what is still under way is numbered anew, and goes through',
     seen: () => {
       const { producer, send, values } = session();
-      producer.ack(send('zero'), 0);
+      producer.deliverRecord(send('zero'), 0);
       const one = send('one');
       const two = send('two');
-      producer.nack(one);
-      producer.ack(two, 0);
-      producer.ack(send('three'), 0);
-      return [answer(() => producer.ack(one, 0)), values()];
+      producer.abandonRecord(one);
+      producer.deliverRecord(two, 0);
+      producer.deliverRecord(send('three'), 0);
+      return [answer(() => producer.deliverRecord(one, 0)), values()];
     },
     expected: ['INVALID_PRODUCER_EPOCH', ['zero', 'two', 'three']],
   },

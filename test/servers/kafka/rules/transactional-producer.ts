@@ -24,7 +24,7 @@ function queue(producer: Producer, value: string): EnqueuedRecord {
 }
 
 function send(producer: Producer, value: string): EnqueuedRecord {
-  return producer.ack(queue(producer, value), 0).enqueued;
+  return producer.deliverRecord(queue(producer, value), 0).enqueued;
 }
 
 function committedReader(lab: Lab): Consumer {
@@ -113,9 +113,9 @@ export const transactionalProducerRules: readonly Rule[] = [
       const dropped = queue(producer, 'c');
       call(producer, abort);
       producer.transactions.begin();
-      const late = [producer.ack(acked, 0).offset, producer.ack(queued, 0).offset];
-      const failure = refusal(() => producer.ack(dropped, 0));
-      producer.nack(dropped);
+      const late = [producer.deliverRecord(acked, 0).offset, producer.deliverRecord(queued, 0).offset];
+      const failure = refusal(() => producer.deliverRecord(dropped, 0));
+      producer.abandonRecord(dropped);
       return [late, failure, producer.transactions.state, committedValues(lab)];
     },
     expected: [
