@@ -47,17 +47,18 @@ export async function verify(
   databases: Databases | null,
   options: PipelineOptions,
 ): Promise<Verification> {
-  const ended = new AbortController();
-  const signal = AbortSignal.any([options.signal, ended.signal]);
-  const budgetTimer = setTimeout(() => ended.abort(outOfTimeReason), Math.min(options.budget, maxTimerDelay));
+  const endController = new AbortController();
+  const signal = AbortSignal.any([options.signal, endController.signal]);
+  const budgetTimer = setTimeout(() => endController.abort(outOfTimeReason), Math.min(options.budget, maxTimerDelay));
   const launcher = await openLauncher();
   const run: VerificationState = { baselineSummary: null, schedules: [], results: new Map(), instancePool: null };
-  const refused = new Map<string, RejectedRequest>();
+  const rejectedRequests = new Map<string, RejectedRequest>();
   const onRejected = (request: RejectedRequest) => {
     // The details of a malformed request may vary between retries.
     const key = 'detail' in request.refusal ? request.refusal.reason : JSON.stringify(request.refusal);
     // A server that is shutting down rejects everything.
-    if (refused.size < maxRejections && !signal.aborted) refused.set(`${request.server} ${key}`, request);
+    if (rejectedRequests.size < maxRejections && !signal.aborted)
+      rejectedRequests.set(`${request.server} ${key}`, request);
   };
   let baseline: Baseline | null = null;
   try {
@@ -73,11 +74,11 @@ export async function verify(
       clock: options.clock ?? realClock,
     };
     baseline = await recordBaseline(resources, runsInParallel(service, options), options.onProgress);
-    await runPlan(planSchedules(service, baseline), baseline, run, options, (reason) => ended.abort(reason));
+    await runPlan(planSchedules(service, baseline), baseline, run, options, (reason) => endController.abort(reason));
     signal.throwIfAborted();
   } catch (error) {
     options.signal.throwIfAborted();
-    const reason = ended.signal.aborted ? ended.signal.reason : error;
+    const reason = endController.signal.aborted ? endController.signal.reason : error;
     if (reason !== outOfTimeReason && reason !== finishedReason) throw reason;
   } finally {
     clearTimeout(budgetTimer);
@@ -85,7 +86,7 @@ export async function verify(
     options.onCompared({
       ignoredItems: checker?.ignoredItems() ?? [],
       unusedEntries: checker?.roles.unusedEntries() ?? [],
-      refused: [...refused.values()],
+      refused: [...rejectedRequests.values()],
       reuses: run.instancePool?.reuseCount ?? 0,
     });
     await launcher.close();
@@ -140,8 +141,9 @@ async function runPlan(
     if (isBug(collapsed)) bugFound.abort();
     if (shouldReport) options.onResult(collapsed);
   };
-  const onSuspected = (result: ScheduleResult) =>
-    isRequested(result.schedule, options) && options.onSuspected(collapseBackgroundCommits(result, backgroundTables));
+  const onSuspected = (result: ScheduleResult) => {
+    if (isRequested(result.schedule, options)) options.onSuspected(collapseBackgroundCommits(result, backgroundTables));
+  };
   const runner = new ScheduleRunner(new RunExecutor(baseline, queue, run.instancePool), {
     onResult,
     onSuspected,

@@ -49,7 +49,8 @@ export function findUnhandledRecord(
   const isHandled = (input: number) => checkpoints[input + 1]?.sideEffects.some(({ followsFetch }) => followsFetch);
   for (const lag of checkpoints.at(-1)?.lagging.filter(({ isSlot }) => !isSlot) ?? []) {
     const inputs = laggingInputs(lag, checkpoints, service);
-    const input = inputs[inputs.findLastIndex(isHandled) + 1];
+    const lastHandledIndex = inputs.findLastIndex(isHandled);
+    const input = inputs[lastHandledIndex + 1];
     if (input !== undefined) return { lag, input };
   }
   return null;
@@ -136,8 +137,9 @@ export function baselineMismatchError(
 ): CannotVerify {
   const differences = checker.compare(expected, found);
   const hasDifference = (kind: string) => differences.some((difference) => difference.kind === kind);
-  const { name } =
-    before && differences.length > 0 ? checker.diagnose({ before, expected, found }) : { name: 'different' };
-  const lacksWork = name !== 'different' && !(hasDifference('missing') && hasDifference('extra'));
+  const diagnosisName =
+    before && differences.length > 0 ? checker.diagnose({ before, expected, found }).name : 'different';
+  const differsBothWays = hasDifference('missing') && hasDifference('extra');
+  const lacksWork = diagnosisName !== 'different' && !differsBothWays;
   return new CannotVerify({ kind: lacksWork ? 'work-varies' : 'clean-runs-differ', differences }, log);
 }

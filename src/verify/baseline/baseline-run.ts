@@ -55,10 +55,10 @@ export function runBaseline(resources: SharedResources, options: BaselineRunOpti
       const { kafka } = harness.journal;
       if (resources.signal.aborted) return;
       // A missing topic may be the real cause of any setup error, or of a run in which the relay published nothing.
-      const missing = kafka
+      const missingTopics = kafka
         .missingTopics()
         .filter((topic) => !resources.service.topics.some(({ name }) => name === topic));
-      if (missing.length > 0) throw new MissingTopics(missing);
+      if (missingTopics.length > 0) throw new MissingTopics(missingTopics);
       if (kafka.records.length === 0 && mentionsUnknownTopic(harness.log()) && kafka.listsTopics)
         throw new UnnamedTopic(await guessMissingTopics(harness, checkpoints), harness.log());
     }),
@@ -209,8 +209,12 @@ async function watchIdle(
   return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + secondRunMargin);
 }
 
+/** A pause may be this many times longer in the next run. */
+export const jitterFactor = 1.25;
+const jitterMilliseconds = 200;
+
 /** Returns a quiet time that exceeds the pause, with a margin for jitter. */
-export const quietTimeFor = (pause: number): number => Math.round(1.25 * pause) + 200;
+export const quietTimeFor = (pause: number): number => Math.round(jitterFactor * pause) + jitterMilliseconds;
 
 async function applyShift({ servers: { database } }: Harness): Promise<Shift> {
   return { offsets: shiftedOffset, sequences: (await database?.shiftSequences()) ?? [] };
@@ -261,8 +265,8 @@ async function findStartupWrites(
     service.startTimeout,
   );
   await harness.pause(Math.min(quietTime, timing.reread));
-  const changed = changedTables(harness.checker, before, await harness.state());
-  return candidates.map(({ name }) => name).filter((name) => changed.includes(name));
+  const changedTableNames = changedTables(harness.checker, before, await harness.state());
+  return candidates.map(({ name }) => name).filter((name) => changedTableNames.includes(name));
 }
 
 function tablesWrittenByInputs(checkpoints: readonly Checkpoint[]): string[] {

@@ -8,7 +8,7 @@ import type { Progress } from '../model/result.js';
 import { CannotVerify } from '../model/setup-error.js';
 import { timing, watchTimes } from '../model/timing.js';
 import { baselineMismatchError, requireExpectations } from './baseline-checks.js';
-import { type BaselineRunOptions, quietTimeFor, runBaseline } from './baseline-run.js';
+import { type BaselineRunOptions, jitterFactor, quietTimeFor, runBaseline } from './baseline-run.js';
 import { findHeartbeatTables } from './heartbeats.js';
 import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { runBoth } from './run-both.js';
@@ -64,9 +64,9 @@ export async function recordBaseline(
 class BaselineRecorder {
   #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
   #quietTimes: readonly number[] = timing.firstQuietTimes;
-  readonly #fullTail: number;
+  readonly #fullTailTime: number;
   /** How long each run observes the service after its last input. */
-  #tails: { readonly first: number; readonly second: number };
+  #tailTimes: { readonly first: number; readonly second: number };
   /**
    * Whether the second run is shifted. Turned off if the runs disagree, because the input may hard-code an id, such as
    * order 1.
@@ -88,16 +88,16 @@ class BaselineRecorder {
     private readonly isParallel: boolean,
     private readonly onProgress: (progress: Progress) => void,
   ) {
-    this.#fullTail = watchTimes(resources.service).baseline;
-    this.#tails = { first: this.#fullTail, second: 0 };
+    this.#fullTailTime = watchTimes(resources.service).baseline;
+    this.#tailTimes = { first: this.#fullTailTime, second: 0 };
   }
 
   /** Performs both runs. Returns null if the attempt must be repeated with adjusted settings. */
   async run(): Promise<[BaselineRun, BaselineRun] | null> {
     const [quietTime = 0, secondQuietTime = 0] = this.#quietTimes;
-    const { first: tailTime, second: secondTail } = this.#tails;
+    const { first: tailTime, second: secondTail } = this.#tailTimes;
     const isShifted = this.#isShifted;
-    const coldQuietTime = Math.max(secondQuietTime, Math.min(timing.coldQuietTime, this.#fullTail / 2));
+    const coldQuietTime = Math.max(secondQuietTime, Math.min(timing.coldQuietTime, this.#fullTailTime / 2));
     const idleWatchTime = Math.min(timing.idleWatch, tailTime / 2);
     const inputCount = this.resources.service.input.length;
     const onInput = (input: number) => this.onProgress({ phase: 'clean-run', input, inputs: inputCount });
@@ -151,7 +151,7 @@ class BaselineRecorder {
   evaluate(runs: readonly [BaselineRun, BaselineRun], isLastAttempt: boolean): Baseline | null {
     const [first, second] = runs;
     const { quietTime } = first;
-    const fullTail = this.#fullTail;
+    const fullTailTime = this.#fullTailTime;
     const { recoveryTimeout } = this.resources.service;
     this.#quietTimes = [quietTime, second.quietTime];
     this.#recordObservations(runs);
@@ -163,8 +163,8 @@ class BaselineRecorder {
     }));
     const differingPair = pairs.find(({ expected, found }) => checker.compare(expected, found).length > 0);
     const pauses = differingPair ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
-    const longest = Math.max(first.longestPause, ...pauses);
-    const neededQuietTime = Math.round(1.25 * longest);
+    const longestSeenPause = Math.max(first.longestPause, ...pauses);
+    const neededQuietTime = Math.round(jitterFactor * longestSeenPause);
     const hasLateReader = runs.some((run) => run.hasLateReader);
     const isWaitTooShort = hasLateReader || neededQuietTime > quietTime;
     if (!differingPair && (!isWaitTooShort || isLastAttempt)) {
@@ -177,7 +177,7 @@ class BaselineRecorder {
     }
     if (differingPair && !isWaitTooShort && this.#isShifted && !isLastAttempt) {
       this.#isShifted = false;
-      this.#tails = { first: 0, second: 0 };
+      this.#tailTimes = { first: 0, second: 0 };
       return null;
     }
     const finalMismatch =
@@ -188,9 +188,9 @@ class BaselineRecorder {
         second.log,
       );
     const lacksWork = finalMismatch?.setupError.kind === 'work-varies';
-    const hasWaited = this.#tails.second >= recoveryTimeout;
+    const hasWaited = this.#tailTimes.second >= recoveryTimeout;
     if (finalMismatch && lacksWork && hasWaited) throw finalMismatch;
-    const mayWaitingHelp = isWaitTooShort || quietTime < fullTail || lacksWork;
+    const mayWaitingHelp = isWaitTooShort || quietTime < fullTailTime || lacksWork;
     if (differingPair && (isLastAttempt || !mayWaitingHelp)) {
       requireExpectations(first, checker);
       throw new CannotVerify({
@@ -198,13 +198,13 @@ class BaselineRecorder {
         differences: checker.compare(differingPair.expected, differingPair.found),
       });
     }
-    const nextQuietTime = isWaitTooShort ? Math.max(quietTime, quietTimeFor(longest)) : fullTail;
+    const nextQuietTime = isWaitTooShort ? Math.max(quietTime, quietTimeFor(longestSeenPause)) : fullTailTime;
     this.#quietTimes = [nextQuietTime, nextQuietTime + secondRunMargin];
     // Skip the observation after the last input if it was already long enough to reveal the pauses. Work counts as
     // missing only after the recovery timeout.
-    const needsFullTail = hasLateReader || neededQuietTime > fullTail;
-    if (lacksWork && !isWaitTooShort) this.#tails = { first: recoveryTimeout, second: recoveryTimeout };
-    else this.#tails = { first: needsFullTail ? fullTail : 0, second: 0 };
+    const needsFullTail = hasLateReader || neededQuietTime > fullTailTime;
+    if (lacksWork && !isWaitTooShort) this.#tailTimes = { first: recoveryTimeout, second: recoveryTimeout };
+    else this.#tailTimes = { first: needsFullTail ? fullTailTime : 0, second: 0 };
     return null;
   }
 
@@ -221,8 +221,9 @@ class BaselineRecorder {
     };
     const one = first.subscriptions;
     const other = second.subscriptions;
-    const { slots } = other.slots.length > one.slots.length ? other : one;
-    this.#subscriptions = { ...(other.topics.length > one.topics.length ? other : one), slots };
+    const withMoreSlots = other.slots.length > one.slots.length ? other : one;
+    const withMoreTopics = other.topics.length > one.topics.length ? other : one;
+    this.#subscriptions = { ...withMoreTopics, slots: withMoreSlots.slots };
     this.#idleWrites = union(this.#idleWrites, second.startWrites, first.idleWrites);
     if (this.#heartbeats.length === 0) return;
     const differences = this.#createChecker([first, second], { background: [] }).compare(first.end, second.end);
@@ -281,7 +282,7 @@ class BaselineRecorder {
     const { service } = this.resources;
     const topics = [...service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
     this.resources = { ...this.resources, service: { ...service, topics } };
-    this.#tails = { first: this.#fullTail, second: 0 };
+    this.#tailTimes = { first: this.#fullTailTime, second: 0 };
   }
 
   #buildBaseline(

@@ -36,12 +36,12 @@ function compareResult(index: number, expected: QueryExpectation, result: QueryR
   if (unknownColumn !== undefined) return { index, kind: 'unknown-column', column: unknownColumn, columns };
   const rowOfWrongLength = rows.find((row) => row[0]?.column === undefined && row.length !== columns.length);
   if (rowOfWrongLength) return { index, kind: 'column-count', count: rowOfWrongLength.length, columns };
-  const differs = (row: ExpectedRow, rowIndex: number) =>
-    row.some(({ column, value }, at) => {
-      const columnIndex = column === undefined ? at : columns.indexOf(column);
+  const isDifferentRow = (row: ExpectedRow, rowIndex: number) =>
+    row.some(({ column, value }, cellIndex) => {
+      const columnIndex = column === undefined ? cellIndex : columns.indexOf(column);
       return value !== result.rows[rowIndex]?.[columnIndex];
     });
-  const differingIndex = rows.findIndex(differs);
+  const differingIndex = rows.findIndex(isDifferentRow);
   if (differingIndex < 0 && result.count === expected.count) return null;
   return { index, ...result, firstDifference: differingIndex < 0 ? rows.length : differingIndex };
 }

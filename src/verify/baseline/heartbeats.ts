@@ -31,5 +31,8 @@ function isTimerRow({ rows, columns }: Table): boolean {
 
 function isRenewal({ table, before, after }: RowChange, { name, columns }: Table): boolean {
   if (table !== name || !before || !after) return false;
-  return columns.every(({ type }, at) => before[at] === after[at] || (type.startsWith('timestamp') && before[at]));
+  return columns.every(({ type }, index) => {
+    const isRenewableTime = type.startsWith('timestamp') && Boolean(before[index]);
+    return isRenewableTime || before[index] === after[index];
+  });
 }

@@ -22,8 +22,8 @@ export interface InputChanges {
 /** The first checkpoint precedes the first input. Tables with only background or library data are left out. */
 export function findInputChanges(checkpoints: readonly { readonly state: State }[], roles: Roles): InputChanges[] {
   const skippedTables = roles.tablesWithRole('background', 'tooling');
-  return checkpoints.slice(1).map(({ state }, at) => {
-    const previous = checkpoints[at]?.state ?? state;
+  return checkpoints.slice(1).map(({ state }, index) => {
+    const previous = checkpoints[index]?.state ?? state;
     return {
       rows: state.tables
         .filter(({ name }) => !skippedTables.includes(name))
@@ -35,14 +35,18 @@ export function findInputChanges(checkpoints: readonly { readonly state: State }
 }
 
 export const primaryKeyText = ({ columns }: Table, row: Row): string =>
-  JSON.stringify(row.filter((_, at) => columns[at]?.isKey));
+  JSON.stringify(row.filter((_, index) => columns[index]?.isKey));
 
 /** In a table without a primary key, a removed row and an added row count as one update. */
 function diffRows(table: Table, oldRows: readonly Row[]): NetRowChange[] {
   if (table.rows === oldRows) return [];
-  const unmatched = groupBy(oldRows, (row) => JSON.stringify(row));
-  const added = table.rows.filter((row) => !unmatched.get(JSON.stringify(row))?.pop());
-  const removed = groupBy([...unmatched.values()].flat(), (row) => primaryKeyText(table, row));
+  const unmatchedOldRows = groupBy(oldRows, (row) => JSON.stringify(row));
+  const added: Row[] = [];
+  for (const row of table.rows) {
+    const equalOldRow = unmatchedOldRows.get(JSON.stringify(row))?.pop();
+    if (!equalOldRow) added.push(row);
+  }
+  const removed = groupBy([...unmatchedOldRows.values()].flat(), (row) => primaryKeyText(table, row));
   const insertsAndUpdates = added.map((after) => ({
     table,
     before: removed.get(primaryKeyText(table, after))?.pop() ?? null,

@@ -84,7 +84,7 @@ function findPublishedChanges(
       const row = rowEntry(change.table, change.after ?? change.before ?? []);
       const ids = candidates.map(({ entry }) => findRowReference(entry, row));
       const id = ids.find((candidate) => candidate !== null);
-      return id ? { input, change, id, events: candidates.filter((_, at) => ids[at] !== null) } : [];
+      return id ? { input, change, id, events: candidates.filter((_, index) => ids[index] !== null) } : [];
     });
 }
 

@@ -23,6 +23,9 @@ export class UnnamedTopic extends Error {
 
 const maxGuesses = 60;
 const maxRowsPerTable = 5;
+const templatePattern = /\$\{[^}]*\}/g;
+const wordPattern = /[\w.-]+/g;
+const likelyTopicName = /^[a-z][\w.-]{1,100}$/i;
 
 export const mentionsUnknownTopic = (log: readonly string[]): boolean =>
   log.some((line) => /unknown.?topic/i.test(line));
@@ -40,8 +43,8 @@ export function guessTopics(
   const values = newRows.flat().filter((value) => value !== null && !/[\s{]/.test(value));
   const lines = [...log, ...files.flatMap(({ text }) => text.split('\n'))].filter((line) => /topic/i.test(line));
   const texts = [...settings, ...values, ...processes.map(({ run }) => run), ...lines];
-  const words = texts.flatMap((text) => text?.replace(/\$\{[^}]*\}/g, ' ').match(/[\w.-]+/g) ?? []);
-  const names = words.filter((word) => /^[a-z][\w.-]{1,100}$/i.test(word));
+  const words = texts.flatMap((text) => text?.replace(templatePattern, ' ').match(wordPattern) ?? []);
+  const names = words.filter((word) => likelyTopicName.test(word));
   // Kafka rejects two topic names that differ only in `.` and `_`.
   const firstSpellings = new Map(names.toReversed().map((name) => [name.replaceAll('.', '_'), name]));
   return [...firstSpellings.values()].reverse().slice(0, maxGuesses);

@@ -73,17 +73,17 @@ export async function waitForCheckpoint(
 /** Observes the service after its last input, and returns the longest pause before a state change or a poll. */
 export async function watchTail(harness: Harness, tailTime: number, inputTables: readonly string[]): Promise<number> {
   const { journal } = harness;
-  const end = harness.now + tailTime;
-  let longest = 0;
+  const deadline = harness.now + tailTime;
+  let longestChangePause = 0;
   let activeAt = journal.activeAt;
   let state = await harness.state();
   const earlierStatements = new Map(journal.statementTimes);
   journal.statementTimes.clear();
-  while (harness.now < end) {
+  while (harness.now < deadline) {
     await harness.pause();
     const nextState = await harness.state();
     if (nextState !== state && harness.checker.fingerprint(nextState) !== harness.checker.fingerprint(state)) {
-      longest = Math.max(longest, harness.now - activeAt);
+      longestChangePause = Math.max(longestChangePause, harness.now - activeAt);
       activeAt = harness.now;
       // This change is delayed work for the input. Only later writes count as background writes.
       journal.drainSideEffects();
@@ -96,7 +96,7 @@ export async function watchTail(harness: Harness, tailTime: number, inputTables:
     const pause = lastRunAt - (earlierStatements.get(shape)?.lastRunAt ?? lastRunAt);
     return longestPause === 0 && pause <= tailTime && referencedTables(shape, inputTables).length > 0 ? pause : [];
   });
-  return Math.max(longest, ...pauses, ...singlePollPauses);
+  return Math.max(longestChangePause, ...pauses, ...singlePollPauses);
 }
 
 export function tablesWritten(sideEffects: Checkpoint['sideEffects'], { minCommits = 1 } = {}): string[] {

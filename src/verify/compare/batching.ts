@@ -55,13 +55,15 @@ function isMerged(group: readonly Difference[], { values, inputs }: BatchingCont
     ]),
   );
   // A number no larger than the backlog size may be an id or a batch size.
-  const isFromInput = (word: string) =>
-    !(Number(word) <= inputs) && values.some((value) => value === word || Number(value) === Number(word));
+  const isFromInput = (word: string) => {
+    const isSmallNumber = Number(word) <= inputs;
+    return !isSmallNumber && values.some((value) => value === word || Number(value) === Number(word));
+  };
   return [...groupBy(removed, ([field]) => field)].every(([field, cells]) => {
     const lostWords = splitWords(itemValues(cells)).filter((word) => isFromInput(word) && !keptWords.has(word));
-    return (
-      lostWords.length === 0 || sum(itemValues(cells)) === sum(itemValues(added.filter(([name]) => name === field)))
-    );
+    if (lostWords.length === 0) return true;
+    const addedCells = added.filter(([name]) => name === field);
+    return sum(itemValues(cells)) === sum(itemValues(addedCells));
   });
 }
 
@@ -70,11 +72,11 @@ function isBatchIdOrCount(difference: Difference, { inputs, rarelyWritten }: Bat
   const isId = (text: string | null) => scanTokens(text ?? '').some(({ kind }) => kind === 'id');
   const isNear = (one: string | null, other: string | null) =>
     Math.abs(Number(one ?? Number.NaN) - Number(other ?? Number.NaN)) < inputs;
-  return (
-    difference.kind === 'changed' &&
-    difference.fields.every(
-      ({ found, expected }) =>
-        rarelyWritten.has(difference.place.name) && ((isId(found) && isId(expected)) || isNear(found, expected)),
-    )
-  );
+  if (difference.kind !== 'changed') return false;
+  const isRarelyWritten = rarelyWritten.has(difference.place.name);
+  return difference.fields.every(({ found, expected }) => {
+    if (!isRarelyWritten) return false;
+    const areIds = isId(found) && isId(expected);
+    return areIds || isNear(found, expected);
+  });
 }

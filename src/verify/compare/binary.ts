@@ -62,8 +62,8 @@ export function decodeBytes(bytes: Buffer, depth: number, isContent = false): De
   // The Protobuf tag for a string in field 1 is the newline byte, so a message of long strings looks like text.
   const looksLikeText = !isBinary(text);
   if (looksLikeText && (!text.startsWith('\n') || isIndentedOrMarkup(text))) return { kind: 'text', text };
-  const framed = depth === 0 ? decodeRegistryFrame(bytes) : null;
-  if (framed) return framed;
+  const registryContent = depth === 0 ? decodeRegistryFrame(bytes) : null;
+  if (registryContent) return registryContent;
   const message = depth > MAX_DEPTH ? null : decodeMessage(bytes);
   if (message) return message;
   if (looksLikeText) return { kind: 'text', text };
@@ -72,14 +72,18 @@ export function decodeBytes(bytes: Buffer, depth: number, isContent = false): De
   return isId ? { kind: 'id', text: bytes.toString('hex') } : { kind: 'opaque', text: bytes.toString('latin1') };
 }
 
-const isIndentedOrMarkup = (text: string): boolean =>
-  /^\s{3}/.test(text) || (/^\s+[{[<]/.test(text) && /[}\]>]$/.test(text.trimEnd()));
+function isIndentedOrMarkup(text: string): boolean {
+  const isIndented = /^\s{3}/.test(text);
+  if (isIndented) return true;
+  const startsWithBracket = /^\s+[{[<]/.test(text);
+  return startsWithBracket && /[}\]>]$/.test(text.trimEnd());
+}
 
 const isInOrder = (fields: readonly ProtobufField[]): boolean =>
-  fields.every(({ number }, at) => number >= (fields[at - 1]?.number ?? 0));
+  fields.every(({ number }, index) => number >= (fields[index - 1]?.number ?? 0));
 
 const hasSmallSteps = (numbers: readonly number[]): boolean =>
-  numbers.every((number, at) => number - (numbers[at - 1] ?? 0) <= MAX_NUMBER_STEP);
+  numbers.every((number, index) => number - (numbers[index - 1] ?? 0) <= MAX_NUMBER_STEP);
 
 const hasIdLength = ({ length }: Buffer): boolean => ID_LENGTHS.includes(length);
 
@@ -109,7 +113,8 @@ function looksLikeProtobuf(fields: readonly ProtobufField[], { minFields }: { mi
 function isPlausibleMessage(fields: readonly ProtobufField[], mayBeId: boolean): boolean {
   const numbers = [...new Set(fields.map(({ number }) => number))].sort((one, other) => one - other);
   const usualNumbers = numbers.filter((number) => number <= MAX_USUAL_FIELD);
-  const isInterleaved = fields.filter(({ number }, at) => number !== fields[at - 1]?.number).length > numbers.length;
+  const runStarts = fields.filter(({ number }, index) => number !== fields[index - 1]?.number);
+  const isInterleaved = runStarts.length > numbers.length;
   const isOrdinary = isInOrder(fields) && !mayBeId;
   if (!isInterleaved && usualNumbers.length === numbers.length)
     return isOrdinary || looksLikeProtobuf(fields, { minFields: 3 });
@@ -142,7 +147,9 @@ function mayBeMap(items: readonly ProtobufField[]): boolean {
   const keys = items.map(({ value }) => {
     if (typeof value === 'string') return null;
     const fields = value.length === 0 ? [] : protobufFields(value);
-    if (!fields || !['', '1', '2', '1,2'].includes(fields.map(({ number }) => number).join())) return null;
+    if (!fields) return null;
+    const fieldNumbers = fields.map(({ number }) => number).join();
+    if (!['', '1', '2', '1,2'].includes(fieldNumbers)) return null;
     return String(fields.find(({ number }) => number === 1)?.value ?? '');
   });
   return !keys.includes(null) && new Set(keys).size === keys.length;
@@ -152,13 +159,14 @@ function mayBeMap(items: readonly ProtobufField[]): boolean {
  * Decodes a `google.protobuf.Timestamp`, whose nanoseconds are omitted if 0. Only recent times count, because a message
  * with an id and an amount has the same structure.
  */
-function decodeTimestamp([seconds, nanos, ...more]: readonly ProtobufField[]): string | null {
+function decodeTimestamp([seconds, nanos, ...extraFields]: readonly ProtobufField[]): string | null {
   const epochSeconds = readInteger(seconds);
   const nanoseconds = readInteger(nanos);
-  const hasShape = seconds?.number === 1 && (nanos?.number ?? 2) === 2 && more.length === 0;
-  const isTime =
-    hasShape && Math.abs(epochSeconds * 1000 - Date.now()) < RECENT_WINDOW_MS && nanoseconds >= 0 && nanoseconds < 1e9;
-  return isTime ? new Date(epochSeconds * 1000 + nanoseconds / 1e6).toISOString() : null;
+  const hasShape = seconds?.number === 1 && (nanos?.number ?? 2) === 2 && extraFields.length === 0;
+  if (!hasShape) return null;
+  const isRecent = Math.abs(epochSeconds * 1000 - Date.now()) < RECENT_WINDOW_MS;
+  const isFractionOfSecond = nanoseconds >= 0 && nanoseconds < 1e9;
+  return isRecent && isFractionOfSecond ? new Date(epochSeconds * 1000 + nanoseconds / 1e6).toISOString() : null;
 }
 
 /** Returns 0 for an omitted field, and NaN for one that is not a number. */

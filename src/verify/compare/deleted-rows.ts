@@ -8,7 +8,7 @@ import type { Entry, Row } from './entries.js';
 export function findDeletedRows({ deleted }: State, { name, columns, rows }: Table): Row[] {
   const versions = deleted.flatMap(({ table, row }) => (table === name ? [row] : []));
   if (versions.length === 0 || !columns.some(({ isKey }) => isKey)) return versions;
-  const primaryKey = (row: Row) => JSON.stringify(row.filter((_, at) => columns[at]?.isKey));
+  const primaryKey = (row: Row) => JSON.stringify(row.filter((_, index) => columns[index]?.isKey));
   const latest = new Map(versions.map((row) => [primaryKey(row), row]));
   for (const row of rows) latest.delete(primaryKey(row));
   return [...latest.values()];
@@ -17,11 +17,11 @@ export function findDeletedRows({ deleted }: State, { name, columns, rows }: Tab
 /** Returns a predicate for the rows that the service deleted, and that the state does not hold. */
 export function deletedRowFilter({ deleted, tables }: State): (entry: Entry) => boolean {
   const serialize = (table: string | undefined, row: Row) => JSON.stringify([table, row]);
-  const gone = new Set(deleted.map(({ table, row }) => serialize(table, row)));
+  const deletedRowKeys = new Set(deleted.map(({ table, row }) => serialize(table, row)));
   for (const { name, rows } of tables.filter(({ name }) => deleted.some(({ table }) => table === name)))
-    for (const row of rows) gone.delete(serialize(name, row));
+    for (const row of rows) deletedRowKeys.delete(serialize(name, row));
   return ({ table, item }) => {
     const row = item.map(([, value]) => value);
-    return gone.has(serialize(table?.name, row));
+    return deletedRowKeys.has(serialize(table?.name, row));
   };
 }

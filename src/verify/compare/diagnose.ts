@@ -1,7 +1,7 @@
 import type { State } from '../model/state.js';
 import type { Diagnosis, Place } from './difference.js';
 import { type Entry, placeKey, rowEntry } from './entries.js';
-import { cellIds, type Fact } from './facts.js';
+import { type Cell, cellIds, type Fact } from './facts.js';
 import { groupBy } from './groups.js';
 import type { ChangedField, Mismatch } from './mismatches.js';
 import type { Roles } from './roles/roles.js';
@@ -116,19 +116,19 @@ function isPublishedWithoutWrites({ mismatches, touched, before, after, readTopi
   const isUndone = (mismatch: Mismatch) => {
     if (mismatch.kind === 'missing') return findRow(after, mismatch.fact.entry) !== undefined;
     if (mismatch.kind === 'extra') return false;
-    const old = findRow(before, mismatch.expected.entry);
-    const oldText = (path: string) => old?.leaves.find((leaf) => leaf.path === path)?.text;
+    const rowBefore = findRow(before, mismatch.expected.entry);
+    const oldText = (path: string) => rowBefore?.leaves.find((leaf) => leaf.path === path)?.text;
     return mismatch.changes.every(({ path, found }) => (found?.leaf.text ?? null) === oldText(path));
   };
-  const undone = groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), placeOf);
-  const differing = groupBy(mismatches, placeOf);
+  const undoneRowsByPlace = groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), placeOf);
+  const mismatchesByPlace = groupBy(mismatches, placeOf);
   const writes = touched.filter(({ kind }) => kind === 'table');
   const events = touched.filter(({ kind, name }) => kind === 'topic' && !readTopics.includes(name));
   const areAllWritesUndone = [...groupBy(writes, placeKey)].every(
-    ([table, tableWrites]) => (undone.get(table)?.length ?? 0) >= tableWrites.length,
+    ([table, tableWrites]) => (undoneRowsByPlace.get(table)?.length ?? 0) >= tableWrites.length,
   );
   const isAnyEventPublished = [...groupBy(events, placeKey)].some(
-    ([topic, topicEvents]) => (differing.get(topic)?.length ?? 0) < topicEvents.length,
+    ([topic, topicEvents]) => (mismatchesByPlace.get(topic)?.length ?? 0) < topicEvents.length,
   );
   return writes.length > 0 && areAllWritesUndone && isAnyEventPublished;
 }
@@ -145,23 +145,22 @@ function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => b
         entry.table === null || evidence.roles.holdsOnlyMessages(entry.place) ? [] : cells.flatMap(cellIds),
       ),
     );
-  const expectedStored = storedIds(expected);
-  const foundStored = storedIds(found);
+  const expectedStoredIds = storedIds(expected);
+  const foundStoredIds = storedIds(found);
   const referenceFields = new Set(
     expected.flatMap(({ entry, cells }) =>
       cells
-        .filter((cell) => cellIds(cell).some((id) => expectedStored.has(id)))
+        .filter((cell) => cellIds(cell).some((id) => expectedStoredIds.has(id)))
         .map(({ leaf }) => `${placeKey(entry.place)} ${leaf.field}`),
     ),
   );
+  const refersToMissingRow = (entry: Entry, cell: Cell) => {
+    if (!referenceFields.has(`${placeKey(entry.place)} ${cell.leaf.field}`)) return false;
+    const ids = cellIds(cell);
+    return ids.length > 0 && !ids.some((id) => foundStoredIds.has(id));
+  };
   return ({ fact: { entry, cells } }) =>
-    entry.place.kind === 'topic' &&
-    cells.some(
-      (cell) =>
-        referenceFields.has(`${placeKey(entry.place)} ${cell.leaf.field}`) &&
-        cellIds(cell).length > 0 &&
-        !cellIds(cell).some((id) => foundStored.has(id)),
-    );
+    entry.place.kind === 'topic' && cells.some((cell) => refersToMissingRow(entry, cell));
 }
 
 /**
@@ -191,15 +190,14 @@ function isRejectedStatus(mismatch: Mismatch, evidence: DiagnosisInput): boolean
     [expected, found].every((cell) => STATUS_TEXT.test(cell?.leaf.text ?? ''));
   if (mismatch.kind === 'changed' && entry.place.kind === 'topic') return mismatch.changes.some(areWords);
   if (mismatch.kind !== 'changed' || entry.table === null || holdsMessages(entry.place, evidence)) return false;
-  const old = findRow(evidence.before, mismatch.expected.entry);
-  return mismatch.changes.some(
-    ({ expected, found, path }) =>
-      areWords({ expected, found, path }) &&
-      found !== undefined &&
-      found.leaf.text !== old?.leaves.find((leaf) => leaf.path === path)?.text &&
-      !found.leaf.text?.startsWith(expected?.leaf.text ?? '') &&
-      !evidence.roles.isUnfinished(entry, found.leaf),
-  );
+  const rowBefore = findRow(evidence.before, mismatch.expected.entry);
+  return mismatch.changes.some((change) => {
+    const { expected, found, path } = change;
+    if (found === undefined || !areWords(change)) return false;
+    const isUnchanged = found.leaf.text === rowBefore?.leaves.find((leaf) => leaf.path === path)?.text;
+    const extendsExpectedText = found.leaf.text?.startsWith(expected?.leaf.text ?? '');
+    return !isUnchanged && !extendsExpectedText && !evidence.roles.isUnfinished(entry, found.leaf);
+  });
 }
 
 /**
@@ -274,7 +272,9 @@ function deviationDirection(
 function numericValue(text: string): number {
   const [token, ...rest] = scanTokens(text);
   if (token?.kind === 'time' && rest.length === 0) return token.instant;
-  return text === '' ? Number.NaN : Number(text.replace(/^(-?)\$/, '$1').replaceAll(',', ''));
+  if (text === '') return Number.NaN;
+  const withoutDollarSign = text.replace(/^(-?)\$/, '$1');
+  return Number(withoutDollarSign.replaceAll(',', ''));
 }
 
 /**

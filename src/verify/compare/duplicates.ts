@@ -14,10 +14,11 @@ const maskIds = (cell: Cell): Cell => ({
  * set.
  */
 function contentKey(fact: Fact, keepsTimes = false): string {
-  const actualValues = ({ parts }: Cell) =>
-    parts
-      .filter(({ id, kind }) => id !== null || kind === 'id' || (kind === 'time' && keepsTimes))
-      .map(({ id, text }) => id ?? text);
+  const keepsActualValue = ({ id, kind }: Cell['parts'][number]) => {
+    const isId = id !== null || kind === 'id';
+    return isId || (kind === 'time' && keepsTimes);
+  };
+  const actualValues = ({ parts }: Cell) => parts.filter(keepsActualValue).map(({ id, text }) => id ?? text);
   return JSON.stringify([normalizeFact(fact), fact.cells.map(actualValues)]);
 }
 
@@ -33,8 +34,8 @@ export interface MergedFacts {
 }
 
 /** Merges the duplicates of rows, events and calls that their roles allow. */
-export function mergeDuplicates(all: readonly Fact[], roles: Roles, isTrustedRole: RoleFilter): MergedFacts {
-  const factsByRole = groupBy(all, (fact): DuplicatesRole['kind'] => {
+export function mergeDuplicates(allFacts: readonly Fact[], roles: Roles, isTrustedRole: RoleFilter): MergedFacts {
+  const factsByRole = groupBy(allFacts, (fact): DuplicatesRole['kind'] => {
     const role = roles.duplicatesRole(fact);
     return role.kind === 'each' || isTrustedRole(role) ? role.kind : 'each';
   });
@@ -43,15 +44,15 @@ export function mergeDuplicates(all: readonly Fact[], roles: Roles, isTrustedRol
     withRole('read', 'login').map((fact) => ({ ...fact, cells: fact.cells.map(maskIds) })),
     (fact) => JSON.stringify([placeKey(fact.entry.place), fact.cells.map(normalizeCell)]),
   );
-  const keyed = lastPerKey(withRole('keyed'), (fact) =>
+  const keyedCalls = lastPerKey(withRole('keyed'), (fact) =>
     JSON.stringify([roles.idempotencyKeys(fact.entry), normalizeFact(fact)]),
   );
-  const positions = new Map(all.map(({ entry }, at) => [entry, at]));
+  const positions = new Map(allFacts.map(({ entry }, index) => [entry, index]));
   const facts = [
     ...withRole('each'),
     ...mergeEqual(withRole('once'), roles),
     ...harmless,
-    ...keyed,
+    ...keyedCalls,
     ...mergeOverwritingCalls(withRole('replacing'), roles),
   ];
   facts.sort((one, other) => (positions.get(one.entry) ?? 0) - (positions.get(other.entry) ?? 0));
@@ -68,7 +69,8 @@ function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
     if (fact.entry.table) return contentKey({ ...fact, cells: fact.cells.filter((cell) => !isGeneratedKey(cell)) });
     // If an event has no id, only its time shows whether it is a new event or a duplicate.
     const hasId = hasRole(fact, 'message-id', 'row-key') || fact.cells.some((cell) => cellIds(cell).length > 0);
-    return contentKey(fact, !hasId && fact.entry.call === null);
+    const keepsTimes = !hasId && fact.entry.call === null;
+    return contentKey(fact, keepsTimes);
   });
   // Two equal events without a message id may be distinct events, so keep their count.
   return [...groups.values()].flatMap(([first, ...copies]) => {

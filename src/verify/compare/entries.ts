@@ -133,7 +133,9 @@ export function recordEntry(record: LogRecord): Entry {
 
 /** Reads a small number as Java's `LongSerializer` and `IntegerSerializer` write it. */
 function decodeJavaInteger(text: string | null): string | null {
-  if (text === null || (text.length !== 4 && text.length !== 8) || !text.startsWith('\0\0')) return text;
+  if (text === null) return null;
+  const hasIntOrLongSize = text.length === 4 || text.length === 8;
+  if (!hasIntOrLongSize || !text.startsWith('\0\0')) return text;
   const bytes = Buffer.from(text);
   return bytes.length === text.length ? String(Number.parseInt(bytes.toString('hex'), 16)) : text;
 }
@@ -222,13 +224,15 @@ function parseJson(text: string): unknown {
     // Throws for invalid JSON, which quoting the numbers could make valid.
     JSON.parse(json);
     let depth = 0;
-    let deepest = 0;
+    let maxDepth = 0;
     const marked = json.replace(JSON_TOKEN, (token) => {
-      if (token === '[' || token === '{') deepest = Math.max(deepest, ++depth);
+      if (token === '[' || token === '{') depth++;
       else if (token === ']' || token === '}') depth--;
-      return /^[-\d]/.test(token) ? `"\\u0000#${token}"` : token;
+      maxDepth = Math.max(maxDepth, depth);
+      const isNumber = /^[-\d]/.test(token);
+      return isNumber ? `"\\u0000#${token}"` : token;
     });
-    return deepest > MAX_DEPTH ? undefined : JSON.parse(marked);
+    return maxDepth > MAX_DEPTH ? undefined : JSON.parse(marked);
   } catch {
     return undefined;
   }
@@ -290,6 +294,6 @@ function parseTimeObject(object: object): string | null {
   const unixSeconds = parseMarkedNumber(seconds ?? epochSecond);
   const hasTenDigits = unixSeconds >= 1e9 && unixSeconds < 1e10;
   if (!hasTenDigits || Object.keys(others).length > 0) return null;
-  const millis = (parseMarkedNumber(nanos ?? nano) / 1e6) % 1000 || 0;
-  return new Date(unixSeconds * 1000 + millis).toISOString();
+  const millis = (parseMarkedNumber(nanos ?? nano) / 1e6) % 1000;
+  return new Date(unixSeconds * 1000 + (Number.isNaN(millis) ? 0 : millis)).toISOString();
 }

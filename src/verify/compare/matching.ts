@@ -44,11 +44,11 @@ export function matchFacts(expected: readonly Fact[], found: readonly Fact[]): M
   const unpaired = ({ nodes }: Graph) => nodes.filter(({ partner }) => partner === null).map(({ fact }) => fact);
   // If colors cannot distinguish some facts, an unlucky choice of the first pair must not count as a difference.
   const finalColors = ({ nodes }: Graph) => nodes.map(({ colors }) => colors[depth] ?? 0);
-  const isAlike = isSameMultiset(finalColors(left), finalColors(right));
+  const haveSameColors = isSameMultiset(finalColors(left), finalColors(right));
   return {
     pairs: left.nodes.flatMap(({ fact, partner }) => (partner === null ? [] : [[fact, partner.fact] as const])),
-    missing: isAlike ? [] : unpaired(left),
-    extra: isAlike ? [] : unpaired(right),
+    missing: haveSameColors ? [] : unpaired(left),
+    extra: haveSameColors ? [] : unpaired(right),
     renames: matcher.forward,
   };
 }
@@ -148,7 +148,7 @@ class Matcher {
   }
 
   /**
-   * Pairs nodes of the same color. Without `follow`, it pairs only facts that have a single candidate or introduce no
+   * Pairs nodes of the same color. Without `followIds`, it pairs only facts that have a single candidate or introduce no
    * new id.
    */
   private pairAmong(
@@ -178,7 +178,8 @@ class Matcher {
       if (level === 0 && followIds !== null && nodes.length * candidates.length <= MAX_TRIES)
         this.pairClosest(nodes, candidates, followIds);
       for (const node of nodes) {
-        if (node.partner !== null || !(isUnambiguous || node.ids.every((id) => this.forward.has(id)))) continue;
+        if (node.partner !== null) continue;
+        if (!isUnambiguous && node.ids.some((id) => !this.forward.has(id))) continue;
         while (candidates[firstUnpaired]?.partner) firstUnpaired++;
         const other =
           this.findByMappedId(node, level) ??
@@ -227,9 +228,9 @@ class Matcher {
     const newBackward = new Map<string, string>();
     return node.ids.every((id, index) => {
       const otherId = other.ids[index] ?? '';
-      const isConsistent =
-        (this.forward.get(id) ?? newForward.get(id) ?? otherId) === otherId &&
-        (this.backward.get(otherId) ?? newBackward.get(otherId) ?? id) === id;
+      const mappedOtherId = this.forward.get(id) ?? newForward.get(id) ?? otherId;
+      const mappedId = this.backward.get(otherId) ?? newBackward.get(otherId) ?? id;
+      const isConsistent = mappedOtherId === otherId && mappedId === id;
       newForward.set(id, otherId);
       newBackward.set(otherId, id);
       return isConsistent;

@@ -9,17 +9,19 @@ import type { Matching } from './matching.js';
  */
 export function findReorderings(expected: readonly Fact[], found: readonly Fact[], { pairs }: Matching): Difference[] {
   const partners = new Map(pairs);
-  const positions = new Map(found.map((fact, at) => [fact, at]));
+  const positions = new Map(found.map((fact, index) => [fact, index]));
   const positionOf = (fact: Fact) => positions.get(partners.get(fact) ?? fact) ?? -1;
-  const keyed = expected.filter((fact) => recordKey(fact) !== null && partners.has(fact));
-  return [...groupBy(keyed, (fact) => `${fact.entry.place.name} ${recordKey(fact)}`).values()].flatMap(
+  const keyedEvents = expected.filter((fact) => recordKey(fact) !== null && partners.has(fact));
+  return [...groupBy(keyedEvents, (fact) => `${fact.entry.place.name} ${recordKey(fact)}`).values()].flatMap(
     (expectedOrder): Difference[] => {
       // Events that differ only in generated ids may have been paired either way, so compare their normalized content.
       const actualOrder = expectedOrder.toSorted((one, other) => positionOf(one) - positionOf(other));
-      const at = actualOrder.findIndex(
+      const firstDifference = actualOrder.findIndex(
         (fact, index) => normalizeFact(fact) !== normalizeFact(expectedOrder[index] ?? fact),
       );
-      const [early, late] = [actualOrder[at], expectedOrder[at]].map((fact) => fact && partners.get(fact)?.entry);
+      const [early, late] = [actualOrder[firstDifference], expectedOrder[firstDifference]].map(
+        (fact) => fact && partners.get(fact)?.entry,
+      );
       if (!early || !late) return [];
       const count = { found: expectedOrder.length, expected: expectedOrder.length };
       return [{ place: early.place, kind: 'early', item: early.item, before: late.item, count }];

@@ -76,16 +76,19 @@ function parseDate(format: string | undefined, text: string): number {
   return Date.UTC(Number(/ (\d{4})\b/.exec(text)?.[1]), month, first);
 }
 
+/** Matches `9:00`, `09:00:05.120 PM` or `09:00:05+03:00`. */
+const TIME_OF_DAY = /(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?:\s([AP])M)?(?: ?([+-])(\d\d):?(\d\d)?)?/;
+
 function parseTimeOfDay(text: string): { time: number; offset: number } | null {
-  const match = /(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?:\s([AP])M)?(?: ?([+-])(\d\d):?(\d\d)?)?/.exec(text);
+  const match = TIME_OF_DAY.exec(text);
   if (match === null) return null;
   const [, hour, minute, second = 0, fraction = '', meridiem, sign, zoneHour = 0, zoneMinute = 0] = match;
   const afternoonHours = meridiem === 'P' ? 12 : 0;
   const hours = meridiem === undefined ? Number(hour) : (Number(hour) % 12) + afternoonHours;
-  return {
-    time: ((hours * 60 + Number(minute)) * 60 + Number(second)) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3)),
-    offset: (sign === '-' ? -1 : 1) * (Number(zoneHour) * 60 + Number(zoneMinute)) * 60_000,
-  };
+  const seconds = (hours * 60 + Number(minute)) * 60 + Number(second);
+  const milliseconds = Number(fraction.padEnd(3, '0').slice(0, 3));
+  const zoneMinutes = Number(zoneHour) * 60 + Number(zoneMinute);
+  return { time: seconds * 1000 + milliseconds, offset: (sign === '-' ? -1 : 1) * zoneMinutes * 60_000 };
 }
 
 /** Seconds, milliseconds, microseconds and nanoseconds. */

@@ -26,9 +26,9 @@ export class Seed {
     for (const table of first?.tables ?? []) {
       let rows = table.rows;
       for (const other of others) {
-        const theirs = other.tables.find(({ name }) => name === table.name)?.rows ?? [];
-        const varying = new Set(diffRows(theirs, rows).added);
-        rows = rows.filter((row) => !varying.has(row));
+        const otherRows = other.tables.find(({ name }) => name === table.name)?.rows ?? [];
+        const varyingRows = new Set(diffRows(otherRows, rows).added);
+        rows = rows.filter((row) => !varyingRows.has(row));
       }
       this.tables.set(table.name, { ...table, rows });
     }

@@ -96,8 +96,8 @@ export class StateChecker {
         differences: toDifferences({ ...withoutRole, mismatches }, expected),
       };
     });
-    const answerable = questions.filter(({ differences }) => differences.length > 0);
-    if (answerable.length > 0) return answerable;
+    const answerableQuestions = questions.filter(({ differences }) => differences.length > 0);
+    if (answerableQuestions.length > 0) return answerableQuestions;
     // Two roles hide the difference independently, so neither is the sole cause. Ask about the place itself instead.
     const differences = toDifferences(comparison, expected);
     return [...new Set(differences.flatMap(ignoreEntriesFor))].map((entry) => ({ entry, isByName: true, differences }));

@@ -29,13 +29,14 @@ function toRelativeTime(part: ValuePart, instant: number, { from, to }: Period):
   // A round time may be the start of the minute, hour or day in which the run began.
   const unit = ROUNDING_UNITS_MS.find((unit) => instant % unit === 0);
   const earliest = unit === undefined ? from - TOLERANCE_MS : from - (from % unit);
-  return { part, instant, min: instant - to - (unit === undefined ? TOLERANCE_MS : 0), max: instant - earliest };
+  const latest = unit === undefined ? to + TOLERANCE_MS : to;
+  return { part, instant, min: instant - latest, max: instant - earliest };
 }
 
 /** Returns a function that labels time parts, so that matching times in a field get the same `shape`. */
-export function matchTimes(all: Iterable<TimedParts>): (part: ValuePart) => ValuePart {
+export function matchTimes(timedParts: Iterable<TimedParts>): (part: ValuePart) => ValuePart {
   const byField = new Map<string, RelativeTime[]>();
-  for (const { field, parts, period } of all)
+  for (const { field, parts, period } of timedParts)
     for (const part of parts)
       if (part.instant !== undefined) addTo(byField, field, toRelativeTime(part, part.instant, period));
   const labels = new Map([...byField.values()].flatMap(labelMatchingTimes));

@@ -33,7 +33,8 @@ export class DatabaseGroup {
   static async createTemplates(service: Service, server: Databases): Promise<DatabaseGroup> {
     const names = multiDatabaseNames(service);
     const members: NamedDatabase[] = [];
-    for (const name of names.length > 0 ? names : [null]) members.push({ name, database: await server.create(null) });
+    const memberNames = names.length > 0 ? names : [null];
+    for (const name of memberNames) members.push({ name, database: await server.create(null) });
     const group = new DatabaseGroup(server, members);
     const perRunSteps = perRunSetupSteps(service);
     for (const step of service.setup)
@@ -92,9 +93,8 @@ export class DatabaseGroup {
 
   /** Returns whether all rows were restored. */
   async restoreRows(snapshots: readonly RowSnapshot[]): Promise<boolean> {
-    return (await this.#forEachDatabase(({ database }, at) => database.restoreRows(snapshots[at] ?? []))).every(
-      Boolean,
-    );
+    const results = await this.#forEachDatabase(({ database }, index) => database.restoreRows(snapshots[index] ?? []));
+    return results.every(Boolean);
   }
 
   async moveTimes(name: string, moves: readonly TimeMove[]): Promise<MoveResult> {
@@ -131,7 +131,7 @@ export class DatabaseGroup {
   }
 
   /** Runs the job on all databases in parallel. Waits for every job to settle, even if one fails. */
-  async #forEachDatabase<Result>(job: (member: NamedDatabase, at: number) => Promise<Result>): Promise<Result[]> {
+  async #forEachDatabase<Result>(job: (member: NamedDatabase, index: number) => Promise<Result>): Promise<Result[]> {
     const jobs = this.members.map(job);
     await Promise.allSettled(jobs);
     return Promise.all(jobs);
@@ -143,9 +143,9 @@ export class DatabaseGroup {
  * cannot replace a command, which may prepare more than the database.
  */
 export function perRunSetupSteps({ setup }: Service): SetupStep[] {
-  return setup.filter((step, at) =>
+  return setup.filter((step, index) =>
     setup
-      .slice(0, at + 1)
+      .slice(0, index + 1)
       .some(({ kind, database }) => kind === 'run' && (database === null || database === step.database)),
   );
 }

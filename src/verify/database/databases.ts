@@ -11,7 +11,7 @@ import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
 import { Database } from './database.js';
 import { InternalSession } from './internal-session.js';
 import { rollBackPrepared } from './roll-back-prepared.js';
-import { createRunRole, dropAbandonedRoles, dropRunRole } from './run-role.js';
+import { createRunRole, dropAbandonedRoles, dropRunRoleSql } from './run-role.js';
 
 /** The databases of one run on a real server. Every method may throw `ServerUnavailable`. */
 export interface Databases {
@@ -93,7 +93,7 @@ export async function openDatabases(url: string, options: DatabasesOptions = {})
     const strategy = ownsServer ? 'FILE_COPY' : 'WAL_LOG';
     const owner = role ? `OWNER ${role.name}` : '';
     await adminQuery(`CREATE DATABASE ${name} ${owner} TEMPLATE ${template?.name ?? 'template0'} STRATEGY ${strategy}`);
-    if (template) await adminQuery(copySettings(template.name, name));
+    if (template) await adminQuery(copySettingsSql(template.name, name));
     else if (ownsServer) await database.separateSlots();
     return database;
   }
@@ -103,7 +103,7 @@ export async function openDatabases(url: string, options: DatabasesOptions = {})
     const drops = await Promise.allSettled(
       [...undroppedDatabases].map((database) => (ownsServer ? database.disconnect() : database.drop())),
     );
-    if (role) drops.push(...(await Promise.allSettled([adminQuery(dropRunRole(role)).then(() => {})])));
+    if (role) drops.push(...(await Promise.allSettled([adminQuery(dropRunRoleSql(role)).then(() => {})])));
     await closeAdmins();
     for (const drop of drops) if (drop.status === 'rejected') throw drop.reason;
   }
@@ -141,12 +141,12 @@ export async function openDatabases(url: string, options: DatabasesOptions = {})
 export async function dropRun(url: string, run: string): Promise<void> {
   const address = readAddress(url);
   const session = new InternalSession(address, 'inbox_sim');
-  const terminate = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = ${literal(run)}`;
+  const terminateSql = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = ${literal(run)}`;
   const deadline = performance.now() + terminateMilliseconds;
   try {
     await session.use(async (admin) => {
       // These sessions mark the run as alive, and one of them may still be creating a database.
-      const terminateSessions = async () => (await admin.runInternal(terminate)).rows.length;
+      const terminateSessions = async () => (await admin.runInternal(terminateSql)).rows.length;
       while ((await terminateSessions()) > 0 && performance.now() < deadline) await sleep(5);
       await dropAbandoned(admin, address);
       await dropAbandonedRoles(admin);
@@ -199,7 +199,7 @@ async function dropAbandoned(admin: ServerConnection, address: ServerAddress): P
  * Returns SQL that copies ALTER DATABASE settings, which a clone does not inherit. FROM CURRENT avoids having to quote
  * lists such as `search_path`.
  */
-function copySettings(from: string, to: string): string {
+function copySettingsSql(from: string, to: string): string {
   return `DO $$ DECLARE setting text; name text; BEGIN
     FOR setting IN SELECT unnest(setconfig) FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase
       WHERE datname = ${literal(from)} AND setrole = 0

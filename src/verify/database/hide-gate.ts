@@ -3,15 +3,15 @@
 // tools if the user has the privileges.
 
 import { gateSchema, gateTable } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import { isUserTable } from './user-tables.js';
+import { isUserTableSql } from './user-tables.js';
 
-export const hasUserTable = `EXISTS (SELECT FROM pg_class c WHERE ${isUserTable})`;
+export const hasUserTableSql = `EXISTS (SELECT FROM pg_class c WHERE ${isUserTableSql})`;
 
 /**
  * Returns SQL that adds the gate to an extension, whose objects these tools ignore. Atlas needs this, because it
  * creates a table before it inspects the database.
  */
-export const hideGate = (tableSchema: string): string => `DO $$ BEGIN
+export const hideGateSql = (tableSchema: string): string => `DO $$ BEGIN
   ALTER EXTENSION plpgsql ADD SCHEMA ${gateSchema};
   ALTER EXTENSION plpgsql ADD TABLE ${gateTable(tableSchema)};
 EXCEPTION WHEN insufficient_privilege THEN NULL; END $$`;

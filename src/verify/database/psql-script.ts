@@ -22,6 +22,9 @@ const copyBlock = /^([ \t]*COPY\s[^;]*?\sFROM\s+STDIN\b[^;]*;)([^\n]*\n)([\s\S]*
 const skippedMetaCommands =
   /^[ \t]*\\(?:c|connect|restrict|unrestrict|set|unset|echo|qecho|warn|timing|pset|encoding|[xtl]|d[a-zA-Z]*\+?)(?=[\s;]|$).*$/gm;
 
+/** `\connect` or `\set`, with its first argument if that is a plain word. The group is the command's name. */
+const reportedMetaCommand = /\\(c|connect|set)\b(?:[ \t]+\w+(?=[\s;]|$))?/;
+
 const blankOut = (text: string) => text.replaceAll(/[^\n]/g, ' ');
 
 /** Splits a psql script into statements. Non-SQL text is replaced with spaces, so offsets still refer to `file`. */
@@ -31,13 +34,14 @@ export function parsePsqlScript(file: string, onRewrite: (rewrite: Rewrite) => v
   const sql = file
     .replace(/^\uFEFF/, ' ')
     .replace(copyBlock, (whole: string, copy: string, _rest: string, data: string, _end: string, offset: number) => {
-      dataByEnd.set(offset + copy.slice(0, -1).trimEnd().length, data);
+      const withoutSemicolon = copy.slice(0, -1).trimEnd();
+      dataByEnd.set(offset + withoutSemicolon.length, data);
       return copy + blankOut(whole.slice(copy.length));
     })
     .replace(skippedMetaCommands, (line: string) => {
       // Report only the start of the line, because the rest may contain a password. Other meta-commands do not affect
       // the database.
-      const [statement, name] = /\\(c|connect|set)\b(?:[ \t]+\w+(?=[\s;]|$))?/.exec(line) ?? [];
+      const [statement, name] = reportedMetaCommand.exec(line) ?? [];
       if (statement && !/ON_ERROR_STOP/i.test(statement))
         onRewrite({ kind: name === 'set' ? 'client' : 'database', statement });
       return blankOut(line);

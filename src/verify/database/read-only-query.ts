@@ -27,7 +27,8 @@ export async function runReadOnlyQuery(
     if (failure?.code === queryCanceled) return { kind: 'timeout' };
     if (failure) return { kind: 'error', code: failure.code, message: failure.message };
     const { columns = [], rows = [], tag = '' } = results[0] ?? {};
-    return { kind: 'rows', columns, rows, count: Number(/\d+$/.exec(tag)?.[0] ?? rows.length) };
+    const countInTag = /\d+$/.exec(tag)?.[0];
+    return { kind: 'rows', columns, rows, count: Number(countInTag ?? rows.length) };
   } finally {
     connection.close();
     await connection.ended;

@@ -1,14 +1,14 @@
 // Saves and restores the rows of all tables while the service is running. Sequences are not reset.
 
 import type { ServerConnection } from '../../servers/postgres/server/connection.js';
-import { isUserTable } from './user-tables.js';
+import { isUserTableSql } from './user-tables.js';
 
 /** For each ordinary table or partition: its name, its writable columns, and its rows as an array literal. */
 export type RowSnapshot = readonly { readonly table: string; readonly columns: string; readonly rows: string }[];
 
 const tablesQuery = `SELECT c.oid::regclass::text, (SELECT coalesce(string_agg(quote_ident(attname), ', ' ORDER BY attnum), '')
     FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = '')
-  FROM pg_class c WHERE ${isUserTable} AND c.relkind = 'r' ORDER BY c.oid`;
+  FROM pg_class c WHERE ${isUserTableSql} AND c.relkind = 'r' ORDER BY c.oid`;
 
 /** Takes a snapshot of all rows. Returns null if a table was locked. */
 export async function snapshotRows(connection: ServerConnection): Promise<RowSnapshot | null> {
@@ -19,11 +19,11 @@ export async function snapshotRows(connection: ServerConnection): Promise<RowSna
   );
   if (failure) return connection.runInternal('ROLLBACK').then(() => null);
   const [, ...selectResults] = results;
-  const firstValue = (at: number) => selectResults[at]?.rows[0]?.[0];
-  return tables.map(([table, columns], at) => ({
+  const firstValue = (index: number) => selectResults[index]?.rows[0]?.[0];
+  return tables.map(([table, columns], index) => ({
     table: table ?? '',
     columns: columns ?? '',
-    rows: firstValue(at) ?? '{}',
+    rows: firstValue(index) ?? '{}',
   }));
 }
 
@@ -36,7 +36,7 @@ export async function restoreRows(connection: ServerConnection, snapshot: RowSna
   const schemaKey = (tables: RowSnapshot) => JSON.stringify(tables.map(({ table, columns }) => [table, columns]));
   if (!current || schemaKey(current) !== schemaKey(snapshot)) return false;
   let { failure } = await connection.script('BEGIN; SET LOCAL session_replication_role = replica');
-  for (const { table, columns, rows } of snapshot.filter((table, at) => table.rows !== current[at]?.rows)) {
+  for (const { table, columns, rows } of snapshot.filter((table, index) => table.rows !== current[index]?.rows)) {
     const insert = `INSERT INTO ${table} (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM unnest($1::${table}[])`;
     failure ??= (await connection.script(`DELETE FROM ONLY ${table}`)).failure;
     failure ??= (await connection.statement(insert, [rows])).failure;

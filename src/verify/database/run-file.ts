@@ -37,14 +37,14 @@ const parameters = new Map([
 ]);
 
 /** PostgreSQL 17 dumps include this setting, which older servers do not recognize. */
-const newerSetting = /^SET\s+transaction_timeout\b/i;
+const unsupportedSettingPattern = /^SET\s+transaction_timeout\b/i;
 
 const insufficientPrivilege = '42501';
 /**
  * Matches statements that may be skipped on a permission error. Scripts use function calls to create roles and
  * terminate sessions.
  */
-const callsFunction = /^SELECT\b/i;
+const functionCallPattern = /^SELECT\b/i;
 
 /**
  * Runs the statements one by one, up to the first error. A transaction that the file leaves open is committed.
@@ -68,13 +68,15 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
 
   async function run(statement: ScriptStatement): Promise<void> {
     const sql = confineSql(statement.text, upstream, (rewrite) => rewrites.add(rewrite));
-    const maySkip = upstream.role !== null && callsFunction.test(sql);
+    const maySkip = upstream.role !== null && functionCallPattern.test(sql);
     const hasSavepoint = maySkip && isInTransaction;
     if (hasSavepoint) await query('SAVEPOINT inbox_sim', statement);
     const { error, values } = await query(sql, statement);
     const isDenied = upstream.role !== null && error?.C === insufficientPrivilege;
     if (isDenied && !maySkip) rewrites.add({ kind: 'failed', statement: formatStatement(statement.text) });
-    if (error && !(isDenied && maySkip)) throw toSetupFailure(file, statement, error, sql === statement.text);
+    const isSkipped = isDenied && maySkip;
+    const isTextUnchanged = sql === statement.text;
+    if (error && !isSkipped) throw toSetupFailure(file, statement, error, isTextUnchanged);
     if (hasSavepoint) await query(`${error ? 'ROLLBACK TO inbox_sim; ' : ''}RELEASE inbox_sim`, statement);
     if (error) rewrites.add({ kind: 'denied', statement: `${formatStatement(sql)} (${error.M})` });
     else for (const text of values) await run({ ...statement, text, runsResult: false });
@@ -84,7 +86,7 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
   try {
     await readReply(server, commit, place);
     for (const statement of parsePsqlScript(file.text, (rewrite) => rewrites.add(rewrite))) {
-      if (newerSetting.test(statement.text))
+      if (unsupportedSettingPattern.test(statement.text))
         rewrites.add({ kind: 'client', statement: formatStatement(statement.text) });
       else await run(statement);
     }
@@ -92,8 +94,15 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
   } finally {
     server.socket.end(encodeMessage(clientMessage.terminate));
     // Wait for the backend to exit and close the socket. Only then can the database be cloned.
-    while (await server.reader.messages().catch(() => null));
+    await discardUntilClosed(server);
     server.socket.destroy();
+  }
+}
+
+async function discardUntilClosed({ reader }: ServerSide): Promise<void> {
+  for (;;) {
+    const messages = await reader.messages().catch(() => null);
+    if (!messages) return;
   }
 }
 

@@ -26,7 +26,7 @@ export async function createRunRole(admin: ServerConnection, run: string): Promi
 }
 
 /** Returns the SQL that drops the roles. Run it after all of the run's databases are dropped. */
-export function dropRunRole({ name, superuser }: RunRole): string {
+export function dropRunRoleSql({ name, superuser }: RunRole): string {
   return `DROP ROLE IF EXISTS ${name}, ${superuser}`;
 }
 

@@ -4,7 +4,7 @@ import type { Shift } from '../model/state.js';
 import { InternalSession } from './internal-session.js';
 
 /** Each sequence advances by a different multiple of this. It is a prime, so that the last digits change too. */
-const STEP = 1009;
+const shiftUnit = 1009;
 
 /** OFFSET 0 keeps `nextval` from running more than once for a sequence. */
 const shiftQuery = (
@@ -12,9 +12,9 @@ const shiftQuery = (
 ) => `SELECT name, next - increment, step, increment, setval(oid, next + step, false) FROM (
   SELECT oid, name, increment, next, CASE WHEN next::numeric + 2 * step < most THEN step ELSE 0 END AS step FROM (
     SELECT c.oid, ${tableNameSql('c')} AS name, seqincrement AS increment, seqmax AS most, nextval(c.oid) AS next,
-      ${minShift} + ${STEP} * row_number() OVER (ORDER BY c.oid) AS step
+      ${minShift} + ${shiftUnit} * row_number() OVER (ORDER BY c.oid) AS step
     FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid
-    WHERE seqincrement > 0 AND seqmax > 2 * ${STEP} AND c.relpersistence <> 't' OFFSET 0) AS taken) AS planned`;
+    WHERE seqincrement > 0 AND seqmax > 2 * ${shiftUnit} AND c.relpersistence <> 't' OFFSET 0) AS taken) AS planned`;
 
 /** Advances every sequence in the database by more than `minShift`, except those too close to their maximum. */
 export async function shiftSequences(address: ServerAddress, minShift = 0): Promise<Shift['sequences']> {

@@ -5,7 +5,7 @@ import { identifier } from '../../servers/postgres/sql/quote.js';
 import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import { CannotVerify } from '../model/setup-error.js';
 import type { Column, Table } from '../model/state.js';
-import { isUserTable, throwUnlessTransient } from './user-tables.js';
+import { isUserTableSql, throwUnlessTransient } from './user-tables.js';
 
 /** The row limit per table. It exists because all tables are read several times a second. */
 export const maxRows = 50_000;
@@ -34,7 +34,7 @@ const schemasQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WH
   (SELECT coalesce(json_agg(attname ORDER BY array_position(k.conkey, attnum)), '[]')
     FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (k.conkey))
   FROM pg_class c LEFT JOIN pg_constraint k ON k.conrelid = c.oid AND k.contype = 'p'
-  WHERE ${isUserTable} AND NOT c.relispartition ORDER BY 1`;
+  WHERE ${isUserTableSql} AND NOT c.relispartition ORDER BY 1`;
 
 interface TableSchema {
   readonly name: string;

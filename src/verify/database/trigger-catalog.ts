@@ -9,7 +9,7 @@ export function triggersReadBy(text: string): 'all' | 'visible' | null {
   const words = sqlWords(text);
   if (words.includes('pg_trigger')) return words.includes('tgisinternal') ? 'visible' : 'all';
   // The word in between is the dot.
-  const isView = (word: string, at: number) => word === 'triggers' && words[at - 2] === 'information_schema';
+  const isView = (word: string, index: number) => word === 'triggers' && words[index - 2] === 'information_schema';
   return words.some(isView) ? 'visible' : null;
 }
 

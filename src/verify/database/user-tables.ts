@@ -7,7 +7,7 @@ import { gateSchema } from '../../servers/wire/postgres-proxy/gate-sql.js';
  * An SQL condition that is true if the `pg_class` row `c` is one of the service's tables or partitions. Objects created
  * after `initdb` have OIDs from 16384 up.
  */
-export const isUserTable = `c.relkind IN ('r', 'p') AND c.relpersistence <> 't' AND c.oid >= 16384
+export const isUserTableSql = `c.relkind IN ('r', 'p') AND c.relpersistence <> 't' AND c.oid >= 16384
   AND c.relnamespace NOT IN (SELECT oid FROM pg_namespace WHERE nspname IN ('${gateSchema}', 'information_schema'))
   AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')`;
 

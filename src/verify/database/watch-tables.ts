@@ -1,8 +1,8 @@
 import type { ServerAddress } from '../../servers/postgres/server/address.js';
 import type { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { gateSchema, gateSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import { hasUserTable, hideGate } from './hide-gate.js';
-import { isUserTable, throwUnlessTransient } from './user-tables.js';
+import { hasUserTableSql, hideGateSql } from './hide-gate.js';
+import { isUserTableSql, throwUnlessTransient } from './user-tables.js';
 
 const reportRowFunction = `${gateSchema}.report_row()`;
 
@@ -40,13 +40,13 @@ const scriptsQuery = `SELECT script FROM (
       c.oid::regclass, '!inbox_sim_rows_' || c.oid, '!inbox_sim_truncate_' || c.oid)
     END AS script
   FROM pg_class c LEFT JOIN pg_trigger t ON t.tgrelid = c.oid AND t.tgparentid = 0 AND t.tgfoid = '${reportRowFunction}'::regprocedure
-  WHERE ${isUserTable} GROUP BY c.oid, c.relispartition) AS scripts
+  WHERE ${isUserTableSql} GROUP BY c.oid, c.relispartition) AS scripts
   WHERE script IS NOT NULL ORDER BY oid`;
 
 /** Installs the proxy's triggers on the tables that lack them. Returns false if a table was locked. */
 export async function watchTables(connection: ServerConnection, address: ServerAddress): Promise<boolean> {
   const { rows } = await connection.runInternal(
-    `SELECT to_regprocedure('${reportRowFunction}'), ${mayHideSql}, ${hasUserTable}`,
+    `SELECT to_regprocedure('${reportRowFunction}'), ${mayHideSql}, ${hasUserTableSql}`,
   );
   const [reportFunction, mayHideFlag, hasUserTableFlag] = rows[0] ?? [];
   const canHideTriggers = mayHideFlag === 't';
@@ -57,7 +57,7 @@ export async function watchTables(connection: ServerConnection, address: ServerA
     if (hasUserTableFlag === 'f') return true;
     // A CDC relay's initial snapshot reads the tables in every schema except the system schemas.
     const tableSchema = canHideTriggers ? 'information_schema' : gateSchema;
-    const { failure } = await run(`${gateSql(tableSchema)}; ${hideGate(tableSchema)}`);
+    const { failure } = await run(`${gateSql(tableSchema)}; ${hideGateSql(tableSchema)}`);
     if (failure) throwUnlessTransient(failure, address);
   }
   let isComplete = true;

@@ -49,7 +49,8 @@ export class Client {
             instance,
             resources.signal,
           );
-    const isRedirect = !reply.isCommand && Math.floor((reply.status ?? 0) / 100) === 3;
+    const status = reply.status ?? 0;
+    const isRedirect = !reply.isCommand && status >= 300 && status < 400;
     const partsToSave = hasSuccessStatus(reply) || isRedirect ? input.saves : [];
     for (const part of partsToSave ?? []) {
       const value = extractSavedValue(part, text, headers);
@@ -90,7 +91,7 @@ export class Client {
       ...present(emptyBatch().records[0], 'record'),
       key: encode(key, 'key'),
       value: encode(value, 'content'),
-      headers: headers.map(([name, text], at) => ({ key: name, value: encode(text, at) })),
+      headers: headers.map(([name, text], headerIndex) => ({ key: name, value: encode(text, headerIndex) })),
     };
   }
 

@@ -5,7 +5,7 @@ import type { ServiceInstance } from '../launch/service-instance.js';
 const maxLines = 3;
 const errorPattern = /err|exception|fail|warn|panic|fatal|ошиб/i;
 /** Matches an indented line such as a stack frame, with an optional process name prefix. */
-const continuation = /^(?:[^\s:]+: )?\s/;
+const continuationLinePattern = /^(?:[^\s:]+: )?\s/;
 
 /** Masks times, ids and amounts, so that lines that differ only in these compare equal. */
 const normalizeLogLine = (line: string): string => line.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
@@ -33,12 +33,12 @@ export class FaultLog {
 
   /** Returns the first few collected lines that match no baseline line, preferring errors. */
   linesNotIn(baselineLines: readonly string[], limit = maxLines): string[] {
-    const seen = new Set(baselineLines.map(normalizeLogLine));
+    const seenLines = new Set(baselineLines.map(normalizeLogLine));
     const newLines: string[] = [];
     for (const line of this.#readCollectedLines()) {
       const normalized = normalizeLogLine(line);
-      if (continuation.test(line) || seen.has(normalized)) continue;
-      seen.add(normalized);
+      if (continuationLinePattern.test(line) || seenLines.has(normalized)) continue;
+      seenLines.add(normalized);
       newLines.push(line);
     }
     const errorLines = newLines.filter((line) => errorPattern.test(line));

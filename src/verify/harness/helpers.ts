@@ -56,9 +56,9 @@ export async function shareHelpers(
     await once(listener.listen(0, '127.0.0.1'), 'listening');
     return { host: '127.0.0.1', port: (listener.address() as AddressInfo).port };
   };
-  const shared = helpers.map(async ({ name }) => [
+  const addressEntries = helpers.map(async ({ name }) => [
     name,
     { port: first.portOf(name), outside: isolate ? await bridgeTo(name) : null },
   ]);
-  return Object.fromEntries(await Promise.all(shared));
+  return Object.fromEntries(await Promise.all(addressEntries));
 }

@@ -21,7 +21,7 @@ export class Instances {
   /** The running service instances. Requests go to the first by default. */
   readonly all: Supervisor[] = [];
   isFrozen = false;
-  readonly #listening = new Set<string>();
+  readonly #listeningProcesses = new Set<string>();
   #isClosed = false;
 
   constructor(private readonly host: InstanceHost) {}
@@ -41,17 +41,17 @@ export class Instances {
 
   /** Whether the process accepts connections. */
   async isListening(process: string): Promise<boolean> {
-    if (!this.#listening.has(process) && (await acceptsConnections(this.first.instance, process)))
-      this.#listening.add(process);
-    return this.#listening.has(process);
+    if (!this.#listeningProcesses.has(process) && (await acceptsConnections(this.first.instance, process)))
+      this.#listeningProcesses.add(process);
+    return this.#listeningProcesses.has(process);
   }
 
   /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
-  async restart(how: 'killed' | 'stopped' | 'terminated', whileDown?: () => Promise<void>): Promise<void> {
+  async restart(stopMode: 'killed' | 'stopped' | 'terminated', whileDown?: () => Promise<void>): Promise<void> {
     const ended = Promise.all(
-      this.all.map((supervisor) => (how === 'killed' ? supervisor.kill() : this.#stop(supervisor))),
+      this.all.map((supervisor) => (stopMode === 'killed' ? supervisor.kill() : this.#stop(supervisor))),
     );
-    this.host.journal.add({ kind: 'service', what: how });
+    this.host.journal.add({ kind: 'service', what: stopMode });
     await ended;
     this.host.servers.endHolds('drop');
     for (const second of this.all.splice(1)) await second.close();
@@ -59,7 +59,7 @@ export class Instances {
     await this.host.pause();
     await whileDown?.();
     await this.#beforeStart();
-    this.#listening.clear();
+    this.#listeningProcesses.clear();
     this.first.startAll();
     this.host.journal.add({ kind: 'service', what: 'restarted' });
   }
@@ -72,7 +72,7 @@ export class Instances {
     this.host.servers.endHolds('release');
     await this.host.pause();
     await this.host.servers.expireMembers();
-    this.#listening.delete(process);
+    this.#listeningProcesses.delete(process);
     if (!this.first.instance.isRunning(process)) this.first.start(process);
     this.host.journal.add({ kind: 'service', what: 'restarted', process });
   }
@@ -113,10 +113,8 @@ export class Instances {
   async #stop(instance: Supervisor): Promise<void> {
     let hasExited = false;
     const exited = instance.stop().then(() => (hasExited = true));
-    await Promise.all([
-      exited,
-      this.host.waitWhile(() => !hasExited, timing.grace).finally(() => hasExited || instance.kill()),
-    ]);
+    const killIfRunning = () => (hasExited ? undefined : instance.kill());
+    await Promise.all([exited, this.host.waitWhile(() => !hasExited, timing.grace).finally(killIfRunning)]);
   }
 
   async #beforeStart(): Promise<void> {
@@ -136,7 +134,7 @@ export class Instances {
       (exit) => {
         this.host.journal.exits.push({ ...exit, at: this.host.now });
         this.host.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
-        this.#listening.delete(exit.process);
+        this.#listeningProcesses.delete(exit.process);
         // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
         this.host.servers.expireMembers().catch((error: unknown) => this.host.fail(error));
       },

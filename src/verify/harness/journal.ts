@@ -87,7 +87,8 @@ export class Journal {
   #firstInputAt: number | null = null;
 
   constructor(readonly clock: Clock) {
-    this.activeAt = this.#polledAt = clock.now();
+    this.#polledAt = clock.now();
+    this.activeAt = this.#polledAt;
   }
 
   add(timelineEvent: WithoutTimestamp<TimelineEvent>): void {

@@ -85,9 +85,9 @@ export class KafkaView {
         break;
       case 'transaction-ended':
         for (const appended of this.#openTransactions.get(event.transaction) ?? []) {
-          const log = this.#ensurePartition(appended.topic, appended.partition);
+          const partitionState = this.#ensurePartition(appended.topic, appended.partition);
           if (event.outcome === 'commit') this.#store(appended);
-          else log.firstAborted = Math.min(log.firstAborted, appended.batch.baseOffset);
+          else partitionState.firstAborted = Math.min(partitionState.firstAborted, appended.batch.baseOffset);
         }
         this.#openTransactions.delete(event.transaction);
         break;
@@ -110,28 +110,34 @@ export class KafkaView {
 
   advancesOffset(
     group: string,
-    to: { readonly topic: string; readonly partition: number; readonly offset: number | null },
+    position: { readonly topic: string; readonly partition: number; readonly offset: number | null },
   ) {
-    const committedOffset = this.#topics.get(to.topic)?.[to.partition]?.committed.get(group) ?? 0;
-    return (to.offset ?? 0) > committedOffset;
+    const committedOffset = this.#topics.get(position.topic)?.[position.partition]?.committed.get(group) ?? 0;
+    return (position.offset ?? 0) > committedOffset;
   }
 
   recordFetchOffset(topic: string, partition: number, offset: number): void {
-    const log = this.#topics.get(topic)?.[partition];
-    if (!log) return;
+    const partitionState = this.#topics.get(topic)?.[partition];
+    if (!partitionState) return;
     this.recentlyFetched.add(topic);
     this.inspectedTopics.add(topic);
-    const { lowest = offset, highest = offset } = log.fetchRange ?? {};
-    log.fetchRange = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
+    const { lowest = offset, highest = offset } = partitionState.fetchRange ?? {};
+    partitionState.fetchRange = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
   }
 
-  recordDirtyRead(last: { readonly topic: string; readonly partition: number; readonly offset: number | null }): void {
-    const log = this.#partitionsOf(last.topic)[last.partition];
-    if (log) log.lastDirtyRead = Math.max(log.lastDirtyRead, last.offset ?? -1);
+  recordDirtyRead(lastRecord: {
+    readonly topic: string;
+    readonly partition: number;
+    readonly offset: number | null;
+  }): void {
+    const partitionState = this.#partitionsOf(lastRecord.topic)[lastRecord.partition];
+    if (partitionState) partitionState.lastDirtyRead = Math.max(partitionState.lastDirtyRead, lastRecord.offset ?? -1);
   }
 
   get hasReadAborted(): boolean {
-    return [...this.#topics.values()].flat().some((log) => log.lastDirtyRead >= log.firstAborted);
+    return [...this.#topics.values()]
+      .flat()
+      .some((partitionState) => partitionState.lastDirtyRead >= partitionState.firstAborted);
   }
 
   /** Whether a transaction has records that may still commit. */
@@ -153,9 +159,9 @@ export class KafkaView {
   /** Clears the consumer positions. */
   onServiceStart(): void {
     this.#hasSkipped = this.startsAtLatest;
-    for (const log of [...this.#topics.values()].flat()) {
-      log.fetchRange = null;
-      log.resumedGroups = new Set(log.committed.keys());
+    for (const partitionState of [...this.#topics.values()].flat()) {
+      partitionState.fetchRange = null;
+      partitionState.resumedGroups = new Set(partitionState.committed.keys());
     }
   }
 
@@ -167,14 +173,15 @@ export class KafkaView {
   reset(shouldKeepOffsets: (group: string, topic: string) => boolean): void {
     this.records.length = 0;
     this.#hasSkipped = false;
-    for (const [topic, logs] of this.#topics)
-      for (const log of logs) {
-        for (const group of log.committed.keys()) if (!shouldKeepOffsets(group, topic)) log.committed.delete(group);
-        log.fetchRange &&= { lowest: log.end, highest: log.fetchRange.highest };
+    for (const [topic, partitionStates] of this.#topics)
+      for (const partitionState of partitionStates) {
+        for (const group of partitionState.committed.keys())
+          if (!shouldKeepOffsets(group, topic)) partitionState.committed.delete(group);
+        partitionState.fetchRange &&= { lowest: partitionState.end, highest: partitionState.fetchRange.highest };
         // A consumer that keeps running across the reset has not skipped any records.
-        log.resumedGroups = new Set(this.readers().map(({ group }) => group));
-        log.lastDirtyRead = -1;
-        log.firstAborted = Number.POSITIVE_INFINITY;
+        partitionState.resumedGroups = new Set(this.readers().map(({ group }) => group));
+        partitionState.lastDirtyRead = -1;
+        partitionState.firstAborted = Number.POSITIVE_INFINITY;
       }
   }
 
@@ -184,7 +191,9 @@ export class KafkaView {
       !resumedGroups.has(group) && (fetchRange?.lowest ?? 0) > 0;
     return (
       this.#hasSkipped ||
-      this.readers().some(({ group, topic }) => this.#partitionsOf(topic).some((log) => hasSkippedRecords(group, log)))
+      this.readers().some(({ group, topic }) =>
+        this.#partitionsOf(topic).some((partitionState) => hasSkippedRecords(group, partitionState)),
+      )
     );
   }
 
@@ -213,7 +222,7 @@ export class KafkaView {
   /** The topics in which a consumer has a position in every partition. */
   fetchedTopics(): string[] {
     return [...this.#topics]
-      .filter(([, logs]) => logs.every(({ fetchRange }) => fetchRange !== null))
+      .filter(([, partitionStates]) => partitionStates.every(({ fetchRange }) => fetchRange !== null))
       .map(([topic]) => topic);
   }
 
@@ -233,8 +242,8 @@ export class KafkaView {
   }
 
   #store({ topic, partition, batch, clientId }: BatchAppended): void {
-    const log = this.#ensurePartition(topic, partition);
-    log.end = Math.max(log.end, lastOffsetOf(batch) + 1);
+    const partitionState = this.#ensurePartition(topic, partition);
+    partitionState.end = Math.max(partitionState.end, lastOffsetOf(batch) + 1);
     if (clientId === internalClientId) return;
     for (const record of batch.records) this.records.push(toLogRecord(topic, partition, batch, record));
   }
@@ -245,12 +254,12 @@ export class KafkaView {
 
   /** Returns the partition's state. Creates it, and those of all lower partitions, on first use. */
   #ensurePartition(topic: string, partition: number): PartitionState {
-    const logs = this.#topics.get(topic) ?? [];
-    this.#topics.set(topic, logs);
+    const partitionStates = this.#topics.get(topic) ?? [];
+    this.#topics.set(topic, partitionStates);
     for (;;) {
-      const log = logs[partition];
-      if (log) return log;
-      logs.push({
+      const partitionState = partitionStates[partition];
+      if (partitionState) return partitionState;
+      partitionStates.push({
         end: 0,
         lastDirtyRead: -1,
         firstAborted: Number.POSITIVE_INFINITY,

@@ -142,9 +142,9 @@ export class Servers {
   }
 
   /** Releases or drops all requests and replies that faults are holding. */
-  endHolds(how: 'release' | 'drop'): void {
+  endHolds(action: 'release' | 'drop'): void {
     for (const faults of [this.port.faults, this.proxy?.faults, this.proxy?.confirmFaults, this.callFaults])
-      faults?.[how]();
+      faults?.[action]();
   }
 
   /** Removes the faults that have not fired. Held requests and replies stay held. */

@@ -44,9 +44,9 @@ export class SlotView {
    * source.
    */
   findUnread(sources: readonly string[]): string | undefined {
-    const read = this.sources();
+    const sourcesBeingRead = this.sources();
     const count = (list: readonly string[], source: string) => list.filter((item) => item === source).length;
-    return sources.find((source) => count(read, source) < count(sources, source));
+    return sources.find((source) => count(sourcesBeingRead, source) < count(sources, source));
   }
 
   /** Returns the tables in the slots' publications. */

@@ -39,8 +39,8 @@ export async function startService(harness: Harness): Promise<void> {
       throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     // With several processes, the one that we wait for may simply be slower.
     if (service.processes.length === 1 && journal.kafka.fetchedTopics().length > 0) consumingSince ??= now;
-    const shouldGiveUp =
-      harness.subscriptions.topics.length === 0 && now - (consumingSince ?? now) > startupGraceMilliseconds;
+    const consumingFor = now - (consumingSince ?? now);
+    const shouldGiveUp = harness.subscriptions.topics.length === 0 && consumingFor > startupGraceMilliseconds;
     if (!shouldGiveUp && now - startedAt <= service.startTimeout) continue;
     if (shouldGiveUp || !(await isBusy(harness))) {
       if (await harness.readinessProblem()) throw new CannotVerify(toSetupError(harness, problem));

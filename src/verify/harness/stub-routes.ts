@@ -21,20 +21,27 @@ function decodePath(path: string): string {
   }
 }
 
+/** `**`, or any single character. */
+const globToken = /\*\*|./gs;
+
 /**
  * Matches a glob by tracking the reachable positions in the path. A regular expression with many wildcards could
  * backtrack catastrophically.
  */
 function matchesPattern(pattern: string, path: string): boolean {
-  let reached = Array.from({ length: path.length + 1 }, (_, at) => at === 0);
-  for (const token of pattern.match(/\*\*|./gs) ?? []) {
-    const nextReached: boolean[] = [];
-    for (const [at, wasReached] of reached.entries()) {
-      const isWildcard = token.startsWith('*');
-      const extendsMatch = isWildcard && nextReached[at - 1] === true && (token === '**' || path[at - 1] !== '/');
-      nextReached.push(isWildcard ? wasReached || extendsMatch : reached[at - 1] === true && path[at - 1] === token);
+  // For each length, whether the tokens so far match the start of the path with that length.
+  let matchesPrefix = Array.from({ length: path.length + 1 }, (_, length) => length === 0);
+  for (const token of pattern.match(globToken) ?? []) {
+    const nextMatchesPrefix: boolean[] = [];
+    for (const [length, wasMatched] of matchesPrefix.entries()) {
+      const lastCharacter = path[length - 1];
+      if (token.startsWith('*')) {
+        const acceptsCharacter = token === '**' || lastCharacter !== '/';
+        const extendsMatch = nextMatchesPrefix[length - 1] === true && acceptsCharacter;
+        nextMatchesPrefix.push(wasMatched || extendsMatch);
+      } else nextMatchesPrefix.push(matchesPrefix[length - 1] === true && lastCharacter === token);
     }
-    reached = nextReached;
+    matchesPrefix = nextMatchesPrefix;
   }
-  return reached.at(-1) === true;
+  return matchesPrefix.at(-1) === true;
 }

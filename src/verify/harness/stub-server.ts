@@ -67,10 +67,10 @@ async function execute(call: Call, { faults, onExecuted, onFired }: StubOwner): 
   if (!fault || fault.kind === 'lost-reply' || fault.kind === 'late-reply') onExecuted(call);
   if (!fault) return 'done';
   // Start the hold before notifying the listener, so that the listener can release it.
-  const released = 'milliseconds' in fault && faults.hold(fault.milliseconds);
+  const whenReleased = 'milliseconds' in fault && faults.hold(fault.milliseconds);
   onFired(rule);
   if (fault.kind === 'error') return 'error';
-  if (!(await released)) return 'broken';
+  if (!(await whenReleased)) return 'broken';
   if (fault.kind === 'delay') onExecuted(call);
   return 'done';
 }

@@ -16,8 +16,8 @@ export function missingSubscription(
   inputTopics: readonly string[],
   journal: Journal,
 ): { what: 'topic' | 'group' | 'slot'; name: string } | null {
-  const fetched = journal.kafka.fetchedTopics();
-  const topic = [...inputTopics, ...topics].find((candidate) => !fetched.includes(candidate));
+  const fetchedTopics = journal.kafka.fetchedTopics();
+  const topic = [...inputTopics, ...topics].find((candidate) => !fetchedTopics.includes(candidate));
   if (topic !== undefined) return { what: 'topic', name: topic };
   const reader = readers.find(({ group }) => !journal.kafka.isStable(group));
   if (reader) return { what: 'group', name: reader.group };

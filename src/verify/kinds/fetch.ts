@@ -20,8 +20,8 @@ export const fetchKind: KindDefinition<FetchFault> = {
     const stop =
       observations.consumerStop ?? eventsAfterConsumerFault(timeline).find((event) => event.kind === 'exited');
     if (stop) return { kind: 'tested', warning: { name: 'stops-on-fetch-error', process: stop.process } };
-    const failedAt = timeline.findIndex(({ kind }) => kind === 'fetch-fault');
-    return requireFaults(run) ?? requireDelivery(run, failedAt) ?? tested;
+    const faultIndex = timeline.findIndex(({ kind }) => kind === 'fetch-fault');
+    return requireFaults(run) ?? requireDelivery(run, faultIndex) ?? tested;
   },
   isLikelyToExposeBug: () => false,
 };
@@ -39,7 +39,8 @@ function planFetchFaults({ service, baseline, faultPoints }: PlanningContext): F
   );
   return consumedTopics.slice(0, maxTopics).flatMap((topic) => {
     const inputs = topicsByInput.flatMap((topics, index) => (topics.includes(topic) ? index : []));
-    const input = inputs[1] ?? inputs[0] ?? 0;
+    const [firstInput = 0, secondInput] = inputs;
+    const input = secondInput ?? firstInput;
     return (['NOT_LEADER_OR_FOLLOWER', null] as const).map((code) => ({ kind: 'fetch', input, topic, code }) as const);
   });
 }
@@ -55,10 +56,10 @@ class FetchInjection extends Injection {
       picks({ partitions }) {
         // The journal already has the records of this reply, which the service will not receive.
         for (const lostPartition of partitions) {
-          const at = journal.timeline.findLastIndex(
+          const fetchIndex = journal.timeline.findLastIndex(
             (event) => event.kind === 'fetched' && event.topic === lostPartition.topic,
           );
-          if (at >= 0) journal.timeline.splice(at, 1);
+          if (fetchIndex >= 0) journal.timeline.splice(fetchIndex, 1);
         }
         return true;
       },

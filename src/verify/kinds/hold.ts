@@ -12,7 +12,7 @@ import {
   type ScheduleDraft,
 } from '../plan/planning.js';
 import type { InjectionContext } from '../run/faults/injection.js';
-import { followSideEffects, holdSideEffect } from '../run/faults/while-held.js';
+import { holdSideEffect, trackSideEffects } from '../run/faults/while-held.js';
 import type { KindDefinition } from './definition.js';
 import { requireFaults, requireFeed } from './requirements.js';
 
@@ -25,7 +25,7 @@ export const holdKind: KindDefinition<SideEffectFault> = {
       ...planWithLaterInputs(planning),
     ]),
   inject(fault, context) {
-    const isUncommitted = followOffset(fault.site, context);
+    const isUncommitted = trackOffset(fault.site, context);
     const killWhenAcknowledged = async () => {
       await awaitAcknowledgement(fault.site, context, isUncommitted);
       recordLongSession(context);
@@ -79,7 +79,7 @@ function isForOtherInput(
 }
 
 /** Call this before the input is sent. The returned function tells whether a restart would still redeliver it. */
-function followOffset(site: FaultPoint, { harness, feed }: InjectionContext): () => boolean {
+function trackOffset(site: FaultPoint, { harness, feed }: InjectionContext): () => boolean {
   const { journal, service, client } = harness;
   const input = service.input[site.input];
   if (!isOverlapFeed(feed) || input?.kind !== 'send') return () => journal.lags().length > 0;
@@ -104,7 +104,7 @@ async function awaitAcknowledgement(
   const { journal, service } = harness;
   const startedAt = harness.now;
   const timelineLength = journal.timeline.length;
-  const listSideEffects = followSideEffects(context);
+  const listSideEffects = trackSideEffects(context);
   const markTimeout = Math.max(limits.stall, watchTimes(service).schedule);
   const listWrittenValues = () =>
     journal.timeline.slice(timelineLength).flatMap((event) => (event.kind === 'commit' ? rowTexts(event.rows) : []));
@@ -114,9 +114,9 @@ async function awaitAcknowledgement(
       : listSideEffects().some(({ kind }) => kind === 'commit');
   const isUnmarked = () => isSend(site.change) && !isMarked();
   const mayAcknowledge = () => isUncommitted() || (isUnmarked() && journal.idleFor < markTimeout);
-  const end = await harness.waitWhile(mayAcknowledge, Math.max(timing.hold, markTimeout));
+  const waitResult = await harness.waitWhile(mayAcknowledge, Math.max(timing.hold, markTimeout));
   journal.observations.hold = {
-    end: end === 'timeout' || isUnmarked() ? 'timeout' : 'acknowledged',
+    end: waitResult === 'timeout' || isUnmarked() ? 'timeout' : 'acknowledged',
     milliseconds: harness.now - startedAt,
   };
 }

@@ -6,7 +6,7 @@ import type { KindDefinition } from './definition.js';
 import { cannotApply } from './requirements.js';
 
 /** The milliseconds that one copy adds to the control run and the schedule together. */
-const usualCopyTime = 100;
+const millisecondsPerCopy = 100;
 
 /** Lets all copies of each repeated input pile up, so that the service needs several batches for them. */
 export const longBacklogKind: KindDefinition = {
@@ -25,6 +25,6 @@ export const longBacklogKind: KindDefinition = {
   },
   isLikelyToExposeBug: () => false,
   estimateWait: (_, { resources }) =>
-    resources.service.input.reduce((sum, input) => sum + repeatCount(input), 0) * usualCopyTime,
+    resources.service.input.reduce((sum, input) => sum + repeatCount(input), 0) * millisecondsPerCopy,
   hasOwnControl: true,
 };

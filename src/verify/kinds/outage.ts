@@ -7,7 +7,7 @@ import { isBackground } from '../plan/fault-points.js';
 import { assignIds, planAtSideEffects } from '../plan/planning.js';
 import { SideEffectInjection } from '../run/faults/at-side-effect.js';
 import type { InjectionContext } from '../run/faults/injection.js';
-import { followSideEffects } from '../run/faults/while-held.js';
+import { trackSideEffects } from '../run/faults/while-held.js';
 import type { KindDefinition } from './definition.js';
 import { requireFaults } from './requirements.js';
 
@@ -15,6 +15,9 @@ const acknowledgements: readonly SideEffect['kind'][] = ['offset-commit', 'send-
 
 /** The range of the factor by which a backoff is assumed to grow. */
 const backoffGrowth = { min: 2, max: 5 };
+const pauseMargin = 1.5;
+/** The pauses may stay the same or keep growing, so the estimate of the remaining time lies between the two. */
+const assumedPauseGrowth = 1.5;
 
 /** Rejects a side effect until the service gives up or has used all the attempts. */
 export const outageKind: KindDefinition<SideEffectFault> = {
@@ -29,7 +32,7 @@ export const outageKind: KindDefinition<SideEffectFault> = {
     if (!outage) return requireFaults(run) ?? notTested({ name: 'not-fired' });
     const { end, attempts, milliseconds, eventCount } = outage;
     if (end === 'attempts-used') return tested;
-    const hasRetried = retriesAfter(run, eventCount);
+    const hasRetried = hasRetriedAfter(run, eventCount);
     if (end === 'gave-up' && !hasRetried) return tested;
     if (end !== 'timeout' && hasRetried && !run.isExtended) return notTested({ name: 'outage-too-short' });
     // A correct service may retry forever.
@@ -48,7 +51,7 @@ export const outageKind: KindDefinition<SideEffectFault> = {
 };
 
 /** Whether the service repeated the rejected side effect by itself, before we sent an input, aged a row or restarted it. */
-function retriesAfter({ schedule, timeline }: RunRecord, eventCount: number): boolean {
+function hasRetriedAfter({ schedule, timeline }: RunRecord, eventCount: number): boolean {
   const target = firstFaultPoint(schedule)?.change;
   for (const event of timeline.slice(eventCount)) {
     if (['input', 'aged', 'service'].includes(event.kind)) break;
@@ -60,10 +63,10 @@ function retriesAfter({ schedule, timeline }: RunRecord, eventCount: number): bo
 
 /** Returns an upper estimate of the pause after the last of these attempts. */
 export function estimateNextBackoff(attemptTimes: readonly number[]): number {
-  const pauses = attemptTimes.slice(1).map((time, at) => time - (attemptTimes[at] ?? time));
+  const pauses = attemptTimes.slice(1).map((time, index) => time - (attemptTimes[index] ?? time));
   const [longest = 0, secondLongest = longest] = pauses.sort((one, other) => other - one);
   const growth = Math.min(backoffGrowth.max, Math.max(backoffGrowth.min, longest / Math.max(1, secondLongest)));
-  return 1.5 * growth * longest;
+  return pauseMargin * growth * longest;
 }
 
 /** Returns how long an outage must last to fail all these attempts. A poller makes the first up to one interval late. */
@@ -86,9 +89,9 @@ class OutageInjection extends SideEffectInjection {
   }
 
   /** Once a database outage has begun, every commit fails, except background commits. */
-  protected override hits(effect: SideEffect): boolean {
+  protected override shouldHit(effect: SideEffect): boolean {
     if (this.#hasEnded) return false;
-    if (!this.hasFired) return super.hits(effect);
+    if (!this.hasFired) return super.shouldHit(effect);
     return this.isTarget(effect) || (effect.kind === 'commit' && !isBackground(effect, this.context.baseline));
   }
 
@@ -109,8 +112,7 @@ class OutageInjection extends SideEffectInjection {
   #reportIfLong(elapsed: number, timeout: number): void {
     if (elapsed < timing.stall) return;
     const attempts = Math.max(1, this.#attemptTimes.length);
-    // The pauses may stay the same or keep growing, so the estimate lies between the two.
-    const pause = 1.5 * (elapsed / attempts);
+    const pause = assumedPauseGrowth * (elapsed / attempts);
     this.context.onLongFault(Math.min(timeout - elapsed, (outageAttempts - attempts + 1) * pause));
   }
 
@@ -118,7 +120,7 @@ class OutageInjection extends SideEffectInjection {
     const { harness, limits } = this.context;
     const { journal, service } = harness;
     const startedAt = harness.now;
-    const listSideEffects = followSideEffects(this.context);
+    const listSideEffects = trackSideEffects(this.context);
     const isPending = () => this.context.hasLag() || this.context.isFeeding();
     const wasPending = isPending();
     // Even after it acknowledges the input, a service may retry from memory or from a table.

@@ -15,8 +15,8 @@ export const poisonKind: KindDefinition<PoisonFault> = {
       ? new MalformedRecordInjection(context, fault)
       : new RejectedWriteInjection(context, fault),
   checkEvidence(run) {
-    const releasedAt = run.timeline.findLastIndex(({ kind }) => kind === 'backlog');
-    return requireFeed(run) ?? requireDelivery(run, releasedAt) ?? requireAvoidableFaults(run) ?? tested;
+    const releaseIndex = run.timeline.findLastIndex(({ kind }) => kind === 'backlog');
+    return requireFeed(run) ?? requireDelivery(run, releaseIndex) ?? requireAvoidableFaults(run) ?? tested;
   },
   isLikelyToExposeBug: () => false,
   getsSecondFault: true,

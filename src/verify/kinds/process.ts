@@ -33,8 +33,8 @@ class ProcessKillInjection extends SideEffectInjection {
     super(fault, context, { wireFault: 'late-reply', afterHit: () => killProcess(fault, context) });
   }
 
-  protected override hits(effect: SideEffect): boolean {
-    const isHit = super.hits(effect);
+  protected override shouldHit(effect: SideEffect): boolean {
+    const isHit = super.shouldHit(effect);
     if (isHit) this.#freezeTargetProcess().catch((error: unknown) => this.context.harness.fail(error));
     return isHit;
   }

@@ -6,7 +6,7 @@ import { isBusinessEffect } from '../plan/fault-points.js';
 import { assignIds } from '../plan/planning.js';
 import { planRaces } from '../plan/races.js';
 import type { InjectionContext } from '../run/faults/injection.js';
-import { allowTwoPolls, followSideEffects, holdSideEffect, isBlocked } from '../run/faults/while-held.js';
+import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../run/faults/while-held.js';
 import type { KindDefinition } from './definition.js';
 import { cannotApply, requireAvoidableFaults, requireFeed } from './requirements.js';
 
@@ -28,7 +28,7 @@ async function overlapInputs(context: InjectionContext, release: () => void): Pr
   const { harness, limits, isFeeding, hasLag } = context;
   const { journal } = harness;
   const timelineLength = journal.timeline.length;
-  const listSideEffects = followSideEffects(context);
+  const listSideEffects = trackSideEffects(context);
   const hasCommitted = () => !isFeeding() && listSideEffects().some(({ kind }) => kind === 'commit');
   const mayWork = () => isFeeding() || journal.idleFor < limits.stall;
   await harness.waitWhile(
@@ -47,7 +47,7 @@ async function overlapInputs(context: InjectionContext, release: () => void): Pr
 /** Whether the other input finishes within its usual time after the release, which shows that it was waiting. */
 async function continuesAfterRelease(context: InjectionContext): Promise<boolean> {
   const { harness, limits, isFeeding, hasLag } = context;
-  const listSideEffects = followSideEffects(context);
+  const listSideEffects = trackSideEffects(context);
   // The first side effect is the one that was held.
   const isWaiting = () => isFeeding() || (hasLag() && listSideEffects().filter(isBusinessEffect).length < 2);
   return (await harness.waitWhile(isWaiting, 2 * limits.processing)) === 'event';

@@ -6,6 +6,7 @@ import type { Outcome } from '../model/result.js';
 import { isOverlapFeed, type Schedule, type SideEffect, type Write } from '../model/schedule.js';
 import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
 
+/** `no-occasion` is the stored name for a schedule whose fault cannot be triggered in this service. */
 export const cannotApply = (reason: CannotApplyReason): UntestedOutcome => ({ kind: 'no-occasion', reason });
 
 /** Requires every fault to fire, unless the journal shows the targeted work in fewer, larger operations. */
@@ -13,18 +14,18 @@ export function requireFaults({ schedule, firedFaults, timeline }: RunRecord): U
   const unfiredFault = schedule.faults[firedFaults];
   if (!unfiredFault) return null;
   if (!('site' in unfiredFault)) return notTested({ name: 'not-fired' });
-  const sentAt = timeline.findIndex((event) => event.kind === 'input' && event.index === unfiredFault.site.input);
-  const sideEffects = sentAt < 0 ? [] : timeline.slice(sentAt).flatMap((event) => toSideEffect(event) ?? []);
+  const sentIndex = timeline.findIndex((event) => event.kind === 'input' && event.index === unfiredFault.site.input);
+  const sideEffects = sentIndex < 0 ? [] : timeline.slice(sentIndex).flatMap((event) => toSideEffect(event) ?? []);
   const isBatched = sideEffects.some((sideEffect) => includesWork(sideEffect, unfiredFault.site.change));
   return isBatched ? cannotApply('batched') : notTested({ name: 'not-fired' });
 }
 
 /** In a batch, an upsert may insert the row that it updates in the baseline, so one matching kind of write is enough. */
-export function includesWork(found: SideEffect, target: SideEffect): boolean {
-  if (found.kind !== 'commit' || target.kind !== 'commit') return sideEffectKey(found) === sideEffectKey(target);
-  const hasTable = ({ table }: Write) => found.writes.some((write) => write.table === table);
+export function includesWork(actual: SideEffect, target: SideEffect): boolean {
+  if (actual.kind !== 'commit' || target.kind !== 'commit') return sideEffectKey(actual) === sideEffectKey(target);
+  const hasTable = ({ table }: Write) => actual.writes.some((write) => write.table === table);
   const hasWrite = ({ table, kind }: Write) =>
-    found.writes.some((write) => write.table === table && write.kind === kind);
+    actual.writes.some((write) => write.table === table && write.kind === kind);
   return target.writes.every(hasTable) && target.writes.some(hasWrite);
 }
 
@@ -60,9 +61,9 @@ export function requireSecondInstance({
 }
 
 /** Requires a fetch or a response after the timeline event at this index, which is -1 if nothing was sent. */
-export function requireDelivery({ timeline }: RunRecord, sentAt: number): UntestedOutcome | null {
-  if (sentAt < 0) return notTested({ name: 'not-fired' });
-  const isDelivered = timeline.slice(sentAt).some(({ kind }) => kind === 'fetched' || kind === 'response');
+export function requireDelivery({ timeline }: RunRecord, sentIndex: number): UntestedOutcome | null {
+  if (sentIndex < 0) return notTested({ name: 'not-fired' });
+  const isDelivered = timeline.slice(sentIndex).some(({ kind }) => kind === 'fetched' || kind === 'response');
   return isDelivered ? null : notTested({ name: 'not-delivered' });
 }
 

@@ -80,14 +80,14 @@ class RestartInjection extends Injection {
     const resume = server === 'kafka' ? servers.port.startOutage() : this.#stopPostgres();
     journal.add({ kind: 'server', server, what: 'away' });
     this.recordHit();
-    const sendsMeanwhile = server === 'postgres' && !isRequest(service.input[input]);
+    const sendsDuringDowntime = server === 'postgres' && !isRequest(service.input[input]);
     const minDowntime = harness.waitFor(timing.serverDowntime);
-    const downtime = Promise.all([minDowntime, sendsMeanwhile && this.#awaitReaction()]).then(() => {
+    const downtime = Promise.all([minDowntime, sendsDuringDowntime && this.#awaitReaction()]).then(() => {
       resume();
       journal.add({ kind: 'server', server, what: 'back' });
     });
     this.runInBackground(downtime);
-    if (!sendsMeanwhile) await downtime;
+    if (!sendsDuringDowntime) await downtime;
   }
 
   /** Closes the sessions, and counts the logins that it rejects until the returned function is called. */
@@ -116,8 +116,8 @@ class RestartInjection extends Injection {
       journal.timeline.slice(timelineLength).some((event) => event.kind === kind);
     const hasTried = () => this.#rejectedLogins > 0 || journal.lags().length === 0;
     const hasReacted = () => hasEvent('exited') || (hasEvent('fetched') && hasTried());
-    const end = await harness.waitWhile(() => !hasReacted(), limits.evidence);
+    const waitResult = await harness.waitWhile(() => !hasReacted(), limits.evidence);
     // A consumer may stop fetching while it cannot reach its database.
-    journal.observations.restart = end === 'event' || this.#rejectedLogins > 0 ? 'noticed' : 'timeout';
+    journal.observations.restart = waitResult === 'event' || this.#rejectedLogins > 0 ? 'noticed' : 'timeout';
   }
 }

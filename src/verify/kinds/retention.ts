@@ -23,10 +23,10 @@ export const retentionKind: KindDefinition<RetentionFault> = {
   createDriver: (harness, schedule, context) => new ConsumerFaultDriver(harness, schedule, context),
   checkEvidence(run) {
     const { consumerStop, isCompacted } = run.observations;
-    const deletedAt = run.timeline.findIndex(({ kind }) => kind === 'retention');
-    if (deletedAt < 0) return requireFaults(run) ?? cannotApply(isCompacted ? 'compacted' : 'not-needed');
+    const deletionIndex = run.timeline.findIndex(({ kind }) => kind === 'retention');
+    if (deletionIndex < 0) return requireFaults(run) ?? cannotApply(isCompacted ? 'compacted' : 'not-needed');
     if (consumerStop) return { kind: 'tested', warning: { name: 'stops-after-retention', ...consumerStop } };
-    return requireDelivery(run, deletedAt) ?? tested;
+    return requireDelivery(run, deletionIndex) ?? tested;
   },
   isLikelyToExposeBug: () => false,
 };
@@ -52,11 +52,13 @@ function findSurvivingRecords({ service, baseline: { runs, subscriptions } }: Pl
   return service.input.flatMap((record, input) => {
     if (record.kind !== 'send') return [];
     const { topic } = record;
-    const hasEarlier = service.input.slice(0, input).some((_, earlier) => sharePartition(service, earlier, input));
+    const hasEarlierRecord = service.input
+      .slice(0, input)
+      .some((_, earlierInput) => sharePartition(service, earlierInput, input));
     const isCommitted =
       subscriptions.readers.some((reader) => reader.topic === topic) &&
       runs[0].checkpoints[input]?.lagging.every(({ isSlot }) => isSlot);
-    return hasEarlier && (isCommitted || service.elsewhere.offsets) ? { kind: 'retention', input, topic } : [];
+    return hasEarlierRecord && (isCommitted || service.elsewhere.offsets) ? { kind: 'retention', input, topic } : [];
   });
 }
 
@@ -105,11 +107,11 @@ class RetentionInjection extends Injection {
         await servers.client.deleteRecords(topic, partition);
       journal.add({ kind: 'retention', topic });
     };
-    let emptied: Promise<void> | undefined;
-    servers.beforeFetch.set(topic, () => (emptied ??= emptyTopic().catch((error: unknown) => harness.fail(error))));
+    let emptying: Promise<void> | undefined;
+    servers.beforeFetch.set(topic, () => (emptying ??= emptyTopic().catch((error: unknown) => harness.fail(error))));
   }
 
-  /** Deleting up to offset 0 changes nothing, but is refused if the topic is only compacted (rule R6). */
+  /** Deleting up to offset 0 changes nothing, but is refused if the topic is only compacted. */
   async #isDeletable(topic: string): Promise<boolean> {
     const { servers, journal } = this.context.harness;
     try {

@@ -7,7 +7,7 @@ import { transactionFootprints } from '../plan/footprint.js';
 import { findHeldWork, holdingDraft } from '../plan/held-work.js';
 import { assignIds } from '../plan/planning.js';
 import type { InjectionContext } from '../run/faults/injection.js';
-import { followSideEffects, holdSideEffect } from '../run/faults/while-held.js';
+import { holdSideEffect, trackSideEffects } from '../run/faults/while-held.js';
 import type { KindDefinition } from './definition.js';
 import { requireFaults, requireFeed } from './requirements.js';
 
@@ -37,7 +37,7 @@ async function stall(heldEffect: SideEffect, context: InjectionContext, release:
   const { harness, limits } = context;
   const { journal, servers, service } = harness;
   const startedAt = harness.now;
-  const listSideEffects = followSideEffects(context);
+  const listSideEffects = trackSideEffects(context);
   const hasLockWait = async () => (await servers.database?.hasBlockedSession()) ?? false;
   await harness.waitWhile(context.isFeeding, Number.POSITIVE_INFINITY);
   const hasBlockedRequest = journal.observations.backlog !== 'built';

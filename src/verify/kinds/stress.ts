@@ -3,7 +3,7 @@ import type { KindDefinition } from './definition.js';
 import { cannotApply } from './requirements.js';
 
 /** The usual length of a stress run and its control run, in milliseconds. */
-const usualTime = 40_000;
+const typicalDuration = 40_000;
 
 function failAsUnsupported(): never {
   throw new Bug('a stress schedule has its own runner');
@@ -15,6 +15,6 @@ export const stressKind: KindDefinition = {
   inject: failAsUnsupported,
   checkEvidence: failAsUnsupported,
   isLikelyToExposeBug: () => false,
-  estimateWait: () => usualTime,
+  estimateWait: () => typicalDuration,
   whenOutOfTime: cannotApply('stress-out-of-time'),
 };

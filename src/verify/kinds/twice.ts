@@ -9,8 +9,8 @@ export const twiceKind: KindDefinition<never> = {
     service.input.some(mayRepeat) ? [{ id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] }] : [],
   inject: (fault) => fault,
   checkEvidence(run) {
-    const repeatedAt = run.timeline.findLastIndex((event) => event.kind === 'input' && event.isRepeat);
-    return requireDelivery(run, repeatedAt) ?? tested;
+    const repeatIndex = run.timeline.findLastIndex((event) => event.kind === 'input' && event.isRepeat);
+    return requireDelivery(run, repeatIndex) ?? tested;
   },
   isLikelyToExposeBug: () => false,
 };

@@ -12,7 +12,7 @@ import {
   type ScheduleDraft,
 } from '../plan/planning.js';
 import type { InjectionContext } from '../run/faults/injection.js';
-import { allowTwoPolls, followSideEffects, holdSideEffect, isBlocked } from '../run/faults/while-held.js';
+import { allowTwoPolls, holdSideEffect, isBlocked, trackSideEffects } from '../run/faults/while-held.js';
 import { awaitSecondInstance } from '../run/second-instance.js';
 import { instancesSharePort } from '../service-file/fixed-ports.js';
 import type { KindDefinition } from './definition.js';
@@ -56,7 +56,7 @@ async function takeOver(context: InjectionContext): Promise<void> {
   const { journal } = harness;
   await harness.instances.startSecond({ takesOver: true });
   const timelineLength = journal.timeline.length;
-  const listSideEffects = followSideEffects(context);
+  const listSideEffects = trackSideEffects(context);
   // Startup, such as a migration, may block on a lock that the frozen instance holds.
   const hasStarted = async () => (await harness.readinessProblem()) === null || (await isBlocked(context));
   if (!(await awaitSecondInstance(context, hasStarted))) return;
@@ -64,7 +64,7 @@ async function takeOver(context: InjectionContext): Promise<void> {
   const hasCommitted = () => listSideEffects().some(({ kind }) => kind === 'commit');
   // If the offset is already committed, the second instance can only find the work in a table, and may skip it.
   const mayWork = () => journal.lags().length > 0 || journal.idleFor < limits.processing;
-  const end = await harness.waitWhile(
+  const waitResult = await harness.waitWhile(
     async () => !hasCommitted() && mayWork() && !(await isBlocked(context)),
     limits.evidence,
   );
@@ -72,6 +72,6 @@ async function takeOver(context: InjectionContext): Promise<void> {
   const milliseconds = harness.now - startedAt;
   const hasFetched = journal.timeline.slice(timelineLength).some(({ kind }) => kind === 'fetched');
   // Lag that the baseline also has may belong to records that are not redelivered.
-  if (end === 'event' || hasFetched || !context.hasLag())
-    journal.observations.takeover = { end: end === 'event' ? 'taken-over' : 'timeout', milliseconds };
+  if (waitResult === 'event' || hasFetched || !context.hasLag())
+    journal.observations.takeover = { end: waitResult === 'event' ? 'taken-over' : 'timeout', milliseconds };
 }

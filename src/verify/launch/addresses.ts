@@ -24,26 +24,26 @@ type Parts<Names extends readonly string[]> = Readonly<Record<Names[number], str
  * Used as the user name, the password and the default database name. The proxy accepts any credentials, while these
  * would not work on the user's real server.
  */
-const login = 'inbox_sim';
+const placeholderCredential = 'inbox_sim';
 
 function hostAndPort({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-function postgresParts(server: Address, database = login): Parts<typeof POSTGRES_PARTS> {
+function postgresParts(server: Address, database = placeholderCredential): Parts<typeof POSTGRES_PARTS> {
   const address = hostAndPort(server);
   const host = server.host;
   const port = String(server.port);
   return {
     // SQLAlchemy rejects the scheme `postgres` and, with asyncpg, the parameter `sslmode`. lib/pq reads PGSSLMODE.
-    url: `postgresql://${login}:${login}@${address}/${database}`,
+    url: `postgresql://${placeholderCredential}:${placeholderCredential}@${address}/${database}`,
     jdbc: `jdbc:postgresql://${address}/${database}`,
-    dsn: `host=${host} port=${port} user=${login} password=${login} dbname=${database} sslmode=disable`,
+    dsn: `host=${host} port=${port} user=${placeholderCredential} password=${placeholderCredential} dbname=${database} sslmode=disable`,
     address,
     host,
     port,
-    user: login,
-    password: login,
+    user: placeholderCredential,
+    password: placeholderCredential,
     database,
   };
 }

@@ -33,8 +33,8 @@ export async function findDataRisks(
   // dotenv for Python searches upwards from the source file, and a program may change to any folder below.
   const ancestors = [...folders, ...files.map((file) => dirname(file))].flatMap(upToProjectRoot);
   const subtrees = folders.map((path) => ({ path, ...foldersBelow(path, maxFolders) }));
-  const searched = new Set([...ancestors, ...subtrees.flatMap(({ found }) => found)]);
-  const risks = [...searched].flatMap(envFilesIn).map((path): DataRisk => ({ kind: 'env-file', path }));
+  const searchedFolders = new Set([...ancestors, ...subtrees.flatMap(({ found }) => found)]);
+  const risks = [...searchedFolders].flatMap(envFilesIn).map((path): DataRisk => ({ kind: 'env-file', path }));
   for (const { path, isComplete } of subtrees) if (!isComplete) risks.push({ kind: 'too-large', path });
   for (const server of ['postgres', 'kafka'] as const) {
     if (await hasListener(ports[server])) risks.push({ kind: 'listener', server, port: ports[server] });
@@ -68,7 +68,7 @@ const projectFiles =
  */
 function upToProjectRoot(folder: string): string[] {
   const chain = [folder];
-  for (let at = folder; dirname(at) !== at; at = dirname(at)) chain.push(dirname(at));
+  for (let current = folder; dirname(current) !== current; current = dirname(current)) chain.push(dirname(current));
   const repositoryIndex = chain.findIndex((directory) => existsSync(join(directory, '.git')));
   if (repositoryIndex >= 0) return chain.slice(0, repositoryIndex + 1);
   const belowHome = chain.slice(0, chain.indexOf(homedir()));

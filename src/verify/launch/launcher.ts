@@ -31,12 +31,12 @@ export async function openLauncher({
   const { folder: runFolder, reaper } = openRunFolder();
   const pool = new PortPool(ports);
   const instances = new Set<ServiceInstance>();
-  let count = 0;
-  let closed: Promise<void> | null = null;
+  let instanceCount = 0;
+  let closing: Promise<void> | null = null;
   return {
     async prepare(service, addresses, listener) {
-      if (closed) throw new Bug('the launcher is closed');
-      const folder = join(runFolder, String(++count));
+      if (closing) throw new Bug('the launcher is closed');
+      const folder = join(runFolder, String(++instanceCount));
       const onClosed = () => void instances.delete(instance);
       const instance: ServiceInstance = new ServiceInstance(service, listener, {
         folder,
@@ -55,8 +55,8 @@ export async function openLauncher({
       return instance;
     },
     close() {
-      closed ??= Promise.all([...instances].map((instance) => instance.close())).then(() => reaper.close());
-      return closed;
+      closing ??= Promise.all([...instances].map((instance) => instance.close())).then(() => reaper.close());
+      return closing;
     },
   };
 }

@@ -47,14 +47,14 @@ async function isInUse(port: number, hosts: readonly string[]): Promise<boolean>
  */
 export async function hasListener(port: number): Promise<boolean> {
   const deadline = performance.now() + probeLockMilliseconds;
-  let reserved = await tryLockPort(port);
-  while (!reserved && performance.now() < deadline) {
+  let reservation = await tryLockPort(port);
+  while (!reservation && performance.now() < deadline) {
     await sleep(5);
-    reserved = await tryLockPort(port);
+    reservation = await tryLockPort(port);
   }
   // Only on Linux does binding a loopback address fail while another program listens on the wildcard address.
   const hosts = process.platform === 'linux' ? loopback : [...loopback, ...wildcards];
-  return isInUse(port, hosts).finally(() => reserved?.release());
+  return isInUse(port, hosts).finally(() => reservation?.release());
 }
 
 /** @throws CannotVerify if a program listens on the port, at any address. */
@@ -90,22 +90,22 @@ function readSystemRange(): PortRange {
  */
 export class PortPool {
   readonly #range: PortRange;
-  #next: number;
+  #nextPort: number;
 
   constructor(range: PortRange) {
     this.#range = range;
-    this.#next = randomInt(range.first, range.last + 1);
+    this.#nextPort = randomInt(range.first, range.last + 1);
   }
 
   /** @throws CannotVerify if the whole range is taken. */
   async reserve(): Promise<ReservedPort> {
     const { first, last } = this.#range;
     for (let tried = first; tried <= last; tried++) {
-      const port = this.#next;
-      this.#next = port === last ? first : port + 1;
-      const reserved = await tryLockPort(port);
-      if (reserved && !(await isInUse(port, [...loopback, ...wildcards]))) return reserved;
-      reserved?.release();
+      const port = this.#nextPort;
+      this.#nextPort = port === last ? first : port + 1;
+      const reservation = await tryLockPort(port);
+      if (reservation && !(await isInUse(port, [...loopback, ...wildcards]))) return reservation;
+      reservation?.release();
     }
     throw new CannotVerify({ kind: 'port-taken', port: last });
   }

@@ -41,12 +41,12 @@ export class ServiceInstance {
   readonly #listener: InstanceListener;
   readonly #resources: InstanceResources;
   readonly #ports = new Map<string, number>();
-  readonly #reserved: ReservedPort[] = [];
-  readonly #running = new Map<string, RunningCommand>();
+  readonly #reservedPorts: ReservedPort[] = [];
+  readonly #runningCommands = new Map<string, RunningCommand>();
   /** The running helpers and input commands. */
-  readonly #auxiliary = new Set<RunningCommand>();
+  readonly #auxiliaryCommands = new Set<RunningCommand>();
   readonly #log = new ServiceLog();
-  #values = new Map<string, string>();
+  #templateValues = new Map<string, string>();
   #auxiliaryCount = 0;
   #namespace: Namespace | null = null;
   #prepared: Promise<unknown> = Promise.resolve();
@@ -74,7 +74,9 @@ export class ServiceInstance {
       this.#ports.set(name, sharedPort ?? port ?? (await this.#reservePort()));
     }
     const filesFolder = join(this.#resources.folder, 'files');
-    this.#values = addressValues(addresses, this.#ports, databases).set('files', filesFolder).set('folder', folder);
+    this.#templateValues = addressValues(addresses, this.#ports, databases)
+      .set('files', filesFolder)
+      .set('folder', folder);
     for (const path of [filesFolder, this.#temporaryFolder]) mkdirSync(path, { recursive: true });
     // The loader allows `${port}` in a file only if there is one process.
     const lookup = this.#lookup(this.portOf(present(processes[0], 'process').name));
@@ -145,14 +147,14 @@ export class ServiceInstance {
     const run = separatesStdout ? `exec >"$INBOX_SIM_OUTPUT"; ${step.run}` : step.run;
     const env = { ...step.env, ...(separatesStdout && { INBOX_SIM_OUTPUT: escapeTemplate(`${output}.out`) }) };
     const running = this.#spawn({ ...step, run, env }, lookup, output);
-    this.#auxiliary.add(running);
-    void running.ended.then(() => this.#auxiliary.delete(running));
+    this.#auxiliaryCommands.add(running);
+    void running.ended.then(() => this.#auxiliaryCommands.delete(running));
     return { running, output };
   }
 
   /** True until `onExit` is called, or until {@link kill} or {@link stop} has finished. */
   isRunning(name: string): boolean {
-    return this.#running.has(name);
+    return this.#runningCommands.has(name);
   }
 
   portOf(name: string): number {
@@ -171,35 +173,38 @@ export class ServiceInstance {
 
   /** Returns the CPU time used by the running processes, in milliseconds. */
   processorTime(): number {
-    return [...this.#running.values()].reduce((sum, running) => sum + running.processorTime(), 0);
+    return [...this.#runningCommands.values()].reduce((sum, running) => sum + running.processorTime(), 0);
   }
 
   residentBytes(): number {
-    return [...this.#running.values(), ...this.#auxiliary].reduce((sum, running) => sum + running.residentBytes(), 0);
+    return [...this.#runningCommands.values(), ...this.#auxiliaryCommands].reduce(
+      (sum, running) => sum + running.residentBytes(),
+      0,
+    );
   }
 
   isSuspended(): boolean {
-    return [...this.#running.values()].some((running) => running.isSuspended());
+    return [...this.#runningCommands.values()].some((running) => running.isSuspended());
   }
 
   freeze(processName?: string): void {
-    for (const [name, running] of this.#running)
+    for (const [name, running] of this.#runningCommands)
       if (processName === undefined || processName === name) running.signal('SIGSTOP');
   }
 
   thaw(): void {
-    for (const running of this.#running.values()) running.signal('SIGCONT');
+    for (const running of this.#runningCommands.values()) running.signal('SIGCONT');
   }
 
   /** Sends SIGKILL synchronously, and resolves when the ports are free again. */
   async kill(processName?: string): Promise<void> {
-    const targets = [...this.#running].filter(([name]) => processName === undefined || processName === name);
+    const targets = [...this.#runningCommands].filter(([name]) => processName === undefined || processName === name);
     await Promise.all(targets.map(([, running]) => running.kill()));
   }
 
   /** Sends SIGTERM, and then SIGKILL to any process still running after the grace period. */
   async stop(graceMilliseconds: number): Promise<void> {
-    await Promise.all([...this.#running.values()].map((running) => running.stop(graceMilliseconds)));
+    await Promise.all([...this.#runningCommands.values()].map((running) => running.stop(graceMilliseconds)));
   }
 
   /** Returns the last log lines of all processes, across restarts. */
@@ -215,12 +220,12 @@ export class ServiceInstance {
   close(): Promise<void> {
     this.#closed ??= Promise.all([
       this.kill(),
-      ...[...this.#auxiliary].map((command) => command.kill()),
+      ...[...this.#auxiliaryCommands].map((command) => command.kill()),
       this.#prepared,
     ]).then(async () => {
       await this.#namespace?.close();
       this.#log.close();
-      for (const reserved of this.#reserved.splice(0)) reserved.release();
+      for (const reserved of this.#reservedPorts.splice(0)) reserved.release();
       removeFolder(this.#resources.folder);
       this.#resources.onClosed();
     });
@@ -229,11 +234,11 @@ export class ServiceInstance {
 
   #run(name: string, step: Command, port: number): RunningCommand | null {
     if (this.#closed) return null;
-    if (this.#running.has(name)) throw new Bug(`${name || 'a setup command'} is already running`);
+    if (this.#runningCommands.has(name)) throw new Bug(`${name || 'a setup command'} is already running`);
     const running = this.#spawn(step, this.#lookup(port, step.database), this.#pipePath(name));
-    this.#running.set(name, running);
+    this.#runningCommands.set(name, running);
     void running.ended.then(() => {
-      this.#running.delete(name);
+      this.#runningCommands.delete(name);
       this.#log.endLine(this.#pipePath(name));
     });
     return running;
@@ -265,14 +270,14 @@ export class ServiceInstance {
     return (name) => {
       if (name === 'port') return String(port);
       if (name.startsWith('env.')) return this.#resources.userEnv[name.slice('env.'.length)] ?? '';
-      return valueFor(name, database, this.#values);
+      return valueFor(name, database, this.#templateValues);
     };
   }
 
   async #reservePort(): Promise<number> {
     const reserved = await this.#resources.pool.reserve();
     if (this.#closed) reserved.release();
-    else this.#reserved.push(reserved);
+    else this.#reservedPorts.push(reserved);
     return reserved.port;
   }
 
@@ -281,10 +286,9 @@ export class ServiceInstance {
   }
 
   #pipePath(name: string): string {
-    return join(
-      this.#resources.folder,
-      `output-${this.#service.processes.findIndex((process) => process.name === name) + 1}`,
-    );
+    // Setup commands are not among the processes, so they get number 0.
+    const processNumber = this.#service.processes.findIndex((process) => process.name === name) + 1;
+    return join(this.#resources.folder, `output-${processNumber}`);
   }
 }
 

@@ -7,6 +7,7 @@ import { CannotVerify } from '../model/setup-error.js';
 
 const maxLines = 500;
 const maxLineChars = 1000;
+const pipeCapacityBytes = 64 * 1024;
 
 /** The notice that the JVM prints because we set this variable. */
 const javaNotice = 'Picked up JAVA_TOOL_OPTIONS:';
@@ -98,7 +99,7 @@ export class ServiceLog {
   /** Synchronously reads any pending output. One read is enough to empty the pipe. */
   #drain(source: LogPipe): void {
     if (source.socket.destroyed) return;
-    const bytes = Buffer.allocUnsafe(64 * 1024);
+    const bytes = Buffer.allocUnsafe(pipeCapacityBytes);
     try {
       this.#add(source, bytes.subarray(0, readSync(source.descriptor, bytes)));
     } catch {

@@ -67,6 +67,7 @@ export interface BaselineRun {
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
   /** The topics that the service produces to with acks=0. */
   readonly withoutAcks: readonly string[];
+  /** The number of PostgreSQL sessions that the service had at the end. */
   readonly sessions: number;
   /** The memory that the processes and helpers used at the end, or 0 if the OS does not report it. */
   readonly residentBytes: number;
@@ -84,8 +85,9 @@ export function isSameSubscription(one: GroupSubscription, other: GroupSubscript
  * arrives.
  */
 export function isBaselineLag(lag: Lag, baselineLags: readonly Lag[]): boolean {
-  const covers = (other: Lag) => isSameSubscription(lag, other) && (!lag.isSlot || lag.records <= other.records);
-  return lag.isFetched && baselineLags.some(covers);
+  const isAtLeastAsLarge = (other: Lag) =>
+    isSameSubscription(lag, other) && (!lag.isSlot || lag.records <= other.records);
+  return lag.isFetched && baselineLags.some(isAtLeastAsLarge);
 }
 
 export const extractCommits = (sideEffects: readonly RecordedSideEffect[]): (readonly RowChange[])[] =>

@@ -20,8 +20,8 @@ export const qualifyTable = (database: string | null, table: string): string =>
  * slash too.
  */
 export function splitTable(name: string): { database: string; table: string } {
-  const at = name.indexOf('/');
-  return { database: name.slice(0, Math.max(0, at)), table: name.slice(at + 1) };
+  const slashIndex = name.indexOf('/');
+  return { database: name.slice(0, Math.max(0, slashIndex)), table: name.slice(slashIndex + 1) };
 }
 
 export const qualifyStatement = (database: string | null | undefined, sql: string): string =>

@@ -13,11 +13,11 @@ export interface InputStep {
 /** Returns the steps since the input was first sent, and whether other inputs were sent since then. */
 export function stepsSince(timeline: readonly TimelineEvent[], index: number) {
   const events = timeline.slice(timeline.findIndex((event) => event.kind === 'input' && event.index === index));
-  const fetchedAt = events.findIndex(({ kind }) => kind === 'fetched');
-  const steps = events.flatMap((event, at): InputStep[] => {
+  const fetchIndex = events.findIndex(({ kind }) => kind === 'fetched');
+  const steps = events.flatMap((event, eventIndex): InputStep[] => {
     const effect = toSideEffect(event);
     const isRecord = event.kind === 'broker' && event.event.kind === 'batch-appended' && isInput(event.event);
-    return effect || isRecord ? [{ effect, followsFetch: fetchedAt >= 0 && fetchedAt < at }] : [];
+    return effect || isRecord ? [{ effect, followsFetch: fetchIndex >= 0 && fetchIndex < eventIndex }] : [];
   });
   return { steps, hasOtherInputs: events.some((event) => event.kind === 'input' && event.index !== index) };
 }

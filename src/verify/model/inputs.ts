@@ -10,13 +10,15 @@ export function mayRepeat(input: Input): boolean {
   return input.kind === 'send' || input.idempotent;
 }
 
+const templateOrNumber = /\$\{[^}]*\}|\d+/g;
+
 /**
  * Returns a key shared by similar inputs: records for the same topic, requests with the same method and path, or
  * commands that differ only in digits.
  */
 export function inputKindKey(input: Input | undefined): string {
   if (input?.kind === 'run') return JSON.stringify([input.run.replace(/\d+/g, '')]);
-  const normalizePath = (path: string) => path.replace(/\$\{[^}]*\}|\d+/g, '');
+  const normalizePath = (path: string) => path.replace(templateOrNumber, '');
   return JSON.stringify(input?.kind === 'http' ? [input.to, input.method, normalizePath(input.path)] : input?.topic);
 }
 
@@ -35,7 +37,8 @@ export function requestTargets({ input }: Service): string[] {
  * may differ between runs.
  */
 export function choosePartition({ partition, key, binary }: SendInput, partitions: number): number {
-  return partition ?? (key === null ? 0 : murmur2Partition(contentToBytes(key, binary?.includes('key')), partitions));
+  const hashKey = () => (key === null ? 0 : murmur2Partition(contentToBytes(key, binary?.includes('key')), partitions));
+  return partition ?? hashKey();
 }
 
 /** Whether both inputs are records in the same partition, so that Kafka preserves their order. */
@@ -58,10 +61,10 @@ export function mustKeepOrder(service: Service, one: number, other: number): boo
 /** Returns all permutations of the inputs that respect `mustKeepOrder`, starting with the original order. */
 export function validOrders(service: Service, inputs: readonly number[]): number[][] {
   if (inputs.length === 0) return [[]];
-  return inputs.flatMap((head, at) =>
-    inputs.slice(0, at).some((earlier) => mustKeepOrder(service, earlier, head))
+  return inputs.flatMap((head, headIndex) =>
+    inputs.slice(0, headIndex).some((earlier) => mustKeepOrder(service, earlier, head))
       ? []
-      : validOrders(service, inputs.toSpliced(at, 1)).map((rest) => [head, ...rest]),
+      : validOrders(service, inputs.toSpliced(headIndex, 1)).map((rest) => [head, ...rest]),
   );
 }
 
@@ -77,15 +80,15 @@ function inputContent(input: Input | undefined) {
 
 /** Returns the values that occur only in this input's body. */
 export function uniqueInputValues({ input }: Service, index: number): string[] {
-  const others = new Set(input.toSpliced(index, 1).flatMap(inputValues));
-  return inputValues(input[index]).filter((value) => !others.has(value));
+  const otherInputValues = new Set(input.toSpliced(index, 1).flatMap(inputValues));
+  return inputValues(input[index]).filter((value) => !otherInputValues.has(value));
 }
 
 /** Whether the texts, which may be JSON, contain a value that only this input has. A number could be a coincidence. */
 export function carriesInput(texts: readonly (string | null)[], service: Service, index: number): boolean {
-  const unique = uniqueInputValues(service, index);
-  const words = unique.filter((value) => Number.isNaN(Number(value)));
-  const values = words.length > 0 ? words : unique;
+  const uniqueValues = uniqueInputValues(service, index);
+  const words = uniqueValues.filter((value) => Number.isNaN(Number(value)));
+  const values = words.length > 0 ? words : uniqueValues;
   return texts.some((candidate) =>
     flattenValue('', candidate).some(({ text }) => text !== null && values.includes(text)),
   );

@@ -2,8 +2,8 @@ import type { TimelineEvent } from './timeline.js';
 
 /** Returns the events after the consumer fault, or none if it did not occur. */
 export function eventsAfterConsumerFault(timeline: readonly TimelineEvent[]): readonly TimelineEvent[] {
-  const at = timeline.findIndex(({ kind }) => kind === 'fetch-fault' || kind === 'retention');
-  return at < 0 ? [] : timeline.slice(at + 1);
+  const faultIndex = timeline.findIndex(({ kind }) => kind === 'fetch-fault' || kind === 'retention');
+  return faultIndex < 0 ? [] : timeline.slice(faultIndex + 1);
 }
 
 /** Whether the service received records of the topic after the consumer fault. */

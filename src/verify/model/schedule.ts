@@ -102,6 +102,7 @@ export interface StatementFault {
   readonly input: number;
   /** The first statement with this normalized text fails. If null, a login fails instead. */
   readonly shape: string | null;
+  /** The error to inject. */
   readonly trouble: 'deadlock' | 'timeout' | 'read-only' | 'dead-connection' | 'starting-up';
 }
 
@@ -122,7 +123,7 @@ export type PoisonFault =
   | { readonly kind: 'garbage'; readonly input: number }
   | { readonly kind: 'refusal'; readonly input: number; readonly shape: string; readonly value: string };
 
-/** All schedule kinds, in report order. */
+/** All schedule kinds, in report order. They are part of stored ids: `two-copies` means two service instances. */
 export const scheduleKinds = [
   'kill',
   'lost-request',

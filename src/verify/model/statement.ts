@@ -5,6 +5,7 @@ import { groupBy } from '../compare/groups.js';
 import { localName, qualifyStatement, splitStatement } from './database-names.js';
 
 const maxNormalizedLength = 2000;
+const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 /** A string, or a number that is not part of a name or of a parameter such as `$1`. */
 const sqlLiteral = /'[^']*'|(?<![$\w])\d+\b/g;
 
@@ -23,16 +24,15 @@ const splitWords = (text: string): string[] => text.toLowerCase().split(/[^\p{L}
 
 /** Returns the tables whose names appear in the statements for their database. */
 export function referencedTables(texts: string | readonly string[], tables: readonly string[]): string[] {
-  const referenced = [...groupBy([texts].flat().map(splitStatement), ({ database }) => database)].flatMap(
-    ([database, statements]) => {
-      const words = new Set(splitWords(statements.map(({ sql }) => sql).join(' ')));
-      return tables.filter((name) => {
-        const local = localName(name, database);
-        return local !== null && splitWords(local).every((word) => words.has(word));
-      });
-    },
-  );
-  return tables.filter((name) => referenced.includes(name));
+  const statementsByDatabase = groupBy([texts].flat().map(splitStatement), ({ database }) => database);
+  const referencedNames = [...statementsByDatabase].flatMap(([database, statements]) => {
+    const words = new Set(splitWords(statements.map(({ sql }) => sql).join(' ')));
+    return tables.filter((name) => {
+      const unqualifiedName = localName(name, database);
+      return unqualifiedName !== null && splitWords(unqualifiedName).every((word) => words.has(word));
+    });
+  });
+  return tables.filter((name) => referencedNames.includes(name));
 }
 
 /** Whether the value appears in the statement text, as a parameter, or inside a parameter such as JSON or an array. */
@@ -40,18 +40,18 @@ export function containsValue({ text, parameters }: Pick<Statement, 'text' | 'pa
   const escaped = value.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
   // The value on its own rather than inside a longer word, or as a JSON number right after its key.
   const wholeValue = new RegExp(`(?<![\\p{L}\\d_$:.-])${escaped}(?![\\p{L}\\d_:-])|":${escaped}[,}]`, 'u');
-  const binary = binaryEncodings(value);
+  const binaryForms = binaryEncodings(value);
   return (
     wholeValue.test(text) ||
     parameters.some(
-      (parameter) => wholeValue.test(parameter.toString()) || binary.some((form) => form.equals(parameter)),
+      (parameter) => wholeValue.test(parameter.toString()) || binaryForms.some((form) => form.equals(parameter)),
     )
   );
 }
 
 /** Returns the possible binary encodings of an integer or a UUID. */
 function binaryEncodings(value: string): Buffer[] {
-  if (/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(value)) return [Buffer.from(value.replaceAll('-', ''), 'hex')];
+  if (uuidPattern.test(value)) return [Buffer.from(value.replaceAll('-', ''), 'hex')];
   if (!/^\d{1,18}$/.test(value)) return [];
   const hex = BigInt(value).toString(16);
   // The hexadecimal digits of int2, int4 and int8.

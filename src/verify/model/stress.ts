@@ -46,9 +46,12 @@ export class StressUndecided extends Error {
 export const formatStressId = (seed: number, parts: string | null): string =>
   parts === null ? `stress-${seed}` : `stress-${seed}_${parts}`;
 
+/** The groups are the seed and, if present, the parts in base 32. */
+const stressIdPattern = /^stress-([1-9]\d{0,8})(?:_([\da-v]{1,24}))?$/;
+
 /** Parses an id such as `stress-3`, or `stress-3_1kq` for a shrunk run. */
 export function parseStressId(id: string): StressFeed | null {
-  const [, seed, parts = null] = /^stress-([1-9]\d{0,8})(?:_([\da-v]{1,24}))?$/.exec(id) ?? [];
+  const [, seed, parts = null] = stressIdPattern.exec(id) ?? [];
   return seed === undefined ? null : { way: 'stress', seed: Number(seed), parts };
 }
 

@@ -16,8 +16,8 @@ export function splitIntoBacklogs(service: Service): number[][] {
   const groups: number[][] = [];
   for (const [index, { kind }] of service.input.entries()) {
     const group = groups.at(-1) ?? [];
-    const fits = service.input[index - 1]?.kind === kind && group.length < backlogLimits.inputs;
-    if (fits && validOrders(service, [...group, index]).length <= backlogLimits.orders) group.push(index);
+    const mayJoinGroup = service.input[index - 1]?.kind === kind && group.length < backlogLimits.inputs;
+    if (mayJoinGroup && validOrders(service, [...group, index]).length <= backlogLimits.orders) group.push(index);
     else groups.push([index]);
   }
   return groups;
@@ -58,7 +58,7 @@ export function planBacklogs(planning: PlanningContext): BacklogPlans {
       { copies }: Pick<OverlapFeed, 'copies'> = { copies: 1 },
     ): ScheduleDraft<SideEffectFault> => ({
       feed: { ...feed, copies },
-      faults: [{ kind, site, earlier: countEarlier(planning, inputs, site) }],
+      faults: [{ kind, site, earlier: countEarlierOccurrences(planning, inputs, site) }],
     });
     const firstSites = queuedFaultPoints(planning, firstInput);
     const middleSites = queuedFaultPoints(planning, middleInput);
@@ -93,17 +93,17 @@ function queuedFaultPoints({ service, faultPoints }: PlanningContext, input: num
   const firstCommit = isRequest(service.input[input])
     ? businessPoints.findIndex(({ site }) => site.change.kind === 'commit')
     : -1;
-  return distinctFaultPoints(sortFaultPoints(businessPoints.slice(firstCommit + 1))).slice(
-    0,
-    backlogLimits.sideEffects * databaseCount(service),
-  );
+  const queuedPoints = sortFaultPoints(businessPoints.slice(firstCommit + 1));
+  return distinctFaultPoints(queuedPoints).slice(0, backlogLimits.sideEffects * databaseCount(service));
 }
 
-function countEarlier(
+function countEarlierOccurrences(
   { faultPoints }: PlanningContext,
   inputs: readonly number[],
   { input, change }: FaultPoint,
 ): number {
-  const earlier = inputs.flatMap((otherInput) => (otherInput < input ? (faultPoints.byInput[otherInput] ?? []) : []));
-  return earlier.filter(({ site }) => sideEffectKey(site.change) === sideEffectKey(change)).length;
+  const earlierPoints = inputs.flatMap((otherInput) =>
+    otherInput < input ? (faultPoints.byInput[otherInput] ?? []) : [],
+  );
+  return earlierPoints.filter(({ site }) => sideEffectKey(site.change) === sideEffectKey(change)).length;
 }

@@ -18,25 +18,25 @@ export function findDeferredWork(baseline: Baseline): DeferredWork {
   const checkpoints = baseline.runs.flatMap((run) => run.checkpoints.slice(1));
   const listWork = (effects: Checkpoint['sideEffects']) =>
     effects.map(({ effect }) => effect).filter((effect) => isBusinessEffect(effect) && !isBackground(effect, baseline));
-  const afterReplies = checkpoints.flatMap(({ sideEffects, sideEffectsBeforeReply = sideEffects.length }) =>
+  const workAfterReplies = checkpoints.flatMap(({ sideEffects, sideEffectsBeforeReply = sideEffects.length }) =>
     listWork(sideEffects.slice(sideEffectsBeforeReply)),
   );
-  const sideEffects = new Set(afterReplies.map(sideEffectKey));
+  const sideEffects = new Set(workAfterReplies.map(sideEffectKey));
   const queues = new Set<string>();
   for (const { sideEffects: effects, sideEffectsBeforeReply } of checkpoints) {
     const isRequest = sideEffectsBeforeReply !== undefined;
     const [firstCommit, ...laterCommits] = listWork(effects).filter(({ kind }) => kind === 'commit');
-    if (!firstCommit || (isRequest && afterReplies.length === 0)) continue;
-    const insertedTables = tablesWith(firstCommit, (kind) => kind === 'insert');
-    const markedTables = laterCommits.flatMap((effect) => tablesWith(effect, (kind) => kind !== 'insert'));
-    const ownQueues = insertedTables.filter(
+    if (!firstCommit || (isRequest && workAfterReplies.length === 0)) continue;
+    const insertedTables = tablesWrittenBy(firstCommit, (kind) => kind === 'insert');
+    const markedTables = laterCommits.flatMap((effect) => tablesWrittenBy(effect, (kind) => kind !== 'insert'));
+    const inputQueues = insertedTables.filter(
       (table) => polled.includes(table) || (isRequest && markedTables.includes(table)),
     );
     // A worker that is woken at once may claim its row before the reply, and a record has no reply.
     for (const effect of laterCommits)
-      if (tablesWith(effect, (kind) => kind !== 'insert').some((table) => ownQueues.includes(table)))
+      if (tablesWrittenBy(effect, (kind) => kind !== 'insert').some((table) => inputQueues.includes(table)))
         sideEffects.add(sideEffectKey(effect));
-    if (isRequest) for (const table of ownQueues) queues.add(table);
+    if (isRequest) for (const table of inputQueues) queues.add(table);
   }
   return { sideEffects, queues: [...queues] };
 }
@@ -46,9 +46,10 @@ export const isDeferred = ({ sideEffects }: DeferredWork, effect: SideEffect): b
 
 /** Whether the service hands its work over through a topic, a replication slot or an outbox. */
 export function hasKnownQueue({ checker, subscriptions }: Baseline): boolean {
-  return subscriptions.topics.length + subscriptions.slots.length + checker.roles.tablesWithRole('outbox').length > 0;
+  const outboxes = checker.roles.tablesWithRole('outbox');
+  return subscriptions.topics.length > 0 || subscriptions.slots.length > 0 || outboxes.length > 0;
 }
 
-function tablesWith(effect: SideEffect, matches: (kind: Write['kind']) => boolean): string[] {
+function tablesWrittenBy(effect: SideEffect, matches: (kind: Write['kind']) => boolean): string[] {
   return effect.kind === 'commit' ? effect.writes.flatMap(({ table, kind }) => (matches(kind) ? table : [])) : [];
 }

@@ -51,7 +51,7 @@ export function sortFaultPoints(points: readonly ObservedFaultPoint[]): Observed
 /** Returns the first fault point of each distinct side effect. */
 export function distinctFaultPoints(points: readonly ObservedFaultPoint[]): FaultPoint[] {
   const keys = points.map(({ site }) => sideEffectKey(site.change));
-  return points.flatMap(({ site }, at) => (keys.indexOf(sideEffectKey(site.change)) === at ? site : []));
+  return points.flatMap(({ site }, index) => (keys.indexOf(sideEffectKey(site.change)) === index ? site : []));
 }
 
 /**
@@ -71,10 +71,10 @@ function faultPointKey({ change, occurrence }: FaultPoint): string {
 
 function faultPointsIn(checkpoint: Checkpoint | undefined, input: number, baseline: Baseline): ObservedFaultPoint[] {
   const sideEffects = checkpoint?.sideEffects.filter(({ effect }) => !isBackground(effect, baseline)) ?? [];
-  const counts = new Map<string, number>();
-  return sideEffects.map(({ effect, followsFetch }, at) => {
-    const occurrence = (counts.get(sideEffectKey(effect)) ?? 0) + 1;
-    counts.set(sideEffectKey(effect), occurrence);
-    return { site: { change: effect, input, occurrence, next: sideEffects[at + 1]?.effect ?? null }, followsFetch };
+  const occurrenceCounts = new Map<string, number>();
+  return sideEffects.map(({ effect, followsFetch }, index) => {
+    const occurrence = (occurrenceCounts.get(sideEffectKey(effect)) ?? 0) + 1;
+    occurrenceCounts.set(sideEffectKey(effect), occurrence);
+    return { site: { change: effect, input, occurrence, next: sideEffects[index + 1]?.effect ?? null }, followsFetch };
   });
 }

@@ -28,35 +28,35 @@ export function transactionFootprints(
   queues: readonly string[] = [],
 ): TransactionFootprint[] {
   const { sideEffects, statements, state } = present(baseline.runs[0].checkpoints[input + 1], 'checkpoint');
-  const excluded = [
+  const excludedTables = [
     ...baseline.checker.roles.tablesWithRole('inbox', 'outbox', 'unsent-outbox'),
     ...baseline.idleWrites,
     ...queues,
   ];
   const tables = new Map(
-    state.tables.filter(({ name }) => !excluded.includes(name)).map((table) => [table.name, table]),
+    state.tables.filter(({ name }) => !excludedTables.includes(name)).map((table) => [table.name, table]),
   );
   const relayPositions = findRelayPositions(baseline, input, sideEffects);
   const idleShapes = new Set(baseline.runs[0].checkpoints[0]?.statements.map(({ shape }) => shape));
   const isIdlePoll = ({ shape }: JournalStatement) => idleShapes.has(shape);
-  const findReads = (executed: readonly JournalStatement[]) =>
-    referencedTables(executed.filter(mayRead).map(qualifiedText), [...tables.keys()]);
+  const findReads = (executedStatements: readonly JournalStatement[]) =>
+    referencedTables(executedStatements.filter(mayRead).map(qualifiedText), [...tables.keys()]);
   const footprints: TransactionFootprint[] = [];
   let previousIndex = -1;
-  for (const [at, sideEffect] of sideEffects.entries()) {
+  for (const [index, sideEffect] of sideEffects.entries()) {
     const writtenRows = sideEffect.rows.filter(({ table }) => tables.has(table));
     if (writtenRows.length === 0 || relayPositions.includes(sideEffect)) continue;
-    const executed = statements.filter(
-      ({ sideEffectsBefore }) => sideEffectsBefore > previousIndex && sideEffectsBefore <= at,
+    const executedStatements = statements.filter(
+      ({ sideEffectsBefore }) => sideEffectsBefore > previousIndex && sideEffectsBefore <= index,
     );
     footprints.push({
       effect: sideEffect.effect,
       writes: writtenRows.map(({ table }) => table),
       rows: writtenRows.flatMap((row) => identifyRow(row, tables.get(row.table)) ?? []),
-      reads: findReads(executed),
-      ownReads: findReads(executed.filter((statement) => at > 0 || !isIdlePoll(statement))),
+      reads: findReads(executedStatements),
+      ownReads: findReads(executedStatements.filter((statement) => index > 0 || !isIdlePoll(statement))),
     });
-    previousIndex = at;
+    previousIndex = index;
   }
   return footprints;
 }
@@ -87,8 +87,8 @@ const mayRead = ({ verb, text }: JournalStatement): boolean => verb !== 'INSERT'
 export function interleaves(baseline: Baseline, inputs: readonly number[], queues: readonly string[] = []): boolean {
   const footprintsByInput = inputs.map((input) => transactionFootprints(baseline, input, queues));
   const readsBeforeWrite = (reader: readonly TransactionFootprint[], writer: readonly TransactionFootprint[]) =>
-    reader.some(({ ownReads }, at) =>
-      writer.slice(at + 1).some(({ writes }) => writes.some((write) => ownReads.includes(write))),
+    reader.some(({ ownReads }, index) =>
+      writer.slice(index + 1).some(({ writes }) => writes.some((write) => ownReads.includes(write))),
     );
   return footprintsByInput.some((reader, one) =>
     footprintsByInput.some((writer, other) => one !== other && readsBeforeWrite(reader, writer)),

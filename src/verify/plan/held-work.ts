@@ -45,22 +45,26 @@ function findInBacklogs(
   createFeed: typeof backlogFeed,
   alreadyHeld: readonly HeldWork[] = [],
 ): HeldWork[] {
-  const found = splitIntoBacklogs(planning.service).flatMap((group) => {
+  const candidates = splitIntoBacklogs(planning.service).flatMap((group) => {
     const start = group.slice(0, -1).findIndex((input) => findSitesOf(planning, input).length > 0);
     const firstInput = group[start];
     if (firstInput === undefined) return [];
     const feed = createFeed(planning, group.slice(start));
     const isRecord = !isRequest(planning.service.input[firstInput]);
-    return findSitesOf(planning, firstInput).map((site, at) => ({ site, feed, isFirstOfRecord: isRecord && at === 0 }));
+    return findSitesOf(planning, firstInput).map((site, index) => ({
+      site,
+      feed,
+      isFirstOfRecord: isRecord && index === 0,
+    }));
   });
   const seenKeys = new Set(alreadyHeld.map(({ site }) => sideEffectKey(site.change)));
-  const distinct: HeldWork[] = [];
-  for (const work of found) {
+  const distinctWork: HeldWork[] = [];
+  for (const work of candidates) {
     const key = sideEffectKey(work.site.change);
-    if (!seenKeys.has(key)) distinct.push(work);
+    if (!seenKeys.has(key)) distinctWork.push(work);
     seenKeys.add(key);
   }
-  return distinct.slice(0, maxSideEffects);
+  return distinctWork.slice(0, maxSideEffects);
 }
 
 function findDeferredSites({ faultPoints, deferredWork }: PlanningContext, input: number): FaultPoint[] {
@@ -79,9 +83,9 @@ function findSites({ service, baseline, faultPoints }: PlanningContext, input: n
   if (!isRequest(service.input[input])) return [...sites.slice(0, 1), ...findSend(1)];
   const outboxes = baseline.checker.roles.tablesWithRole('outbox');
   const hasSlot = baseline.subscriptions.slots.length > 0;
-  const queuedAt = sites.findIndex(
+  const enqueueIndex = sites.findIndex(
     ({ change }) =>
       change.kind === 'commit' && (hasSlot || change.writes.some(({ table }) => outboxes.includes(table))),
   );
-  return queuedAt < 0 ? [] : findSend(queuedAt);
+  return enqueueIndex < 0 ? [] : findSend(enqueueIndex);
 }

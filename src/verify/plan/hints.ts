@@ -21,7 +21,7 @@ export function unfaultedCommitHints(
 ): Hint[] {
   const states = checkpoints.map(({ state }) => state);
   const writtenTables = new Set(
-    states.slice(1).flatMap((state, at) => changedTables(checker, states[at] ?? state, state)),
+    states.slice(1).flatMap((state, index) => changedTables(checker, states[index] ?? state, state)),
   );
   const faultedTables = new Set(
     sites.flatMap(({ change }) => (change.kind === 'commit' ? change.writes.map(({ table }) => table) : [])),

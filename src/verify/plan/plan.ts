@@ -27,11 +27,11 @@ export function planSchedules(
   const baselineSummary = summarizeBaseline(planning);
   const schedules = planAllKinds(planning);
   if (baseline.heartbeats.length === 0) return { baselineSummary, schedules, planning };
-  const reserved = createPlanningContext(service, withHeartbeatsAsWork(baseline));
-  const numbered = applyReservedNumbers(selectedSites(planning), selectedSites(reserved));
+  const planningWithHeartbeats = createPlanningContext(service, withHeartbeatsAsWork(baseline));
+  const numbered = applyReservedNumbers(selectedSites(planning), selectedSites(planningWithHeartbeats));
   return {
     baselineSummary: { ...baselineSummary, numbered },
-    schedules: applyReservedIds(schedules, planAllKinds(reserved)),
+    schedules: applyReservedIds(schedules, planAllKinds(planningWithHeartbeats)),
     planning,
   };
 }

@@ -36,7 +36,7 @@ export function assignIds<Injected extends Fault>(
   kind: Schedule['kind'],
   drafts: readonly ScheduleDraft<Injected>[],
 ): Schedule<Injected>[] {
-  return drafts.map((draft, at) => ({ id: `${kind}-${at + 1}`, kind, ...draft }));
+  return drafts.map((draft, index) => ({ id: `${kind}-${index + 1}`, kind, ...draft }));
 }
 
 /** Plans one schedule per numbered fault point, with ids such as `3a`. */
@@ -45,8 +45,8 @@ export function planAtEveryFaultPoint(
   kind: Schedule['kind'] & SideEffectFault['kind'],
   letter: string,
 ): Schedule<SideEffectFault>[] {
-  return faultPoints.selected.map(({ site }, at) => ({
-    id: `${at + 1}${letter}`,
+  return faultPoints.selected.map(({ site }, index) => ({
+    id: `${index + 1}${letter}`,
     kind,
     ...serialDraft({ kind, site }),
   }));
@@ -56,7 +56,7 @@ export function planAtEveryFaultPoint(
 export function planAtSideEffects(
   { faultPoints }: PlanningContext,
   kind: SideEffectFault['kind'],
-  matches: (found: ObservedFaultPoint) => boolean,
+  matches: (point: ObservedFaultPoint) => boolean,
 ): ScheduleDraft<SideEffectFault>[] {
   return distinctFaultPoints(faultPoints.selected.filter(matches)).map((site) => serialDraft({ kind, site }));
 }

@@ -37,13 +37,14 @@ function planRejectedWrite(
   { service, baseline: { runs, checker } }: PlanningContext,
   input: number,
 ): PoisonFault | null {
-  const byInput = runs[0].checkpoints.slice(1).map(({ statements }) => statements);
+  const statementsByInput = runs[0].checkpoints.slice(1).map(({ statements }) => statements);
   const isSmallNumber = (value: string) => Math.abs(Number(value)) < minDistinctiveNumber;
   const values = uniqueInputValues(service, input).filter((value) => !isSmallNumber(value));
-  const candidates = (byInput[input] ?? []).flatMap((statement) => {
-    const others = byInput.toSpliced(input, 1).flat();
+  const candidates = (statementsByInput[input] ?? []).flatMap((statement) => {
+    const otherStatements = statementsByInput.toSpliced(input, 1).flat();
     const isUnique = (value: string) =>
-      containsValue(statement, value) && !others.some((other) => other.kind === 'write' && containsValue(other, value));
+      containsValue(statement, value) &&
+      !otherStatements.some((other) => other.kind === 'write' && containsValue(other, value));
     const value = statement.kind === 'write' ? values.find(isUnique) : undefined;
     return value === undefined ? [] : ({ kind: 'refusal', input, shape: statement.shape, value } as const);
   });

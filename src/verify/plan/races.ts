@@ -36,12 +36,12 @@ export function planRaces(planning: PlanningContext): ScheduleDraft<SideEffectFa
     };
   };
   const maxInstances = canAddInstance ? 2 : 1;
-  const pairRaces = findRacePairs(planning).flatMap((pair, at) => {
+  const pairRaces = findRacePairs(planning).flatMap((pair, index) => {
     // A consumer handles records sequentially, so records race only across two instances. Requests are tested on one
     // instance, where they share memory, and on two, where an in-memory lock does not help.
     const areRecords = [pair.held.input, pair.other].every((input) => service.input[input]?.kind === 'send');
     if (areRecords || !canAddInstance) return planRace(pair, maxInstances);
-    return at === 0 || pair.conflict === 'row' ? [planRace(pair, 1), planRace(pair, 2)] : planRace(pair, 1);
+    return index === 0 || pair.conflict === 'row' ? [planRace(pair, 1), planRace(pair, 2)] : planRace(pair, 1);
   });
   const kinds = service.input.map(inputKindKey);
   const repeatRaces = service.input.flatMap((input, index) => {
@@ -70,12 +70,12 @@ export function unracedOutboxes(planning: PlanningContext): string[] {
   const writes = faultPoints.byInput
     .flat()
     .flatMap(({ site: { change } }) => (change.kind === 'commit' ? change.writes : []));
-  const isTailed = (name: string) => writes.every(({ table, kind }) => table !== name || kind === 'insert');
+  const isInsertOnly = (name: string) => writes.every(({ table, kind }) => table !== name || kind === 'insert');
   const isRaced = findRacePairs(planning).some(({ conflict }) => conflict !== 'row');
   // A replication slot delivers rows in commit order, so it cannot skip one.
   return isRaced || baseline.subscriptions.slots.length > 0
     ? []
-    : baseline.checker.roles.tablesWithRole('outbox').filter(isTailed);
+    : baseline.checker.roles.tablesWithRole('outbox').filter(isInsertOnly);
 }
 
 function commitFaultPoints({ faultPoints }: PlanningContext, input: number): FaultPoint[] {
@@ -90,14 +90,15 @@ function findRacePairs(planning: PlanningContext): RacePair[] {
   const { service, baseline } = planning;
   const inputs = [...service.input.keys()].slice(0, raceLimits.inputs);
   const footprints = inputs.map((input) => transactionFootprints(baseline, input));
-  const canRace = (one: number, other: number) =>
-    !mustKeepOrder(service, one, other) &&
-    (one < other || inputKindKey(service.input[one]) !== inputKindKey(service.input[other])) &&
+  const canRace = (one: number, other: number) => {
+    if (mustKeepOrder(service, one, other)) return false;
+    // Two inputs of the same kind race only in their original order.
+    if (one >= other && inputKindKey(service.input[one]) === inputKindKey(service.input[other])) return false;
     // Inputs between the two are sent before the race, so they must not depend on either.
-    [one, other].every(
-      (position) =>
-        !inputs.slice(position + 1, Math.max(one, other)).some((later) => mustKeepOrder(service, position, later)),
-    );
+    const hasDependentBetween = (input: number) =>
+      inputs.slice(input + 1, Math.max(one, other)).some((later) => mustKeepOrder(service, input, later));
+    return !hasDependentBetween(one) && !hasDependentBetween(other);
+  };
   const allPairs = inputs.flatMap((one) =>
     inputs.flatMap((other) => (canRace(one, other) ? findConflicts(planning, one, other, footprints) : [])),
   );
@@ -107,9 +108,10 @@ function findRacePairs(planning: PlanningContext): RacePair[] {
     inputDistance(one) - inputDistance(other);
   const pairKey = ({ held, other }: RacePair) =>
     `${inputKindKey(service.input[held.input])} ${inputKindKey(service.input[other])}`;
-  const ranked = allPairs.sort(compareRank);
-  const pairKeys = ranked.map((pair) => `${pairKey(pair)} ${pair.conflict}`);
-  return ranked.filter((_, at) => pairKeys.indexOf(pairKeys[at] ?? '') === at).slice(0, raceLimits.pairs);
+  const rankedPairs = allPairs.sort(compareRank);
+  const pairKeys = rankedPairs.map((pair) => `${pairKey(pair)} ${pair.conflict}`);
+  const isFirstWithKey = (index: number) => pairKeys.indexOf(pairKeys[index] ?? '') === index;
+  return rankedPairs.filter((_, index) => isFirstWithKey(index)).slice(0, raceLimits.pairs);
 }
 
 /** Returns the highest-ranked conflict with input `other` for each COMMIT of input `one`. */
@@ -140,8 +142,8 @@ function findConflicts(
   };
   return conflicts.flatMap((conflict) => {
     const held = siteByConflict[conflict];
-    return held && conflicts.find((candidate) => siteByConflict[candidate] === held) === conflict
-      ? { held, other, conflict }
-      : [];
+    if (!held) return [];
+    const highestConflict = conflicts.find((candidate) => siteByConflict[candidate] === held);
+    return highestConflict === conflict ? { held, other, conflict } : [];
   });
 }

@@ -32,13 +32,13 @@ export function planRecoveries(
     const sideEffects = recoverySideEffects(result, baselineSummary).filter(
       (effect) => !isBackground(effect, baseline),
     );
-    return sideEffects.slice(0, maxSideEffects).flatMap((effect, at): Schedule[] => {
+    return sideEffects.slice(0, maxSideEffects).flatMap((effect, index): Schedule[] => {
       const [first] = faults;
       if (!first || (targetedKeys.has(sideEffectKey(effect)) && !inEverySchedule)) return [];
       targetedKeys.add(sideEffectKey(effect));
       const site = { change: effect, input: faultedInput(first), occurrence: 1, next: null };
       return Object.entries(secondFaults).map(([letter, kind]) => ({
-        id: `${id}+${at + 1}${letter}`,
+        id: `${id}+${index + 1}${letter}`,
         kind: 'recovery',
         feed,
         faults: [first, { kind, site }],
@@ -67,14 +67,14 @@ function recoverySideEffects(
   const failedEffect = firstFaultPoint(schedule)?.change;
   const retryIndex =
     failedEffect?.kind === 'produce' || failedEffect?.kind === 'call' ? keys.indexOf(sideEffectKey(failedEffect)) : 0;
-  const isOutboxWriteBeforeRetry = (effect: SideEffect, at: number) =>
-    (retryIndex < 0 || at < retryIndex) &&
+  const isOutboxWriteBeforeRetry = (effect: SideEffect, index: number) =>
+    (retryIndex < 0 || index < retryIndex) &&
     effect.kind === 'commit' &&
     effect.writes.every(({ table }) => outboxes.includes(table));
-  return sideEffects.filter(
-    (effect, at) =>
-      isBusinessEffect(effect) &&
-      keys.indexOf(sideEffectKey(effect)) === at &&
-      (!baselineKeys.has(sideEffectKey(effect)) || isOutboxWriteBeforeRetry(effect, at)),
-  );
+  return sideEffects.filter((effect, index) => {
+    const key = sideEffectKey(effect);
+    const isFirstOccurrence = keys.indexOf(key) === index;
+    if (!isBusinessEffect(effect) || !isFirstOccurrence) return false;
+    return !baselineKeys.has(key) || isOutboxWriteBeforeRetry(effect, index);
+  });
 }

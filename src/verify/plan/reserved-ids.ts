@@ -42,8 +42,8 @@ export function applyReservedNumbers(
 
 /** Gives each schedule the id of its equal in `reserved`, or else the next free number of its kind. */
 export function applyReservedIds(schedules: readonly Schedule[], reserved: readonly Schedule[]): Schedule[] {
-  const unclaimed = new Map(reserved.map((schedule) => [schedule.id, contentKey(schedule)]));
-  const usedIds = new Set(unclaimed.keys());
+  const unclaimedContentById = new Map(reserved.map((schedule) => [schedule.id, contentKey(schedule)]));
+  const usedIds = new Set(unclaimedContentById.keys());
   const findFreeId = ({ id, kind }: Schedule) => {
     let candidate = id;
     for (let number = 1; usedIds.has(candidate); number++) candidate = `${kind}-${number}`;
@@ -51,8 +51,8 @@ export function applyReservedIds(schedules: readonly Schedule[], reserved: reado
   };
   return schedules.map((schedule) => {
     const key = contentKey(schedule);
-    const id = [...unclaimed].find(([, content]) => content === key)?.[0] ?? findFreeId(schedule);
-    unclaimed.delete(id);
+    const id = [...unclaimedContentById].find(([, content]) => content === key)?.[0] ?? findFreeId(schedule);
+    unclaimedContentById.delete(id);
     usedIds.add(id);
     return { ...schedule, id };
   });

@@ -20,7 +20,7 @@ export function prioritizeSchedules(
   { sites }: BaselineSummary,
   { input }: Service,
 ): Schedule[] {
-  const unordered = new Set(schedules);
+  const remainingSchedules = new Set(schedules);
   const ordered: Schedule[] = [];
   const useCounts = new Map<string, number>();
   const keysOf = (schedule: Schedule) => {
@@ -40,13 +40,13 @@ export function prioritizeSchedules(
     // The lowest costs win, and an earlier cost takes precedence over the later ones.
     return [kindCount, preferenceCost, targetCount, acknowledgmentCost, baselinePosition];
   };
-  while (unordered.size > 0) {
-    const costs = [...unordered].map((schedule) => ({ schedule, costs: computeCosts(schedule) }));
+  while (remainingSchedules.size > 0) {
+    const costs = [...remainingSchedules].map((schedule) => ({ schedule, costs: computeCosts(schedule) }));
     const { schedule } = costs.reduce((best, candidate) => {
-      const at = candidate.costs.findIndex((cost, index) => cost !== best.costs[index]);
-      return (candidate.costs[at] ?? 0) < (best.costs[at] ?? 0) ? candidate : best;
+      const decidingIndex = candidate.costs.findIndex((cost, index) => cost !== best.costs[index]);
+      return (candidate.costs[decidingIndex] ?? 0) < (best.costs[decidingIndex] ?? 0) ? candidate : best;
     });
-    unordered.delete(schedule);
+    remainingSchedules.delete(schedule);
     ordered.push(schedule);
     for (const key of keysOf(schedule)) useCounts.set(key, (useCounts.get(key) ?? 0) + 1);
   }
@@ -73,7 +73,8 @@ export function selectSchedules(
   if (replay === null) {
     const isFirst = (schedule: Schedule) => prioritized.find(({ kind }) => kind === schedule.kind) === schedule;
     const selected = plan.filter((schedule) => (!isQuick || isFirst(schedule)) && (picks?.(schedule) ?? true));
-    return selected.filter((_, at) => !shard || at % shard.count === shard.index - 1);
+    const isInShard = (position: number) => !shard || position % shard.count === shard.index - 1;
+    return selected.filter((_, position) => isInShard(position));
   }
   const replayNames = (schedule: Schedule) => [
     schedule.id,
@@ -101,7 +102,8 @@ export function selectRecoveries(
     (name) => parentScheduleId(name) !== name && !recoveries.some(({ id }) => id === name),
   );
   if (unknownName !== undefined) throw new UnknownSchedule(unknownName, [...plan, ...recoveries]);
-  return recoveries.filter(
-    (schedule, at) => isRequested(schedule, selection) && (!isQuick || at === 0) && (picks?.(schedule) ?? true),
-  );
+  return recoveries.filter((schedule, position) => {
+    if (!isRequested(schedule, selection) || (isQuick && position > 0)) return false;
+    return picks?.(schedule) ?? true;
+  });
 }

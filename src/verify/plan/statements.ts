@@ -21,9 +21,9 @@ export function planStatementFaults({
   const appendedFaults = new Map<string, StatementFault>();
   for (const input of service.input.keys()) {
     const [firstCheckpoint, secondCheckpoint] = runs.map(({ checkpoints }) => checkpoints[input + 1]);
-    const add = (shape: string | null, trouble: StatementFault['trouble'], list = faults) => {
+    const add = (shape: string | null, trouble: StatementFault['trouble'], targetFaults = faults) => {
       const key = JSON.stringify([shape, trouble]);
-      if (!list.has(key)) list.set(key, { kind: 'statement', input, shape, trouble });
+      if (!targetFaults.has(key)) targetFaults.set(key, { kind: 'statement', input, shape, trouble });
     };
     const statements = (firstCheckpoint?.statements ?? [])
       .filter(({ shape }) => secondCheckpoint?.statements.some((statement) => statement.shape === shape))

@@ -4,7 +4,7 @@ import type { Harness } from '../harness/harness.js';
 import { normalizeStatement, qualifiedText, referencedTables } from '../model/statement.js';
 import { timing } from '../model/timing.js';
 import { findDeferredWork } from '../plan/deferred-work.js';
-import { followSideEffects } from './faults/while-held.js';
+import { trackSideEffects } from './faults/while-held.js';
 import type { WaitLimits } from './wait-limits.js';
 
 /** Blocks the service's fetches and its reads of an outbox or a job table, so that records and rows pile up. */
@@ -72,8 +72,8 @@ export class Backlog {
       const timeout = Math.min(timing.gate + limits.processing, timing.requestHold);
       if ((await harness.waitWhile(() => isPending && !this.#isReleased, timeout)) === 'event') return;
       this.release();
-      const end = await harness.waitWhile(() => isPending, limits.processing);
-      harness.journal.observations.backlog = end === 'event' ? 'synchronous' : 'timeout';
+      const waitResult = await harness.waitWhile(() => isPending, limits.processing);
+      harness.journal.observations.backlog = waitResult === 'event' ? 'synchronous' : 'timeout';
     };
     await Promise.all([response.finally(() => (isPending = false)), releaseIfBlocked()]);
   }
@@ -81,7 +81,7 @@ export class Backlog {
   /** Lets the output of the released stage pile up at the other gate. That gate may block the stage itself. */
   async #awaitFirstStage(): Promise<void> {
     const { harness, baseline, limits } = this;
-    const listSideEffects = followSideEffects(this);
+    const listSideEffects = trackSideEffects(this);
     const hasNotStarted = () =>
       listSideEffects().length === 0 && harness.journal.timeline.every(({ kind }) => kind !== 'fault');
     await harness.waitWhile(hasNotStarted, limits.processing);
@@ -103,10 +103,10 @@ export class Backlog {
 
 /** Returns the statements with which a request stores its job: those before its first side effect, except polls. */
 function findRequestShapes({ runs: [{ checkpoints }] }: Baseline): Set<string> {
-  const [idle, ...inputs] = checkpoints;
-  const polls = new Set(idle?.statements.map(({ shape }) => shape));
+  const [idleCheckpoint, ...inputs] = checkpoints;
+  const pollShapes = new Set(idleCheckpoint?.statements.map(({ shape }) => shape));
   const leadingStatements = inputs.flatMap(({ statements }) =>
     statements.filter(({ sideEffectsBefore }) => sideEffectsBefore === 0),
   );
-  return new Set(leadingStatements.map(({ shape }) => shape).filter((shape) => !polls.has(shape)));
+  return new Set(leadingStatements.map(({ shape }) => shape).filter((shape) => !pollShapes.has(shape)));
 }

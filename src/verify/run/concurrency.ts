@@ -20,6 +20,11 @@ const busyUtilization = 0.85;
 /** The CPU utilization below which one more schedule may run. */
 const idleUtilization = 0.8;
 const sampleMilliseconds = 250;
+/** The share of the latest sample in the moving average of the CPU utilization. */
+const sampleWeight = 0.25;
+const spareSessionsPerDatabase = 4;
+const workingSchedulesPerCore = { withReuse: 2, withoutReuse: 6 };
+const usableShareOfMemoryLimit = 0.75;
 
 /**
  * Derives the limits from CPU cores, free memory and database connections. With instance reuse, fewer schedules are
@@ -33,20 +38,23 @@ export function computeConcurrencyLimits(
 ): ConcurrencyLimits {
   const { service, postgres } = resources;
   // A connection pool may grow under faults, and a schedule may run two instances of the service.
-  const sessions = 2 * Math.max(...runs.map((run) => run.sessions)) + 4 * databaseCount(service);
-  const byConnections = (postgres?.databases.maxConnections ?? Number.POSITIVE_INFINITY) / sessions;
+  const serviceSessions = 2 * Math.max(...runs.map((run) => run.sessions));
+  const sessions = serviceSessions + spareSessionsPerDatabase * databaseCount(service);
+  const limitByConnections = (postgres?.databases.maxConnections ?? Number.POSITIVE_INFINITY) / sessions;
   const measuredBytes = memoryMargin * Math.max(...runs.map((run) => run.residentBytes));
   const serviceBytes = measuredBytes || processBytes * (service.processes.length + service.helpers.length);
-  const byMemory = freeBytes / (serviceBytes + backendBytes * sessions);
-  const bySlots = subscriptions.slots.length > 0 ? maxReplicatingRuns : Number.POSITIVE_INFINITY;
-  const live = Math.max(1, Math.floor(Math.min(workers ?? Math.min(bySlots, byMemory), byConnections)));
-  return { live, working: workers ?? (reusesInstances ? 2 : 6) * cores, starting: cores };
+  const limitByMemory = freeBytes / (serviceBytes + backendBytes * sessions);
+  const limitBySlots = subscriptions.slots.length > 0 ? maxReplicatingRuns : Number.POSITIVE_INFINITY;
+  const wantedLive = workers ?? Math.min(limitBySlots, limitByMemory);
+  const live = Math.max(1, Math.floor(Math.min(wantedLive, limitByConnections)));
+  const workingPerCore = reusesInstances ? workingSchedulesPerCore.withReuse : workingSchedulesPerCore.withoutReuse;
+  return { live, working: workers ?? workingPerCore * cores, starting: cores };
 }
 
 /** macOS and containers count reclaimable cache as used memory, so a fixed share is assumed to be free there. */
 function readFreeBytes(): number {
   const free = Math.max(freemem(), process.platform === 'darwin' ? totalmem() / 4 : 0);
-  return Math.min(free, 0.75 * (process.constrainedMemory() || Number.POSITIVE_INFINITY));
+  return Math.min(free, usableShareOfMemoryLimit * (process.constrainedMemory() || Number.POSITIVE_INFINITY));
 }
 
 /** Raises concurrency while the CPU is idle, and lowers it while this process is busy or memory is short. */
@@ -61,7 +69,7 @@ export function adaptToLoad(queue: RunQueue): NodeJS.Timeout {
       sample.cpuTime === 0
         ? 1
         : (sample.cpuTime - previous.cpuTime) / (sample.at - previous.at) / availableParallelism();
-    smoothedCpuShare += (recentCpuShare - smoothedCpuShare) / 4;
+    smoothedCpuShare += (recentCpuShare - smoothedCpuShare) * sampleWeight;
     queue.setSpareCapacity(smoothedCpuShare < idleUtilization);
     const isOverloaded = performance.eventLoopUtilization(previous.eventLoop).utilization > busyUtilization;
     queue.setBusy(isOverloaded || readFreeBytes() < processBytes);

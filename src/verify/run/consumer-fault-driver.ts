@@ -30,10 +30,11 @@ export class ConsumerFaultDriver extends ScheduleDriver {
     if (fault.kind === 'fetch') goal.mayBeUndone = !succeeded(await harness.feed(fault.input), goal);
     else goal.alsoAccept((state) => this.#isExplainedByRetention(state));
     await this.#awaitReaction();
-    let end = await this.#recover(await this.reach(goal));
-    if (end === 'handled' || end === 'undone') end = await this.#recover((await this.watchForLateWork(goal)) ?? end);
-    if (isFinding(end)) return end;
-    if (end === 'handled') await this.checkQuestionsAndOrder(goal, goal.after.state, { checksOrder: false });
+    let result = await this.#recover(await this.reach(goal));
+    if (result === 'handled' || result === 'undone')
+      result = await this.#recover((await this.watchForLateWork(goal)) ?? result);
+    if (isFinding(result)) return result;
+    if (result === 'handled') await this.checkQuestionsAndOrder(goal, goal.after.state, { checksOrder: false });
     return 'same';
   }
 
@@ -72,8 +73,8 @@ export class ConsumerFaultDriver extends ScheduleDriver {
     let reaction = await this.#classify();
     if (reaction.name !== 'continues' && !harness.detectCrashLoop()) {
       if (reaction.name !== 'stops') this.onUnconfirmed(await this.#toFinding(reaction));
-      const recovered = await waitForRecovery(goal, context.waitingAt(goal.input));
-      if (recovered !== 'stalled') return recovered;
+      const recoveryResult = await waitForRecovery(goal, context.waitingAt(goal.input));
+      if (recoveryResult !== 'stalled') return recoveryResult;
       reaction = await this.#classify();
     }
     if (reaction.name === 'continues')

@@ -46,9 +46,9 @@ export class ControlRuns {
   run(order: InputOrder, priority: Priority = 'first'): Promise<State> {
     const key = JSON.stringify(order);
     return this.#runCached(key, async () => {
-      const end = await this.queue.withPermit(priority, (permit) => runOrderControl(this.pool, permit, order));
-      this.#finalStates.set(key, end);
-      return end;
+      const finalState = await this.queue.withPermit(priority, (permit) => runOrderControl(this.pool, permit, order));
+      this.#finalStates.set(key, finalState);
+      return finalState;
     });
   }
 

@@ -35,6 +35,6 @@ export function orderByWait(schedules: readonly Schedule[], baseline: Baseline, 
     mayBlock(schedule)
       ? Math.max(timing.hold, baseline.resources.service.recoveryTimeout)
       : estimateWait(schedule, baseline);
-  const rest = schedules.slice(leadingSchedules).sort((one, other) => longestWait(other) - longestWait(one));
-  return [...schedules.slice(0, leadingSchedules), ...rest];
+  const laterSchedules = schedules.slice(leadingSchedules).sort((one, other) => longestWait(other) - longestWait(one));
+  return [...schedules.slice(0, leadingSchedules), ...laterSchedules];
 }

@@ -20,6 +20,8 @@ export type GoalResult = 'handled' | 'undone' | 'stalled';
  */
 export class NeedsFreshStart extends Error {}
 
+const processingMargin = 1.5;
+
 /** The state that the service must reach after an input. */
 export class Goal {
   readonly after: Checkpoint;
@@ -45,7 +47,7 @@ export class Goal {
     this.after = present(checkpoints[input + 1], 'checkpoint');
     this.before = checkpoints[input] ?? this.after;
     const minTimeout = Math.min(timing.stall, harness.service.recoveryTimeout);
-    this.processingTime = 1.5 * this.after.milliseconds + baseline.quietTime;
+    this.processingTime = processingMargin * this.after.milliseconds + baseline.quietTime;
     this.stallTimeout = Math.max(minTimeout, this.processingTime);
   }
 
@@ -100,19 +102,20 @@ export class Goal {
     const { harness } = this;
     const { journal, service } = harness;
     let startedAt = journal.observedTime;
-    let upSince = journal.observedTime;
+    let readySince = journal.observedTime;
     for (; ; await harness.pause()) {
       const match = await this.match();
       const readinessProblem = await harness.readinessProblem();
       const now = journal.observedTime;
       if (isBusy()) startedAt = now;
-      if (readinessProblem || isBusy()) upSince = now;
-      const idleTime = Math.min(journal.idleFor, now - upSince);
+      if (readinessProblem || isBusy()) readySince = now;
+      const idleTime = Math.min(journal.idleFor, now - readySince);
       const isCommitted = this.lags().length === 0 && !journal.kafka.hasOpenTransaction;
       // If the consumer commits no offset, only a quiet period shows that it has handled the record.
       const requiredIdleTime = journal.lags().length > 0 ? Math.max(quietTime, this.baseline.quietTime) : quietTime;
       if (isBusy()) continue;
-      if (match !== 'stalled' && isCommitted && !readinessProblem && idleTime >= requiredIdleTime) return match;
+      const isSettled = isCommitted && !readinessProblem && idleTime >= requiredIdleTime;
+      if (match !== 'stalled' && isSettled) return match;
       const hasTimedOut = now - startedAt > service.startTimeout + service.recoveryTimeout;
       const isIdleTooLong = idleTime > this.stallTimeout || journal.idleFor > service.startTimeout;
       const hasStalled = isIdleTooLong || harness.detectCrashLoop() !== null || hasTimedOut;

@@ -85,10 +85,10 @@ export class InstancePool {
     try {
       return await harness.run(async () => {
         await harness.open();
-        const start = await startInBaselineState(harness, this.baseline, permit);
+        const startState = await startInBaselineState(harness, this.baseline, permit);
         const reusable =
           this.isReuseEnabled && harness.resources === resources ? await captureStartState(harness) : null;
-        const value = await task.run(harness, start);
+        const value = await task.run(harness, startState);
         if (task.isPlainPass(value)) instanceToKeep = reusable;
         return value;
       });
@@ -172,8 +172,8 @@ export class InstancePool {
 async function captureStartState(harness: Harness): Promise<PooledInstance | null> {
   const { kafka } = harness.journal;
   const rows = harness.servers.database ? await harness.servers.database.snapshotRows() : [];
-  const committed = kafka.readers().filter(({ group, topic }) => kafka.hasCommitted(group, topic));
+  const committedSubscriptions = kafka.readers().filter(({ group, topic }) => kafka.hasCommitted(group, topic));
   const hadCommitted = (group: string, topic: string) =>
-    committed.some((subscription) => subscription.group === group && subscription.topic === topic);
+    committedSubscriptions.some((subscription) => subscription.group === group && subscription.topic === topic);
   return rows && { harness, rows, hadCommitted };
 }

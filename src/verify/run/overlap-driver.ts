@@ -73,13 +73,13 @@ export class OverlapDriver extends ScheduleDriver {
         before: this.#before,
         isBusy: () => this.faults?.isBusy ?? false,
       };
-      const end = await awaitPoisonHandling(
+      const result = await awaitPoisonHandling(
         { ...poisonContext, lastHitAt: () => this.faults?.lastHitAt ?? 0, expected: present(expected, 'control run') },
         context.waitingAt(goal.input),
       );
       if (!this.faults?.firedCount) return goal.lags().length > 0 ? this.#abandon() : 'same';
-      if ('finding' in end) return end;
-      this.poisonHandling = end;
+      if ('finding' in result) return result;
+      this.poisonHandling = result;
       return 'same';
     }
     for (const input of this.#failedInputs)
@@ -100,8 +100,8 @@ export class OverlapDriver extends ScheduleDriver {
   /** Whether the stalled service still queries a table that it does not poll when idle. */
   #hasRepeatedQuery(): boolean {
     const { journal } = this.harness;
-    const { end, polled } = this.context.baseline.runs[0];
-    const times = journal.statementTimesFor(end.tables.filter(({ name }) => !polled.includes(name)));
+    const { end: finalState, polled } = this.context.baseline.runs[0];
+    const times = journal.statementTimesFor(finalState.tables.filter(({ name }) => !polled.includes(name)));
     return times.some(({ lastRunAt }) => lastRunAt > journal.activeAt + this.limits.processing);
   }
 
@@ -124,11 +124,12 @@ export class OverlapDriver extends ScheduleDriver {
     const recover = (result: GoalResult) =>
       result === 'stalled' ? this.attemptRecovery(goal, before, [...this.#failedInputs]) : result;
     const mayHaveDropped = goalResult === 'stalled' && context.definition.mayDropRecords && context.mayFeedAhead;
-    let end = await (mayHaveDropped
+    let recoveryResult = await (mayHaveDropped
       ? recoverAfterRepeat(goal, feed.inputs, async () => recover('stalled'))
       : recover(goalResult));
-    if (goalResult === 'stalled' && !isFinding(end)) end = await recover((await this.watchForLateWork(goal)) ?? end);
-    if (isFinding(end)) return end;
+    if (goalResult === 'stalled' && !isFinding(recoveryResult))
+      recoveryResult = await recover((await this.watchForLateWork(goal)) ?? recoveryResult);
+    if (isFinding(recoveryResult)) return recoveryResult;
     await this.checkQuestionsAndOrder(goal, goal.after.state, {
       checksOrder: feed.way !== 'race' && this.#keepsOrder(),
     });
@@ -192,7 +193,11 @@ export class OverlapDriver extends ScheduleDriver {
     firstResult.catch(() => {});
     const { limits } = this;
     const isPending = () => isFirstPending || this.#goal.lags().length > 0;
-    const mayStillFire = async () => (await harness.state()) && (isPending() || harness.journal.idleFor < limits.stall);
+    const mayStillFire = async () => {
+      // Reading the state records any change as activity.
+      await harness.state();
+      return isPending() || harness.journal.idleFor < limits.stall;
+    };
     await harness.waitWhile(async () => !this.faults?.firedCount && (await mayStillFire()), limits.evidence);
     const isHeld = Boolean(this.faults?.firedCount);
     const hasSucceeded = isHeld && (await this.#feed(second, { isRepeat: first === second, to: harness.second }));
@@ -224,21 +229,21 @@ export class OverlapDriver extends ScheduleDriver {
    */
   #otherOrders(): InputOrder[] {
     const { feed, harness } = this;
-    const earlier = precedingInputs(feed);
+    const earlierInputs = precedingInputs(feed);
     const inputs = [...new Set(feed.inputs)].sort((one, other) => one - other);
     let subsets = [inputs];
-    for (const failed of this.#failedInputs)
-      subsets = subsets.flatMap((subset) => [subset, subset.filter((input) => input !== failed)]);
+    for (const failedInput of this.#failedInputs)
+      subsets = subsets.flatMap((subset) => [subset, subset.filter((input) => input !== failedInput)]);
     const baselineOrder = firstInputs(this.#goal.input + 1).join();
     // Take the first order of every subset before the second of any, so that the limit cuts them evenly.
     const orders: InputOrder[] = subsets
       .flatMap((subset) => validOrders(harness.service, subset).map((order, rank) => ({ order, rank })))
       .sort((one, other) => one.rank - other.rank)
-      .map(({ order }) => ({ inputs: [...earlier, ...order] }))
+      .map(({ order }) => ({ inputs: [...earlierInputs, ...order] }))
       .filter((order) => order.inputs.join() !== baselineOrder);
     // Also accept the result of the same backlog without faults. A separate schedule reports any problem with that.
     const faultFreeBacklog =
-      feed.interleaves && !this.#hasOnlyDelays ? [{ inputs: earlier, backlog: feed.inputs }] : [];
+      feed.interleaves && !this.#hasOnlyDelays ? [{ inputs: earlierInputs, backlog: feed.inputs }] : [];
     return [...faultFreeBacklog, ...orders].slice(0, maxOrders);
   }
 

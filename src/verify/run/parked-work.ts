@@ -67,8 +67,11 @@ class ParkedWork {
       const after = await harness.state();
       if (this.#mayReplay(input)) {
         if (this.#hasReplayedAll(goal, before, after)) return this.#checkReplay(goal);
-      } else if (this.#listParked(goal.after.state, after).length > this.#listParked(goal.before.state, before).length)
-        this.#parkedInputs.push(input);
+        continue;
+      }
+      const parkedAfter = this.#listParked(goal.after.state, after);
+      const parkedBefore = this.#listParked(goal.before.state, before);
+      if (parkedAfter.length > parkedBefore.length) this.#parkedInputs.push(input);
     }
     return null;
   }
@@ -82,15 +85,15 @@ class ParkedWork {
   }
 
   #hasReplayedAll(goal: Goal, before: State, after: State): boolean {
-    const parked = this.#listParked(goal.before.state, before);
-    const remaining = this.#listParked(goal.after.state, after);
-    if (remaining.length === 0) return parked.length > 0;
+    const parkedItems = this.#listParked(goal.before.state, before);
+    const remainingItems = this.#listParked(goal.after.state, after);
+    if (remainingItems.length === 0) return parkedItems.length > 0;
     if (!this.#hasDifferentWork(before, after)) return false;
     // A topic keeps its dead letters, and a table may only mark them.
     if (this.#parkedInputs.length === 1) return true;
     return this.parking.place.kind === 'topic'
-      ? after.records.length - before.records.length >= parked.length
-      : !remaining.some((item) => parked.includes(item));
+      ? after.records.length - before.records.length >= parkedItems.length
+      : !remainingItems.some((item) => parkedItems.includes(item));
   }
 
   /** The state must match the baseline, or a fault-free run in which the parked inputs arrive just before the replay. */
@@ -98,7 +101,7 @@ class ParkedWork {
     const { harness, context, parking } = this;
     const handledInputs = firstInputs(goal.input).filter((input) => !this.#parkedInputs.includes(input));
     const order: InputOrder = { inputs: [...handledInputs, ...this.#parkedInputs, goal.input] };
-    const isBaselineOrder = order.inputs.every((input, at) => input === at);
+    const isBaselineOrder = order.inputs.every((input, index) => input === index);
     const lateOrderState = isBaselineOrder ? goal.after.state : context.finalStateFor(order);
     goal.alternativeStates = lateOrderState ? [lateOrderState] : [];
     goal.alsoAccept((state) =>
@@ -131,7 +134,7 @@ class ParkedWork {
     const positions = this.#parkedInputs
       .map((input) => writtenRows.findLastIndex(({ after }) => carriesInput(after ?? [], service, input)))
       .filter((position) => position >= 0);
-    return positions.some((position, at) => position < (positions[at - 1] ?? 0));
+    return positions.some((position, index) => position < (positions[index - 1] ?? 0));
   }
 
   /** Ignores the other places, where a correct replay leaves traces such as republished records and audit rows. */

@@ -14,16 +14,16 @@ const countMatching = (steps: readonly InputStep[], step: InputStep): number =>
   steps.filter((otherStep) => stepKey(otherStep) === stepKey(step)).length;
 
 /**
- * If a partially completed command among the `failed` inputs could explain the finding, returns the questions to ask
+ * If a partially completed command among `failedInputs` could explain the finding, returns the questions to ask
  * about it (none with `atomic: false`). Otherwise returns null.
  */
 export function partialCommandQuestions(
   harness: Harness,
   baseline: Baseline,
-  failed: readonly number[],
+  failedInputs: readonly number[],
   finding: Finding,
 ): Question[] | null {
-  for (const index of failed) {
+  for (const index of failedInputs) {
     const input = harness.service.input[index];
     if (input?.kind !== 'run' || input.atomic === true || !explainsFinding(harness, baseline, index, finding)) continue;
     const { differences } = finding;
@@ -66,7 +66,7 @@ function explainsFinding({ journal }: Harness, baseline: Baseline, index: number
  * belong to a relay or a consumer.
  */
 function commandSteps(baseline: Baseline, index: number): InputStep[] {
-  const [first = [], second = []] = baseline.runs.map(
+  const [firstRunSteps = [], secondRunSteps = []] = baseline.runs.map(
     ({ checkpoints }) => checkpoints[index + 1]?.stepsBeforeReply ?? [],
   );
   const inboxes = baseline.checker.roles.tablesWithRole('inbox');
@@ -77,8 +77,10 @@ function commandSteps(baseline: Baseline, index: number): InputStep[] {
     if (effect.kind !== 'commit' || isBackground(effect, baseline) || isRelayUpdate(effect, baseline)) return false;
     return !(followsFetch && effect.writes.some(({ table }) => inboxes.includes(table)));
   };
-  return first.filter(
-    (step, at) => mayBeFromCommand(step) && countMatching(first.slice(0, at), step) < countMatching(second, step),
+  return firstRunSteps.filter(
+    (step, stepIndex) =>
+      mayBeFromCommand(step) &&
+      countMatching(firstRunSteps.slice(0, stepIndex), step) < countMatching(secondRunSteps, step),
   );
 }
 

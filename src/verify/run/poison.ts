@@ -15,7 +15,7 @@ import {
   isDuplicatedWork,
   maxRecoveryTimeouts,
   type RecoveryWait,
-  recoveryPoll,
+  recoveryPollInterval,
   type UnconfirmedFinding,
 } from './recovery.js';
 
@@ -37,7 +37,7 @@ export interface PoisonContext {
  */
 export async function awaitPoisonHandling(
   context: PoisonContext,
-  waiting: RecoveryWait,
+  recoveryWait: RecoveryWait,
 ): Promise<PoisonHandling | UnconfirmedFinding> {
   const { goal, isBusy } = context;
   const { harness } = goal;
@@ -47,7 +47,7 @@ export async function awaitPoisonHandling(
     Math.min(journal.activeAt, latestDeadline) + goal.stallTimeout + Math.max(timing.stall, service.recoveryTimeout);
   const quietTime = Math.max(goal.stallTimeout, watchTimes(service).schedule);
   let isWaitingLong = false;
-  for (; ; await harness.pause(isWaitingLong ? recoveryPoll : undefined)) {
+  for (; ; await harness.pause(isWaitingLong ? recoveryPollInterval : undefined)) {
     const state = await harness.state();
     if (isBusy()) continue;
     if (journal.idleFor < quietTime && harness.now < latestDeadline) {
@@ -60,7 +60,7 @@ export async function awaitPoisonHandling(
     const handling = classifyHandling(context, state);
     const hasMovedOn = 'name' in handling && handling.name !== 'blocks';
     if (hasMovedOn || harness.now >= getDeadline()) return handling;
-    if (!isWaitingLong) waiting.onWaitStart(getDeadline);
+    if (!isWaitingLong) recoveryWait.onWaitStart(getDeadline);
     isWaitingLong = true;
   }
 }
@@ -93,10 +93,12 @@ function classifyHandling(
   const affectsOtherRecords = (difference: Difference) =>
     !isInInbox(difference) &&
     (poison.kind === 'garbage' || referencedTables(poison.shape, [difference.place.name]).length > 0);
-  const changed = differences.filter((difference) => difference.kind === 'changed' && affectsOtherRecords(difference));
+  const changedItems = differences.filter(
+    (difference) => difference.kind === 'changed' && affectsOtherRecords(difference),
+  );
   const states = { before, expected, found: withoutDeadLetters(checker, state, expected) };
-  const diagnosisName = changed.length > 0 ? checker.diagnose(states, { hasExtraInput: true }).name : null;
-  const missing = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
+  const diagnosisName = changedItems.length > 0 ? checker.diagnose(states, { hasExtraInput: true }).name : null;
+  const missingItems = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
   const duplicates = differences.filter(
     (difference) => difference.kind === 'extra' && difference.isCopy && affectsOtherRecords(difference),
   );
@@ -110,25 +112,23 @@ function classifyHandling(
     return { finding, state, hasWaited: true, mayBeUndone: false };
   };
   if (duplicates.length > 0 || (diagnosisName === 'doubled' && poison.kind === 'refusal'))
-    return toFinding({ name: 'doubled' }, [...duplicates, ...changed]);
-  const lacksWork = missing.length > 0 || diagnosisName === 'lost';
+    return toFinding({ name: 'doubled' }, [...duplicates, ...changedItems]);
+  const lacksWork = missingItems.length > 0 || diagnosisName === 'lost';
   // Lag alone is unreliable: offsets may be committed ahead of the work, or stored elsewhere so that the group always
   // lags.
-  const isWaiting =
+  const isRecordPending =
     lastHitAt() > harness.journal.activeAt + goal.stallTimeout || harness.journal.kafka.lags().length > 0;
-  if (harness.detectCrashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
+  if (harness.detectCrashLoop() || goal.lags().length > 0 || (lacksWork && isRecordPending)) return { name: 'blocks' };
   const storedItems = differences.filter(
     (difference) => difference.kind === 'extra' || (difference.kind === 'changed' && isInInbox(difference)),
   );
   if (!lacksWork) {
     const containsMalformedRecord = ({ item }: Difference) =>
       item.some(([, text]) => text?.includes(malformedRecord.value));
-    const place = (
-      storedItems.find((difference) => !checker.isTouched(difference.place)) ??
-      storedItems.find(isInInbox) ??
-      storedItems.find(containsMalformedRecord)
-    )?.place;
-    return place ? { name: 'parks', place } : { name: 'drops' };
+    const isInUntouchedPlace = (difference: Difference) => !checker.isTouched(difference.place);
+    const deadLetter =
+      storedItems.find(isInUntouchedPlace) ?? storedItems.find(isInInbox) ?? storedItems.find(containsMalformedRecord);
+    return deadLetter ? { name: 'parks', place: deadLetter.place } : { name: 'drops' };
   }
   const otherInputs = feed.inputs.filter((input) => poison.kind === 'garbage' || input !== poison.input);
   const values = otherInputs
@@ -138,13 +138,10 @@ function classifyHandling(
   const itemWithOtherInput = storedItems.find(({ item }) =>
     item.some(([, text]) => encodings.some((value) => text?.includes(value))),
   );
-  if (
-    storedItems.some((difference) => difference.kind === 'changed') ||
-    (itemWithOtherInput && isInInbox(itemWithOtherInput))
-  )
-    return { name: 'blocks' };
-  return toFinding(itemWithOtherInput ? { name: 'parked', place: itemWithOtherInput.place } : { name: 'lost' }, [
-    ...missing,
-    ...changed,
-  ]);
+  const hasChangedInboxRow = storedItems.some((difference) => difference.kind === 'changed');
+  if (hasChangedInboxRow || (itemWithOtherInput && isInInbox(itemWithOtherInput))) return { name: 'blocks' };
+  const diagnosis: Diagnosis = itemWithOtherInput
+    ? { name: 'parked', place: itemWithOtherInput.place }
+    : { name: 'lost' };
+  return toFinding(diagnosis, [...missingItems, ...changedItems]);
 }

@@ -36,7 +36,7 @@ export interface RecoveryWait {
 export const maxRecoveryTimeouts = 3;
 
 /** The polling interval during a long wait, in milliseconds. */
-export const recoveryPoll = 250;
+export const recoveryPollInterval = 250;
 
 /** Returns a key that is equal for findings with the same diagnosis, places and fields. */
 export function findingSignature({ diagnosis, differences }: Finding): string {
@@ -51,15 +51,15 @@ export function findingSignature({ diagnosis, differences }: Finding): string {
 }
 
 /** Waits up to the recovery timeout for a stalled service to recover without a restart. */
-export async function waitForRecovery(goal: Goal, waiting: RecoveryWait): Promise<GoalResult> {
+export async function waitForRecovery(goal: Goal, recoveryWait: RecoveryWait): Promise<GoalResult> {
   const { harness, baseline } = goal;
   const { recoveryTimeout } = harness.service;
   const latestDeadline = harness.now + maxRecoveryTimeouts * recoveryTimeout;
   const getDeadline = () => Math.min(harness.journal.activeAt, latestDeadline) + recoveryTimeout;
-  waiting.onWaitStart(getDeadline);
+  recoveryWait.onWaitStart(getDeadline);
   while (harness.now < getDeadline()) {
     if ((await goal.match()) !== 'stalled') return goal.reach(baseline.quietTime);
-    await harness.pause(recoveryPoll);
+    await harness.pause(recoveryPollInterval);
   }
   return 'stalled';
 }
@@ -103,7 +103,7 @@ interface RestartHooks {
 export async function restartAndWaitForRecovery(
   goal: Goal,
   before: State,
-  waiting: RecoveryWait,
+  recoveryWait: RecoveryWait,
   hooks: RestartHooks,
 ): Promise<RecoveryResult> {
   const { harness, baseline } = goal;
@@ -111,21 +111,21 @@ export async function restartAndWaitForRecovery(
   await harness.instances.restart('stopped');
   const latestDeadline = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
   const getDeadline = () => Math.min(journal.activeAt, latestDeadline) + service.recoveryTimeout;
-  const inspect = () => hooks.onPoll().then(() => inspectStall(goal, before, waiting, getDeadline));
+  const inspect = () => hooks.onPoll().then(() => inspectStall(goal, before, recoveryWait, getDeadline));
 
   const afterRestart = await goal.reach(baseline.quietTime);
   if (afterRestart !== 'stalled') return afterRestart;
   let stall = await inspect();
   if (stall.kind === 'pending') {
     if (stall.hasDifference) hooks.onRecoveryWait(stall.result);
-    waiting.onWaitStart(getDeadline);
+    recoveryWait.onWaitStart(getDeadline);
   }
 
   const waitingSince = stall.kind === 'pending' ? harness.now : 0;
   while (stall.kind === 'pending') {
-    await harness.pause(recoveryPoll);
-    const reached = (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(baseline.quietTime);
-    if (reached !== 'stalled') return reached;
+    await harness.pause(recoveryPollInterval);
+    const goalResult = (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(baseline.quietTime);
+    if (goalResult !== 'stalled') return goalResult;
     stall = await inspect();
   }
 
@@ -133,7 +133,7 @@ export async function restartAndWaitForRecovery(
     const isSilent = journal
       .statementTimesFor(stall.result.state.tables)
       .every(({ lastRunAt }) => lastRunAt < waitingSince);
-    if (isSilent) waiting.silentSignatures.add(findingSignature(stall.result.finding));
+    if (isSilent) recoveryWait.silentSignatures.add(findingSignature(stall.result.finding));
   }
   return stall.result;
 }
@@ -149,7 +149,7 @@ type Stall =
 async function inspectStall(
   goal: Goal,
   before: State,
-  waiting: RecoveryWait,
+  recoveryWait: RecoveryWait,
   getDeadline: () => number,
 ): Promise<Stall> {
   const { harness, mayBeUndone } = goal;
@@ -169,7 +169,7 @@ async function inspectStall(
   const finding = buildFinding(goal, before, state, { isDown: !isReady });
   const result = { finding, state, hasWaited: false, mayBeUndone };
   if (isIdle && goal.lags().length === 0) {
-    const wasSilentBefore = waiting.silentSignatures.has(findingSignature(finding));
+    const wasSilentBefore = recoveryWait.silentSignatures.has(findingSignature(finding));
     if (wasSilentBefore || hasNoPendingWork(goal, before, state)) return { kind: 'settled', result };
   }
   if (hasTimedOut) return { kind: 'timed-out', result: { ...result, hasWaited: true } };
@@ -193,20 +193,21 @@ export function buildFinding(goal: Goal, before: State, found: State, { isDown =
   const stateDiagnosis = differences.length > 0 ? baseline.checker.diagnose({ before, expected, found }) : null;
   const exit = harness.detectCrashLoop();
   const [lag] = goal.lags();
-  let stuck: StuckDiagnosis | null = null;
-  if (exit) stuck = { name: 'stuck', how: 'crash-loop', process: exit.process };
-  else if (isDown) stuck = { name: 'stuck', how: 'no-start' };
-  else if (lag?.isSlot) stuck = { name: 'stuck', how: 'slot', source: lag.topic, transactions: lag.records };
-  else if (lag) stuck = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
+  let stuckDiagnosis: StuckDiagnosis | null = null;
+  if (exit) stuckDiagnosis = { name: 'stuck', how: 'crash-loop', process: exit.process };
+  else if (isDown) stuckDiagnosis = { name: 'stuck', how: 'no-start' };
+  else if (lag?.isSlot) stuckDiagnosis = { name: 'stuck', how: 'slot', source: lag.topic, transactions: lag.records };
+  else if (lag)
+    stuckDiagnosis = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
   // Missing work may just be a symptom of being stuck, so `stuck` takes precedence. Duplicated work is permanent, so it
   // takes precedence over `stuck`.
   const isDuplicated = stateDiagnosis?.name === 'doubled';
-  const mainDiagnosis = stuck && !isDuplicated ? stuck : stateDiagnosis;
+  const mainDiagnosis = stuckDiagnosis && !isDuplicated ? stuckDiagnosis : stateDiagnosis;
   const baseDiagnosis = mainDiagnosis ?? { name: 'different' };
   const { startsAtLatest, hasReadAborted } = harness.journal.kafka;
   const isPhantom = hasReadAborted && (baseDiagnosis.name === 'doubled' || baseDiagnosis.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : baseDiagnosis;
-  const mayIgnore = stuck ? [] : baseline.checker.suggestIgnoreEntries(expected, found);
+  const mayIgnore = stuckDiagnosis ? [] : baseline.checker.suggestIgnoreEntries(expected, found);
   const newLogLines = harness.journal.faultLog.linesNotIn(baseline.runs.flatMap(({ fullLog }) => fullLog));
   const pending = workQueues(baseline.checker.roles).filter((table) =>
     differences.some(({ place, kind }) => place.kind === 'table' && place.name === table && kind !== 'missing'),

@@ -33,12 +33,12 @@ export class RemainingTime {
       this.concurrency += weight * (Math.max(1, running.length) - this.concurrency);
     }
     // The later a run is, the longer it is likely to continue.
-    const remaining = running.map(({ predicted, elapsed, waitLeft }) =>
+    const remainingTimes = running.map(({ predicted, elapsed, waitLeft }) =>
       waitLeft > 0 ? waitLeft : Math.max(predicted - elapsed, (elapsed - predicted) / 2),
     );
-    const scale = started.length > 0 ? (this.#spentTime + sum(remaining)) / sum(started) : 1;
-    const work = sum(remaining) + scale * sum(unstarted);
-    const slowest = Math.max(0, ...remaining, scale * Math.max(0, ...unstarted));
+    const scale = started.length > 0 ? (this.#spentTime + sum(remainingTimes)) / sum(started) : 1;
+    const work = sum(remainingTimes) + scale * sum(unstarted);
+    const slowest = Math.max(0, ...remainingTimes, scale * Math.max(0, ...unstarted));
     return sum(exclusive) + Math.max(slowest, work / Math.max(this.concurrency, running.length));
   }
 }

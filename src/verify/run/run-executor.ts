@@ -83,7 +83,8 @@ export class RunExecutor {
     for (let round = 1; run.end !== 'same' && run.end.neededControlRuns; round++) {
       const { neededControlRuns, state, finding } = run.end;
       const controlStates = await Promise.all(neededControlRuns.map((order) => this.controls.run(order)));
-      const mayMatchControl = finding.diagnosis.name !== 'stuck' && !(isOverlapFeed(feed) && feed.expectsOrder);
+      const requiresInputOrder = isOverlapFeed(feed) && feed.expectsOrder;
+      const mayMatchControl = finding.diagnosis.name !== 'stuck' && !requiresInputOrder;
       if (mayMatchControl && controlStates.some((end) => checker.compare(end, state).length === 0))
         return { ...run, end: 'same' };
       if (round === maxControlRounds) return { ...run, end: 'same', evidence: notTested({ name: 'no-control-run' }) };

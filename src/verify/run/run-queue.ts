@@ -59,7 +59,8 @@ export class RunQueue {
   /** Adjusts concurrency: adds an extra slot while the CPU has spare capacity, and removes one otherwise. */
   setSpareCapacity(hasSpareCapacity: boolean): void {
     const isFull = this.#counts.working >= this.limits.working + this.#extraSlots;
-    this.#extraSlots = hasSpareCapacity ? this.#extraSlots + Number(isFull) : Math.max(0, this.#extraSlots - 1);
+    if (!hasSpareCapacity) this.#extraSlots = Math.max(0, this.#extraSlots - 1);
+    else if (isFull) this.#extraSlots++;
     this.#admitQueued();
   }
 
@@ -71,7 +72,9 @@ export class RunQueue {
     await this.#waitForAdmission(priority, options);
     const heldSlots = new Set(['live', 'working', 'starting'] as const);
     const release = (...names: (keyof ConcurrencyLimits)[]) => {
-      for (const name of names.filter((counter) => heldSlots.delete(counter))) {
+      for (const name of names) {
+        if (!heldSlots.has(name)) continue;
+        heldSlots.delete(name);
         this.#counts[name]--;
         if (name === 'working' && priority === 'alone') this.#isAlone = false;
       }
@@ -105,19 +108,19 @@ export class RunQueue {
 
   #peekNext(): QueuedRun | undefined {
     const queue = this.#queue;
-    return (
-      queue.find(({ priority }) => priority !== 'usual') ?? queue.find((run) => !run.canBeDeferred?.()) ?? queue[0]
-    );
+    const urgentRun = queue.find(({ priority }) => priority !== 'usual');
+    if (urgentRun) return urgentRun;
+    return queue.find((run) => !run.canBeDeferred?.()) ?? queue[0];
   }
 
   #admitQueued(): void {
-    const counts = this.#counts;
+    const activeCounts = this.#counts;
     const names = ['live', 'working', 'starting'] as const;
     const limits = { ...this.limits, working: this.limits.working + this.#extraSlots };
     for (let next = this.#peekNext(); next && !this.#isAlone; next = this.#peekNext()) {
-      if (names.some((name) => counts[name] >= limits[name])) return;
-      if ((next.priority === 'alone' || this.#isBusy) && counts.working > 0) return;
-      for (const name of names) counts[name]++;
+      if (names.some((name) => activeCounts[name] >= limits[name])) return;
+      if ((next.priority === 'alone' || this.#isBusy) && activeCounts.working > 0) return;
+      for (const name of names) activeCounts[name]++;
       this.#isAlone = next.priority === 'alone';
       this.#queue.splice(this.#queue.indexOf(next), 1);
       next.admit();

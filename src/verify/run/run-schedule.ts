@@ -60,23 +60,14 @@ export async function runSchedule(schedule: Schedule, context: ScheduleContext):
       return { ...toScheduleRun(driver, start, 'same'), fixedByRestart: null, evidence: notTested(error.reason) };
     }
   };
-  const isPlainPass = ({
-    end,
-    evidence,
-    hasFired,
-    firedCount,
-    fixedByRestart,
-    poisonHandling,
-    questions,
-  }: ScheduleRun) =>
-    end === 'same' &&
-    evidence.kind !== 'not-tested' &&
-    !(evidence.kind === 'tested' && evidence.warning) &&
-    hasFired &&
-    firedCount === schedule.faults.length &&
-    !fixedByRestart &&
-    poisonHandling?.name !== 'blocks' &&
-    questions.every(({ entry }) => context.knownQuestions.has(entry));
+  const isPlainPass = (run: ScheduleRun) => {
+    const { evidence } = run;
+    if (run.end !== 'same' || run.fixedByRestart || run.poisonHandling?.name === 'blocks') return false;
+    if (evidence.kind === 'not-tested') return false;
+    if (evidence.kind === 'tested' && evidence.warning) return false;
+    const hasFiredAll = run.hasFired && run.firedCount === schedule.faults.length;
+    return hasFiredAll && run.questions.every(({ entry }) => context.knownQuestions.has(entry));
+  };
   // A run with a poison record never reaches its goal directly, so it always needs a fresh instance.
   const freshResources = context.freshResources ?? (isPoison(schedule.faults[0]) ? baseline.resources : null);
   try {

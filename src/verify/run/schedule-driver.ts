@@ -133,16 +133,16 @@ export abstract class ScheduleDriver {
   }
 
   /**
-   * Gives a stalled service a last chance to recover. `failed` lists the failed inputs. If a partially completed
+   * Gives a stalled service a last chance to recover. `failedInputs` lists the failed inputs. If a partially completed
    * command among them explains the difference, the result is `undone`.
    */
-  protected async attemptRecovery(goal: Goal, before: State, failed: readonly number[]): Promise<RecoveryResult> {
+  protected async attemptRecovery(goal: Goal, before: State, failedInputs: readonly number[]): Promise<RecoveryResult> {
     const findQuestions = ({ finding }: UnconfirmedFinding) =>
-      this.hasFired ? partialCommandQuestions(this.harness, goal.baseline, failed, finding) : null;
-    const end = await this.#restartAndWait(goal, before, (finding) => findQuestions(finding) !== null);
-    const questions = isFinding(end) ? findQuestions(end) : null;
+      this.hasFired ? partialCommandQuestions(this.harness, goal.baseline, failedInputs, finding) : null;
+    const result = await this.#restartAndWait(goal, before, (finding) => findQuestions(finding) !== null);
+    const questions = isFinding(result) ? findQuestions(result) : null;
     this.addQuestions(questions ?? []);
-    return questions ? 'undone' : end;
+    return questions ? 'undone' : result;
   }
 
   async #restartAndWait(
@@ -151,7 +151,7 @@ export abstract class ScheduleDriver {
     isExcused: (finding: UnconfirmedFinding) => boolean,
   ): Promise<RecoveryResult> {
     const { harness, context } = this;
-    const end = await runRecoveryStages(goal, before, {
+    const result = await runRecoveryStages(goal, before, {
       waiting: context.waitingAt(goal.input),
       waitsBeforeRestart: this.waitsBeforeRestart,
       hasFired: () => this.hasFired,
@@ -163,10 +163,10 @@ export abstract class ScheduleDriver {
         this.fixedByRestart ??= finding;
       },
     });
-    if (!isFinding(end)) return end;
-    const failsToStart = end.finding.diagnosis.name === 'stuck' && (await harness.readinessProblem()) !== null;
+    if (!isFinding(result)) return result;
+    const failsToStart = result.finding.diagnosis.name === 'stuck' && (await harness.readinessProblem()) !== null;
     if (failsToStart && (await harness.hasExposedTriggers())) throw new CannotVerify({ kind: 'sees-triggers' });
-    return this.refineDiagnosis(end);
+    return this.refineDiagnosis(result);
   }
 
   /** A hook that lets a subclass provide a more specific diagnosis. */

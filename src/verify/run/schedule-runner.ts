@@ -129,8 +129,8 @@ export class ScheduleRunner {
 
   async #runToOutcome(schedule: Schedule): Promise<void> {
     const conclude = async () => {
-      const first = await this.#runFirst(schedule);
-      if (first) await this.#conclude(schedule, first);
+      const firstRun = await this.#runFirst(schedule);
+      if (firstRun) await this.#conclude(schedule, firstRun);
     };
     const reportRepeat = async () => {
       const { result, finding } = await this.#repeats.whenOverdue(schedule);
@@ -172,28 +172,29 @@ export class ScheduleRunner {
       canBeDeferred: () => this.#confirmedTargets.has(faultTargetKey(schedule)),
     };
     // If the service fails while other schedules run, perhaps because of an undeclared port, retry it alone.
-    const first = await this.#startFirstRun(schedule, options).catch((error: unknown) => {
+    const firstRun = await this.#startFirstRun(schedule, options).catch((error: unknown) => {
       if (error instanceof CannotVerify && this.executor.queue.limits.live > 1) return null;
       throw error;
     });
-    const firstMismatch = first && this.#mismatchBeforeFault(first);
-    const run = first && !firstMismatch ? first : await this.executor.run(schedule, { ...options, priority: 'alone' });
+    const firstMismatch = firstRun && this.#mismatchBeforeFault(firstRun);
+    const run =
+      firstRun && !firstMismatch ? firstRun : await this.executor.run(schedule, { ...options, priority: 'alone' });
     const secondMismatch = this.#mismatchBeforeFault(run);
     if (secondMismatch) throw secondMismatch;
     const hasVaried = firstMismatch?.setupError.kind === 'work-varies';
-    if (!hasVaried || !first || first.end === 'same') return run;
+    if (!hasVaried || !firstRun || firstRun.end === 'same') return run;
     const passesAlone = refutesFinding(run) && !run.fixedByRestart;
     if (!passesAlone) return run;
-    this.#report(schedule, first, { kind: 'not-confirmed', finding: first.end.finding });
+    this.#report(schedule, firstRun, { kind: 'not-confirmed', finding: firstRun.end.finding });
     return null;
   }
 
-  async #conclude(schedule: Schedule, first: TimedRun): Promise<void> {
-    if (first.end === 'same') {
+  async #conclude(schedule: Schedule, firstRun: TimedRun): Promise<void> {
+    if (firstRun.end === 'same') {
       this.#confirmations.cancel(schedule);
       this.#repeats.forget(schedule);
     }
-    const run = await this.#rerunUntilConclusive(schedule, first, { priority: 'first' });
+    const run = await this.#rerunUntilConclusive(schedule, firstRun, { priority: 'first' });
     if (run.end === 'same') return this.#report(schedule, run, this.#outcomeWithoutDifference(run));
     if (!run.hasFired) return this.#report(schedule, run, notTested({ name: 'not-fired' }));
     this.#reportSuspected(schedule, run);
@@ -201,8 +202,8 @@ export class ScheduleRunner {
   }
 
   /** A run with a `signal` is a confirmation run, which may overlap the schedule's own runs and must not affect them. */
-  async #rerunUntilConclusive(schedule: Schedule, first: TimedRun, options: ExecutionOptions): Promise<TimedRun> {
-    let run = first;
+  async #rerunUntilConclusive(schedule: Schedule, firstRun: TimedRun, options: ExecutionOptions): Promise<TimedRun> {
+    let run = firstRun;
     let conditions = planRerun(run, this.#conditions.get(schedule) ?? {});
     while (conditions) {
       if (!options.signal) this.#conditions.set(schedule, conditions);
@@ -242,15 +243,15 @@ export class ScheduleRunner {
     );
   }
 
-  async #confirm(schedule: Schedule, first: TimedRun, finding: Finding): Promise<void> {
-    const secondRun = (await this.#confirmations.confirm(schedule, finding)) ?? first;
+  async #confirm(schedule: Schedule, firstRun: TimedRun, finding: Finding): Promise<void> {
+    const secondRun = (await this.#confirmations.confirm(schedule, finding)) ?? firstRun;
     const reproducedFinding = secondRun.end !== 'same' && secondRun.hasFired ? secondRun.end.finding : null;
     if (reproducedFinding) {
       this.#confirmedTargets.add(faultTargetKey(schedule));
       this.#repeats.onConfirmed(reproducedFinding);
       this.#report(schedule, secondRun, { kind: 'finding', finding: reproducedFinding });
-    } else if (refutesFinding(secondRun)) this.#report(schedule, first, { kind: 'not-confirmed', finding });
-    else this.#report(schedule, first, notTested({ name: 'not-refuted' }));
+    } else if (refutesFinding(secondRun)) this.#report(schedule, firstRun, { kind: 'not-confirmed', finding });
+    else this.#report(schedule, firstRun, notTested({ name: 'not-refuted' }));
   }
 
   #report(schedule: Schedule, run: TimedRun, outcome: Outcome): void {

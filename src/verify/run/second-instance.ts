@@ -16,11 +16,11 @@ export async function addSecondInstance(
   const { servers, journal, service } = harness;
   const { memberCount: membersBefore } = servers;
   await harness.instances.startSecond({ takesOver: false });
-  const hasJoined = () =>
-    until === 'joining'
-      ? servers.memberCount > membersBefore
-      : servers.memberCount >= 2 * membersBefore &&
-        subscriptions.readers.every(({ group }) => journal.kafka.isStable(group));
+  const hasJoined = () => {
+    if (until === 'joining') return servers.memberCount > membersBefore;
+    const hasAllMembers = servers.memberCount >= 2 * membersBefore;
+    return hasAllMembers && subscriptions.readers.every(({ group }) => journal.kafka.isStable(group));
+  };
   const isListening = async () => {
     if (until !== 'ready') return true;
     for (const name of requestTargets(service))
@@ -40,8 +40,11 @@ export async function awaitSecondInstance(
   const exitsBefore = journal.exits.length;
   const hasExited = () => journal.exits.length > exitsBefore;
   const startTime = 2 * Math.max(...baseline.runs.map(({ startMilliseconds }) => startMilliseconds));
-  const end = await harness.waitWhile(async () => !hasExited() && !(await hasJoined()), startTime + limits.evidence);
-  const hasJoinedGroup = end === 'event' && !hasExited();
+  const waitResult = await harness.waitWhile(
+    async () => !hasExited() && !(await hasJoined()),
+    startTime + limits.evidence,
+  );
+  const hasJoinedGroup = waitResult === 'event' && !hasExited();
   journal.observations.secondInstance = hasJoinedGroup ? 'joined' : await explainAbsence(harness, startedAt);
   if (hasExited()) await harness.instances.stopSecond();
   journal.markActive();

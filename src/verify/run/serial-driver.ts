@@ -25,26 +25,27 @@ export class SerialDriver extends ScheduleDriver {
         if (result === 'stalled') return this.attemptRecovery(goal, before, goal.mayBeUndone ? [index] : []);
         return result;
       };
-      let end = await recover(goalResult);
-      if (isFinding(end)) return this.#continueIfParked(end);
+      let inputResult = await recover(goalResult);
+      if (isFinding(inputResult)) return this.#continueIfParked(inputResult);
       if (this.faults && !this.hasFired) break;
       // The later inputs may depend on a request that had no effect.
-      const isLast = end === 'undone' || !this.#canSend(index + 1);
-      if (isLast) end = await recover((await this.watchForLateWork(goal)) ?? end);
-      if (isFinding(end)) return end;
+      const isLast = inputResult === 'undone' || !this.#canSend(index + 1);
+      if (isLast) inputResult = await recover((await this.watchForLateWork(goal)) ?? inputResult);
+      if (isFinding(inputResult)) return inputResult;
       if (this.hasFired && (isVaried || isLast))
-        await this.checkQuestionsAndOrder(goal, (end === 'handled' ? goal.after : goal.before).state);
+        await this.checkQuestionsAndOrder(goal, (inputResult === 'handled' ? goal.after : goal.before).state);
       if (isLast) break;
     }
     return this.reorderingFinding ?? 'same';
   }
 
-  async #continueIfParked(end: UnconfirmedFinding): Promise<UnconfirmedFinding> {
+  async #continueIfParked(result: UnconfirmedFinding): Promise<UnconfirmedFinding> {
     const { faults } = this.schedule;
     const [fault] = faults;
     // A fault that is still armed would hit one of the remaining inputs.
-    if (!fault || this.faults?.firedCount !== faults.length || end.finding.input !== faultedInput(fault)) return end;
-    return continueAfterParking(this.harness, this.context, end);
+    if (!fault || this.faults?.firedCount !== faults.length || result.finding.input !== faultedInput(fault))
+      return result;
+    return continueAfterParking(this.harness, this.context, result);
   }
 
   /** False after the last input, and for an input that needs a value from a lost reply. */
@@ -132,12 +133,12 @@ export class SerialDriver extends ScheduleDriver {
    */
   #mayFeedAhead(goal: Goal): boolean {
     const { harness } = this;
-    const [input, next] = harness.service.input.slice(goal.input);
+    const [input, nextInput] = harness.service.input.slice(goal.input);
     const lags = goal.lags();
     if (!this.context.mayFeedAhead || goal.mayBeUndone || lags.length === 0) return false;
-    if (!input || !next || inputKindKey(input) !== inputKindKey(next)) return false;
-    const areRecords = input.kind === 'send' && next.kind === 'send';
-    if (areRecords && harness.client.partitionOf(input) !== harness.client.partitionOf(next)) return false;
+    if (!input || !nextInput || inputKindKey(input) !== inputKindKey(nextInput)) return false;
+    const areRecords = input.kind === 'send' && nextInput.kind === 'send';
+    if (areRecords && harness.client.partitionOf(input) !== harness.client.partitionOf(nextInput)) return false;
     const isInputTopic = (topic: string) => input.kind === 'send' && input.topic === topic;
     return lags.every(
       ({ topic, isSlot }) => isSlot || isInputTopic(topic) || harness.journal.kafka.partitionCount(topic) === 1,

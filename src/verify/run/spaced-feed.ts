@@ -69,30 +69,30 @@ export async function recoverAfterRepeat(
   recover: () => Promise<RecoveryResult>,
 ): Promise<RecoveryResult> {
   const { harness, baseline } = goal;
-  const repeated = (await goal.match()) === 'stalled' ? findInputsToRepeat(goal, inputs) : [];
-  if (repeated.length === 0) return recover();
+  const inputsToRepeat = (await goal.match()) === 'stalled' ? findInputsToRepeat(goal, inputs) : [];
+  if (inputsToRepeat.length === 0) return recover();
   const stalledState = await harness.state();
   const requireSameState = async () => {
     if (baseline.checker.compare(stalledState, await harness.state()).length > 0) throw new FedTooEarly();
   };
-  for (const input of repeated) await harness.feed(input, { isRepeat: true });
+  for (const input of inputsToRepeat) await harness.feed(input, { isRepeat: true });
   await goal.reach(baseline.quietTime);
   await requireSameState();
-  const end = await recover();
+  const result = await recover();
   await requireSameState();
-  return end;
+  return result;
 }
 
 /** Returns the last committed input of each partition that ends in fetched but uncommitted records. */
 function findInputsToRepeat(goal: Goal, inputs: readonly number[]): number[] {
   const { service, client } = goal.harness;
   const toRepeat = goal.lags().flatMap(({ topic, partition, records, isFetched }) => {
-    const inPartition = inputs.filter((index) => {
+    const partitionInputs = inputs.filter((index) => {
       const input = service.input[index];
       return input?.kind === 'send' && input.topic === topic && client.partitionOf(input) === partition;
     });
     // The last `records` inputs of the partition are uncommitted.
-    const lastCommitted = inPartition.at(-records - 1);
+    const lastCommitted = partitionInputs.at(-records - 1);
     return isFetched ? (lastCommitted ?? []) : [];
   });
   return [...new Set(toRepeat)];

@@ -23,9 +23,11 @@ async function reachWithoutFault(goal: Goal): Promise<void> {
   const { harness, baseline, after } = goal;
   // A second group on a topic may get its position a moment after the first.
   const topics = baseline.subscriptions.readers.map(({ topic }) => topic);
-  const quietTime = goal.input < 0 && new Set(topics).size < topics.length ? baseline.quietTime : 0;
+  const hasSharedTopic = new Set(topics).size < topics.length;
+  const isBeforeFirstInput = goal.input < 0;
+  const quietTime = isBeforeFirstInput && hasSharedTopic ? baseline.quietTime : 0;
   if ((await reachWithRecoveryTimeout(goal, () => goal.reach(quietTime))) !== 'stalled') return;
-  const before = goal.input < 0 ? undefined : goal.before.state;
+  const before = isBeforeFirstInput ? undefined : goal.before.state;
   throw baselineMismatchError(baseline.checker, { before, expected: after.state, found: await harness.state() });
 }
 
@@ -51,9 +53,9 @@ export async function reachWithRecoveryTimeout(
 
 /** Sends the inputs one at a time. Returns whether the service committed all offsets. @throws CannotVerify */
 export async function feedInOrder(harness: Harness, baseline: Baseline, inputs: readonly number[]): Promise<boolean> {
-  for (const [at, input] of inputs.entries()) {
+  for (const [position, input] of inputs.entries()) {
     await harness.feed(input);
-    const isBaselineOrder = inputs.slice(0, at + 1).every((item, index) => item === index);
+    const isBaselineOrder = inputs.slice(0, position + 1).every((item, index) => item === index);
     if (isBaselineOrder) await reachWithoutFault(new Goal(harness, baseline, input));
     else await waitUntilIdle(harness, baseline, input, 'between-inputs');
   }

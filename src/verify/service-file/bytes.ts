@@ -28,5 +28,8 @@ export function contentToBytes(text: string, isBinary = false): Uint8Array {
  */
 export function fromBase64(base64: string): Uint8Array | null {
   const text = base64.replace(/\s+/g, '').replace(/={1,2}$/, '');
-  return /^[\w+/-]*$/.test(text) && text.length % 4 !== 1 ? Buffer.from(text, 'base64') : null;
+  const hasValidCharacters = /^[\w+/-]*$/.test(text);
+  // One leftover character has only six bits, which is less than a byte.
+  const hasValidLength = text.length % 4 !== 1;
+  return hasValidCharacters && hasValidLength ? Buffer.from(text, 'base64') : null;
 }

@@ -188,6 +188,7 @@ export const serviceFileGrammar = mapping({
     'Set to "true" to run each service instance in a network namespace that can reach only the test servers. Requires Linux.',
     trueOrFalse,
   ),
+  // `patience` is the key's name in earlier releases.
   'recovery-timeout': withAlias(
     'patience',
     key(

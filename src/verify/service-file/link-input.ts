@@ -25,6 +25,10 @@ type Scope = InputScope & { readonly saved: Set<string> };
 /** A value such as `{base64: ...}`, which was probably meant for the `bytes` key. */
 const bytesWrittenAsJson = /^\{"(?:\$?base64|\$file)":"[^"]*"\}$/;
 
+/** A path starts with a slash or a saved value. */
+const requestPathStart = /^(?:\/|\$\{saved\.)/;
+/** Anything but a tab or printable ASCII. */
+const invalidHeaderCharacter = /[^\t -~]/;
 const commandKeys = ['cwd', 'env', 'database', 'save', 'idempotent', 'atomic'] as const;
 
 export function linkInput(items: Located<readonly ParsedInput[]>, inputScope: InputScope): Input[] {
@@ -132,14 +136,15 @@ function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
     const binary: ('key' | 'content' | number)[] = [];
     if (key?.isBinary && line.key === undefined) binary.push('key');
     if (value?.isBinary) binary.push('content');
-    if (!line.headers) binary.push(...headers.flatMap(([, content], at) => (content?.isBinary ? at : [])));
+    if (!line.headers) binary.push(...headers.flatMap(([, content], index) => (content?.isBinary ? index : [])));
     const record: SendInput = { ...commonFields, ...line, ...(binary.length > 0 && { binary }) };
     return linkFirstCopy(record, send, savedValueNames, send.value?.isJson && 'json');
   });
   const partitionCount = topics.find(({ name }) => name === topic)?.partitions ?? serviceDefaults.partitions;
   const outOfRange = records.find(({ partition }) => partition !== null && partition >= partitionCount);
   if (outOfRange && !reader.isBroken(topic)) {
-    const { span } = (outOfRange.partition === commonFields.partition ? send.partition : send.file) ?? send;
+    const partitionSource = outOfRange.partition === commonFields.partition ? send.partition : send.file;
+    const { span } = partitionSource ?? send;
     reader.wrongValue(span, expected.partitionOf(topic, partitionCount), String(outOfRange.partition));
   }
   return records;
@@ -167,13 +172,13 @@ function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
   const { reader } = scope;
   const method = hasOneOf(http, METHODS, reader) ? METHODS.find((method) => http[method]) : undefined;
   const path = method && http[method];
-  if (path && !/^(?:\/|\$\{saved\.)/.test(path.value)) reader.wrongValue(path.span, expected.requestPath, path.value);
+  if (path && !requestPathStart.test(path.value)) reader.wrongValue(path.span, expected.requestPath, path.value);
   const to = resolveTarget(http, scope);
   const kinds = ['json', 'form', 'body', 'bytes'] as const;
   const [kind, secondKind] = kinds.filter((candidate) => http[candidate]);
   if (secondKind) reader.wrongValue((http[secondKind] ?? http).span, expected.atMostOneOf(kinds));
   const headers = (http.headers ?? []).map(({ name, value }) => {
-    if (/[^\t -~]/.test(value.value)) reader.wrongValue(value.span, expected.headerValue, value.value);
+    if (invalidHeaderCharacter.test(value.value)) reader.wrongValue(value.span, expected.headerValue, value.value);
     return [name.value, value.value] as const;
   });
   if (kind && !headers.some(([name]) => /^content-type$/i.test(name)))

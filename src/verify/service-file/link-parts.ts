@@ -40,7 +40,7 @@ export function linkBytes(parsed: ParsedBytes, files: ServiceFiles, reader: Read
 /** Reports an error at the named template within `span`, which may cover a whole mapping. */
 export function reportTemplate(name: string, why: LocalText, span: Span, reader: Reader): void {
   const found = `\${${name}}`;
-  const at = reader.text.slice(span.start, span.end).indexOf(found);
-  const templateSpan = at < 0 ? span : { start: span.start + at, end: span.start + at + found.length };
+  const offset = reader.text.slice(span.start, span.end).indexOf(found);
+  const templateSpan = offset < 0 ? span : { start: span.start + offset, end: span.start + offset + found.length };
   reader.report('wrong-template', templateSpan, { found, why });
 }

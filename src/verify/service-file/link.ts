@@ -144,12 +144,14 @@ export class ServiceLinker {
     const command = (command: ParsedCommand) =>
       this.#linkCommand(command, this.#databases.resolveForCommand(command.database), 'input');
     const input = linkInput(parsed.input, { ...scope, topics, processes, helpers: declaredHelpers, env, command });
-    const listens = ({ name, port, run, env: processEnv }: ServiceProcess) =>
-      port !== null ||
-      [run, ...Object.values(processEnv)].flatMap(templateNames).includes('port') ||
-      [...this.#templateNames].some((otherName) => otherName.startsWith(`processes.${name}.`)) ||
-      input.some((item) => item.kind === 'http' && item.to === name);
-    const helpers = declaredHelpers.map((process) => ({ ...process, listens: listens(process) }));
+    const isPortUsed = ({ name, port, run, env: processEnv }: ServiceProcess) => {
+      if (port !== null) return true;
+      const usesOwnPort = [run, ...Object.values(processEnv)].flatMap(templateNames).includes('port');
+      const isNamedInTemplate = [...this.#templateNames].some((other) => other.startsWith(`processes.${name}.`));
+      const receivesRequest = input.some((item) => item.kind === 'http' && item.to === name);
+      return usesOwnPort || isNamedInTemplate || receivesRequest;
+    };
+    const helpers = declaredHelpers.map((process) => ({ ...process, listens: isPortUsed(process) }));
     return { setup, env, files, processes, helpers, stubs, input };
   }
 
@@ -171,11 +173,11 @@ export class ServiceLinker {
   ): Command {
     if (run.value.trim() === '') this.#reader.wrongValue(run.span, expected.command);
     // A setup command may create the folder.
-    const mustExist =
+    const mustCwdExist =
       cwd &&
       !cwd.value.includes('${') &&
       !this.#setupSteps.some(({ step }) => 'run' in step && step.span.end <= cwd.span.start);
-    if (mustExist) this.#files.requireFolder(cwd);
+    if (mustCwdExist) this.#files.requireFolder(cwd);
     const lacksDatabase = database === null;
     return {
       run: this.#linkTemplate(run, context, lacksDatabase),

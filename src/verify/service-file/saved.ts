@@ -13,6 +13,9 @@ export interface SavedValue {
 export type SavedValues = ReadonlyMap<string, SavedValue>;
 
 const jsonStringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+/** The scheme and host of a URL, and the slash that starts its path. Both are optional. */
+const originAndSlash = /^(?:https?:\/\/[^/]*)?\/?/;
+const spacesAndNonAscii = /[^!-~]+/g;
 /** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
 const numberMark = '\u0000#';
 
@@ -60,7 +63,7 @@ export function fillSavedValues(input: SendInput | HttpInput, values: SavedValue
     return { ...input, key: input.key && fillText(input.key), value: fillContent(input.value), headers };
   }
   const headers = Object.entries(input.headers).map(([name, value]) => [name, fillText(value)]);
-  const path = fill(input.path, values, 'path').replace(/[^!-~]+/g, encodeText);
+  const path = fill(input.path, values, 'path').replace(spacesAndNonAscii, encodeText);
   return { ...input, path, headers: Object.fromEntries(headers), body: fillContent(input.body) };
 }
 
@@ -71,26 +74,28 @@ function fill(template: Template, values: SavedValues, syntax: 'text' | 'json' |
   const parsed = parseTemplate(template);
   const parts = parsed.kind === 'wrong' ? [template] : parsed.template;
   const texts = parts.map((part) => (typeof part === 'string' ? part : ''));
-  for (const [at, part] of parts.entries()) {
+  for (const [index, part] of parts.entries()) {
     if (typeof part === 'string') continue;
     const { text, isString } = present(values.get(part.path.join('.')), 'saved value');
-    const before = texts[at - 1] ?? '';
-    const after = texts[at + 1] ?? '';
-    if (syntax === 'text') texts[at] = text;
+    const before = texts[index - 1] ?? '';
+    const after = texts[index + 1] ?? '';
+    if (syntax === 'text') texts[index] = text;
     // At the start of a path, the value is a whole path or URL, such as a Location header.
-    else if (syntax === 'path' && at === 0) texts[at] = text.replace(/^(?:https?:\/\/[^/]*)?\/?/, '/');
-    else if (syntax !== 'json') texts[at] = encodeText(text);
+    else if (syntax === 'path' && index === 0) texts[index] = text.replace(originAndSlash, '/');
+    else if (syntax !== 'json') texts[index] = encodeText(text);
     else if (!isString && isWholeJsonValue(before, after)) {
       // A number or boolean replaces the whole string, including its quotes.
-      texts[at - 1] = before.slice(0, -1);
-      texts[at] = text;
-      texts[at + 1] = after.slice(1);
-    } else texts[at] = JSON.stringify(text).slice(1, -1);
+      texts[index - 1] = before.slice(0, -1);
+      texts[index] = text;
+      texts[index + 1] = after.slice(1);
+    } else texts[index] = JSON.stringify(text).slice(1, -1);
   }
   return texts.join('');
 }
 
 /** Whether a template between these two texts is a whole JSON string, and not a key. */
 function isWholeJsonValue(before: string, after: string): boolean {
-  return /(?<!\\)"$/.test(before) && /^"(?!\s*:)/.test(after);
+  const followsOpeningQuote = /(?<!\\)"$/.test(before);
+  const precedesClosingQuoteOfValue = /^"(?!\s*:)/.test(after);
+  return followsOpeningQuote && precedesClosingQuoteOfValue;
 }

@@ -62,13 +62,13 @@ export class ServiceFiles {
     return this.#totalChars > serviceLimits.filesChars ? this.reject(path, otherFileProblems.tooMuch) : file;
   }
 
-  /** Reads an SQL file or a migrations folder. `listed` contains all paths in the setup. */
-  sql(path: Located<string>, listed: readonly string[]): SetupStep | undefined {
+  /** Reads an SQL file or a migrations folder. `listedPaths` contains all paths in the setup. */
+  sql(path: Located<string>, listedPaths: readonly string[]): SetupStep | undefined {
     const { value, span } = path;
     const plan = filesAt(value, this.#host.readFile);
     if ('problem' in plan) return this.reject({ value: plan.file, span }, plan.problem);
     for (const { file, why } of plan.skipped) {
-      const isListed = listed.some((listedFile) => plainPath(listedFile) === plainPath(file));
+      const isListed = listedPaths.some((listedFile) => plainPath(listedFile) === plainPath(file));
       if (!isListed) this.#reader.report('skipped-migration', span, { file, why, advice: skipAdvice[why] });
     }
     if (plan.applied.length === 0) return this.reject(path, 'no-migrations');

@@ -33,6 +33,7 @@ export interface TemplateProblem {
 
 /** An unescaped `${`, up to its `}` or, if it is not closed, up to the next `${` or the end of the line. */
 const templateCandidate = /(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g;
+const shellVariableName = /^[A-Z_][A-Z\d_]*$/;
 const maxShownChars = 60;
 const availableExamples =
   '${postgres.url}, ${kafka.brokers}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
@@ -43,10 +44,12 @@ export function* findTemplateProblems(
   scope: TemplateScope,
   context: TemplateContext,
 ): Generator<TemplateProblem> {
-  const known = availableNames(scope);
+  const knownNames = availableNames(scope);
   for (const { 0: source, index } of text.matchAll(templateCandidate)) {
     const isName = parseTemplate(source).kind === 'template';
-    const why = isName ? checkTemplateName(source.slice(2, -1), known, scope, context) : templateProblems.syntax;
+    const why = isName
+      ? checkTemplateName(source.slice('${'.length, -'}'.length), knownNames, scope, context)
+      : templateProblems.syntax;
     const found = source.length > maxShownChars ? `${source.slice(0, maxShownChars - 1)}…` : source;
     if (why) yield { span: { start: index, end: index + source.length }, found, why };
   }
@@ -68,38 +71,38 @@ function availableNames({ processes, stubs, databases }: TemplateScope): string[
 
 function checkTemplateName(
   name: string,
-  known: readonly string[],
+  knownNames: readonly string[],
   scope: TemplateScope,
   context: TemplateContext,
 ): LocalText | null {
-  const [root = '', second = '', ...rest] = name.split('.');
+  const [root = '', secondSegment = '', ...rest] = name.split('.');
   const [firstProcess = '', ...otherProcesses] = scope.processes.filter((process) => !scope.helpers.includes(process));
   if (root === 'saved') return context === 'input' ? null : templateProblems.savedElsewhere;
-  if (root === 'env' && second !== '' && rest.length === 0)
-    return scope.hasVariable(second) ? null : templateProblems.unset(second);
+  if (root === 'env' && secondSegment !== '' && rest.length === 0)
+    return scope.hasVariable(secondSegment) ? null : templateProblems.unset(secondSegment);
   if (root === 'postgres' && !scope.hasPostgres) return templateProblems.noPostgres;
-  if (root === 'postgres' && scope.lacksDatabase && DATABASE_PARTS.includes(second))
-    return databaseTemplateProblems.unspecifiedDatabase(scope.databases[0] ?? '', second);
+  if (root === 'postgres' && scope.lacksDatabase && DATABASE_PARTS.includes(secondSegment))
+    return databaseTemplateProblems.unspecifiedDatabase(scope.databases[0] ?? '', secondSegment);
   if (name === 'port' && context !== 'command' && otherProcesses.length > 0)
     return templateProblems.ambiguousPort(firstProcess);
-  if (known.includes(name)) return null;
-  const isAlreadyReported = ['processes', 'stubs', 'databases'].includes(root) && scope.isBroken(second);
+  if (knownNames.includes(name)) return null;
+  const isAlreadyReported = ['processes', 'stubs', 'databases'].includes(root) && scope.isBroken(secondSegment);
   if (isAlreadyReported) return null;
-  if (/^[A-Z_][A-Z\d_]*$/.test(name)) return templateProblems.shellVariable(name);
+  if (shellVariableName.test(name)) return templateProblems.shellVariable(name);
   if (root === 'stubs' && scope.stubs.length === 0) return templateProblems.noStubs;
   if (root === 'databases' && scope.databases.length === 0)
     return databaseTemplateProblems.noDatabases(POSTGRES_PARTS.find((part) => part === rest[0]) ?? 'url');
   const formatNames = (names: readonly string[]) => names.map((variable) => `\${${variable}}`).join(', ');
-  const siblings = known.filter((variable) => variable.startsWith(`${root}.`));
+  const siblings = knownNames.filter((variable) => variable.startsWith(`${root}.`));
   // Ignore the shared prefix when suggesting a name, because it would make all candidates look similar.
-  const prefix = siblings.some((sibling) => sibling.startsWith(`${root}.${second}.`))
-    ? `${root}.${second}.`
+  const prefix = siblings.some((sibling) => sibling.startsWith(`${root}.${secondSegment}.`))
+    ? `${root}.${secondSegment}.`
     : `${root}.`;
   const parts = siblings.filter((sibling) => sibling.startsWith(prefix)).map((sibling) => sibling.slice(prefix.length));
   const [similar] =
     parts.length > 0
       ? findSimilarNames(name.slice(prefix.length), parts).map((part) => prefix + part)
-      : findSimilarNames(name, known);
+      : findSimilarNames(name, knownNames);
   if (similar !== undefined) return templateProblems.misspelt(formatNames([similar]));
   return templateProblems.unknown(
     parts.length > 0 ? formatNames(parts.map((part) => prefix + part)) : availableExamples,

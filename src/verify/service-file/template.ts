@@ -91,10 +91,10 @@ export function fillCommand(
 function quotingAtEnd(command: string): { readonly quote: '' | '"' | "'"; readonly isEscaped: boolean } {
   // The open quotes and parentheses. A comment is stored as the newline that closes it.
   const openContexts: string[] = [];
-  let at = 0;
-  for (; at < command.length; at++) {
-    const character = command.charAt(at);
-    const previous = command.charAt(at - 1);
+  let index = 0;
+  for (; index < command.length; index++) {
+    const character = command.charAt(index);
+    const previous = command.charAt(index - 1);
     const innermost = openContexts.at(-1);
     const closingCharacter = innermost === '(' ? ')' : innermost;
     const isLiteralContext = innermost === "'" || innermost === '\n';
@@ -102,12 +102,12 @@ function quotingAtEnd(command: string): { readonly quote: '' | '"' | "'"; readon
     const opensComment = character === '#' && /^[\s;&|(]?$/.test(previous);
     if (character === closingCharacter) openContexts.pop();
     else if (isLiteralContext) continue;
-    else if (character === '\\') at++;
+    else if (character === '\\') index++;
     else if (opensSubshell) openContexts.push(character);
     else if (innermost === '"') continue;
     else if (character === '"' || character === "'") openContexts.push(character);
     else if (opensComment) openContexts.push('\n');
   }
   const innermost = openContexts.at(-1);
-  return { quote: innermost === '"' || innermost === "'" ? innermost : '', isEscaped: at > command.length };
+  return { quote: innermost === '"' || innermost === "'" ? innermost : '', isEscaped: index > command.length };
 }

@@ -104,6 +104,8 @@ export function parseTimeoutValue(source: string): number | null {
 export const timeoutRule: Rule<number> = {
   expects: expected.wait,
   schema: duration.schema,
-  read: (node, reader) =>
-    (isScalar(node) && parseTimeoutValue(sourceOf(node))) || reader.wrongType(node, expected.wait),
+  read: (node, reader) => {
+    const milliseconds = isScalar(node) ? parseTimeoutValue(sourceOf(node)) : null;
+    return milliseconds ?? reader.wrongType(node, expected.wait);
+  },
 };

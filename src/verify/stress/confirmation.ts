@@ -33,18 +33,18 @@ export class StressConfirmation {
   ) {}
 
   /** A failure must occur twice. If the shrunk plan does not confirm the first run, the first run's plan gets a chance. */
-  async confirm(first: Attempt): Promise<CountedAttempt> {
+  async confirm(firstAttempt: Attempt): Promise<CountedAttempt> {
     const timerPlaces = this.#findTimerPlaces();
-    const shrunkPlan = await this.#shrink(first);
-    const earlierFailures = isFailure(first) ? 1 : 0;
+    const shrunkPlan = await this.#shrink(firstAttempt);
+    const earlierFailures = isFailure(firstAttempt) ? 1 : 0;
     const isConfirmed = ({ reproduced }: CountedAttempt) => (reproduced?.times ?? 0) + earlierFailures >= 2;
     let repeatedAttempt = await this.#repeat(shrunkPlan, runCounts.confirmation);
-    if (!isConfirmed(repeatedAttempt) && isFailure(first) && shrunkPlan !== first.plan)
-      repeatedAttempt = await this.#repeat(first.plan, runCounts.confirmation);
+    if (!isConfirmed(repeatedAttempt) && isFailure(firstAttempt) && shrunkPlan !== firstAttempt.plan)
+      repeatedAttempt = await this.#repeat(firstAttempt.plan, runCounts.confirmation);
     if (isConfirmed(repeatedAttempt)) return discountTimerEffects(repeatedAttempt, await timerPlaces);
     return {
-      ...first,
-      verdict: { kind: 'undecided', problem: isFailure(first) ? 'stress-not-reproduced' : 'stress-order' },
+      ...firstAttempt,
+      verdict: { kind: 'undecided', problem: isFailure(firstAttempt) ? 'stress-not-reproduced' : 'stress-order' },
     };
   }
 
@@ -69,21 +69,23 @@ export class StressConfirmation {
       );
     }
     const failures = finishedAttempts.filter(isFailure);
-    const representative =
-      failures[0] ??
-      finishedAttempts.find(({ verdict }) => verdict.kind !== 'same') ??
-      (finishedAttempts[0] as Attempt);
+    const firstNotPassed = finishedAttempts.find(({ verdict }) => verdict.kind !== 'same');
+    const representative = failures[0] ?? firstNotPassed ?? (finishedAttempts[0] as Attempt);
     return { ...representative, reproduced: { times: failures.length, runs } };
   }
 
-  async #shrink(first: Attempt): Promise<StressPlan> {
+  async #shrink(firstAttempt: Attempt): Promise<StressPlan> {
     const signal = AbortSignal.timeout(shrinkLimits.milliseconds);
     const { recoveryTimeout } = shrinkLimits;
-    const failsTheSameWay = (attempt: Attempt) =>
-      findingOf(attempt)?.diagnosis.name === findingOf(first)?.diagnosis.name &&
-      (attempt.verdict.kind === 'needs-restart') === (first.verdict.kind === 'needs-restart') &&
-      (attempt.verdict.kind !== 'order-dependent' || first.verdict.kind === 'order-dependent');
-    return shrinkPlan(withFiredFaults(first), {
+    const failsTheSameWay = (attempt: Attempt) => {
+      const { kind } = attempt.verdict;
+      const firstKind = firstAttempt.verdict.kind;
+      const hasSameDiagnosis = findingOf(attempt)?.diagnosis.name === findingOf(firstAttempt)?.diagnosis.name;
+      const agreesOnRestart = (kind === 'needs-restart') === (firstKind === 'needs-restart');
+      const hasBecomeOrderDependent = kind === 'order-dependent' && firstKind !== 'order-dependent';
+      return hasSameDiagnosis && agreesOnRestart && !hasBecomeOrderDependent;
+    };
+    return shrinkPlan(withFiredFaults(firstAttempt), {
       concurrency: this.concurrency,
       hasTime: () => !signal.aborted,
       reproduce: async (plan) => {

@@ -115,8 +115,8 @@ async function sendPaced(harness: Harness, baseline: Baseline, order: readonly S
     await harness.state();
     return journal.idleFor < (lastGoal.lags().length > 0 ? lagTime : quietTime);
   };
-  const end = await harness.waitWhile(isBusy, 2 * lagTime + service.recoveryTimeout);
-  if (end === 'timeout' || lastGoal.lags().length > 0 || journal.exits.length > 0)
+  const waitResult = await harness.waitWhile(isBusy, 2 * lagTime + service.recoveryTimeout);
+  if (waitResult === 'timeout' || lastGoal.lags().length > 0 || journal.exits.length > 0)
     throw new StressUndecided('stress-control-unfinished');
   return {
     state: await harness.state(),

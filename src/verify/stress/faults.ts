@@ -111,7 +111,7 @@ class BurstInjection extends SideEffectInjection {
     super(fault, context, action);
   }
 
-  protected override hits(effect: SideEffect): boolean {
+  protected override shouldHit(effect: SideEffect): boolean {
     return this.#hitCount < briefOutageAttempts && !this.isPaused() && includesWork(effect, this.fault.site.change);
   }
 

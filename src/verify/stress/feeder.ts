@@ -31,7 +31,7 @@ export class StressFeeder {
     if (fault) await this.faults.arm(fault);
     const records = inputs.flatMap(({ content }) => (content.kind === 'send' ? content : []));
     const areIndependent = inputs.every(
-      (input, at) => input.markers.length > 0 && !inputs.slice(0, at).some((other) => areRelated(input, other)),
+      (input, index) => input.markers.length > 0 && !inputs.slice(0, index).some((other) => areRelated(input, other)),
     );
     if (sending !== 'single' && records.length === inputs.length)
       await this.#produce(inputs, records, sending === 'transaction');
@@ -42,11 +42,13 @@ export class StressFeeder {
 
   /** Retries the failed requests that are idempotent, as their client would. No other request is ever sent twice. */
   async retryIdempotent(): Promise<void> {
-    for (const failed of this.sent.filter(({ input, isAcknowledged }) => !isAcknowledged && mayRepeat(input.content))) {
+    for (const failedRequest of this.sent.filter(
+      ({ input, isAcknowledged }) => !isAcknowledged && mayRepeat(input.content),
+    )) {
       for (let attempt = 0; attempt < outageAttempts; attempt++) {
-        this.sent = this.sent.filter(({ input }) => input !== failed.input);
+        this.sent = this.sent.filter(({ input }) => input !== failedRequest.input);
         await this.#awaitService();
-        if (await this.#sendOne(failed.input, { isRepeat: true })) break;
+        if (await this.#sendOne(failedRequest.input, { isRepeat: true })) break;
         await this.harness.pause(retryDelay);
       }
     }

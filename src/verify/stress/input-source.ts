@@ -35,14 +35,14 @@ export class InputSource {
   constructor(private readonly baseline: Baseline) {
     const { input } = baseline.resources.service;
     const indexes = [...input.keys()];
-    const repeated = indexes.filter((index) => repeatCount(input[index]) > 0);
-    const lastSetup = input.findLastIndex(
+    const repeatedInputs = indexes.filter((index) => repeatCount(input[index]) > 0);
+    const lastPreludeInput = input.findLastIndex(
       (original) => original.kind === 'run' || (original.kind === 'http' && original.saves),
     );
-    const start = repeated[0] ?? lastSetup + 1;
+    const start = repeatedInputs[0] ?? lastPreludeInput + 1;
     this.prelude = indexes.slice(0, start);
-    this.sources = repeated.length > 0 ? repeated : indexes.slice(start);
-    this.maxRounds = Math.min(...repeated.map((index) => repeatCount(input[index])));
+    this.sources = repeatedInputs.length > 0 ? repeatedInputs : indexes.slice(start);
+    this.maxRounds = Math.min(...repeatedInputs.map((index) => repeatCount(input[index])));
     this.#ids = new Set(this.sources.flatMap((source) => inferIds(baseline, this.#original(source), source)));
   }
 
@@ -50,9 +50,9 @@ export class InputSource {
   round(round: number): StressInput[] {
     const contents = this.sources.map((source) => this.#copy(source, round));
     const texts = contents.map((content) => listValues(content).map(({ text }) => text));
-    return this.sources.map((source, at) => {
+    return this.sources.map((source, index) => {
       const content = this.#copy(source, round);
-      const otherValues = new Set(texts.toSpliced(at, 1).flat());
+      const otherValues = new Set(texts.toSpliced(index, 1).flat());
       const varyingValues = this.#findVaryingValues(source, round);
       const uniqueValues = varyingValues.filter(
         ({ text, isStored }) => isStored && !otherValues.has(text) && isDistinctive(text),
@@ -91,10 +91,10 @@ export class InputSource {
     const original = listValues(this.#original(source));
     // Compare with two rounds later, because the original input may be the same as its first copy.
     const laterValues = listValues(this.#copy(source, round + 2));
-    return listValues(this.#copy(source, round)).flatMap(({ text }, at) =>
-      text === null || text === laterValues[at]?.text
+    return listValues(this.#copy(source, round)).flatMap(({ text }, index) =>
+      text === null || text === laterValues[index]?.text
         ? []
-        : { text, isStored: storedValues.has(original[at]?.text ?? '') },
+        : { text, isStored: storedValues.has(original[index]?.text ?? '') },
     );
   }
 
@@ -108,7 +108,10 @@ export class InputSource {
 }
 
 /** A small number in a row may be a sequence value or an amount. */
-const isDistinctive = (text: string): boolean => !(Math.abs(Number(text)) < numericIdStep);
+function isDistinctive(text: string): boolean {
+  const number = Number(text);
+  return Number.isNaN(number) || Math.abs(number) >= numericIdStep;
+}
 
 /** Whether the order of the two inputs is fixed, or part of their meaning. */
 export function areRelated(one: StressInput, other: StressInput): boolean {

@@ -89,13 +89,12 @@ export class ObservedCommits {
     });
     const index = this.sent.findIndex((sent) => sent.input === input);
     // A commit after the failure of two requests in a row could belong to either.
-    const isAmbiguous = [index - 1, index].some(
-      (at) =>
-        this.sent[at]?.isAcknowledged === false &&
-        this.sent[at + 1]?.isAcknowledged === false &&
-        commitCounts[at] === 0 &&
-        commitCounts[at + 1] === 1,
-    );
+    const hasFailed = (position: number) => this.sent[position]?.isAcknowledged === false;
+    const startsAmbiguousPair = (position: number) => {
+      const haveBothFailed = hasFailed(position) && hasFailed(position + 1);
+      return haveBothFailed && commitCounts[position] === 0 && commitCounts[position + 1] === 1;
+    };
+    const isAmbiguous = startsAmbiguousPair(index - 1) || startsAmbiguousPair(index);
     return isRegular && !isAmbiguous ? commitCounts[index] === 1 : null;
   }
 
@@ -109,10 +108,10 @@ export class ObservedCommits {
    * Orders the inputs by their first or last commit, counting only the commits that wrote `table` if one is given. An
    * input without such a commit comes last, because it may have been rejected for lack of what the others took.
    */
-  order(inputs: readonly StressInput[], by: 'first' | 'last', table: string | null = null): StressInput[] {
+  order(inputs: readonly StressInput[], commitChoice: 'first' | 'last', table: string | null = null): StressInput[] {
     const owners = (table === null ? this.#commits : this.#commitsTo(table)).flatMap((commit) => commit.owners);
     const position = (input: StressInput) => {
-      const at = by === 'first' ? owners.indexOf(input) : owners.lastIndexOf(input);
+      const at = commitChoice === 'first' ? owners.indexOf(input) : owners.lastIndexOf(input);
       return at < 0 ? owners.length : at;
     };
     return inputs.toSorted((one, other) => position(one) - position(other));

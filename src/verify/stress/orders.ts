@@ -10,11 +10,11 @@ export function listAllOrders(inputs: readonly StressInput[]): StressInput[][] |
   if (inputs.length === 0) return [[]];
   const orders: StressInput[][] = [];
   const heads = new Set<string>();
-  for (const [at, head] of inputs.entries()) {
+  for (const [headIndex, head] of inputs.entries()) {
     const content = JSON.stringify(head.content);
-    if (heads.has(content) || inputs.slice(0, at).some((earlier) => shareOrderingKey(earlier, head))) continue;
+    if (heads.has(content) || inputs.slice(0, headIndex).some((earlier) => shareOrderingKey(earlier, head))) continue;
     heads.add(content);
-    const tails = listAllOrders(inputs.toSpliced(at, 1));
+    const tails = listAllOrders(inputs.toSpliced(headIndex, 1));
     if (!tails || orders.length + tails.length > maxOrders) return null;
     orders.push(...tails.map((tail) => [head, ...tail]));
   }
@@ -24,21 +24,21 @@ export function listAllOrders(inputs: readonly StressInput[]): StressInput[][] |
 /** Returns two opposite orders that group the copies of each input. They reveal a limit or a last writer. */
 export function listExtremeOrders(inputs: readonly StressInput[]): StressInput[][] {
   const grouped = inputs.toSorted((one, other) => one.source - other.source || one.round - other.round);
-  return [grouped, grouped.toReversed()].map((wanted) => closestOrder(wanted, inputs, areRelated));
+  return [grouped, grouped.toReversed()].map((wantedOrder) => closestOrder(wantedOrder, inputs, areRelated));
 }
 
-/** Follows `wanted` as far as possible, while the pairs that `areBound` accepts stay in the order of `sent`. */
+/** Follows `wantedOrder` as far as possible, while the pairs that `mustKeepOrder` accepts stay in `sentOrder`. */
 export function closestOrder(
-  wanted: readonly StressInput[],
-  sent: readonly StressInput[],
-  areBound: (one: StressInput, other: StressInput) => boolean,
+  wantedOrder: readonly StressInput[],
+  sentOrder: readonly StressInput[],
+  mustKeepOrder: (one: StressInput, other: StressInput) => boolean,
 ): StressInput[] {
   const order = new Set<StressInput>();
   const add = (input: StressInput) => {
-    for (const earlier of sent.slice(0, sent.indexOf(input)))
-      if (!order.has(earlier) && areBound(earlier, input)) add(earlier);
+    for (const earlier of sentOrder.slice(0, sentOrder.indexOf(input)))
+      if (!order.has(earlier) && mustKeepOrder(earlier, input)) add(earlier);
     order.add(input);
   };
-  for (const input of wanted) add(input);
+  for (const input of wantedOrder) add(input);
   return [...order];
 }

@@ -13,8 +13,8 @@ export function encodeParts(plan: StressPlan, fullPlan: StressPlan): string | nu
   const bits = [
     plan.instances === fullPlan.instances,
     plan.maxFetchBytes === fullPlan.maxFetchBytes,
-    ...fullPlan.steps.flatMap((step, at) => {
-      const keptStep = plan.steps[at];
+    ...fullPlan.steps.flatMap((step, index) => {
+      const keptStep = plan.steps[index];
       return [
         keptStep?.fault === step.fault,
         keptStep?.sending === step.sending,
@@ -52,8 +52,8 @@ export function decodeParts(parts: string | null, fullPlan: StressPlan): StressP
 
 /** Empties the steps for which `shouldKeep` returns false. */
 export function keepSteps(plan: StressPlan, shouldKeep: (index: number) => boolean): StressPlan {
-  const steps = plan.steps.map((step, at) =>
-    shouldKeep(at) ? step : { ...step, fault: null, inputs: [], sending: 'single' as const },
+  const steps = plan.steps.map((step, index) =>
+    shouldKeep(index) ? step : { ...step, fault: null, inputs: [], sending: 'single' as const },
   );
   return { ...plan, steps };
 }

@@ -40,6 +40,7 @@ const planSize = { inputs: 36, burst: 5 };
 const stallTimes = { short: 1000, long: 6000 };
 /** Fetch limits in bytes: none, one batch at a time, and a few batches. */
 const fetchSizes = [null, 1, 400];
+const pauseShares = [0, 0.5, 1, 1.5];
 const sendModes = ['single', 'together', 'transaction'] as const;
 
 type Random = ReturnType<typeof seededRandom>;
@@ -106,7 +107,7 @@ export function planStress(seed: number, choices: StressChoices): StressPlan {
       fault: choice === 'leave' && !canRebalance ? null : fault,
       inputs: burst,
       sending: sending === 'transaction' && !canUseTransaction ? 'together' : sending,
-      pause: random(4) / 2,
+      pause: pick(pauseShares, random),
     });
   }
   return { instances, maxFetchBytes: readsRecords ? maxFetchBytes : null, steps };
@@ -115,19 +116,21 @@ export function planStress(seed: number, choices: StressChoices): StressPlan {
 /** Mixes neighboring rounds. An input never precedes an earlier one with which it shares an id. */
 function drawInputs({ inputs, canUseCopies }: StressChoices, random: Random): StressInput[] {
   if (!canUseCopies) return inputs.round(0).slice(0, planSize.inputs);
-  const waiting: StressInput[] = [];
-  for (let round = 1; waiting.length < planSize.inputs && round <= inputs.maxRounds; round++)
-    waiting.push(...inputs.round(round));
-  waiting.splice(planSize.inputs);
-  const drawn: StressInput[] = [];
-  while (waiting.length > 0) {
-    const window = waiting.slice(0, planSize.burst);
-    const unblocked = window.filter((input, at) =>
-      window.slice(0, at).every(({ sharedIds }) => !sharedIds.some((id) => input.sharedIds.includes(id))),
+  const undrawnInputs: StressInput[] = [];
+  for (let round = 1; undrawnInputs.length < planSize.inputs && round <= inputs.maxRounds; round++)
+    undrawnInputs.push(...inputs.round(round));
+  undrawnInputs.splice(planSize.inputs);
+  const drawnInputs: StressInput[] = [];
+  while (undrawnInputs.length > 0) {
+    const window = undrawnInputs.slice(0, planSize.burst);
+    const eligibleInputs = window.filter((input, index) =>
+      window.slice(0, index).every(({ sharedIds }) => !sharedIds.some((id) => input.sharedIds.includes(id))),
     );
-    drawn.push(...waiting.splice(waiting.indexOf(pick(unblocked, random)), 1));
+    const nextInput = pick(eligibleInputs, random);
+    undrawnInputs.splice(undrawnInputs.indexOf(nextInput), 1);
+    drawnInputs.push(nextInput);
   }
-  return drawn;
+  return drawnInputs;
 }
 
 function createFault(choice: FaultChoice, choices: StressChoices, random: Random): Fault | null {

@@ -21,9 +21,8 @@ export const isStressName = (name: string): boolean => name === 'stress' || pars
 /** Returns the schedules that are known at the start. With a duration, {@link nextSeed} follows them. */
 export function selectStressSchedules({ replay, shard, isQuick, picks, stress }: StressSelection): StressSchedule[] {
   if (replay) {
-    const feeds = [...new Set(replay.map((name) => (name === 'stress' ? formatStressId(1, null) : name)))].map(
-      parseStressId,
-    );
+    const ids = new Set(replay.map((name) => (name === 'stress' ? formatStressId(1, null) : name)));
+    const feeds = [...ids].map(parseStressId);
     return feeds.flatMap((feed) => (feed ? createStressSchedule(feed.seed, feed.parts) : []));
   }
   const shardIndex = shard?.index ?? 1;

@@ -29,38 +29,42 @@ export async function shrinkPlan(
       batch.push(candidate);
     }
     if (batch.length === 0) break;
-    const failing = (await Promise.all(batch.map(reproduce))).filter((plan) => plan !== null);
-    smallest = failing.toSorted((one, other) => measurePlan(one) - measurePlan(other))[0] ?? smallest;
-    intersections = failing.length > 1 ? [failing.reduce(intersect)] : [];
+    const failingPlans = (await Promise.all(batch.map(reproduce))).filter((plan) => plan !== null);
+    smallest = failingPlans.toSorted((one, other) => measurePlan(one) - measurePlan(other))[0] ?? smallest;
+    intersections = failingPlans.length > 1 ? [failingPlans.reduce(intersect)] : [];
   }
   return smallest;
 }
 
 /** Lists the largest cuts first. */
 function listCandidates(plan: StressPlan): StressPlan[] {
-  const usedSteps = [...plan.steps.keys()].filter((at) => plan.steps[at]?.inputs.length || plan.steps[at]?.fault);
-  const mapSteps = (change: (step: StressStep, at: number) => Partial<StressStep>): StressPlan => ({
+  const usedSteps = [...plan.steps.keys()].filter(
+    (position) => plan.steps[position]?.inputs.length || plan.steps[position]?.fault,
+  );
+  const mapSteps = (change: (step: StressStep, position: number) => Partial<StressStep>): StressPlan => ({
     ...plan,
-    steps: plan.steps.map((step, at) => ({ ...step, ...change(step, at) })),
+    steps: plan.steps.map((step, position) => ({ ...step, ...change(step, position) })),
   });
   const windows = [4, 2].flatMap((windowCount) => {
     const size = Math.ceil(usedSteps.length / windowCount);
     // A fault may hit the work of the next step, so the windows of a long plan overlap.
     const length = usedSteps.length > windowCount ? size + 1 : size;
-    return Array.from({ length: windowCount }, (_, at) => usedSteps.slice(at * size, at * size + length));
+    return Array.from({ length: windowCount }, (_, position) =>
+      usedSteps.slice(position * size, position * size + length),
+    );
   });
   const withoutFaults = mapSteps(() => ({ fault: null }));
   return [
     { ...withoutFaults, instances: 1 },
-    ...windows.map((window) => keepSteps(plan, (at) => window.includes(at))),
+    ...windows.map((window) => keepSteps(plan, (position) => window.includes(position))),
     mapSteps(({ inputs }) => ({ inputs: inputs.slice(0, 1) })),
     withoutFaults,
     { ...plan, instances: 1 },
     { ...plan, maxFetchBytes: null },
-    ...usedSteps.map((index) => keepSteps(plan, (at) => at !== index)),
-    ...usedSteps.map((index) => mapSteps((_, at) => (at === index ? { fault: null } : {}))),
-    ...listInputs(plan).map((dropped) =>
-      mapSteps(({ inputs }) => ({ inputs: inputs.filter((input) => input !== dropped) })),
+    ...usedSteps.map((index) => keepSteps(plan, (position) => position !== index)),
+    ...usedSteps.map((index) => mapSteps((_, position) => (position === index ? { fault: null } : {}))),
+    ...listInputs(plan).map((droppedInput) =>
+      mapSteps(({ inputs }) => ({ inputs: inputs.filter((input) => input !== droppedInput) })),
     ),
     mapSteps(() => ({ sending: 'single' })),
   ];
@@ -71,8 +75,8 @@ function intersect(one: StressPlan, other: StressPlan): StressPlan {
   return {
     instances: one.instances === other.instances ? one.instances : 1,
     maxFetchBytes: other.maxFetchBytes === null ? null : one.maxFetchBytes,
-    steps: one.steps.map((step, at) => {
-      const { fault, inputs, sending } = other.steps[at] ?? step;
+    steps: one.steps.map((step, position) => {
+      const { fault, inputs, sending } = other.steps[position] ?? step;
       return {
         ...step,
         fault: fault && step.fault,

@@ -135,14 +135,14 @@ export class StressRunner {
     await this.others.finished;
     const attempt = wasStopped || findTriggers().size > triggers.size ? await run() : earlyAttempt;
     if (!findingOf(attempt) || (isFailure(attempt) && this.#showsKnownBug(toResult(attempt)))) return attempt;
-    return this.#confirmInTurn(confirmation, attempt);
+    return this.#enqueueConfirmation(confirmation, attempt);
   }
 
   /**
    * Only one seed is shrunk at a time. Once one has failed, the others are left undecided. A result that depends on the
    * order is usually correct, so it is shrunk only within the time that the user gave.
    */
-  #confirmInTurn(confirmation: StressConfirmation, attempt: Attempt): Promise<CountedAttempt> {
+  #enqueueConfirmation(confirmation: StressConfirmation, attempt: Attempt): Promise<CountedAttempt> {
     const confirmationResult = this.#confirmations.then(async (): Promise<CountedAttempt> => {
       const isLate =
         attempt.verdict.kind === 'order-dependent' && this.executor.baseline.resources.clock.now() > this.endsAt;

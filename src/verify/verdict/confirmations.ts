@@ -70,9 +70,9 @@ export class Confirmations<Run extends ScheduleRun> {
     const keys = this.#confirmationKeys(schedule, finding);
     const run = this.#runUnlessConfirmed(schedule, keys);
     for (const group of ['alone', 'anyRun'] as const) {
-      const earlier = this.#confirmedByKey.get(keys[group]);
+      const earlierConfirmation = this.#confirmedByKey.get(keys[group]);
       const isConfirmed = async () => {
-        if (await earlier) return true;
+        if (await earlierConfirmation) return true;
         const result = await run.catch(() => null);
         if (!result?.hasFired || result.end === 'same') return false;
         return this.#confirmationKeys(schedule, result.end.finding)[group] === keys[group];

@@ -56,13 +56,13 @@ export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null 
  * not cover all their symptoms.
  */
 export function matchScore(entry: KnownBug, results: readonly ScheduleResult[]): number {
-  const narrowest = toKnownBug(results);
-  if (entry.pending?.some((table) => !narrowest?.pending?.includes(table))) return 0;
+  const narrowestEntry = toKnownBug(results);
+  if (entry.pending?.some((table) => !narrowestEntry?.pending?.includes(table))) return 0;
   const keys = ['is', 'in', 'after'] as const;
-  const covers = (key: (typeof keys)[number]) =>
-    narrowest?.[key].every((item) => (entry[key] as readonly string[]).includes(item));
+  const coversAllValues = (key: (typeof keys)[number]) =>
+    narrowestEntry?.[key].every((item) => (entry[key] as readonly string[]).includes(item));
   const size = (known: KnownBug) => keys.reduce((sum, key) => sum + new Set(known[key]).size, 0);
-  return narrowest && keys.every(covers) ? size(narrowest) / size(entry) : 0;
+  return narrowestEntry && keys.every(coversAllValues) ? size(narrowestEntry) / size(entry) : 0;
 }
 
 /**
@@ -73,13 +73,13 @@ export function matchKnownBugs(
   entries: readonly KnownBug[],
   bugs: readonly (readonly ScheduleResult[])[],
 ): (KnownBug | null)[] {
-  const accepted: (KnownBug | null)[] = bugs.map(() => null);
+  const entryByBug: (KnownBug | null)[] = bugs.map(() => null);
   const pairs = entries.flatMap((entry) =>
     bugs.map((results, bugIndex) => ({ entry, bugIndex, score: matchScore(entry, results) })),
   );
   for (const { entry, bugIndex, score } of pairs.sort((one, other) => other.score - one.score))
-    if (score > 0 && accepted[bugIndex] === null && !accepted.includes(entry)) accepted[bugIndex] = entry;
-  return accepted;
+    if (score > 0 && entryByBug[bugIndex] === null && !entryByBug.includes(entry)) entryByBug[bugIndex] = entry;
+  return entryByBug;
 }
 
 /** Whether the entry has the result's outcome and places, whatever its triggers. */

@@ -14,7 +14,7 @@ interface Suspicion {
  * verdict, unless the service file lists known bugs.
  */
 export class RepeatedFindings {
-  readonly #confirmed = new Set<string>();
+  readonly #confirmedSignatures = new Set<string>();
   readonly #suspicions = new Map<string, Suspicion>();
   readonly #timers = new Map<string, NodeJS.Timeout>();
   readonly #listeners = new Map<string, (suspicion: Suspicion) => void>();
@@ -33,7 +33,7 @@ export class RepeatedFindings {
 
   onConfirmed(finding: Finding): void {
     if (findingSeverity(finding) !== 'failed' || this.resources.service.known.length > 0) return;
-    this.#confirmed.add(findingSignature(finding));
+    this.#confirmedSignatures.add(findingSignature(finding));
     this.#startTimers();
   }
 
@@ -57,6 +57,6 @@ export class RepeatedFindings {
 
   #findRepeat(id: string): Suspicion | undefined {
     const suspicion = this.#suspicions.get(id);
-    return suspicion && this.#confirmed.has(findingSignature(suspicion.finding)) ? suspicion : undefined;
+    return suspicion && this.#confirmedSignatures.has(findingSignature(suspicion.finding)) ? suspicion : undefined;
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { findHeartbeatTables } from '../../../src/verify/baseline/heartbeats.js';
 import type { Checkpoint } from '../../../src/verify/model/checkpoint.js';
 import type { Table } from '../../../src/verify/model/state.js';
-import { checksExpiry, isStillToCome } from '../../../src/verify/run/aging/expiry-checks.js';
+import { checksExpiry, isCheckStillExpected } from '../../../src/verify/run/aging/expiry-checks.js';
 import { findClockTimes, planMoves } from '../../../src/verify/run/aging/stored-times.js';
 import { findWaitingTimes } from '../../../src/verify/run/aging/waiting-times.js';
 import { commit, event, NOW, stamp, state, table, trainChecker, uuid } from '../compare/states.js';
@@ -110,9 +110,9 @@ test('a sweep counts only if it ran after the aging and after the last fault', (
   const history = { now: 200_000, movedAt: 100_000, lastFaultAt: 0, hasRestarted: false };
   const sweep = { lastRunAt: 120_000, longestPause: 0 };
   expect({
-    beforeAging: isStillToCome({ ...sweep, lastRunAt: 90_000 }, history),
-    afterAging: isStillToCome(sweep, history),
-    rejectedByFault: isStillToCome(sweep, { ...history, lastFaultAt: 120_005 }),
-    loopDied: isStillToCome({ ...sweep, longestPause: 2000 }, { ...history, lastFaultAt: 120_005 }),
+    beforeAging: isCheckStillExpected({ ...sweep, lastRunAt: 90_000 }, history),
+    afterAging: isCheckStillExpected(sweep, history),
+    rejectedByFault: isCheckStillExpected(sweep, { ...history, lastFaultAt: 120_005 }),
+    loopDied: isCheckStillExpected({ ...sweep, longestPause: 2000 }, { ...history, lastFaultAt: 120_005 }),
   }).toEqual({ beforeAging: true, afterAging: false, rejectedByFault: true, loopDied: false });
 });

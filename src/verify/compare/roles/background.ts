@@ -6,7 +6,7 @@ import type { BaselineAnalysis } from './baseline-analysis.js';
 type Commit = readonly RowChange[];
 
 function changedColumns({ before, after }: RowChange): number[] {
-  return before && after ? after.flatMap((value, at) => (value === before[at] ? [] : at)) : [];
+  return before && after ? after.flatMap((value, index) => (value === before[index] ? [] : index)) : [];
 }
 
 /**
@@ -40,8 +40,8 @@ export class BackgroundWrites {
   }
 
   hasColumn({ name, columns }: Table, column: string): boolean {
-    const at = columns.findIndex((candidate) => candidate.name === column);
-    const changesColumn = (row: RowChange) => row.table === name && changedColumns(row).includes(at);
+    const index = columns.findIndex((candidate) => candidate.name === column);
+    const changesColumn = (row: RowChange) => row.table === name && changedColumns(row).includes(index);
     return (
       this.observed.observations.background.includes(name) &&
       this.idleChanges.some(changesColumn) &&
@@ -58,7 +58,7 @@ export class BackgroundWrites {
     const isSimilarChange = ({ table, kind, after }: RowChange) =>
       table === name &&
       kind === 'insert' &&
-      entry.item.every(([, text], at) => text === after?.[at] || (hasDigit(text) && hasDigit(after?.[at])));
+      entry.item.every(([, text], index) => text === after?.[index] || (hasDigit(text) && hasDigit(after?.[index])));
     return this.idleChanges.some(isSimilarChange) && !this.inputChanges.some(isSimilarChange);
   }
 
@@ -74,5 +74,5 @@ export class BackgroundWrites {
 }
 
 function columnDeltas(row: RowChange): string[] {
-  return changedColumns(row).map((at) => String(Math.abs(Number(row.after?.[at]) - Number(row.before?.[at]))));
+  return changedColumns(row).map((index) => String(Math.abs(Number(row.after?.[index]) - Number(row.before?.[index]))));
 }

@@ -127,8 +127,8 @@ export class BaselineAnalysis {
       (row) => rowKey(table, row),
     );
     for (const row of added) {
-      const old =
-        oldRows.get(rowKey(table, row))?.[0] ?? (table.rows.length === 1 ? singleRow(oldRows, table) : undefined);
+      let old = oldRows.get(rowKey(table, row))?.[0];
+      if (table.rows.length === 1) old ??= singleRow(oldRows, table);
       if (old === undefined) continue;
       const oldTexts = new Map(rowEntry(table, old).leaves.map(({ path, text }) => [path, text]));
       const entry = rowEntry(table, row);
@@ -145,7 +145,7 @@ export class BaselineAnalysis {
     const newRowsByContent = new Map<string, NewRow>();
     const { commits, producedBefore = [] } = this.observations;
     const produceCounts = new Map<Commit | undefined, number | undefined>(
-      commits.map((commit, at) => [commit, producedBefore[at]]),
+      commits.map((commit, index) => [commit, producedBefore[index]]),
     );
     for (const commit of commits) {
       const tableNames = [...new Set(commit.map(({ table }) => table))];
@@ -187,7 +187,7 @@ export class BaselineAnalysis {
 
 /** Returns the primary key, or the first column if the table has none. */
 function rowKey({ columns }: Table, row: Row): string {
-  return JSON.stringify(columns.some(({ isKey }) => isKey) ? row.filter((_, at) => columns[at]?.isKey) : row[0]);
+  return JSON.stringify(columns.some(({ isKey }) => isKey) ? row.filter((_, index) => columns[index]?.isKey) : row[0]);
 }
 
 /** Returns the only old row of a table without a primary key. A single row can be matched without one. */

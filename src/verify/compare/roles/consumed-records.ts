@@ -22,9 +22,9 @@ export class ConsumedRecords {
     const records = runs[0]?.at(-1)?.records ?? [];
     const recordEntries = records.map((record) => ({ record, entry: byKey.get(entryKey(recordEntry(record))) }));
     const byCommit = new Map(
-      commits.map((commit, at) => {
+      commits.map((commit, commitIndex) => {
         const isFetched = ({ topic, partition, offset }: LogRecord) =>
-          offset <= (fetchedBefore[at]?.get(`${topic} ${partition}`) ?? -1);
+          offset <= (fetchedBefore[commitIndex]?.get(`${topic} ${partition}`) ?? -1);
         const fetched = recordEntries.filter(({ record }) => isFetched(record)).flatMap(({ entry }) => entry ?? []);
         return [commit, new Set(fetched)];
       }),

@@ -16,8 +16,8 @@ export function findRowReference(event: Entry, row: Entry): string | null {
   const isInEvent = (cell: Leaf) =>
     event.leaves.some((leaf) => leaf.text === cell.text && (/\D/.test(leaf.text ?? '') || isIdField(leaf, cell)));
   const isUnique = ({ name, text }: Leaf) => {
-    const at = row.table?.columns.findIndex((column) => column.name === name) ?? -1;
-    return (row.table?.rows ?? []).filter((cells) => cells[at] === text).length <= 1;
+    const columnIndex = row.table?.columns.findIndex((column) => column.name === name) ?? -1;
+    return (row.table?.rows ?? []).filter((cells) => cells[columnIndex] === text).length <= 1;
   };
   const primaryKey = cells.filter(({ column }) => column?.isKey);
   const isOwnIdColumn = (cell: Leaf) => !primaryKey.includes(cell) && !cell.column?.references && isIdName(cell.name);

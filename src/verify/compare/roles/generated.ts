@@ -27,9 +27,11 @@ const NUMBER_WITH_UNIT = /^[\d.]+\p{L}{1,2}\.?$/u;
 /** The letters before the number in an id such as `order_1790000000000`. */
 const ID_PREFIX = /\p{L}{1,20}[_-]?$/u;
 
+/** All uppercase, or lowercase words with optional capitals, and at most one other character at each end. */
+const ENUM_SPELLING = /^\P{L}?([\p{Lu}_.-]+|(\p{Lu}?[\p{Ll}_.-]{2,})+|\p{Ll})\P{L}?$/u;
+
 /** Whether the word is spelled like an enum constant: `PAID`, `paid` or `PaymentFailed`. */
-const isEnumWord = (word: string): boolean =>
-  /^\P{L}?([\p{Lu}_.-]+|(\p{Lu}?[\p{Ll}_.-]{2,})+|\p{Ll})\P{L}?$/u.test(word) && !/\d/.test(word);
+const isEnumWord = (word: string): boolean => ENUM_SPELLING.test(word) && !/\d/.test(word);
 
 /** Detects generated ids and times in a value, from their format and from what varies between the baseline runs. */
 export class GeneratedValues {
@@ -66,21 +68,24 @@ export class GeneratedValues {
       if (kind !== undefined && isBinary(text)) return [...parts.filter(({ id }) => id !== null), wildcardPart(text)];
       if (kind === 'varies') return [wildcardPart(text)];
       const isId = kind === 'id' || (parts[0]?.kind !== 'id' && this.idLengths.has(`${word.slot} ${text.length}`));
-      return isId && !knownValues.has(text) && !knownValues.has(normalizeId(text))
-        ? [idPart('id', text, normalizeId(text))]
-        : parts;
+      if (!isId) return parts;
+      const isKnownValue = knownValues.has(text) || knownValues.has(normalizeId(text));
+      return isKnownValue ? parts : [idPart('id', text, normalizeId(text))];
     });
   }
 
   private splitByFormat(word: Word): ValuePart[] {
     const { knownValues } = this.observed;
-    return word.tokens.map((token, at) => {
+    return word.tokens.map((token, tokenIndex) => {
       const { text } = token;
       if (token.kind === 'time') return this.timePart(word, token);
       if (token.kind === 'id') return knownValues.has(token.id) ? literalPart(text) : idPart('id', text, token.id);
       if (token.kind === 'text') return literalPart(text);
       const isLong = text.length >= COMPACT_DATE_LENGTH && !knownValues.has(text);
-      return this.sequences.classifyToken(word, at) ?? (isLong ? this.longNumberPart(word, at) : literalPart(text));
+      return (
+        this.sequences.classifyToken(word, tokenIndex) ??
+        (isLong ? this.longNumberPart(word, tokenIndex) : literalPart(text))
+      );
     });
   }
 
@@ -88,15 +93,15 @@ export class GeneratedValues {
    * Interprets a long number as a time, or as an id like `order_1790000000000`. Snowflake ids are learned from the
    * baseline instead.
    */
-  private longNumberPart(word: Word, at: number): ValuePart {
-    const { text = '' } = word.tokens[at] ?? {};
+  private longNumberPart(word: Word, tokenIndex: number): ValuePart {
+    const { text = '' } = word.tokens[tokenIndex] ?? {};
     const instant = parseCompactDate(text) ?? parseEpoch(text);
     if (instant === null || this.fixedTimes.has(fieldKey(word.entry, word.leaf))) return literalPart(text);
     const distance = Math.abs(instant - this.startedAt);
     const isRecent = distance < 2 * DAY;
     if (text.length === COMPACT_DATE_LENGTH)
       return isRecent ? this.timePart(word, { text, instant, isDate: true }) : literalPart(text);
-    const prefix = ID_PREFIX.exec(word.tokens[at - 1]?.text ?? '')?.[0] ?? '';
+    const prefix = ID_PREFIX.exec(word.tokens[tokenIndex - 1]?.text ?? '')?.[0] ?? '';
     if (isRecent && (prefix !== '' || word.leaf.column?.isKey || isIdName(word.leaf.name))) {
       // Time-based ids may collide if they have second precision, or millisecond precision and no prefix.
       const isUnique = text.length > EPOCH_MILLIS_LENGTH || (prefix !== '' && text.length === EPOCH_MILLIS_LENGTH);
@@ -175,6 +180,8 @@ export class GeneratedValues {
       ),
     );
     const rowKeys = new Set(runs.flat().flatMap((word) => (word.leaf.column?.isKey ? wordText(word) : [])));
+    const identifiesRow = (word: ParsedWord) =>
+      rowKeys.has(wordText(word)) || word.parts.some(({ kind }) => kind === 'sequence');
     for (const [slot, firstRunWords] of bySlot[0] ?? []) {
       const wordsByRun = bySlot.map((slots) => slots.get(slot) ?? []);
       const differsBetweenRuns = (toText: (word: ParsedWord) => string) =>
@@ -184,9 +191,7 @@ export class GeneratedValues {
       const identifiesProcess =
         wordsByRun.every((words) => new Set(words.map(wordText)).size === 1) &&
         this.spansInputs(firstRunWords) &&
-        !wordsByRun
-          .flat()
-          .some((word) => rowKeys.has(wordText(word)) || word.parts.some(({ kind }) => kind === 'sequence'));
+        !wordsByRun.flat().some(identifiesRow);
       if (differsBetweenRuns(normalizeCell)) {
         const kind = this.classifyVaryingWord(wordsByRun);
         if (kind !== null) this.kindBySlot.set(slot, identifiesProcess ? 'varies' : kind);

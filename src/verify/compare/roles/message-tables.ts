@@ -111,14 +111,14 @@ export class MessageTables {
   }
 
   /**
-   * Detects an outbox, or returns null if the table is not one. `storedSizes` has the messages that some row already
+   * Detects an outbox, or returns null if the table is not one. `storedPayloadSizes` has the messages that some row already
    * stores as its payload.
    */
   private detectOutbox(
     table: Table,
     rows: readonly NewRow[],
     payloads: readonly (Payload | undefined)[],
-    storedSizes: ReadonlyMap<Entry, number>,
+    storedPayloadSizes: ReadonlyMap<Entry, number>,
   ) {
     const { observed, messages } = this;
     const isPolled = observed.observations.polled.includes(table.name);
@@ -130,7 +130,7 @@ export class MessageTables {
         const rowLinks = [...messages.entryLinks(last)];
         const messageLinks = messages.entryLinks(message);
         return (
-          !storedSizes.has(message) &&
+          !storedPayloadSizes.has(message) &&
           rowLinks.some((link) => messageLinks.has(link)) &&
           rowLinks.filter(isInputLink).every((link) => messageLinks.has(link))
         );
@@ -139,7 +139,7 @@ export class MessageTables {
       (payload) => payload?.hasAllFields || (payload?.hasAllInputFields && (isPolled || isMarked)),
     );
     const isRelayed = isPolled && isMarked && !observed.isUpdated(table);
-    const isRowSent = (row: NewRow, at: number) => payloads[at] !== undefined || isInMessage(row);
+    const isRowSent = (row: NewRow, index: number) => payloads[index] !== undefined || isInMessage(row);
     const areAllRowsSent = rows.every(isRowSent);
     const isInsertedWithWork = rows.every(({ insertedWith }) =>
       insertedWith.some((name) => !this.looksLikeInbox(name)),
@@ -156,15 +156,15 @@ export class MessageTables {
     const isQueue = (name: string) =>
       observed.observations.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
     const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
-    const isTailed = isPolled && !isMarked && !isJoined && isInsertedWithWork && !observed.isUpdated(table);
-    if (!isTailed && !this.isNamedOutbox(table)) return null;
-    const pointsToSentRows = isRelayed && rows.every((row) => this.referencesSentRow(row, storedSizes));
+    const isReadWithoutMarking = isPolled && !isMarked && !isJoined && isInsertedWithWork && !observed.isUpdated(table);
+    if (!isReadWithoutMarking && !this.isNamedOutbox(table)) return null;
+    const pointsToSentRows = isRelayed && rows.every((row) => this.referencesSentRow(row, storedPayloadSizes));
     if (!areAllRowsSent && !pointsToSentRows) return null;
-    return { kind: 'outbox', source: isTailed ? 'likeness' : 'name', holdsOnlyMessages: false } as const;
+    return { kind: 'outbox', source: isReadWithoutMarking ? 'likeness' : 'name', holdsOnlyMessages: false } as const;
   }
 
   /** Whether the row refers to another row of the same commit, and that row shares a value with a sent message. */
-  private referencesSentRow({ last, insertedWith }: NewRow, storedSizes: ReadonlyMap<Entry, number>): boolean {
+  private referencesSentRow({ last, insertedWith }: NewRow, storedPayloadSizes: ReadonlyMap<Entry, number>): boolean {
     const { messages, observed } = this;
     const shareLink = (one: Entry, other: Entry) =>
       [...messages.entryLinks(one)].some((link) => messages.entryLinks(other).has(link));
@@ -172,18 +172,18 @@ export class MessageTables {
       (name) => observed.newRows.get(name)?.find((row) => shareLink(last, row.last)) ?? [],
     );
     return referencedRows.some((row) =>
-      messages.findRelatedMessages(row.last).some((sent) => !storedSizes.has(sent) && shareLink(row.last, sent)),
+      messages.findRelatedMessages(row.last).some((sent) => !storedPayloadSizes.has(sent) && shareLink(row.last, sent)),
     );
   }
 
   private detectOtherKind(
     table: Table,
     rows: readonly NewRow[],
-    storedSizes: ReadonlyMap<Entry, number>,
+    storedPayloadSizes: ReadonlyMap<Entry, number>,
   ): Omit<MessageTable, 'rows' | 'targets'> | null {
     const { observed, messages } = this;
     const inboxSource = this.isNamedOutbox(table) ? null : this.detectInbox(table, rows);
-    if (inboxSource !== 'observation' && this.isRelayedInPart(table, rows, storedSizes))
+    if (inboxSource !== 'observation' && this.isRelayedInPart(table, rows, storedPayloadSizes))
       return { kind: 'outbox', source: 'likeness', holdsOnlyMessages: false };
     if (this.isNamedOutbox(table)) return { kind: 'unsent-outbox', source: 'name', holdsOnlyMessages: false };
     if (inboxSource === 'observation') return { kind: 'inbox', source: inboxSource, holdsOnlyMessages: true };
@@ -200,10 +200,14 @@ export class MessageTables {
    * Recognizes a relay whose events carry too little of their rows to be matched by content. It polls the table, and
    * for each row produces an event with one of the row's values and then marks the row.
    */
-  private isRelayedInPart(table: Table, rows: readonly NewRow[], storedSizes: ReadonlyMap<Entry, number>): boolean {
+  private isRelayedInPart(
+    table: Table,
+    rows: readonly NewRow[],
+    storedPayloadSizes: ReadonlyMap<Entry, number>,
+  ): boolean {
     const { observed, messages } = this;
     if (!observed.observations.polled.includes(table.name) || observed.isUpdated(table)) return false;
-    const events = messages.sent.filter((entry) => entry.place.kind === 'topic' && !storedSizes.has(entry));
+    const events = messages.sent.filter((entry) => entry.place.kind === 'topic' && !storedPayloadSizes.has(entry));
     const values = new Set(events.flatMap(({ leaves }) => leaves.map(({ text }) => text)));
     const isSent = ({ first }: NewRow) => first.leaves.some(({ text }) => text !== null && values.has(text));
     return events.length >= rows.length && rows.every((row) => row.isMarkedAfterProduce && isSent(row));

@@ -188,12 +188,16 @@ function findIdLeaf(leaves: readonly Leaf[], isTopLevel: (path: string) => boole
 }
 
 function findMessageId(message: InputMessage): string | null {
-  return findIdLeaf(scalarLeaves(message), (path) => path.lastIndexOf('.') <= 0)?.text ?? null;
+  // An input's paths have an empty root, so a top-level field is `.id`.
+  const isTopLevel = (path: string) => path.lastIndexOf('.') <= 0;
+  return findIdLeaf(scalarLeaves(message), isTopLevel)?.text ?? null;
 }
 
 function findRecordIdLeaf(record: Entry | undefined): Leaf | undefined {
   if (!record) return undefined;
   const content = payloadLeaves(record);
   const envelope = record.leaves.filter((leaf) => !content.includes(leaf));
-  return findIdLeaf(scalarLeaves({ content, envelope, isRepeat: false }), (path) => path.split('.').length <= 2);
+  // A record's paths start with the part, so a top-level field is `value.id`.
+  const isTopLevel = (path: string) => path.split('.').length <= 2;
+  return findIdLeaf(scalarLeaves({ content, envelope, isRepeat: false }), isTopLevel);
 }

@@ -10,12 +10,12 @@ import type { RoleEvidence } from './role-evidence.js';
  */
 export function isRequestLog(table: Table, observed: BaselineAnalysis, evidence: RoleEvidence): boolean {
   const isRoute = ({ text }: Leaf) => observed.knownValues.isRoute(text);
-  const isDetached = (row: Entry, leaf: Leaf) =>
+  const isUnrelatedToWork = (row: Entry, leaf: Leaf) =>
     evidence.messages.leafLinks(row, leaf).every((link) => !isInputLink(link) && !evidence.isShared(link, row));
   const hasOnlyRoute = ({ last, isMarked }: NewRow) =>
     !isMarked &&
     evidence.messages.hasWorkElsewhere(last) &&
     last.leaves.some(isRoute) &&
-    last.leaves.every((leaf) => isRoute(leaf) || isDetached(last, leaf));
+    last.leaves.every((leaf) => isRoute(leaf) || isUnrelatedToWork(last, leaf));
   return !observed.isUpdated(table) && (observed.newRows.get(table.name)?.every(hasOnlyRoute) ?? false);
 }

@@ -189,7 +189,7 @@ export class Roles {
     const isEventId = ({ leaf }: Fact['cells'][number]) => !leaf.column?.isKey && isEventIdName(leaf.name);
     if (kind !== 'outbox' || !this.evidence.messageTables.tables.get(place.name)?.holdsOnlyMessages)
       return role('each', 'observation');
-    if (cells.some(({ leaf }, at) => fieldKinds[at] === 'message-id' && !leaf.column?.isKey))
+    if (cells.some(({ leaf }, index) => fieldKinds[index] === 'message-id' && !leaf.column?.isKey))
       return role('once', 'observation');
     return cells.some(isEventId) ? role('once', 'name') : role('each', 'observation');
   }

@@ -41,15 +41,15 @@ function mayBeCounter(text: string): boolean {
   return INTEGER.test(text) && !isTimestamp;
 }
 
-function tokenSlot({ slot, tokens }: Word, at: number): string {
-  return `${slot} ${tokens.map(({ kind, text }) => (kind === 'text' ? text : '#')).join('')} ${at}`;
+function tokenSlot({ slot, tokens }: Word, tokenIndex: number): string {
+  return `${slot} ${tokens.map(({ kind, text }) => (kind === 'text' ? text : '#')).join('')} ${tokenIndex}`;
 }
 
 function extractIntegers(entries: readonly Entry[]): IntegerToken[] {
   return allWords(entries).flatMap((word) =>
-    word.tokens.flatMap(({ kind, text }, at) =>
+    word.tokens.flatMap(({ kind, text }, tokenIndex) =>
       kind === 'digits' && mayBeCounter(text) && word.tokens.length <= MAX_TOKENS
-        ? { slot: tokenSlot(word, at), value: BigInt(text), entry: word.entry }
+        ? { slot: tokenSlot(word, tokenIndex), value: BigInt(text), entry: word.entry }
         : [],
     ),
   );
@@ -79,7 +79,7 @@ export class Sequences {
 
   constructor(private readonly observed: BaselineAnalysis) {
     const { shifted } = observed.observations;
-    if (shifted) this.learn(extractIntegers(distinctEntries(shifted.run, observed.seed)), shifted.shift);
+    if (shifted) this.learnOrigins(extractIntegers(distinctEntries(shifted.run, observed.seed)), shifted.shift);
     const keyNames = observed.tables.flatMap((table) => this.findUnshiftedKey(table) ?? []);
     for (const name of keyNames) this.unshiftedKeys.set(name, name);
     this.hasUnshiftedKeys = keyNames.length > 0;
@@ -90,12 +90,12 @@ export class Sequences {
     return this.examples.has(tokenSlot(word, 0));
   }
 
-  /** Returns the part for the word's token at index `at`, or null if it does not come from a sequence or an offset. */
-  classifyToken(word: Word, at: number): ValuePart | null {
-    const { text = '' } = word.tokens[at] ?? {};
+  /** Returns the part for the word's token at `tokenIndex`, or null if it does not come from a sequence or an offset. */
+  classifyToken(word: Word, tokenIndex: number): ValuePart | null {
+    const { text = '' } = word.tokens[tokenIndex] ?? {};
     if (!INTEGER.test(text) || word.tokens.length > MAX_TOKENS) return null;
     const value = BigInt(text);
-    const slot = tokenSlot(word, at);
+    const slot = tokenSlot(word, tokenIndex);
     const origin = this.findOrigin(slot, word.entry);
     if (origin?.kind === 'offset') return idPart('offset', text, `${slot} ${value}`);
     if (origin) return value > origin.last ? idPart('sequence', text, `${origin.name} ${value}`) : literalPart(text);
@@ -134,7 +134,7 @@ export class Sequences {
     return examples.reduce((best, other) => (similarity(other) > similarity(best) ? other : best)).origin;
   }
 
-  private learn(shifted: readonly IntegerToken[], shift: Shift): void {
+  private learnOrigins(shifted: readonly IntegerToken[], shift: Shift): void {
     const origins = new Map<bigint, Origin>([[BigInt(shift.offsets), { kind: 'offset' }]]);
     for (const { name, last, steps } of shift.sequences) {
       const origin = { kind: 'sequence', name, last } as const;

@@ -14,6 +14,11 @@ export interface Word {
   readonly tokens: readonly Token[];
 }
 
+/** Text with `+` or `=` is excluded, because Base64 may also start with a slash. */
+const URL_OR_PATH = /^(https?:\/)?\/[^+=]*$/;
+const PATH_SEPARATORS = /([\s/]+)/;
+const TEXT_SEPARATORS = /([\s,;"'()<>{}]+)/;
+
 export const wordText = ({ tokens }: Word): string => tokens.map(({ text }) => text).join('');
 
 export function wordsIn(entry: Entry, leaf: Leaf): Word[] {
@@ -31,8 +36,8 @@ function tokenizeWords({ text, type, field }: Leaf): Token[][] {
   if (type === 'word') return [[{ kind: 'text', text }]];
   const tokens = scanTokens(text);
   if (isBinary(text)) return [tokens];
-  const isPath = field === 'request' || /^(https?:\/)?\/[^+=]*$/.test(text);
-  const separators = isPath ? /([\s/]+)/ : /([\s,;"'()<>{}]+)/;
+  const isPath = field === 'request' || URL_OR_PATH.test(text);
+  const separators = isPath ? PATH_SEPARATORS : TEXT_SEPARATORS;
   const words: Token[][] = [[]];
   for (const token of tokens) {
     if (token.kind !== 'text') words.at(-1)?.push(token);

@@ -58,7 +58,7 @@ function bringUpLoopback({ programs: { ip, mount }, folder }: NamespaceConfig): 
 }
 
 function resolveRealPaths(paths: readonly string[], isWanted: (stats: Stats) => boolean): string[] {
-  const found = paths.flatMap((path) => {
+  const realPaths = paths.flatMap((path) => {
     try {
       return isWanted(statSync(path)) ? [realpathSync(path)] : [];
     } catch {
@@ -66,15 +66,15 @@ function resolveRealPaths(paths: readonly string[], isWanted: (stats: Stats) => 
       return [];
     }
   });
-  return [...new Set(found)];
+  return [...new Set(realPaths)];
 }
 
 function hideHostSockets({ programs: { mount }, folder, hiddenFolders, hiddenSockets }: NamespaceConfig): void {
   for (const path of resolveRealPaths(hiddenFolders, (stats) => stats.isDirectory()))
     run(mount, '-n', '-t', 'tmpfs', 'tmpfs', path);
   const listVisible = () => resolveRealPaths(hiddenSockets, (stats) => stats.isSocket());
-  const escapeForFstab = (path: string) =>
-    path.replace(/[ \t\n\\]/g, (character) => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`);
+  const toOctalEscape = (character: string) => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`;
+  const escapeForFstab = (path: string) => path.replace(/[ \t\n\\]/g, toOctalEscape);
   const lines = listVisible().map((path) => `/dev/null ${escapeForFstab(path)} none bind 0 0\n`);
   if (lines.length === 0) return;
   const fstabPath = join(folder, 'fstab');
@@ -89,15 +89,15 @@ function hideHostSockets({ programs: { mount }, folder, hiddenFolders, hiddenSoc
 function hideNewPostgresSockets(config: NamespaceConfig): void {
   const resolveSockets = (paths: string[]) => resolveRealPaths(paths, (stats) => stats.isSocket());
   const rescan = () => {
-    const visible = resolveSockets(config.watchedFolders.flatMap(listPostgresSockets));
-    if (visible.length === 0) return;
+    const visibleSockets = resolveSockets(config.watchedFolders.flatMap(listPostgresSockets));
+    if (visibleSockets.length === 0) return;
     // The service may run its own server, such as PgBouncer.
     const ownSockets = resolveSockets(listOwnSockets());
     try {
       hideHostSockets({
         ...config,
         hiddenFolders: [],
-        hiddenSockets: visible.filter((path) => !ownSockets.includes(path)),
+        hiddenSockets: visibleSockets.filter((path) => !ownSockets.includes(path)),
       });
     } catch {
       // The socket may have been replaced again. The next scan retries.

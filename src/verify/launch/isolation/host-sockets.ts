@@ -15,7 +15,7 @@ export interface HostSockets {
   readonly watchedFolders: readonly string[];
 }
 
-const runDepth = 5;
+const maxRunFolderDepth = 5;
 /** The path in each line of `/proc/net/unix`, which is its eighth column. */
 const socketPaths = /(?<=^(?:\S+ +){7})\/.*/gm;
 /** The same, except in the lines of connected stream sockets (type 0001, state 02 or 03). */
@@ -33,7 +33,7 @@ export function findHostSockets(): HostSockets {
   const clientFolders = ['/tmp', process.env.PGHOST ?? ''].filter((folder) => folder.startsWith('/'));
   const sockets = [
     ...(readOrEmpty('/proc/net/unix').match(socketPaths) ?? []),
-    ...runFolders.flatMap((folder) => socketsIn(folder, runDepth)),
+    ...runFolders.flatMap((folder) => socketsIn(folder, maxRunFolderDepth)),
     // Other sockets in /tmp stay visible, because the service may have left one there and need to replace it.
     ...clientFolders.flatMap(listPostgresSockets),
   ];

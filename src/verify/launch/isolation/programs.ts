@@ -32,12 +32,17 @@ export function findPrograms(folders = [...(process.env.PATH ?? '').split(delimi
       .filter((folder) => isAbsolute(folder))
       .map((folder) => join(folder, name))
       .find(isExecutable) ?? null;
-  const required = (program: string) => {
+  const findOrThrow = (program: string) => {
     const path = find(program);
     if (path === null) throw new CannotIsolate({ reason: 'no-program', program });
     return path;
   };
-  return { unshare: required('unshare'), nsenter: required('nsenter'), mount: required('mount'), ip: find('ip') };
+  return {
+    unshare: findOrThrow('unshare'),
+    nsenter: findOrThrow('nsenter'),
+    mount: findOrThrow('mount'),
+    ip: find('ip'),
+  };
 }
 
 function isExecutable(path: string): boolean {

@@ -3,7 +3,7 @@ import { groupBy } from '../../compare/groups.js';
 import { type AgingProblem, columnNames, type StoredTime, type TimeMove } from '../../model/aging.js';
 import type { State } from '../../model/state.js';
 import type { Goal } from '../goal.js';
-import { findExpiryChecks, isStillToCome } from './expiry-checks.js';
+import { findExpiryChecks, isCheckStillExpected } from './expiry-checks.js';
 import { collectBaselineValues, parseTimes, planMoves, withoutAging } from './stored-times.js';
 import { findWaitingTimes, type WaitingTime } from './waiting-times.js';
 
@@ -64,13 +64,13 @@ export class Aging {
   /** Returns why the service has had no chance yet to see its waiting work as expired, or null if it has had one. */
   findProblem(): AgingProblem | null {
     const { statementTimes } = this.goal.harness.journal;
-    const refused = this.#waitingTimes.filter(
+    const refusedTimes = this.#waitingTimes.filter(
       (time) => this.#refusedIds.has(timeId(time)) && findExpiryChecks(statementTimes, time).length > 0,
     );
-    if (refused.length > 0) return { name: 'cannot-age', columns: columnNames(refused) };
-    const waiting = new Set(this.#waitingTimes.map(timeId));
-    const unswept = this.agedTimes.filter((time) => waiting.has(timeId(time)) && this.#awaitsSweeper(time));
-    return unswept.length > 0 ? { name: 'slow-sweeper', columns: columnNames(unswept) } : null;
+    if (refusedTimes.length > 0) return { name: 'cannot-age', columns: columnNames(refusedTimes) };
+    const waitingIds = new Set(this.#waitingTimes.map(timeId));
+    const unsweptTimes = this.agedTimes.filter((time) => waitingIds.has(timeId(time)) && this.#awaitsSweeper(time));
+    return unsweptTimes.length > 0 ? { name: 'slow-sweeper', columns: columnNames(unsweptTimes) } : null;
   }
 
   /** Whether the service copied an aged value into one of the differing rows, events or calls. */
@@ -80,8 +80,8 @@ export class Aging {
       ...(difference.kind === 'changed' ? difference.fields.map(({ found }) => found) : []),
     ]);
     const toSeconds = (text: string | null) => parseTimes(text ?? '').map((time) => Math.floor(time / 1000));
-    const agedTimes = new Set(this.agedTimes.flatMap(({ to }) => toSeconds(to)));
-    return values.flatMap(toSeconds).some((time) => agedTimes.has(time));
+    const agedSeconds = new Set(this.agedTimes.flatMap(({ to }) => toSeconds(to)));
+    return values.flatMap(toSeconds).some((seconds) => agedSeconds.has(seconds));
   }
 
   async #inspect(): Promise<void> {
@@ -104,16 +104,15 @@ export class Aging {
    */
   #isAbandoned(time: WaitingTime): boolean {
     const { journal, service, second } = this.goal.harness;
-    const since = this.#waitingSince.get(versionId(time)) ?? journal.observedTime;
+    const waitingSince = this.#waitingSince.get(versionId(time)) ?? journal.observedTime;
     const hasOneProcess = service.processes.length === 1 && !second;
     const lastRestartIndex = journal.timeline.findLastIndex((event) =>
       event.kind === 'service'
         ? event.what === 'restarted' && !event.process
         : event.kind === 'exited' && hasOneProcess,
     );
-    return (
-      (time.isLease && time.writtenAt < lastRestartIndex) || journal.observedTime - since >= service.recoveryTimeout
-    );
+    const isLeaseOfDeadProcess = time.isLease && time.writtenAt < lastRestartIndex;
+    return isLeaseOfDeadProcess || journal.observedTime - waitingSince >= service.recoveryTimeout;
   }
 
   async #age(table: string, times: readonly WaitingTime[]): Promise<void> {
@@ -141,7 +140,7 @@ export class Aging {
       const runsWithInput = baseline.runs.every(({ checkpoints }) =>
         checkpoints.slice(1).some((checkpoint) => checkpoint.statements.some((statement) => statement.shape === shape)),
       );
-      return isStillToCome(times, history) && !runsWithInput;
+      return isCheckStillExpected(times, history) && !runsWithInput;
     });
   }
 }

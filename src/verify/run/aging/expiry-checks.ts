@@ -28,9 +28,13 @@ export function checksExpiry(sql: string, column: string): boolean {
   return splitConditions(sql).some((tokens) => {
     const operatorIndex = tokens.findIndex(({ text }) => /^[<>]=?$/.test(text));
     if (operatorIndex < 0) return false;
-    const operands = [tokens.slice(0, operatorIndex), tokens.slice(operatorIndex + 1)];
-    const [smaller = [], larger = []] = tokens[operatorIndex]?.text.startsWith('<') ? operands : operands.reverse();
-    return (smaller.some(isColumn) && !isInverted(smaller)) || (larger.some(isColumn) && isInverted(larger));
+    const left = tokens.slice(0, operatorIndex);
+    const right = tokens.slice(operatorIndex + 1);
+    const isLessThan = tokens[operatorIndex]?.text.startsWith('<');
+    const smaller = isLessThan ? left : right;
+    const larger = isLessThan ? right : left;
+    if (smaller.some(isColumn) && !isInverted(smaller)) return true;
+    return larger.some(isColumn) && isInverted(larger);
   });
 }
 
@@ -56,7 +60,7 @@ interface AgingHistory {
  * Whether an expiry check has yet to get a fair chance at an aged value. A run before the last fault does not count,
  * because the fault may have rejected its write. If a frequent check no longer runs, its loop has died instead.
  */
-export function isStillToCome(
+export function isCheckStillExpected(
   { lastRunAt, longestPause }: { readonly lastRunAt: number; readonly longestPause: number },
   { now, movedAt, lastFaultAt, hasRestarted }: AgingHistory,
 ): boolean {

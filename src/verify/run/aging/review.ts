@@ -30,8 +30,8 @@ export async function reviewAgedFinding(
   }
   // A deadline may apply only to unfinished work, which a control run does not have. It never justifies a duplicate.
   const deadlines = isDuplicatedWork(goal, finding) ? [] : aging.agedTimes.filter(({ isLease }) => !isLease);
-  const suspects = aging.hasLeakedInto(finding.differences) ? aging.agedTimes : deadlines;
-  if (suspects.length > 0) throw new NotTested({ name: 'aging-interferes', columns: columnNames(suspects) });
+  const suspectTimes = aging.hasLeakedInto(finding.differences) ? aging.agedTimes : deadlines;
+  if (suspectTimes.length > 0) throw new NotTested({ name: 'aging-interferes', columns: columnNames(suspectTimes) });
   const checks = aging.agedTimes.flatMap((time) => findExpiryChecks(harness.journal.statementTimes, time));
   return { ...candidate, finding, state, aged: { columns: aging.agedTimes, checks: checks.map(({ shape }) => shape) } };
 }

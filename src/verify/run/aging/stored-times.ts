@@ -31,8 +31,8 @@ export function parseTimes(text: string): number[] {
 /** Returns the primary key or, if the table has none, the first column that is not a timestamp. */
 export function rowKey({ columns }: Table, row: Row): Item {
   const keys = columns.filter(({ isKey }) => isKey);
-  const identifying = keys.length > 0 ? keys : columns.filter((column) => !isTimestamp(column)).slice(0, 1);
-  return identifying.map((column) => [column.name, row[columns.indexOf(column)] ?? null]);
+  const keyColumns = keys.length > 0 ? keys : columns.filter((column) => !isTimestamp(column)).slice(0, 1);
+  return keyColumns.map((column) => [column.name, row[columns.indexOf(column)] ?? null]);
 }
 
 export function hasKey({ columns }: Table, row: Row, key: Item): boolean {
@@ -56,8 +56,8 @@ export function findClockTimes(
   baselineValues: ReadonlySet<string | null>,
 ): StoredTime[] {
   const key = rowKey(table, row);
-  return table.columns.flatMap((column, at) => {
-    const value = row[at];
+  return table.columns.flatMap((column, columnIndex) => {
+    const value = row[columnIndex];
     if (!value || column.references || key.some(([name]) => name === column.name)) return [];
     const mayHoldTime = isTimestamp(column) || /^int[48]$/.test(column.type);
     if (baselineValues.has(value) || !mayHoldTime) return [];
@@ -70,8 +70,8 @@ export function findClockTimes(
 /** Moves the values of a column back by the same amount, so that the rows keep their order. */
 export function planMoves<Time extends StoredTime>(times: readonly Time[], now: number): (Time & TimeMove)[] {
   return times.map((time) => {
-    const peers = times.filter(({ table, column }) => table === time.table && column === time.column);
-    const latest = Math.max(now, ...peers.flatMap(({ value }) => parseTimes(value)));
+    const sameColumnTimes = times.filter(({ table, column }) => table === time.table && column === time.column);
+    const latest = Math.max(now, ...sameColumnTimes.flatMap(({ value }) => parseTimes(value)));
     return { ...time, to: subtractSeconds(time.value, Math.ceil((latest - now + targetAge) / 1000)) };
   });
 }
@@ -90,11 +90,11 @@ export function withoutAging(state: State, moves: readonly TimeMove[]): State {
   const tables = state.tables.map((table) => {
     const tableMoves = moves.filter((move) => move.table === table.name);
     const restore = (row: Row) =>
-      table.columns.map(({ name }, at) => {
+      table.columns.map(({ name }, columnIndex) => {
         const move = tableMoves.find(
-          ({ column, to, key }) => column === name && to === row[at] && hasKey(table, row, key),
+          ({ column, to, key }) => column === name && to === row[columnIndex] && hasKey(table, row, key),
         );
-        return move?.value ?? row[at] ?? null;
+        return move?.value ?? row[columnIndex] ?? null;
       });
     return tableMoves.length > 0 ? { ...table, rows: table.rows.map(restore) } : table;
   });

@@ -4,7 +4,7 @@ import {
   detectDuplicatedWork,
   maxRecoveryTimeouts,
   type RecoveryWait,
-  recoveryPoll,
+  recoveryPollInterval,
   type UnconfirmedFinding,
 } from '../recovery.js';
 import type { Aging } from './aging.js';
@@ -23,7 +23,7 @@ export async function ageAndWaitForRecovery(
   aging: Aging,
   goal: Goal,
   before: State,
-  waiting: RecoveryWait,
+  recoveryWait: RecoveryWait,
 ): Promise<GoalResult | UnconfirmedFinding> {
   const { harness, baseline } = goal;
   const { journal, service } = harness;
@@ -37,10 +37,11 @@ export async function ageAndWaitForRecovery(
   const latestDeadline = earliestDeadline + maxRecoveryTimeouts * quietLimit;
   const timeLeft = () => {
     const lastEventAt = Math.max(aging.lastAgedAt, journal.observedTime - journal.idleFor);
-    return Math.min(Math.max(earliestDeadline, lastEventAt + quietLimit), latestDeadline) - journal.observedTime;
+    const extendedDeadline = Math.max(earliestDeadline, lastEventAt + quietLimit);
+    return Math.min(extendedDeadline, latestDeadline) - journal.observedTime;
   };
-  waiting.onWaitStart(() => harness.now + timeLeft());
-  for (; timeLeft() > 0; await harness.pause(recoveryPoll)) {
+  recoveryWait.onWaitStart(() => harness.now + timeLeft());
+  for (; timeLeft() > 0; await harness.pause(recoveryPollInterval)) {
     // A kill during this wait resets the sweeper's timer, and an error may waste one of its runs.
     if (lastRestart() !== restart || aging.lastFaultAt() !== faultAt) {
       earliestDeadline = sweeperDeadline();

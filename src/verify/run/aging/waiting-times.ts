@@ -35,11 +35,13 @@ export function findWaitingTimes(run: StalledRun): WaitingTime[] {
   const { state, roles, differences } = run;
   if (differences.length === 0) return [];
   const queues = workQueues(roles);
-  const unfinished = state.tables.flatMap((table) =>
+  const unfinishedRows = state.tables.flatMap((table) =>
     findUnfinishedRows(table, queues.includes(table.name), run).map((row) => ({ table, row })),
   );
-  const times = unfinished.flatMap(({ table, row }) => findTimesInWork(table, row, queues.includes(table.name), run));
-  if (!unfinished.some(({ table }) => queues.includes(table.name))) return times;
+  const times = unfinishedRows.flatMap(({ table, row }) =>
+    findTimesInWork(table, row, queues.includes(table.name), run),
+  );
+  if (!unfinishedRows.some(({ table }) => queues.includes(table.name))) return times;
   const lockTables = roles.tablesWithRole('tooling', 'background');
   const locks = state.tables
     .filter(({ name }) => lockTables.includes(name))
@@ -59,9 +61,13 @@ function findUnfinishedRows(table: Table, isQueue: boolean, { differences, expec
     if (items.some((item) => item.every(([field, value]) => values.get(field) === value))) return true;
     // A numeric status is not compared, so look for a value that baseline rows have only before they are finished.
     return entry.leaves.some((leaf) => {
-      const at = table.columns.findIndex(({ name, isKey }) => name === leaf.path && !isKey);
-      const isStatus = isQueue && at >= 0 && leaf.type === 'number';
-      return isStatus && roles.isUnfinished(entry, leaf) && finalRows.every((final) => final[at] !== leaf.text);
+      const columnIndex = table.columns.findIndex(({ name, isKey }) => name === leaf.path && !isKey);
+      const isStatus = isQueue && columnIndex >= 0 && leaf.type === 'number';
+      return (
+        isStatus &&
+        roles.isUnfinished(entry, leaf) &&
+        finalRows.every((finalRow) => finalRow[columnIndex] !== leaf.text)
+      );
     });
   });
 }
@@ -71,22 +77,22 @@ function findUnfinishedRows(table: Table, isQueue: boolean, { differences, expec
  * an expiry check, because the sweeper may not have run yet. Any other column needs an expiry check.
  */
 function findTimesInWork(table: Table, row: Row, isQueue: boolean, run: StalledRun): WaitingTime[] {
-  const { first, writtenAt } = traceRow(table, row, run.journal.timeline);
+  const { firstVersion, writtenAt } = traceRow(table, row, run.journal.timeline);
   const place = { kind: 'table', name: table.name } as const;
   const isCleanup = (shape: string) => run.roles.kindOf(place) === 'outbox' && /^delete$/i.test(statementVerb(shape));
   const times = findClockTimes(table, row, run.state.period.from, run.baselineValues);
   const timesWithExpiryCheck = times.filter((time) =>
     findExpiryChecks(run.journal.statementTimes, time).some(({ shape }) => !isCleanup(shape)),
   );
-  const updatedTimes = times.filter(({ column, value }) => !hasKey(table, first, [[column, value]]));
+  const updatedTimes = times.filter(({ column, value }) => !hasKey(table, firstVersion, [[column, value]]));
   const updatedAndChecked = updatedTimes.filter((time) => timesWithExpiryCheck.includes(time));
-  const waiting = new Set([
+  const waitingTimes = new Set([
     ...(isQueue ? updatedTimes : []),
     ...(updatedAndChecked.length > 0 ? updatedAndChecked : timesWithExpiryCheck),
   ]);
   const leases = updatedAndChecked.length > 0 ? updatedAndChecked : updatedTimes;
   const hasNoBusinessData = run.roles.holdsOnlyMessages(place);
-  return [...waiting].map((time) => ({ ...time, writtenAt, isLease: hasNoBusinessData && leases.includes(time) }));
+  return [...waitingTimes].map((time) => ({ ...time, writtenAt, isLease: hasNoBusinessData && leases.includes(time) }));
 }
 
 /** A worker may also wait for a lock in a separate table, which expires in the future. */
@@ -107,5 +113,5 @@ function traceRow(table: Table, row: Row, timeline: readonly TimelineEvent[]) {
       .map(({ before, after }) => ({ at, version: before ?? after ?? row }))
       .filter(({ version }) => hasKey(table, version, key)),
   );
-  return { first: writes[0]?.version ?? row, writtenAt: writes.at(-1)?.at ?? -1 };
+  return { firstVersion: writes[0]?.version ?? row, writtenAt: writes.at(-1)?.at ?? -1 };
 }

@@ -99,7 +99,7 @@ export class SideEffectInjection extends Injection {
   }
 
   /** Whether the fault hits this side effect. Called once for each, before the server applies it. */
-  protected hits(effect: SideEffect): boolean {
+  protected shouldHit(effect: SideEffect): boolean {
     const { site, earlier = 0 } = this.fault;
     if (!this.isTarget(effect)) return false;
     this.#occurrences++;
@@ -111,7 +111,7 @@ export class SideEffectInjection extends Injection {
   }
 
   #matches(effect: SideEffect): boolean {
-    const isHit = this.hits(effect);
+    const isHit = this.shouldHit(effect);
     if (isHit) this.#lastMatched = effect;
     return isHit;
   }

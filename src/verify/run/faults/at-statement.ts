@@ -8,6 +8,8 @@ import { Injection, type InjectionContext } from './injection.js';
 
 /** How many writes a read-only session rejects before the server closes it, as at the end of a failover. */
 const readOnlyRejections = 3;
+/** The start of an INSERT up to its table name, with an optional `database: ` prefix. */
+const insertTargetPattern = /^(?:[\w-]+: )?insert into [^\s(]+/i;
 
 /** Fails one statement or login. After a read-only error, no write succeeds in that session. */
 export class StatementInjection extends Injection {
@@ -16,7 +18,7 @@ export class StatementInjection extends Injection {
     const { servers, journal, service } = context.harness;
     const timelineLength = journal.timeline.length;
     // A relay sends BEGIN all the time. The first BEGIN after the fetch is most likely the consumer's.
-    const isDue = ({ kind }: Statement) =>
+    const mayFail = ({ kind }: Statement) =>
       kind !== 'begin' ||
       isRequest(service.input[input]) ||
       journal.timeline.slice(timelineLength).some((event) => event.kind === 'fetched');
@@ -43,7 +45,7 @@ export class StatementInjection extends Injection {
       login: () => (shape === null && !this.hasFired ? recordFault(serverErrors.startingUp) : null),
       statement: (statement, session) => {
         if (session === readOnlySession) return rejectWrite(statement);
-        if (this.hasFired || normalizeStatement(statement) !== shape || !isDue(statement)) return null;
+        if (this.hasFired || normalizeStatement(statement) !== shape || !mayFail(statement)) return null;
         if (trouble !== 'read-only')
           return recordFault(trouble === 'deadlock' || trouble === 'timeout' ? serverErrors[trouble] : 'cut');
         readOnlySession = session;
@@ -58,14 +60,15 @@ export class RejectedWriteInjection extends Injection {
   constructor(context: InjectionContext, { shape, value }: PoisonFault & { readonly kind: 'refusal' }) {
     super(context);
     const { servers, journal } = context.harness;
-    const writeTarget = (text: string) => /^(?:[\w-]+: )?insert into [^\s(]+/i.exec(text)?.[0] ?? text;
+    const writeTarget = (text: string) => insertTargetPattern.exec(text)?.[0] ?? text;
     const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
-    let loggedCount = 0;
+    let rejectionCount = 0;
     servers.watchers.push({
       statement: (statement) => {
         if (writeTarget(normalizeStatement(statement)) !== writeTarget(shape) || !containsValue(statement, value))
           return null;
-        if (loggedCount++ < outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
+        rejectionCount++;
+        if (rejectionCount <= outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
         this.recordHit();
         return error;
       },

@@ -19,12 +19,12 @@ export class MalformedRecordInjection extends Injection {
    */
   override async prepare(): Promise<void> {
     const { harness } = this.context;
-    const next = harness.service.input[this.fault.input] as SendInput;
-    harness.journal.add({ kind: 'garbage', topic: next.topic });
+    const nextRecord = harness.service.input[this.fault.input] as SendInput;
+    harness.journal.add({ kind: 'garbage', topic: nextRecord.topic });
     await harness.client.produce({
-      ...next,
+      ...nextRecord,
       ...malformedRecord,
-      partition: harness.client.partitionOf(next),
+      partition: harness.client.partitionOf(nextRecord),
       headers: [],
     });
     this.recordHit();

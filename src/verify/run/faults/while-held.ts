@@ -33,7 +33,7 @@ export function holdDuringShutdown(
 }
 
 /** Returns a function that lists the side effects since this call, without background writes. */
-export function followSideEffects({
+export function trackSideEffects({
   harness,
   baseline,
 }: Pick<InjectionContext, 'harness' | 'baseline'>): () => SideEffect[] {

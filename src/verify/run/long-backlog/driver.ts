@@ -60,9 +60,9 @@ export class LongBacklogDriver extends ScheduleDriver {
     const { baseline } = this.context;
     const [first, second] = baseline.runs;
     // The checker recognizes a baseline state by identity, and would then expect the work of a single copy.
-    const checkpoints = first.checkpoints.map((checkpoint, at) => ({
+    const checkpoints = first.checkpoints.map((checkpoint, checkpointIndex) => ({
       ...checkpoint,
-      state: steps.find((step) => step.input === at - 1)?.state ?? { ...checkpoint.state },
+      state: steps.find((step) => step.input === checkpointIndex - 1)?.state ?? { ...checkpoint.state },
     }));
     return new Goal(this.harness, { ...baseline, runs: [{ ...first, checkpoints }, second] }, input);
   }
@@ -80,10 +80,10 @@ export class LongBacklogDriver extends ScheduleDriver {
       context.baseline,
       computeWaitLimits([goal], harness.service, context.isExtended),
     );
-    let sent = 0;
+    let sentCount = 0;
     await backlog.build(
       copies.map(() => goal.input),
-      () => sendCopy(goal, copies, sent++),
+      () => sendCopy(goal, copies, sentCount++),
     );
     this.#backlogOutcomes.add(harness.journal.observations.backlog);
     // Reading and comparing a large state is costly, so look at it rarely until the service is idle.

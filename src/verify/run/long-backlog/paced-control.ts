@@ -28,9 +28,11 @@ const pacing = { milliseconds: 30_000, maxGroup: 8 };
 export async function runPacedControl(harness: Harness, baseline: Baseline): Promise<PacedControl> {
   const isRepeatedByInput = harness.service.input.map((input) => repeatCount(input) > 0);
   const steps: PacedStep[] = [];
-  await feedInOrder(harness, baseline, firstInputs(isRepeatedByInput.indexOf(true)));
+  const firstRepeated = isRepeatedByInput.indexOf(true);
+  const lastRepeated = isRepeatedByInput.lastIndexOf(true);
+  await feedInOrder(harness, baseline, firstInputs(firstRepeated));
   try {
-    for (let input = isRepeatedByInput.indexOf(true); input <= isRepeatedByInput.lastIndexOf(true); input++)
+    for (let input = firstRepeated; input <= lastRepeated; input++)
       steps.push(await new PacedSender(new Goal(harness, baseline, input)).run());
     return { steps };
   } catch (error) {
@@ -51,11 +53,11 @@ class PacedSender {
     harness.journal.drainSideEffects();
     const workBefore = this.#countWork();
     await harness.feed(input);
-    const afterFirst = await this.#settle(1);
-    if (copies.length === 0) return { input, state: afterFirst, sideEffects: this.#sideEffects };
+    const stateAfterFirstCopy = await this.#settle(1);
+    if (copies.length === 0) return { input, state: stateAfterFirstCopy, sideEffects: this.#sideEffects };
     await this.#sendOtherCopies(copies, this.#countWork() - workBefore);
     const state = await this.#settle(copies.length);
-    if (baseline.checker.compare(afterFirst, state).length === 0)
+    if (baseline.checker.compare(stateAfterFirstCopy, state).length === 0)
       throw new NotTested({ name: 'copies-ignored', input });
     return { input, state, sideEffects: this.#sideEffects };
   }
@@ -65,11 +67,12 @@ class PacedSender {
     const { harness, baseline, stallTimeout } = this.goal;
     const groupSize = Math.min(pacing.maxGroup, Math.ceil((copies.length * baseline.quietTime) / pacing.milliseconds));
     let workPerCopy = firstWork;
-    for (let sent = 1; sent < copies.length; ) {
-      const size = Math.min(groupSize, copies.length - sent);
+    for (let sentCount = 1; sentCount < copies.length; ) {
+      const size = Math.min(groupSize, copies.length - sentCount);
       const workBefore = this.#countWork();
       const countPerCopy = () => (this.#countWork() - workBefore) / size;
-      for (let left = size; left > 0; left--) await sendCopy(this.goal, copies, sent++);
+      for (let offset = 0; offset < size; offset++) await sendCopy(this.goal, copies, sentCount + offset);
+      sentCount += size;
       const isWorking = () => countPerCopy() < workPerCopy && harness.journal.idleFor < stallTimeout;
       await harness.waitWhile(isWorking, drainTimeout(this.goal, size));
       workPerCopy = Math.min(workPerCopy, countPerCopy());
@@ -100,8 +103,8 @@ class PacedSender {
       this.#countWork();
       return journal.idleFor < quietTime + (goal.lags().length > 0 ? service.recoveryTimeout : 0);
     };
-    const end = await harness.waitWhile(isBusy, quietTime + drainTimeout(goal, copyCount));
-    if (end === 'timeout' || goal.lags().length > 0) throw new NotTested({ name: 'copies-unfinished', input });
+    const waitResult = await harness.waitWhile(isBusy, quietTime + drainTimeout(goal, copyCount));
+    if (waitResult === 'timeout' || goal.lags().length > 0) throw new NotTested({ name: 'copies-unfinished', input });
     return harness.state();
   }
 }
