@@ -130,7 +130,7 @@ async function runInputs(
     topicGuesses: await guessMissingTopics(harness, checkpoints),
     recordCounts: new Map(finalSubscriptions.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     inspectedTopics: [...journal.kafka.inspectedTopics].sort(),
-    withoutAcks: [...journal.kafka.topicsWithoutAcks].sort(),
+    topicsWithoutAcks: [...journal.kafka.topicsWithoutAcks].sort(),
     sessions: harness.servers.proxy?.sessions() ?? 0,
     residentBytes: harness.first.instance.residentBytes(),
     streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,

@@ -69,7 +69,7 @@ export class StateComparator {
     const markedRowKeys = new Set(foundEntries?.filter(isDuplicateMarker).map(rowKey));
     // A deleted row may stand in for an expected one, but is never reported: the database does not hold it.
     const isDeleted = deletedRowFilter(foundState);
-    const extra = matching.extra.filter((fact) => !mergedFound?.harmless.has(fact) && !isDeleted(fact.entry));
+    const extra = matching.extra.filter((fact) => !mergedFound?.readOnlyCalls.has(fact) && !isDeleted(fact.entry));
     const failedRows = extra.length > 0 ? this.groupFailedRows(found) : new Map<string, Role[]>();
     const isFailedAttempt = (fact: Fact) => {
       const role = failedRows.get(normalizeFact(fact))?.pop();

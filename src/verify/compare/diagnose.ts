@@ -18,7 +18,7 @@ export interface DiagnosisInput {
   readonly before: State;
   readonly after: State;
   /** The place of each row, event and call that this input changes or adds in the baseline. */
-  readonly touched: readonly Place[];
+  readonly touchedPlaces: readonly Place[];
   /** The topics that the service consumes. */
   readonly readTopics: readonly string[];
 }
@@ -79,32 +79,32 @@ interface MismatchCounts {
 
 /** Classifies a difference by which places have too little or too much. */
 function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, summary, isSurplus }: MismatchCounts): Diagnosis {
-  const { mismatches, touched } = evidence;
+  const { mismatches, touchedPlaces } = evidence;
   const placesWithMissing = new Set(missing.map(placeOf));
-  const touchedKeys = new Set(touched.map(placeKey));
+  const touchedKeys = new Set(touchedPlaces.map(placeKey));
   const isTouched = (mismatch: Mismatch) => touchedKeys.has(placeOf(mismatch));
   const lacksWork =
     missing.some((mismatch) => isRow(mismatch) && !isOutbox(mismatch.fact.entry.place, evidence)) ||
     summary.isCertainlyShort;
   if (missing.some((mismatch) => !isRow(mismatch))) {
-    const outboxes = touched.filter((place) => isOutbox(place, evidence));
+    const outboxes = touchedPlaces.filter((place) => isOutbox(place, evidence));
     const isInOutbox = outboxes.some(({ name }) => !placesWithMissing.has(`table ${name}`));
-    const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !summary.isPossiblyShort;
+    const hasRows = touchedPlaces.some(({ kind }) => kind === 'table') && !lacksWork && !summary.isPossiblyShort;
     return isInOutbox || hasRows ? { name: 'half-done', event: 'lost' } : { name: 'lost' };
   }
   if (lacksWork || missing.length > 0 || (summary.isPossiblyShort && extra.length === 0)) {
     const hasEvent =
-      touched.some(({ kind }) => kind === 'topic') &&
+      touchedPlaces.some(({ kind }) => kind === 'topic') &&
       mismatches.every((mismatch) => isRow(mismatch) || mismatch.kind === 'changed');
     const lacksNewRow = missing.some(isTouched) || summary.isCertainlyShort;
-    return hasEvent && lacksNewRow && !touched.some((place) => isOutbox(place, evidence))
+    return hasEvent && lacksNewRow && !touchedPlaces.some((place) => isOutbox(place, evidence))
       ? { name: 'half-done', event: 'phantom' }
       : { name: 'lost' };
   }
   if (extra.some((mismatch) => isTouched(mismatch) && isSurplus(mismatch))) return { name: 'doubled' };
   const hasOnlyExtraEvents =
     extra.length > 0 && !mismatches.some(isRow) && extra.every(({ fact }) => fact.entry.call === null);
-  if (hasOnlyExtraEvents && touched.length === 0) return { name: 'half-done', event: 'phantom' };
+  if (hasOnlyExtraEvents && touchedPlaces.length === 0) return { name: 'half-done', event: 'phantom' };
   return { name: 'different' };
 }
 
@@ -112,7 +112,7 @@ function diagnoseByCounts(evidence: DiagnosisInput, { missing, extra, summary, i
  * Whether one of the input's events was published although none of its writes committed. An event that the service
  * consumes itself does not count, because the writes may be meant to follow it.
  */
-function isPublishedWithoutWrites({ mismatches, touched, before, after, readTopics }: DiagnosisInput): boolean {
+function isPublishedWithoutWrites({ mismatches, touchedPlaces, before, after, readTopics }: DiagnosisInput): boolean {
   const isUndone = (mismatch: Mismatch) => {
     if (mismatch.kind === 'missing') return findRow(after, mismatch.fact.entry) !== undefined;
     if (mismatch.kind === 'extra') return false;
@@ -122,8 +122,8 @@ function isPublishedWithoutWrites({ mismatches, touched, before, after, readTopi
   };
   const undoneRowsByPlace = groupBy(mismatches.filter(isRow).slice(0, MAX_CHANGED_ROWS).filter(isUndone), placeOf);
   const mismatchesByPlace = groupBy(mismatches, placeOf);
-  const writes = touched.filter(({ kind }) => kind === 'table');
-  const events = touched.filter(({ kind, name }) => kind === 'topic' && !readTopics.includes(name));
+  const writes = touchedPlaces.filter(({ kind }) => kind === 'table');
+  const events = touchedPlaces.filter(({ kind, name }) => kind === 'topic' && !readTopics.includes(name));
   const areAllWritesUndone = [...groupBy(writes, placeKey)].every(
     ([table, tableWrites]) => (undoneRowsByPlace.get(table)?.length ?? 0) >= tableWrites.length,
   );

@@ -30,7 +30,7 @@ export interface MergedFacts {
   /** The deduplicated facts. Events are ordered by first occurrence. */
   readonly facts: Fact[];
   /** The reads and logins among `facts`, which change nothing. */
-  readonly harmless: ReadonlySet<Fact>;
+  readonly readOnlyCalls: ReadonlySet<Fact>;
 }
 
 /** Merges the duplicates of rows, events and calls that their roles allow. */
@@ -40,7 +40,7 @@ export function mergeDuplicates(allFacts: readonly Fact[], roles: Roles, isTrust
     return role.kind === 'each' || isTrustedRole(role) ? role.kind : 'each';
   });
   const withRole = (...names: DuplicatesRole['kind'][]) => names.flatMap((name) => factsByRole.get(name) ?? []);
-  const harmless = lastPerKey(
+  const readOnlyCalls = lastPerKey(
     withRole('read', 'login').map((fact) => ({ ...fact, cells: fact.cells.map(maskIds) })),
     (fact) => JSON.stringify([placeKey(fact.entry.place), fact.cells.map(normalizeCell)]),
   );
@@ -51,12 +51,12 @@ export function mergeDuplicates(allFacts: readonly Fact[], roles: Roles, isTrust
   const facts = [
     ...withRole('each'),
     ...mergeEqual(withRole('once'), roles),
-    ...harmless,
+    ...readOnlyCalls,
     ...keyedCalls,
     ...mergeOverwritingCalls(withRole('replacing'), roles),
   ];
   facts.sort((one, other) => (positions.get(one.entry) ?? 0) - (positions.get(other.entry) ?? 0));
-  return { facts, harmless: new Set(harmless) };
+  return { facts, readOnlyCalls: new Set(readOnlyCalls) };
 }
 
 function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {

@@ -138,8 +138,8 @@ export class StateChecker {
     }
     const counts = new Map<string, number>();
     const countEntries = (entries: readonly Entry[], step: number) => {
-      const { facts, harmless } = comparator.merge(comparator.toFacts(entries));
-      for (const shape of facts.filter((fact) => !harmless.has(fact)).map(normalizeFact))
+      const { facts, readOnlyCalls } = comparator.merge(comparator.toFacts(entries));
+      for (const shape of facts.filter((fact) => !readOnlyCalls.has(fact)).map(normalizeFact))
         counts.set(shape, (counts.get(shape) ?? 0) + step);
     };
     countEntries(this.origin.entries(state, comparator.isCompared), 1);
@@ -165,7 +165,7 @@ export class StateChecker {
       this.compareLeniently(before, after).mismatches.map(({ fact }) => fact.entry.place);
     const after =
       nextCheckpoint !== undefined && placesChangedUpTo(nextCheckpoint).length > 0 ? nextCheckpoint : expected;
-    const touched = placesChangedUpTo(after);
+    const touchedPlaces = placesChangedUpTo(after);
     const entries = this.seed.entries(found, this.comparator(() => true).isCompared);
     // A failed request should have no effect. If it had a partial effect, compare with its full result to identify what
     // is missing.
@@ -180,7 +180,7 @@ export class StateChecker {
       entries,
       before,
       after,
-      touched,
+      touchedPlaces,
     });
   }
 

@@ -105,7 +105,7 @@ async function awaitAcknowledgement(
   const startedAt = harness.now;
   const timelineLength = journal.timeline.length;
   const listSideEffects = trackSideEffects(context);
-  const markTimeout = Math.max(limits.stall, watchTimes(service).schedule);
+  const markTimeout = Math.max(limits.stallTimeout, watchTimes(service).schedule);
   const listWrittenValues = () =>
     journal.timeline.slice(timelineLength).flatMap((event) => (event.kind === 'commit' ? rowTexts(event.rows) : []));
   const isMarked = () =>

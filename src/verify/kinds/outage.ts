@@ -126,7 +126,7 @@ class OutageInjection extends SideEffectInjection {
     // Even after it acknowledges the input, a service may retry from memory or from a table.
     const maxSilence = () =>
       Math.max(
-        limits.isExtended ? limits.evidence : Math.max(limits.stall, timing.tail),
+        limits.isExtended ? limits.evidenceTimeout : Math.max(limits.stallTimeout, timing.tail),
         isPending() ? service.recoveryTimeout : watchTimes(service).schedule,
         estimateNextBackoff(this.#attemptTimes),
       );

@@ -46,6 +46,7 @@ class ProcessKillInjection extends SideEffectInjection {
   async #freezeTargetProcess(): Promise<void> {
     const { harness, limits } = this.context;
     harness.first.instance.freeze(this.fault.process);
-    if ((await harness.waitWhile(() => !this.hasFired, limits.evidence)) === 'timeout') harness.first.instance.thaw();
+    if ((await harness.waitWhile(() => !this.hasFired, limits.evidenceTimeout)) === 'timeout')
+      harness.first.instance.thaw();
   }
 }

@@ -30,10 +30,10 @@ async function overlapInputs(context: InjectionContext, release: () => void): Pr
   const timelineLength = journal.timeline.length;
   const listSideEffects = trackSideEffects(context);
   const hasCommitted = () => !isFeeding() && listSideEffects().some(({ kind }) => kind === 'commit');
-  const mayWork = () => isFeeding() || journal.idleFor < limits.stall;
+  const mayWork = () => isFeeding() || journal.idleFor < limits.stallTimeout;
   await harness.waitWhile(
     async () => !hasCommitted() && mayWork() && !(await isBlocked(context)),
-    Math.min(limits.evidence, timing.requestHold),
+    Math.min(limits.evidenceTimeout, timing.requestHold),
   );
   const wasBlocked = await isBlocked(context);
   await allowTwoPolls(context);
@@ -50,5 +50,5 @@ async function continuesAfterRelease(context: InjectionContext): Promise<boolean
   const listSideEffects = trackSideEffects(context);
   // The first side effect is the one that was held.
   const isWaiting = () => isFeeding() || (hasLag() && listSideEffects().filter(isBusinessEffect).length < 2);
-  return (await harness.waitWhile(isWaiting, 2 * limits.processing)) === 'event';
+  return (await harness.waitWhile(isWaiting, 2 * limits.processingTime)) === 'event';
 }

@@ -116,7 +116,7 @@ class RestartInjection extends Injection {
       journal.timeline.slice(timelineLength).some((event) => event.kind === kind);
     const hasTried = () => this.#rejectedLogins > 0 || journal.lags().length === 0;
     const hasReacted = () => hasEvent('exited') || (hasEvent('fetched') && hasTried());
-    const waitResult = await harness.waitWhile(() => !hasReacted(), limits.evidence);
+    const waitResult = await harness.waitWhile(() => !hasReacted(), limits.evidenceTimeout);
     // A consumer may stop fetching while it cannot reach its database.
     journal.observations.restart = waitResult === 'event' || this.#rejectedLogins > 0 ? 'noticed' : 'timeout';
   }

@@ -52,7 +52,7 @@ async function stall(heldEffect: SideEffect, context: InjectionContext, release:
   const milliseconds = harness.now - startedAt;
   release();
   // A standby also waits for a lock, but keeps waiting after the release.
-  const hasBlockedOthers = mayBlockOthers && (await harness.waitWhile(hasLockWait, limits.stall)) === 'event';
+  const hasBlockedOthers = mayBlockOthers && (await harness.waitWhile(hasLockWait, limits.stallTimeout)) === 'event';
   journal.observations.stall = { milliseconds, hasBlockedOthers };
 }
 

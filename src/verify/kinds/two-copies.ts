@@ -63,10 +63,10 @@ async function takeOver(context: InjectionContext): Promise<void> {
   const startedAt = harness.now;
   const hasCommitted = () => listSideEffects().some(({ kind }) => kind === 'commit');
   // If the offset is already committed, the second instance can only find the work in a table, and may skip it.
-  const mayWork = () => journal.lags().length > 0 || journal.idleFor < limits.processing;
+  const mayWork = () => journal.lags().length > 0 || journal.idleFor < limits.processingTime;
   const waitResult = await harness.waitWhile(
     async () => !hasCommitted() && mayWork() && !(await isBlocked(context)),
-    limits.evidence,
+    limits.evidenceTimeout,
   );
   await allowTwoPolls(context);
   const milliseconds = harness.now - startedAt;

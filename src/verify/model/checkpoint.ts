@@ -66,7 +66,7 @@ export interface BaselineRun {
   /** The number of records in each partition, by topic. */
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
   /** The topics that the service produces to with acks=0. */
-  readonly withoutAcks: readonly string[];
+  readonly topicsWithoutAcks: readonly string[];
   /** The number of PostgreSQL sessions that the service had at the end. */
   readonly sessions: number;
   /** The memory that the processes and helpers used at the end, or 0 if the OS does not report it. */

@@ -87,7 +87,7 @@ function summarizeBaseline(planning: PlanningContext): BaselineSummary {
     ...(databaseCount(service) > 1 && { senders: roles.outboxTargets() }),
     ...(service.helpers.length > 0 && { hasHelpers: true }),
     hints: [
-      ...baseline.runs[0].withoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
+      ...baseline.runs[0].topicsWithoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...opaqueTopicHints(baseline),
       ...inputHints(service, baseline),
       ...createdTopics.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),

@@ -69,10 +69,10 @@ export class Backlog {
     const { harness, limits } = this;
     let isPending = true;
     const releaseIfBlocked = async () => {
-      const timeout = Math.min(timing.gate + limits.processing, timing.requestHold);
+      const timeout = Math.min(timing.gate + limits.processingTime, timing.requestHold);
       if ((await harness.waitWhile(() => isPending && !this.#isReleased, timeout)) === 'event') return;
       this.release();
-      const waitResult = await harness.waitWhile(() => isPending, limits.processing);
+      const waitResult = await harness.waitWhile(() => isPending, limits.processingTime);
       harness.journal.observations.backlog = waitResult === 'event' ? 'synchronous' : 'timeout';
     };
     await Promise.all([response.finally(() => (isPending = false)), releaseIfBlocked()]);
@@ -84,7 +84,7 @@ export class Backlog {
     const listSideEffects = trackSideEffects(this);
     const hasNotStarted = () =>
       listSideEffects().length === 0 && harness.journal.timeline.every(({ kind }) => kind !== 'fault');
-    await harness.waitWhile(hasNotStarted, limits.processing);
+    await harness.waitWhile(hasNotStarted, limits.processingTime);
     const isWorking = async () => {
       // Reading the state records any change as activity.
       await harness.state();

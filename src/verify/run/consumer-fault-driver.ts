@@ -47,7 +47,7 @@ export class ConsumerFaultDriver extends ScheduleDriver {
     const { harness } = this;
     const isPending = () =>
       !this.#hasResumed && !harness.journal.kafka.isReadToEnd(this.#fault.topic) && !harness.detectCrashLoop();
-    await harness.waitWhile(() => !this.hasFired || isPending(), this.limits.evidence);
+    await harness.waitWhile(() => !this.hasFired || isPending(), this.limits.evidenceTimeout);
     if (this.#hasResumed) harness.journal.markActive();
   }
 

@@ -102,7 +102,7 @@ export class OverlapDriver extends ScheduleDriver {
     const { journal } = this.harness;
     const { end: finalState, polled } = this.context.baseline.runs[0];
     const times = journal.statementTimesFor(finalState.tables.filter(({ name }) => !polled.includes(name)));
-    return times.some(({ lastRunAt }) => lastRunAt > journal.activeAt + this.limits.processing);
+    return times.some(({ lastRunAt }) => lastRunAt > journal.activeAt + this.limits.processingTime);
   }
 
   async #checkFinalState(): Promise<'same' | UnconfirmedFinding> {
@@ -196,9 +196,9 @@ export class OverlapDriver extends ScheduleDriver {
     const mayStillFire = async () => {
       // Reading the state records any change as activity.
       await harness.state();
-      return isPending() || harness.journal.idleFor < limits.stall;
+      return isPending() || harness.journal.idleFor < limits.stallTimeout;
     };
-    await harness.waitWhile(async () => !this.faults?.firedCount && (await mayStillFire()), limits.evidence);
+    await harness.waitWhile(async () => !this.faults?.firedCount && (await mayStillFire()), limits.evidenceTimeout);
     const isHeld = Boolean(this.faults?.firedCount);
     const hasSucceeded = isHeld && (await this.#feed(second, { isRepeat: first === second, to: harness.second }));
     this.isFeeding = false;

@@ -115,7 +115,7 @@ export abstract class ScheduleDriver {
     const countFired = () => this.faults?.firedCount ?? 0;
     const firedBefore = countFired();
     const match = await goal.match();
-    const faultTimeout = firedBefore < this.schedule.faults.length ? this.limits.stall : 0;
+    const faultTimeout = firedBefore < this.schedule.faults.length ? this.limits.stallTimeout : 0;
     const duration = Math.max(watchTimes(harness.service).schedule, faultTimeout);
     const hasChanged = async () => (await goal.match()) !== match || countFired() !== firedBefore;
     if (faultTimeout === 0 && match !== 'stalled') this.context.onWatching();

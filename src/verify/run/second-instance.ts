@@ -42,7 +42,7 @@ export async function awaitSecondInstance(
   const startTime = 2 * Math.max(...baseline.runs.map(({ startMilliseconds }) => startMilliseconds));
   const waitResult = await harness.waitWhile(
     async () => !hasExited() && !(await hasJoined()),
-    startTime + limits.evidence,
+    startTime + limits.evidenceTimeout,
   );
   const hasJoinedGroup = waitResult === 'event' && !hasExited();
   journal.observations.secondInstance = hasJoinedGroup ? 'joined' : await explainAbsence(harness, startedAt);

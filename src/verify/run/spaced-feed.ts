@@ -30,7 +30,7 @@ export async function feedSpaced(
   const gap = Math.min(Math.max(timing.inputGap, baseline.quietTime), timing.hold / laterInputs.length);
   journal.observations.backlog = 'built';
   await sendDuringHold(firstInput, context);
-  if ((await harness.waitWhile(() => !context.hasFired(), limits.evidence)) === 'timeout') return false;
+  if ((await harness.waitWhile(() => !context.hasFired(), limits.evidenceTimeout)) === 'timeout') return false;
   for (const input of laterInputs) {
     const timelineLength = journal.timeline.length;
     await sendDuringHold(input, context);
@@ -49,11 +49,12 @@ async function sendDuringHold(input: number, context: SpacedFeedContext): Promis
   const { observations } = harness.journal;
   let isPending = true;
   const releaseIfBlocked = async () => {
-    const timeout = Math.min(timing.gate + limits.processing, timing.requestHold);
+    const timeout = Math.min(timing.gate + limits.processingTime, timing.requestHold);
     if ((await harness.waitWhile(() => isPending, timeout)) === 'event') return;
     observations.backlog = 'timeout';
     context.onBlocked();
-    if ((await harness.waitWhile(() => isPending, limits.stall)) === 'event') observations.backlog = 'synchronous';
+    if ((await harness.waitWhile(() => isPending, limits.stallTimeout)) === 'event')
+      observations.backlog = 'synchronous';
   };
   await Promise.all([context.send(input).finally(() => (isPending = false)), releaseIfBlocked()]);
 }

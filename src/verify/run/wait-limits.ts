@@ -7,11 +7,11 @@ export interface WaitLimits {
   /** Whether this is a rerun with longer limits, after a run without evidence. */
   readonly isExtended: boolean;
   /** The baseline's processing time for an input, with a margin. */
-  readonly processing: number;
+  readonly processingTime: number;
   /** How long to wait for something that may legitimately never happen. */
-  readonly stall: number;
+  readonly stallTimeout: number;
   /** How long to wait for an event that the schedule needs as evidence. */
-  readonly evidence: number;
+  readonly evidenceTimeout: number;
 }
 
 /** Returns the limits for the slowest of the goals. */
@@ -20,9 +20,14 @@ export function computeWaitLimits(
   { recoveryTimeout }: Service,
   isExtended = false,
 ): WaitLimits {
-  const processing = Math.max(0, ...goals.map(({ processingTime }) => processingTime));
-  const stall = Math.max(0, ...goals.map(({ stallTimeout }) => stallTimeout));
-  const evidence = stall + timing.tail;
-  if (!isExtended) return { isExtended, processing, stall, evidence };
-  return { isExtended, processing: 2 * stall, stall: 2 * evidence, evidence: 2 * evidence + recoveryTimeout };
+  const processingTime = Math.max(0, ...goals.map((goal) => goal.processingTime));
+  const stallTimeout = Math.max(0, ...goals.map((goal) => goal.stallTimeout));
+  const evidenceTimeout = stallTimeout + timing.tail;
+  if (!isExtended) return { isExtended, processingTime, stallTimeout, evidenceTimeout };
+  return {
+    isExtended,
+    processingTime: 2 * stallTimeout,
+    stallTimeout: 2 * evidenceTimeout,
+    evidenceTimeout: 2 * evidenceTimeout + recoveryTimeout,
+  };
 }

@@ -48,7 +48,7 @@ export function trackSideEffects({
 
 /** Whether a session waits for a lock. A service that was just active is not checked, because short waits are normal. */
 export async function isBlocked({ harness, limits }: InjectionContext): Promise<boolean> {
-  if (harness.journal.idleFor < limits.processing) return false;
+  if (harness.journal.idleFor < limits.processingTime) return false;
   return (await harness.servers.database?.hasBlockedSession()) ?? false;
 }
 
