@@ -19,7 +19,8 @@ export function courseTerms(language: Language): Term[] {
     // `en` and `ru` are explained with the scenario language.
     if (description === undefined) return [];
     const keyPaths = parents.map((path) => [...path, name].join('.'));
-    const text = { en: description, ru: courseKeys[keyPaths[0] ?? ''] ?? description }[language];
+    const russianText = courseKeys[keyPaths[0] ?? ''];
+    const text = { en: description, ru: russianText ?? description }[language];
     return plainTerm(
       'course-key',
       name,
@@ -27,9 +28,9 @@ export function courseTerms(language: Language): Term[] {
       keyPaths,
     );
   });
-  const file = plainTerm('word', 'course', [
+  const courseFileTerm = plainTerm('word', 'course', [
     courseDescription[language],
     listKeys(Object.keys(courseFileGrammar.fields).join(', ')),
   ]);
-  return [{ ...file, otherNames }, ...keys];
+  return [{ ...courseFileTerm, otherNames }, ...keys];
 }

@@ -23,17 +23,17 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
   const blocks = terms.map((term) => {
     const { kind, name, displayName, paragraphs, wrong, right, shownBy } = term;
     const title = isTranslated(term) ? `${displayName} (${name})` : displayName;
-    const example = (label: string, text: string | null) =>
+    const exampleLines = (label: string, text: string | null) =>
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
     // Only YAML examples have a valid version. The example for a rejected statement is plain SQL.
     const isYaml = right !== null;
-    const omissionNote = term.isOfService ? wording.service.restOmitted : wording.restOmitted;
+    const omissionNote = term.isForServiceFile ? wording.service.restOmitted : wording.restOmitted;
     return [
       `${title} · ${wording.kinds[kind].one}`,
       ...paragraphs.flatMap((text) => ['', ...wrapParagraph(text, 0, columns)]),
       ...keyPathLines(term, language, columns),
-      ...example(wording.wrong, wrong),
-      ...example(wrong === null ? wording.example : wording.right, right),
+      ...exampleLines(wording.wrong, wrong),
+      ...exampleLines(wrong === null ? wording.example : wording.right, right),
       ...(isYaml ? ['', omissionNote] : []),
       ...(shownBy === null ? [] : ['', wording.shownBy(shownBy)]),
     ].join('\n');
@@ -69,8 +69,9 @@ function keyPathLines({ name, places = [] }: Term, language: Language, columns: 
 export function renderTermList(language: Language, columns: number): string {
   const wording = explainWordings[language];
   const terms = allMeanings(language).filter(({ kind }) => !unlistedKinds.includes(kind));
-  const width = Math.max(...terms.map(({ name }) => widthOf(name))) + 2;
-  const isNarrow = terms.some((term) => isTranslated(term) && 2 + width + widthOf(term.displayName) > columns);
+  const nameWidth = Math.max(...terms.map(({ name }) => widthOf(name))) + 2;
+  const translationWidth = columns - 2 - nameWidth;
+  const isNarrow = terms.some((term) => isTranslated(term) && widthOf(term.displayName) > translationWidth);
   const blocks = TERM_KINDS.filter((kind) => !unlistedKinds.includes(kind)).map((kind) => {
     const termsOfKind = terms.filter((term) => term.kind === kind);
     const untranslated = termsOfKind.filter((term) => !isTranslated(term)).map(({ displayName }) => displayName);
@@ -81,7 +82,7 @@ export function renderTermList(language: Language, columns: number): string {
         .flatMap(({ name, displayName }) =>
           isNarrow
             ? [`  ${name}`, ...wrapParagraph(displayName, 4, columns)]
-            : [`  ${padEnd(name, width)}${displayName}`],
+            : [`  ${padEnd(name, nameWidth)}${displayName}`],
         ),
     ];
     return [`${wording.kinds[kind].many}:`, ...lines].join('\n');

@@ -30,29 +30,31 @@ export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
   const pathsByMapping = new Map<unknown, Path[]>();
   const queue: { schema: JsonSchema; path: Path }[] = [{ schema: root, path: [] }];
   for (const { schema, path } of queue) {
-    for (const form of expandAlternatives(schema)) {
-      const knownPaths = pathsByMapping.get(form.properties);
+    for (const alternative of expandAlternatives(schema)) {
+      const knownPaths = pathsByMapping.get(alternative.properties);
       if (knownPaths) {
         knownPaths.push(path);
         continue;
       }
       const parents = [path];
-      if (form.properties) pathsByMapping.set(form.properties, parents);
-      for (const [name, value] of Object.entries<JsonSchema>({ ...(form.properties as object) })) {
-        if (schemaAliases(form).has(name)) continue;
-        const aliases = [...schemaAliases(form)].flatMap(([alias, preferred]) => (preferred === name ? alias : []));
+      if (alternative.properties) pathsByMapping.set(alternative.properties, parents);
+      for (const [name, value] of Object.entries<JsonSchema>({ ...(alternative.properties as object) })) {
+        if (schemaAliases(alternative).has(name)) continue;
+        const aliases = [...schemaAliases(alternative)].flatMap(([alias, preferred]) =>
+          preferred === name ? alias : [],
+        );
         keys.push({
           name,
           aliases,
           parents,
-          isRequired: [form.required].flat().includes(name),
+          isRequired: [alternative.required].flat().includes(name),
           ...describeValue(value),
         });
         const isFaultTarget = path.at(-1) === 'fault' && allOperations.includes(name);
         queue.push({ schema: value, path: [...path, isFaultTarget ? '<operation>' : name] });
       }
-      const placeholder = form.properties === step.schema.properties ? '<actor>' : '<name>';
-      for (const value of schemasIn(form.additionalProperties))
+      const placeholder = alternative.properties === step.schema.properties ? '<actor>' : '<name>';
+      for (const value of schemasIn(alternative.additionalProperties))
         queue.push({ schema: value, path: [...path, placeholder] });
     }
   }
@@ -60,12 +62,16 @@ export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
 }
 
 function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'values' | 'innerKeys'> {
-  const forms = expandAlternatives(schema);
-  const mappings = forms.flatMap((form) =>
-    form.properties ? [form] : schemasIn(form.additionalProperties).flatMap(expandAlternatives),
+  const alternatives = expandAlternatives(schema);
+  const mappings = alternatives.flatMap((alternative) =>
+    alternative.properties ? [alternative] : schemasIn(alternative.additionalProperties).flatMap(expandAlternatives),
   );
-  const values = [...forms, ...mappings].flatMap((form) => withoutAliases(form, literalValues(form)));
-  const innerKeys = mappings.flatMap((form) => withoutAliases(form, Object.keys(form.properties ?? {})));
+  const values = [...alternatives, ...mappings].flatMap((alternative) =>
+    withoutAliases(alternative, literalValues(alternative)),
+  );
+  const innerKeys = mappings.flatMap((alternative) =>
+    withoutAliases(alternative, Object.keys(alternative.properties ?? {})),
+  );
   return {
     description: schema.description as string | undefined,
     values: [...new Set(values)],

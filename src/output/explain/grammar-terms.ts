@@ -86,13 +86,10 @@ function buildKeyTerms(key: GrammarKey, wording: ExplainWording): Term[] {
     },
     ...values.map((value) => {
       const kind = kindOfValue.get(value);
+      const valuePlaces = places.map((place) => `${place}: ${value}`);
+      if (kind) return plainTerm(kind, value, [], valuePlaces);
       // The text of a key explains its values.
-      return plainTerm(
-        kind ?? 'value',
-        value,
-        kind ? [] : [text],
-        places.map((place) => `${place}: ${value}`),
-      );
+      return plainTerm('value', value, [text], valuePlaces);
     }),
   ];
 }
@@ -105,7 +102,8 @@ function describeKey(
 ): string {
   // A mapping that appears under several keys uses the first one that has a description.
   const candidates = [...parentKeys, ...parentKeys.flatMap((parentKey) => fallbackParents[parentKey] ?? [])];
-  const [text] = candidates.flatMap((parentKey) => keys[parentKey === '' ? name : `${parentKey}.${name}`] ?? []);
+  const keyPaths = candidates.map((parentKey) => (parentKey === '' ? name : `${parentKey}.${name}`));
+  const [text] = keyPaths.flatMap((keyPath) => keys[keyPath] ?? []);
   return text ?? description ?? '';
 }
 

@@ -16,10 +16,14 @@ export function collectLessonTexts({ title, teaches, branches }: Scenario): stri
     teaches,
     ...branches.flatMap((branch) => [
       branch.title,
-      ...branch.steps.flatMap(({ say, ask, quiz }) => [say, ask, quiz?.answers[quiz.right - 1], quiz?.because]),
+      ...branch.steps.flatMap(({ say, ask, quiz }) => [say, ask, correctAnswer(quiz), quiz?.because]),
     ]),
   ];
   return [...new Set(texts.flatMap((text) => (text ? `${text.en}\n${text.ru}` : [])))];
+}
+
+function correctAnswer(quiz: Scenario['branches'][number]['steps'][number]['quiz']): LocalText | undefined {
+  return quiz?.answers[quiz.right - 1];
 }
 
 /**

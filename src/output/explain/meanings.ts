@@ -55,22 +55,22 @@ function toTermName(input: string): string {
 
 /** Finds all meanings of a word. Alias matches come last, unless the only exact matches are keys or schedule kinds. */
 export function findMeanings(input: string, language: Language): readonly Term[] {
-  const wanted = toTermName(input);
-  const all = allMeanings(language);
-  const glossaryMatches = findTerms(wanted, language);
-  const exactMatches = all.filter(({ name }) => normalizeName(name) === wanted);
+  const termName = toTermName(input);
+  const meanings = allMeanings(language);
+  const glossaryMatches = findTerms(termName, language);
+  const exactMatches = meanings.filter(({ name }) => normalizeName(name) === termName);
   // Values under `known` only reuse words that are defined elsewhere.
   const reusesWord = ({ kind, places }: Term) => kind === 'value' && places?.[0]?.startsWith('known.');
   const nameMatches = exactMatches.filter((term) => !reusesWord(term));
-  const aliasMatches = all.filter(
+  const aliasMatches = meanings.filter(
     (term) =>
-      term.otherNames.some((name) => normalizeName(name) === wanted) ||
+      term.otherNames.some((name) => normalizeName(name) === termName) ||
       glossaryMatches.some(({ kind, name }) => kind === term.kind && name === term.name),
   );
-  const isPlainName = wanted === normalizeName(input);
+  const isPlainName = termName === normalizeName(input);
   const isAliasFirst = isPlainName && nameMatches.every((term) => isKey(term) || term.kind === 'verify-schedule');
   const terms = [...new Set([...(isAliasFirst ? aliasMatches : []), ...nameMatches, ...aliasMatches, ...exactMatches])];
-  return terms.length > 0 ? terms : sqlStateClassTerms(wanted, explainWordings[language]);
+  return terms.length > 0 ? terms : sqlStateClassTerms(termName, explainWordings[language]);
 }
 
 /** The names to suggest for a mistyped word. */
@@ -84,13 +84,13 @@ function mergeKeyPaths(terms: readonly Term[]): Term[] {
   const merged = new Map<string, Term>();
   const firstTexts = new Map<string, string>();
   for (const term of terms) {
-    const word = `${term.kind} ${term.name}`;
-    const text = term.paragraphs[0] ?? firstTexts.get(word) ?? '';
-    if (!firstTexts.has(word)) firstTexts.set(word, text);
-    const earlier = merged.get(`${word} ${text}`) ?? term;
-    merged.set(`${word} ${text}`, {
-      ...earlier,
-      places: [...new Set([earlier, term].flatMap(({ places }) => places ?? []))],
+    const termKey = `${term.kind} ${term.name}`;
+    const text = term.paragraphs[0] ?? firstTexts.get(termKey) ?? '';
+    if (!firstTexts.has(termKey)) firstTexts.set(termKey, text);
+    const firstTerm = merged.get(`${termKey} ${text}`) ?? term;
+    merged.set(`${termKey} ${text}`, {
+      ...firstTerm,
+      places: [...new Set([firstTerm, term].flatMap(({ places }) => places ?? []))],
     });
   }
   return [...merged.values()];

@@ -15,7 +15,7 @@ export function programTerms(language: Language): readonly Term[] {
         'program',
         name,
         [
-          sentence(summary[language]),
+          toSentence(summary[language]),
           ...variants.map(({ name: variant, correct, summary: text }) => {
             const bugNote = correct ? '' : ` (${wordings[language].deliberateBug})`;
             return `${variant}: ${text[language]}${bugNote}.`;
@@ -53,7 +53,7 @@ export function programValueTerms(language: Language): readonly Term[] {
         plainTerm(
           'value',
           word,
-          [sentence(`${summary[language]}: ${meaning[language]}`)],
+          [toSentence(`${summary[language]}: ${meaning[language]}`)],
           [`processes.<name>.${name}: ${word}`],
         ),
       ),
@@ -61,6 +61,6 @@ export function programValueTerms(language: Language): readonly Term[] {
   ]);
 }
 
-function sentence(text: string): string {
+function toSentence(text: string): string {
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
 }

@@ -40,14 +40,16 @@ export function serviceTerms({ service, innerKeys: listKeys }: ExplainWording): 
       return [{ ...plainTerm('service-key', name, paragraphs, places), otherNames: aliases }, ...values.map(valueTerm)];
     },
   );
-  const addresses = Object.entries(templateParts).map(([root, names]) => `\${${root}.PART}: ${names.join(', ')}.`);
+  const addressTemplates = Object.entries(templateParts).map(
+    ([root, names]) => `\${${root}.PART}: ${names.join(', ')}.`,
+  );
   return [
     {
       ...plainTerm('word', 'service-file', [service.file, listKeys(Object.keys(serviceFileGrammar.fields).join(', '))]),
       right: example,
-      isOfService: true,
+      isForServiceFile: true,
     },
-    plainTerm('word', 'template', [service.template, ...addresses, service.otherTemplates]),
+    plainTerm('word', 'template', [service.template, ...addressTemplates, service.otherTemplates]),
     ...keys,
   ];
 }

@@ -29,7 +29,7 @@ export function settingTerms(language: Language): Term[] {
 function buildSettingTerms(name: string, setting: Setting, parents: readonly string[], language: Language): Term[] {
   const wording = explainWordings[language];
   const text = wording.settings[name] ?? '';
-  const places = (value: string) => parents.map((parent) => `${parent}: {${name}: ${value}}`);
+  const keyPathsWithValue = (value: string) => parents.map((parent) => `${parent}: {${name}: ${value}}`);
   const { values = [], notSimulated = {} } = setting.type === 'enum' ? setting : {};
   const defaultValue = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
   const paragraphs = [
@@ -38,8 +38,8 @@ function buildSettingTerms(name: string, setting: Setting, parents: readonly str
     ...(defaultValue === null ? [] : [wording.kafkaDefault(String(defaultValue))]),
   ];
   return [
-    plainTerm('setting', name, paragraphs, places('...')),
-    ...values.map((value) => plainTerm('value', value, [text], places(value))),
+    plainTerm('setting', name, paragraphs, keyPathsWithValue('...')),
+    ...values.map((value) => plainTerm('value', value, [text], keyPathsWithValue(value))),
     ...Object.entries(notSimulated).map(([value, reason]) =>
       plainTerm('value', value, [whyNotSimulated(name, value, reason, language)]),
     ),

@@ -17,7 +17,7 @@ export interface Term {
   /** A correct example in YAML. */
   readonly right: string | null;
   /** Whether the examples are service file fragments. */
-  readonly isOfService?: boolean;
+  readonly isForServiceFile?: boolean;
   /** The id of the lesson that demonstrates the term. */
   readonly shownBy: string | null;
 }

@@ -74,10 +74,10 @@ function createTerms(language: Language): readonly Term[] {
     ),
     ...DIAGNOSTIC_CODES.map((name): Term => {
       const { means, why } = wording.diagnostics[name];
-      const isOfService = SERVICE_CODES.includes(name);
-      const errorKind = isOfService ? 'service-diagnostic' : 'diagnostic';
+      const isForServiceFile = SERVICE_CODES.includes(name);
+      const errorKind = isForServiceFile ? 'service-diagnostic' : 'diagnostic';
       const kind = isWarning(name) ? 'warning' : errorKind;
-      return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name], isOfService };
+      return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name], isForServiceFile };
     }),
     ...Object.entries(wording.retiredWarnings).map(([name, text]) => basicTerm('warning', name, text)),
     ...REFUSAL_CODES.map((name): Term => {
@@ -89,25 +89,25 @@ function createTerms(language: Language): readonly Term[] {
 
 /** Finds terms by name, display name, alias or word form, in any language. Returns their texts in `language`. */
 export function findTerms(input: string, language: Language): readonly Term[] {
-  const wanted = normalizeName(input);
+  const searchName = normalizeName(input);
   const names = new Set(
     LANGUAGES.flatMap((language) =>
-      termsIn(language).flatMap((term) => (searchNames(term).includes(wanted) ? [term.name] : [])),
+      termsIn(language).flatMap((term) => (searchNames(term).includes(searchName) ? [term.name] : [])),
     ),
   );
-  if (names.size === 0) names.add(resolveWordForm(wanted));
+  if (names.size === 0) names.add(resolveWordForm(searchName));
   return termsIn(language).filter(({ name }) => names.has(name));
 }
 
 /**
- * Resolves an inflected form, such as a plural or a Russian case, to the term's name. Returns `wanted` if nothing
+ * Resolves an inflected form, such as a plural or a Russian case, to the term's name. Returns its input if nothing
  * matches.
  */
-function resolveWordForm(wanted: string): string {
-  const [mention] = [wanted, wanted.replaceAll('-', ' ')]
+function resolveWordForm(searchName: string): string {
+  const [mention] = [searchName, searchName.replaceAll('-', ' ')]
     .flatMap((text) => LANGUAGES.flatMap((language) => termsInSentence(text, language)))
-    .filter(({ start, end }) => end - start === wanted.length);
-  return normalizeName(mention?.term ?? wanted);
+    .filter(({ start, end }) => end - start === searchName.length);
+  return normalizeName(mention?.term ?? searchName);
 }
 
 /** All search names in `language`, normalized. */

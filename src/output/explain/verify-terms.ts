@@ -47,8 +47,8 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
  */
 export function verifyTerms({ verify }: ExplainWording): Term[] {
   const outcomes: Record<Exclude<OutcomeName, 'same'>, string> = verify.outcomes;
-  const kindTexts = ({ kinds }: Pick<VerifyWording, 'kinds'>, text: 'name' | 'about'): Texts =>
-    Object.fromEntries(Object.entries(kinds).map(([kind, texts]) => [kind, texts[text]]));
+  const kindTexts = ({ kinds }: Pick<VerifyWording, 'kinds'>, field: 'name' | 'about'): Texts =>
+    Object.fromEntries(Object.entries(kinds).map(([kind, texts]) => [kind, texts[field]]));
   const buildTerms = (kind: TermKind, texts: Texts, reportLabels: readonly Texts[]) =>
     Object.entries(texts).map(([name, text]) => ({
       ...plainTerm(kind, outcomeAliases.get(name) ?? name, [text]),

@@ -6,6 +6,7 @@ import { count, countOrNull, list, map, object, ref, text, textOrNull } from './
 const partitionNumber = { pattern: '^[0-9]+$' };
 /** With acks=0 a producer reports offset -1. */
 const recordRef = { topic: text, partition: count, offset: { ...count, minimum: -1 }, event: textOrNull };
+/** `as-announced` means that the run went as the scenario expects. */
 const verdict = { enum: ['as-announced', 'not-as-announced', 'inconclusive'] };
 
 const branch = {
@@ -16,6 +17,7 @@ const branch = {
   problems: list(ref('problem')),
 };
 
+/** `mistakes` lists the bugs detected in an external handler. */
 const programs = list(object({ process: text, mistakes: list(text), log: list(text) }));
 
 /** The JSON Schema (draft-07) of {@link import('./document.js').TraceDocument}. */

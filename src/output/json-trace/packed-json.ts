@@ -36,8 +36,10 @@ export function packJson(root: unknown): PackedJson {
 export function unpackJson(entries: PackedJson, index = entries.length - 1): unknown {
   const entry = entries[index];
   if (entry === null || typeof entry !== 'object') return entry;
-  const [keys, ...items] = entry;
-  const values = items.map((item) => unpackJson(entries, item));
-  if (keys === arrayMark) return values;
-  return Object.fromEntries((unpackJson(entries, keys) as string[]).map((key, at) => [key, values[at]]));
+  const [keysIndex, ...itemIndexes] = entry;
+  const values = itemIndexes.map((item) => unpackJson(entries, item));
+  if (keysIndex === arrayMark) return values;
+  return Object.fromEntries(
+    (unpackJson(entries, keysIndex) as string[]).map((key, position) => [key, values[position]]),
+  );
 }

@@ -10,7 +10,7 @@ export interface PageData {
   readonly lang: Language;
   /** Whether the reader's language takes priority over `lang`. */
   readonly detectsLanguage?: boolean;
-  /** Present if the page is a playground. */
+  /** Present if the page is a playground. `lab` is the playground's former name. */
   readonly lab?: {
     readonly source:
       | { readonly lesson: string }

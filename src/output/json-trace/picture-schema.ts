@@ -5,8 +5,8 @@ import { count, countOrNull, list, object, ref, text, textOrNull } from './schem
 const orNull = (schema: object) => ({ oneOf: [{ type: 'null' }, schema] });
 const flag = { type: 'boolean' };
 const localText = ref('localText');
-const member = { id: text, name: text };
-const atPartition = { topic: text, partition: count };
+const nodeFields = { id: text, name: text };
+const partitionFields = { topic: text, partition: count };
 const row = orNull(list(textOrNull));
 const rowChange = {
   table: text,
@@ -64,18 +64,18 @@ export const pictureDefinitions = {
   castMember: byKind(
     {
       participant: {
-        ...member,
+        ...nodeFields,
         role: { enum: ['producer', 'relay', 'consumer', 'client', 'service'] },
         group: textOrNull,
         variant: textOrNull,
       },
-      broker: { ...member, groups: list(object({ name: text, topic: text })) },
+      broker: { ...nodeFields, groups: list(object({ name: text, topic: text })) },
       database: {
-        ...member,
+        ...nodeFields,
         replicaOf: textOrNull,
         tables: list(object({ name: text, columns: list(text), role: { enum: [...TABLE_ROLES, null] } })),
       },
-      outside: member,
+      outside: nodeFields,
     },
     {
       participant: { readsCommitted: flag },
@@ -111,9 +111,10 @@ export const pictureDefinitions = {
       ),
     },
   ),
+  // The stored keys say "breach" for an invariant violation.
   breachSubject: byKind({
     row: { database: text, table: text, row: list(textOrNull) },
-    record: { ...atPartition, offset: count },
+    record: { ...partitionFields, offset: count },
     call: { index: count },
   }),
   message: object(
@@ -142,16 +143,16 @@ export const pictureDefinitions = {
       row: { database: text, ...rowChange },
       transaction: { database: text, session: text, rows: orNull(list(object(rowChange))) },
       partitions: { topic: text, count },
-      record: { ...atPartition, offset: count, key: textOrNull, event: textOrNull },
-      'log-start': { ...atPartition, offset: count },
-      'log-end': { ...atPartition, offset: count },
-      committed: { ...atPartition, group: text, offset: countOrNull },
-      position: { ...atPartition, consumer: text, offset: countOrNull },
-      'transaction-marker': { ...atPartition, offset: count, transaction: text, outcome: { enum: outcomes } },
-      'last-stable': { ...atPartition, offset: countOrNull },
-      pending: { ...atPartition, group: text, offset: count, transaction: text },
-      compacted: { ...atPartition, offsets: list(count) },
-      replicas: { ...atPartition, leader: countOrNull, highWatermark: count, replicas: list(replica) },
+      record: { ...partitionFields, offset: count, key: textOrNull, event: textOrNull },
+      'log-start': { ...partitionFields, offset: count },
+      'log-end': { ...partitionFields, offset: count },
+      committed: { ...partitionFields, group: text, offset: countOrNull },
+      position: { ...partitionFields, consumer: text, offset: countOrNull },
+      'transaction-marker': { ...partitionFields, offset: count, transaction: text, outcome: { enum: outcomes } },
+      'last-stable': { ...partitionFields, offset: countOrNull },
+      pending: { ...partitionFields, group: text, offset: count, transaction: text },
+      compacted: { ...partitionFields, offsets: list(count) },
+      replicas: { ...partitionFields, leader: countOrNull, highWatermark: count, replicas: list(replica) },
       'kafka-transaction': { transaction: text, producer: textOrNull, state: { enum: ['ready', 'open', ...outcomes] } },
       paused: { consumer: text, topic: text, partitions: list(count) },
       assignment: { consumer: text, partitions: list(count) },

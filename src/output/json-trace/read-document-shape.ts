@@ -33,8 +33,9 @@ export function firstMismatch(value: unknown, schema = traceSchema as Schema, pa
   const missing = schema.required?.find((key) => !Object.hasOwn(value, key));
   if (missing) return { path: `${path}.${missing}`, isMissing: true };
   for (const [key, child] of Object.entries(value)) {
-    const inner = childSchema(schema, key);
-    const mismatch = inner && firstMismatch(child, inner, Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`);
+    const schemaOfChild = childSchema(schema, key);
+    const mismatch =
+      schemaOfChild && firstMismatch(child, schemaOfChild, Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`);
     if (mismatch) return mismatch;
   }
   return null;

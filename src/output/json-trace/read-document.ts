@@ -8,7 +8,7 @@ import { firstMismatch, type Mismatch } from './read-document-shape.js';
 export type TraceReadResult = { readonly document: TraceDocument } | { readonly problem: LocalText };
 
 const command = 'inbox-sim run <scenario> --format json --out trace.json';
-const megabytes = limits.traceBytes / 1024 / 1024;
+const maxMegabytes = limits.traceBytes / 1024 / 1024;
 
 function withAdvice({ en, ru }: LocalText): LocalText {
   return { en: `${en} To write a trace, run: ${command}`, ru: `${ru} Записать трейс: ${command}` };
@@ -16,8 +16,8 @@ function withAdvice({ en, ru }: LocalText): LocalText {
 
 const problems = {
   tooLarge: {
-    en: `The trace is larger than ${megabytes} MB. Write a trace of a shorter scenario.`,
-    ru: `Трейс больше ${megabytes} МБ. Запишите трейс сценария покороче.`,
+    en: `The trace is larger than ${maxMegabytes} MB. Write a trace of a shorter scenario.`,
+    ru: `Трейс больше ${maxMegabytes} МБ. Запишите трейс сценария покороче.`,
   },
   empty: withAdvice({ en: 'The file is empty.', ru: 'Файл пуст.' }),
   encoding: withAdvice({
@@ -25,19 +25,19 @@ const problems = {
     ru: 'Файл не читается ни как UTF-8, ни как UTF-16.',
   }),
   notJson: withAdvice({ en: 'The file is not JSON.', ru: 'В файле не JSON.' }),
-  broken: withAdvice({
+  invalidJson: withAdvice({
     en: 'The JSON is truncated or has a syntax error.',
     ru: 'JSON обрывается или содержит синтаксическую ошибку.',
   }),
-  foreign: withAdvice({
+  notATrace: withAdvice({
     en: 'The file is JSON, but not a trace of a run.',
     ru: 'В файле JSON, но это не трейс прогона.',
   }),
-  newer: (version: number): LocalText => ({
+  newerVersion: (version: number): LocalText => ({
     en: `The trace has format version ${version}, but this release reads version 1. Update inbox-sim.`,
     ru: `У трейса формат версии ${version}, а поддерживается только версия 1. Обновите inbox-sim.`,
   }),
-  damaged: ({ path, isMissing }: Mismatch) => {
+  corrupt: ({ path, isMissing }: Mismatch) => {
     const key = JSON.stringify(path.slice(1, limits.report.valueChars));
     return isMissing
       ? withAdvice({ en: `The trace is corrupt: ${key} is missing.`, ru: `Трейс повреждён: нет ключа ${key}.` })
@@ -63,10 +63,10 @@ export function readTraceDocument(content: Uint8Array | string): TraceReadResult
   try {
     value = JSON.parse(text);
   } catch {
-    return { problem: text.startsWith('{') ? problems.broken : problems.notJson };
+    return { problem: text.startsWith('{') ? problems.invalidJson : problems.notJson };
   }
-  if (value?.format !== 'inbox-sim/trace') return { problem: problems.foreign };
-  if (typeof value.version === 'number' && value.version > 1) return { problem: problems.newer(value.version) };
+  if (value?.format !== 'inbox-sim/trace') return { problem: problems.notATrace };
+  if (typeof value.version === 'number' && value.version > 1) return { problem: problems.newerVersion(value.version) };
   const mismatch = firstMismatch(value);
-  return mismatch ? { problem: problems.damaged(mismatch) } : { document: value as TraceDocument };
+  return mismatch ? { problem: problems.corrupt(mismatch) } : { document: value as TraceDocument };
 }

@@ -6,13 +6,15 @@ import type { Picture } from './picture.js';
  */
 export function revealDeferredViolations(picture: Picture): Picture {
   const violations = picture.moments.flatMap(
-    (moment, reportedAt) => moment.breaches?.map((violation) => ({ reportedAt, violation })) ?? [],
+    (moment, reportIndex) => moment.breaches?.map((violation) => ({ reportIndex, violation })) ?? [],
   );
   if (!violations.some(({ violation }) => violation.earlier)) return picture;
   const moments = picture.moments.map(({ breaches: _, ...moment }, index) => {
-    const causedHere = violations.flatMap(({ reportedAt, violation: { earlier, ...violation } }) => {
-      const causedAt = earlier ? earlier.at - 1 : reportedAt;
-      return causedAt === index ? { ...violation, evidence: (earlier ?? violation).evidence } : [];
+    const causedHere = violations.flatMap(({ reportIndex, violation: reportedViolation }) => {
+      const { earlier: cause, ...violation } = reportedViolation;
+      const causeIndex = cause ? cause.at - 1 : reportIndex;
+      if (causeIndex !== index) return [];
+      return { ...violation, evidence: cause ? cause.evidence : violation.evidence };
     });
     return causedHere.length > 0 ? { ...moment, breaches: causedHere } : moment;
   });

@@ -9,15 +9,15 @@ import type { Moment, Picture, PictureChange, PictureNode } from './picture.js';
 export function findFirstAppearances(picture: Picture): Map<string, number> {
   const { cast, moments } = picture;
   if (!moments.some(({ say }) => say)) return new Map();
-  const firstAppearances = cast.flatMap((member): [string, number][] => {
-    const index = moments.findIndex((moment) => involvesNode(picture, moment, member));
+  const firstAppearances = cast.flatMap((node): [string, number][] => {
+    const index = moments.findIndex((moment) => involvesNode(picture, moment, node));
     if (index < 0) return [];
     // A question is shown before its moment.
-    return [[member.id, moments[index]?.question ? index : index + 1]];
+    return [[node.id, moments[index]?.question ? index : index + 1]];
   });
   // Always show at least one node.
-  const first = Math.min(...firstAppearances.map(([, at]) => at));
-  return new Map(firstAppearances.filter(([, at]) => at > first));
+  const earliest = Math.min(...firstAppearances.map(([, momentNumber]) => momentNumber));
+  return new Map(firstAppearances.filter(([, momentNumber]) => momentNumber > earliest));
 }
 
 function changedServerIds(change: PictureChange): string[] {
@@ -25,20 +25,25 @@ function changedServerIds(change: PictureChange): string[] {
   return change.kind === 'record' ? [brokerId] : [];
 }
 
-function involvesNode(picture: Picture, moment: Moment, member: PictureNode): boolean {
+function involvesNode(picture: Picture, moment: Moment, node: PictureNode): boolean {
   const { actor, message, changes, text, notes = [], say, question } = moment;
-  const involved = [actor, message?.to, findReplication(picture, moment)?.from, ...changes.flatMap(changedServerIds)];
-  if (involved.includes(member.id)) return true;
-  return [text, ...notes, say, question?.text].some((sentence) => sentence && mentions(sentence, mentionNames(member)));
+  const involvedIds = [
+    actor,
+    message?.to,
+    findReplication(picture, moment)?.from,
+    ...changes.flatMap(changedServerIds),
+  ];
+  if (involvedIds.includes(node.id)) return true;
+  return [text, ...notes, say, question?.text].some((sentence) => sentence && mentions(sentence, mentionNames(node)));
 }
 
 /**
  * Returns the names by which a text can mention a node. A database often shares its service's name, so its table names
  * are used instead.
  */
-function mentionNames(member: PictureNode): string[] {
-  if (member.kind === 'database') return member.tables.map(({ name }) => name);
-  return [member.kind === 'broker' ? 'Kafka' : member.name];
+function mentionNames(node: PictureNode): string[] {
+  if (node.kind === 'database') return node.tables.map(({ name }) => name);
+  return [node.kind === 'broker' ? 'Kafka' : node.name];
 }
 
 const wordSeparator = /[^\p{L}\p{N}_-]+/u;

@@ -38,11 +38,10 @@ export function activeNodes({ cast, moments }: Picture): PictureNode[] {
       ...changes.flatMap((change) => ('database' in change ? databaseId(change.database) : [])),
     ]),
   );
-  const active = cast.filter(
-    (member) =>
-      member.kind !== 'database' || usedIds.has(member.id) || usedIds.has(databaseId(member.replicaOf ?? member.name)),
+  const usedNodes = cast.filter(
+    (node) => node.kind !== 'database' || usedIds.has(node.id) || usedIds.has(databaseId(node.replicaOf ?? node.name)),
   );
-  return active.length > 0 ? active : [...cast];
+  return usedNodes.length > 0 ? usedNodes : [...cast];
 }
 
 /** The ids of the primary and the replica, if the replica applies a commit in this moment. */
@@ -50,9 +49,7 @@ export function findReplication(
   { cast }: Pick<Picture, 'cast'>,
   moment: Moment | undefined,
 ): { from: string; to: string } | null {
-  const member = cast.find(({ id }) => id === moment?.actor);
-  if (member?.kind !== 'database' || member.replicaOf === null) return null;
-  return moment?.changes.some(({ kind }) => kind === 'row')
-    ? { from: databaseId(member.replicaOf), to: member.id }
-    : null;
+  const node = cast.find(({ id }) => id === moment?.actor);
+  if (node?.kind !== 'database' || node.replicaOf === null) return null;
+  return moment?.changes.some(({ kind }) => kind === 'row') ? { from: databaseId(node.replicaOf), to: node.id } : null;
 }

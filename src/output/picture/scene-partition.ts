@@ -3,7 +3,9 @@ import type { PictureChange, PictureMarker, PictureRecord, PictureReplicas } fro
 
 export interface OffsetPointer {
   readonly offset: number;
+  /** The previous offset; null if there was none. */
   readonly before: number | null;
+  /** The number of the moment that last moved the pointer. */
   readonly at: number;
 }
 

@@ -68,13 +68,14 @@ export interface Scene {
   readonly memory: Map<string, Moment>;
   /** The statements that wait for a lock, by message id. */
   readonly waits: Map<number, { readonly actor: string; readonly message: Message }>;
+  /** The invariant violations so far. */
   readonly breaches: PictureViolation[];
   /** The moment that caused each violation. */
   readonly brokenAt: Map<PictureViolation, number>;
 }
 
-/** The state after the first `at` moments. The changes of moments `first` to `at` all count as made at `at`. */
-export function sceneAt(picture: Picture, at: number, first = at): Scene {
+/** The state after a moment. All changes from `firstMerged` on count as made in that moment. */
+export function sceneAt(picture: Picture, momentNumber: number, firstMerged = momentNumber): Scene {
   const scene: Scene = {
     at: 0,
     elapsed: 0,
@@ -95,14 +96,14 @@ export function sceneAt(picture: Picture, at: number, first = at): Scene {
     breaches: [],
     brokenAt: new Map(),
   };
-  for (const member of picture.cast) {
-    if (member.kind === 'database') for (const { name } of member.tables) getOrAddTable(scene, member.name, name);
+  for (const node of picture.cast) {
+    if (node.kind === 'database') for (const { name } of node.tables) getOrAddTable(scene, node.name, name);
   }
   for (const change of picture.initial) applyChange(scene, change);
-  for (const moment of picture.moments.slice(0, Math.max(0, at))) {
-    const isMerged = first < at && scene.at + 1 >= first;
-    // `advance` adds 1, so the changes of a merged moment count as made at `at`.
-    if (isMerged) scene.at = at - 1;
+  for (const moment of picture.moments.slice(0, Math.max(0, momentNumber))) {
+    const isMerged = firstMerged < momentNumber && scene.at + 1 >= firstMerged;
+    // `advance` adds 1, so the changes of a merged moment count as made at `momentNumber`.
+    if (isMerged) scene.at = momentNumber - 1;
     advance(scene, moment);
   }
   return scene;
@@ -170,11 +171,13 @@ function applyChange(scene: Scene, change: PictureChange): void {
       break;
     case 'transaction': {
       const { database, session, rows } = change;
-      const open = scene.transactions;
-      const index = open.findIndex((other) => other.database === database && other.session === session);
-      const locks = open[index]?.locks ?? [];
-      if (rows) open[index < 0 ? open.length : index] = { database, session, rows, locks };
-      else if (index >= 0) open.splice(index, 1);
+      const transactions = scene.transactions;
+      const index = transactions.findIndex((other) => other.database === database && other.session === session);
+      const locks = transactions[index]?.locks ?? [];
+      const isOpen = index >= 0;
+      if (rows && isOpen) transactions[index] = { database, session, rows, locks };
+      else if (rows) transactions.push({ database, session, rows, locks });
+      else if (isOpen) transactions.splice(index, 1);
       break;
     }
     case 'partitions':
@@ -231,13 +234,14 @@ function changeRow({ rows, deleted }: SceneTable, { change, before, after }: Pic
     return;
   }
   const index = before ? rows.findIndex(({ values }) => isSameRow(values, before)) : -1;
-  const old = rows[index];
-  if (!old) {
+  const storedRow = rows[index];
+  if (!storedRow) {
     if (after) rows.push({ id: rows.length + deleted.length, values: after, before, at });
   } else if (after) {
-    rows[index] = { id: old.id, values: after, before: old.at === at ? old.before : old.values, at };
+    const valuesBeforeMoment = storedRow.at === at ? storedRow.before : storedRow.values;
+    rows[index] = { id: storedRow.id, values: after, before: valuesBeforeMoment, at };
   } else {
     rows.splice(index, 1);
-    deleted.push({ ...old, at });
+    deleted.push({ ...storedRow, at });
   }
 }

@@ -44,8 +44,8 @@ export function logRows({ records }: PartitionState, step: number, limit: number
 
 /** The last `limit` effects. */
 export function ledgerRows({ ledger, step }: WorldState, limit: number): StoreRow[] {
-  return ledger.slice(-limit).map(({ effect, event, actor, step: at }) => ({
-    sign: at === step ? '+' : '',
+  return ledger.slice(-limit).map(({ effect, event, actor, step: doneAtStep }) => ({
+    sign: doneAtStep === step ? '+' : '',
     values: [effect, event ?? '-', actor],
   }));
 }
@@ -53,9 +53,11 @@ export function ledgerRows({ ledger, step }: WorldState, limit: number): StoreRo
 /** Each replica's replay LSN next to the current LSN of its primary. */
 export function replicaRows({ replicas, commitCounts }: WorldState, committed: readonly RowsCommitted[]): StoreRow[] {
   const lsn = (database: string) => lsnText(commitCounts.get(database) ?? 0);
-  return [...replicas].map(([name, { of }]) => {
-    const moved = committed.some(({ database, position }) => position !== undefined && [name, of].includes(database));
-    return { sign: moved ? '~' : '', values: [name, of, lsn(of), lsn(name)] };
+  return [...replicas].map(([name, { of: primary }]) => {
+    const hasAdvanced = committed.some(
+      ({ database, position }) => position !== undefined && [name, primary].includes(database),
+    );
+    return { sign: hasAdvanced ? '~' : '', values: [name, primary, lsn(primary), lsn(name)] };
   });
 }
 
@@ -65,7 +67,7 @@ export function groupRows(
   events: readonly TraceEvent[],
   partitionsOf: (member: GroupMember, topic: string) => readonly number[],
 ): StoreRow[] {
-  const moved = new Set(
+  const movedOffsetKeys = new Set(
     [...eventsOf(events, 'offset-committed'), ...eventsOf(events, 'offset-expired')].map(
       ({ group, topic, partition }) => `${group} ${topic} ${partition}`,
     ),
@@ -82,7 +84,7 @@ export function groupRows(
       if (committed === null && end === 0 && !member) return [];
       const lag = committed === null ? '-' : highWatermark - committed;
       const values = [name, topic, partition, committed ?? '-', highWatermark, lag, member?.memberId ?? '-'];
-      return [{ sign: moved.has(`${name} ${topic} ${partition}`) ? '~' : '', values: values.map(String) }];
+      return [{ sign: movedOffsetKeys.has(`${name} ${topic} ${partition}`) ? '~' : '', values: values.map(String) }];
     }),
   );
 }

@@ -31,6 +31,7 @@ export function derivePicture(document: TraceDocument, branch: BranchDocument): 
     const moment = moments[index];
     if (moment) moments[index] = { ...moment, changes: [...moment.changes, change] };
   }
+  const storedVerdict = document.branches.find((other) => other === branch)?.verdict;
   return {
     title: verbatim(document.scenario.id),
     branchTitle: branch.branch === null ? null : verbatim(branch.branch),
@@ -39,10 +40,7 @@ export function derivePicture(document: TraceDocument, branch: BranchDocument): 
     initial: deriveInitialState(branch),
     steps: branch.steps.map((step) => ({ index: step.index, heading: verbatim(formatHeading(step)) })),
     moments: moments.map((moment, index) => (index === 0 ? { ...moment, notes: [legacyMessages.notice] } : moment)),
-    end: deriveEnd(
-      branch,
-      document.branches.find((other) => other === branch)?.verdict ?? inferFirstBranchVerdict(document),
-    ),
+    end: deriveEnd(branch, storedVerdict ?? inferFirstBranchVerdict(document)),
   };
 }
 
@@ -106,13 +104,14 @@ function groupChangesByOperation(branch: BranchDocument, { operations, changes }
   );
   attributeInOrder(
     'commit-offset',
-    changes.offsets.map(({ from, to, ...at }) => ({ ...at, kind: 'committed', offset: to })),
+    changes.offsets.map(({ from, to, ...partitionRef }) => ({ ...partitionRef, kind: 'committed', offset: to })),
   );
   attributeInOrder(
     'effect',
     changes.effects.map((effect) => ({ ...effect, kind: 'effect' })),
   );
-  for (const { logStart, ...at } of changes.log) add(undefined, { ...at, kind: 'log-start', offset: logStart });
+  for (const { logStart, ...partitionRef } of changes.log)
+    add(undefined, { ...partitionRef, kind: 'log-start', offset: logStart });
   return changesByOperation;
 }
 
@@ -130,14 +129,15 @@ function findSoleWriter(completedOperations: readonly OperationDocument[]): Oper
 
 function describeOperation(operation: OperationDocument, to: string): Omit<Moment, 'step' | 'changes'> {
   const { id, late, actor, name, fault, client, server, result, blockedBy } = operation;
-  const code = client === 'error' && result && 'error' in result ? ` ${result.error}` : '';
-  const clientKnows = inBothLanguages((lang) => clientMessages[client][lang] + code);
+  const hasErrorResult = result !== null && 'error' in result;
+  const errorSuffix = client === 'error' && hasErrorResult ? ` ${result.error}` : '';
+  const clientKnows = inBothLanguages((lang) => clientMessages[client][lang] + errorSuffix);
   const serverHas = serverMessages[server];
   const request = operation.sql?.text ?? operation.subject ?? name;
   const isDoneOnServer = server === 'done';
   const clientSawSuccess = client === 'ok';
-  const differs = client === 'no-reply' || isDoneOnServer !== clientSawSuccess;
-  const views = { client, server, clientKnows, serverHas, differs };
+  const viewsDiffer = client === 'no-reply' || isDoneOnServer !== clientSawSuccess;
+  const views = { client, server, clientKnows, serverHas, differs: viewsDiffer };
   return {
     actor,
     label: verbatim(name),

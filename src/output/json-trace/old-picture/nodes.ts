@@ -14,12 +14,14 @@ export interface InferredNodes {
 
 export function inferNodes(branch: BranchDocument): InferredNodes {
   const operations = branch.steps.flatMap((step) => step.operations);
-  const names = [...new Set([...branch.steps, ...operations].flatMap(({ actor }) => actor ?? []))];
-  const databaseIds = new Map(names.map((name) => [name, `db:${inferDatabase(branch, name) ?? unknownDatabase.name}`]));
+  const actorNames = [...new Set([...branch.steps, ...operations].flatMap(({ actor }) => actor ?? []))];
+  const databaseIds = new Map(
+    actorNames.map((name) => [name, `db:${inferDatabase(branch, name) ?? unknownDatabase.name}`]),
+  );
   const serverOf = (operation: OperationDocument) =>
     nonDatabaseServerId(operation) ?? databaseIds.get(operation.actor) ?? unknownDatabase.id;
   const usedServerIds = new Set(operations.map(serverOf));
-  const participants = names.map((name) => inferParticipant(branch, name, operations));
+  const participants = actorNames.map((name) => inferParticipant(branch, name, operations));
   const senders = participants.filter(({ role }) => role === 'producer' || role === 'relay');
   const senderServerIds = new Set(
     operations.filter(({ actor }) => senders.some(({ id }) => id === actor)).map(serverOf),
@@ -35,7 +37,7 @@ export function inferNodes(branch: BranchDocument): InferredNodes {
   if (usedServerIds.has(':kafka') || Object.keys(branch.final.log).length > 0) {
     cast.push({ kind: 'broker', id: ':kafka', name: 'Kafka', groups });
   }
-  cast.push(...[...participants, ...databaseNodes].filter((member) => !cast.includes(member)));
+  cast.push(...[...participants, ...databaseNodes].filter((node) => !cast.includes(node)));
   if (usedServerIds.has(':outside')) cast.push({ kind: 'outside', id: ':outside', name: 'outside' });
   return { cast, serverOf };
 }
@@ -55,12 +57,15 @@ function soleValue<T>(values: readonly T[]): T | undefined {
  */
 function inferDatabase({ steps, final }: BranchDocument, actor: string): string | undefined {
   const allDatabases = Object.keys(final.tables);
-  const requests = steps.map(({ operations }) => operations.filter((operation) => !nonDatabaseServerId(operation)));
+  const requestsByStep = steps.map(({ operations }) =>
+    operations.filter((operation) => !nonDatabaseServerId(operation)),
+  );
+  const soleActorByStep = requestsByStep.map((stepRequests) => soleValue(stepRequests.map((request) => request.actor)));
   const changedDatabases = steps
-    .filter((_, index) => soleValue(requests[index]?.map((request) => request.actor) ?? []) === actor)
+    .filter((_, index) => soleActorByStep[index] === actor)
     .flatMap(({ changes }) => changes.rows.map(({ database }) => database))
     .filter((database) => !final.replicas?.[database]);
-  const actorRequests = requests.flat().filter((request) => request.actor === actor);
+  const actorRequests = requestsByStep.flat().filter((request) => request.actor === actor);
   const words = new Set(
     actorRequests.flatMap(({ name, subject }) => (readsOutbox(name) ? 'outbox' : subject?.split(/\W+/))),
   );
@@ -80,16 +85,16 @@ function inferParticipant(
   operations: readonly OperationDocument[],
 ): Extract<PictureNode, { kind: 'participant' }> {
   const sentOperations = operations.filter(({ actor }) => actor === name).map((operation) => operation.name);
-  const member = { kind: 'participant', id: name, name, group: null, variant: null } as const;
+  const node = { kind: 'participant', id: name, name, group: null, variant: null } as const;
   if (sentOperations.some((operation) => ['fetch', 'join', 'commit-offset'].includes(operation))) {
     const joinedGroup = Object.keys(final.memberships).find((group) =>
       final.memberships[group]?.members.some(({ process }) => process === name),
     );
     const group = joinedGroup ?? soleValue(Object.keys(final.groups));
-    return { ...member, role: 'consumer', group: group ?? null };
+    return { ...node, role: 'consumer', group: group ?? null };
   }
-  if (sentOperations.some(readsOutbox)) return { ...member, role: 'relay' };
-  return { ...member, role: sentOperations.includes('produce') ? 'producer' : 'client' };
+  if (sentOperations.some(readsOutbox)) return { ...node, role: 'relay' };
+  return { ...node, role: sentOperations.includes('produce') ? 'producer' : 'client' };
 }
 
 function inferDatabases({ steps, final }: BranchDocument): PictureNode[] {

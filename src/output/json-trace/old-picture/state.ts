@@ -40,7 +40,8 @@ function initialRows({ steps, final }: BranchDocument): PictureChange[] {
       const rows: Row[] = finalRows.map((row) => Object.values(row));
       for (const { before, after } of newestFirst.filter((row) => row.database === database && row.table === table)) {
         const index = after ? rows.findLastIndex((row) => isSameRow(row, after)) : -1;
-        if (index >= 0) rows.splice(index, 1, ...(before ? [before] : []));
+        if (index >= 0 && before) rows[index] = before;
+        else if (index >= 0) rows.splice(index, 1);
         else if (before) rows.unshift(before);
       }
       return rows.map(
@@ -67,14 +68,15 @@ function initialLog(branch: BranchDocument): PictureChange[] {
   return Object.entries(final.log).flatMap(([topic, partitions]): PictureChange[] => [
     { kind: 'partitions', topic, count: Object.keys(partitions).length },
     ...Object.values(partitions).flatMap((finalRecords, partition): PictureChange[] => {
-      const isInPartition = (at: { topic: string; partition: number }) =>
-        at.topic === topic && at.partition === partition;
+      const isInPartition = (location: { topic: string; partition: number }) =>
+        location.topic === topic && location.partition === partition;
       const firstAppendedOffset = appended.find(isInPartition)?.offset ?? Infinity;
       const events = new Map(fetched.filter(isInPartition).map(({ offset, event }) => [offset, event]));
       const offsets = [...new Set([...events.keys(), ...finalRecords.map(({ offset }) => offset)])]
         .filter((offset) => offset < firstAppendedOffset)
         .sort((left, right) => left - right);
-      const groupOffset = Object.values(final.groups).find((topics) => topics[topic])?.[topic]?.[partition];
+      const readingGroup = Object.values(final.groups).find((topics) => topics[topic]);
+      const groupOffset = readingGroup?.[topic]?.[partition];
       const reportedStart = (deletions.find(isInPartition) ?? groupOffset)?.logStart;
       const emptyLogStart = firstAppendedOffset < Infinity ? firstAppendedOffset : reportedStart;
       const start = offsets[0] ?? emptyLogStart;
@@ -89,14 +91,14 @@ function initialLog(branch: BranchDocument): PictureChange[] {
 }
 
 function initialOffsets({ steps, final }: BranchDocument): PictureChange[] {
-  const moves = steps.flatMap(({ changes }) => changes.offsets);
+  const offsetChanges = steps.flatMap(({ changes }) => changes.offsets);
   return Object.entries(final.groups).flatMap(([group, topics]) =>
     Object.entries(topics).flatMap(([topic, partitions]) =>
       Object.values(partitions).map(({ committed }, partition): PictureChange => {
-        const first = moves.find(
+        const firstMove = offsetChanges.find(
           (move) => move.group === group && move.topic === topic && move.partition === partition,
         );
-        return { kind: 'committed', group, topic, partition, offset: first ? first.from : committed };
+        return { kind: 'committed', group, topic, partition, offset: firstMove ? firstMove.from : committed };
       }),
     ),
   );
@@ -112,12 +114,13 @@ export function lostRecords({ steps, final }: BranchDocument): { step: number; c
   const nextOffsets = new Map<string, number>();
   return appended.reverse().flatMap(({ topic, partition, offset, index }) => {
     const lastRecord = final.log[topic]?.[partition]?.at(-1);
-    const deletion = deletions.findLast((at) => at.topic === topic && at.partition === partition);
+    const deletion = deletions.findLast((location) => location.topic === topic && location.partition === partition);
     const finalLogEnd = lastRecord ? lastRecord.offset + 1 : (deletion?.logStart ?? 0);
     const nextOffset = nextOffsets.get(`${topic}/${partition}`) ?? finalLogEnd;
     nextOffsets.set(`${topic}/${partition}`, offset);
     if (nextOffset > offset) return [];
-    const step = steps.find((other) => other.index > index && other.action === 'broker')?.index ?? index;
+    const nextBrokerStep = steps.find((other) => other.index > index && other.action === 'broker');
+    const step = nextBrokerStep?.index ?? index;
     return [{ step, change: { kind: 'log-end', topic, partition, offset: nextOffset } }];
   });
 }

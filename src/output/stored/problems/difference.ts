@@ -40,17 +40,17 @@ function unmetText(
 
 /** Translates the subject of an expectation, which is always English in the trace. */
 function subjectText(subject: string, { subjects }: TraceWords): string {
-  const [, what, group = '', partition = ''] = /^(offset|lag) of (.*) in (\S+)$/.exec(subject) ?? [];
-  if (what === 'offset' || what === 'lag') return subjects[what](group, partition);
-  const [, lsnOf] = /^lsn of (.*)$/.exec(subject) ?? [];
-  if (lsnOf !== undefined) return subjects.lsn(lsnOf);
-  const [, key, of = ''] = /^(paused|transactions) of (.*)$/s.exec(subject) ?? [];
-  if (key !== undefined) return subjects.keyOf(key, of);
+  const [, metric, group = '', partition = ''] = /^(offset|lag) of (.*) in (\S+)$/.exec(subject) ?? [];
+  if (metric === 'offset' || metric === 'lag') return subjects[metric](group, partition);
+  const [, database] = /^lsn of (.*)$/.exec(subject) ?? [];
+  if (database !== undefined) return subjects.lsn(database);
+  const [, key, owner = ''] = /^(paused|transactions) of (.*)$/s.exec(subject) ?? [];
+  if (key !== undefined) return subjects.keyOf(key, owner);
   const [, fact, log = ''] =
     /^(last-stable-offset|high-watermark|leader|in-sync|log-end\.\d+) of (\S+)$/.exec(subject) ?? [];
   if (fact !== undefined) return subjects.keyOfPartition(fact, log);
-  const [, membersOf] = /^members of (.*)$/.exec(subject) ?? [];
-  return membersOf === undefined ? subject : subjects.members(membersOf);
+  const [, membersGroup] = /^members of (.*)$/.exec(subject) ?? [];
+  return membersGroup === undefined ? subject : subjects.members(membersGroup);
 }
 
 /** Expectations encode a missing value as JSON `null` and a missing event as `~`. Prints both as NULL. */

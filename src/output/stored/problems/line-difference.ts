@@ -32,15 +32,16 @@ function collapseUnchanged(lines: readonly string[], contextLines: number): stri
 
 function compare(expected: readonly string[], found: readonly string[], maxPairs: number): string[] {
   const lines: string[] = [];
-  let left = 0;
-  let right = 0;
+  let expectedIndex = 0;
+  let foundIndex = 0;
   for (const line of [...commonLines(expected, found, maxPairs), null]) {
-    while (left < expected.length && expected[left] !== line) lines.push(`- ${expected[left++]}`);
-    while (right < found.length && found[right] !== line) lines.push(`+ ${found[right++]}`);
+    for (; expectedIndex < expected.length && expected[expectedIndex] !== line; expectedIndex++)
+      lines.push(`- ${expected[expectedIndex]}`);
+    for (; foundIndex < found.length && found[foundIndex] !== line; foundIndex++) lines.push(`+ ${found[foundIndex]}`);
     if (line === null) continue;
     lines.push(`  ${line}`);
-    left++;
-    right++;
+    expectedIndex++;
+    foundIndex++;
   }
   return lines;
 }
@@ -48,8 +49,8 @@ function compare(expected: readonly string[], found: readonly string[], maxPairs
 /** The longest common subsequence. That is quadratic, so long inputs use only their common prefix and suffix. */
 function commonLines(first: readonly string[], second: readonly string[], maxPairs: number): string[] {
   if (first.length * second.length > maxPairs) {
-    const [start, end] = commonAffixLengths(first, second, Object.is);
-    return [...first.slice(0, start), ...first.slice(first.length - end)];
+    const [prefixLength, suffixLength] = commonAffixLengths(first, second, Object.is);
+    return [...first.slice(0, prefixLength), ...first.slice(first.length - suffixLength)];
   }
   const pairs = align(first, second, (one, other) => (one === other ? 1 : -1), maxPairs);
   return pairs.flatMap(({ left, right }) => (left === null || right === null ? [] : [left]));

@@ -24,19 +24,19 @@ interface UnmetInStep {
 export function problemsOf({ trace, invariants }: Run, wording: TraceWords, shownCounts: ShownCounts): Problem[] {
   const problems: Problem[] = [];
   let step: StepBegan | null = null;
-  let withinStep = false;
+  let isWithinStep = false;
   const startedSteps: StepBegan[] = [];
   for (const event of trace) {
     if (isOptionalOperation(event)) continue;
     if (event.kind === 'step-began') {
       step = event;
       startedSteps.push(event);
-      withinStep = true;
+      isWithinStep = true;
     } else if (event.kind === 'step-ended') {
-      withinStep = false;
+      isWithinStep = false;
     } else if (event.kind === 'expectation' && !event.met) {
       const text = differenceLines(event, wording, shownCounts).join('\n');
-      const unmetInStep = withinStep ? { step: stepOf(event, startedSteps), expectation: event } : null;
+      const unmetInStep = isWithinStep ? { step: stepOf(event, startedSteps), expectation: event } : null;
       problems.push({ code: 'expectation', line: event.line, text, unmetInStep, event });
     } else if (event.kind === 'fault-unfired') {
       const { line, operation, fault, occurrence } = event;
@@ -49,10 +49,10 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
       problems.push({ code: 'step-skipped', line, text, unmetInStep: null, event });
     } else if (event.kind === 'run-stopped') {
       const { line } = event;
-      const failed = trace.find((candidate) => candidate.kind === 'program-failed');
+      const programFailure = trace.find((candidate) => candidate.kind === 'program-failed');
       const text =
-        failed && wording.programFailure
-          ? `${failed.process}: ${wording.programFailure(failed)}`
+        programFailure && wording.programFailure
+          ? `${programFailure.process}: ${wording.programFailure(programFailure)}`
           : wording.stoppedStep(String(line ?? '-'), event.step, stopText(event, wording));
       problems.push({ code: 'stopped', line, text, unmetInStep: null, event });
     }

@@ -46,7 +46,8 @@ export function invariantFindings(
       return isRequired && !isStopped
         ? [finding(`${wording.verdict[verdict]}. ${notExercisedReason(invariant, wording)}`)]
         : [];
-    if ((verdict === 'violated') === expectsViolation) return [];
+    const isViolated = verdict === 'violated';
+    if (isViolated === expectsViolation) return [];
     return verdict === 'holds'
       ? [finding(wording.expectedViolationMissing)]
       : [violationFinding(invariant, run, wording, shownCounts)];
@@ -70,10 +71,10 @@ function violationFinding(
     ({ code, step, args, shownArgs }) => wording.evidence[code](args, shownArgs) + wording.atStep(step),
   );
   const omitted = evidence.length - shownEvidence.length + furtherEvidence;
-  const further = omitted > 0 ? wording.atEnd.furtherEvidence(omitted) : null;
-  const began = eventsOf(trace, 'step-began').find(({ step }) => step === evidence[0]?.step);
-  const line = began?.line ?? null;
-  if (further !== null) sentences.push(further);
+  const omittedNote = omitted > 0 ? wording.atEnd.furtherEvidence(omitted) : null;
+  const stepStart = eventsOf(trace, 'step-began').find(({ step }) => step === evidence[0]?.step);
+  const line = stepStart?.line ?? null;
+  if (omittedNote !== null) sentences.push(omittedNote);
   const text = `${name}: ${wording.verdict.violated}, ${wording.notExpected}. ${sentences.join(' ')}`;
   return { code: 'invariant', line, text: line === null ? text : wording.line(line, text) };
 }

@@ -29,9 +29,9 @@ export interface MarkedRow {
 /** Renders a table with two spaces between columns. */
 export function renderTable(indent: number, header: readonly string[], body: readonly MarkedRow[]): string[] {
   const rows: MarkedRow[] = [{ cells: header.map(escapeControlChars) }, ...body];
-  const count = Math.max(...rows.map(({ cells }) => cells.length));
-  if (count === 0) return [];
-  const widths = Array.from({ length: count }, (_, column) =>
+  const columnCount = Math.max(...rows.map(({ cells }) => cells.length));
+  if (columnCount === 0) return [];
+  const widths = Array.from({ length: columnCount }, (_, column) =>
     Math.max(1, ...rows.map(({ cells }) => widthOf(cells[column] ?? ''))),
   );
   return rows.map(({ sign = '', cells }) => {

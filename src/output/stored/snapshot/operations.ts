@@ -43,10 +43,14 @@ export function operationLines(event: OperationDone, step: StepBegan): string[] 
     note,
     event.fault && !event.arrived ? wording.fault(faultText(event.fault).replace(': ', ' ')) : '',
   ].filter((part) => part !== '');
-  let shown = reply;
-  if (appendsValues) shown = `${reply} ${values}`;
-  else if (appendsEventId) shown = `${reply} ${eventId}`;
-  return [...alignColumns(event.name, shown, parts.join('; ')), ...resultLines(event), ...errorFrameLines(event)];
+  let replyWithValues = reply;
+  if (appendsValues) replyWithValues = `${reply} ${values}`;
+  else if (appendsEventId) replyWithValues = `${reply} ${eventId}`;
+  return [
+    ...alignColumns(event.name, replyWithValues, parts.join('; ')),
+    ...resultLines(event),
+    ...errorFrameLines(event),
+  ];
 }
 
 /** The note for a statement that resumed after a lock wait, with its row count. */

@@ -48,13 +48,13 @@ export function* snapshotPieces(executed: ExecutedScenario, runs: readonly Run[]
   yield piece(closingLines(executed, runs), null);
 }
 
-function piece(lines: readonly string[], at: number | null): TextPiece {
-  return { text: lines.length === 0 ? '' : `\n${lines.join('\n')}\n`, line: at };
+function piece(lines: readonly string[], scenarioLine: number | null): TextPiece {
+  return { text: lines.length === 0 ? '' : `\n${lines.join('\n')}\n`, line: scenarioLine };
 }
 
 function headerLines({ scenario, variant: override }: ExecutedScenario): string[] {
-  const variants = runningVariants(scenario, override).map(({ program, variant, processes }, _, all) => {
-    const processNames = all.length > 1 ? wording.ofProcesses(processes.join(', ')) : '';
+  const variants = runningVariants(scenario, override).map(({ program, variant, processes }, _, allVariants) => {
+    const processNames = allVariants.length > 1 ? wording.ofProcesses(processes.join(', ')) : '';
     const bugNote = variant.correct ? '' : ` (${wording.wrongOnPurpose})`;
     return `${wording.variant} ${variant.name}${processNames}${bugNote}: ${storedSummary(program, variant)}`;
   });
@@ -97,11 +97,11 @@ function endLines(run: Run): string[] {
 }
 
 function deadLetterLines({ world }: Run): string[] {
-  const all = deadLetteredRecords(world);
-  const texts = all
+  const deadLetters = deadLetteredRecords(world);
+  const texts = deadLetters
     .slice(0, storedLimits.evidence)
     .map(({ group, event, record, copy }) => wording.parked(group, recordName(record), event, recordName(copy)));
-  const omitted = all.length - texts.length;
+  const omitted = deadLetters.length - texts.length;
   return [...texts, ...(omitted > 0 ? [wording.atEnd.furtherUnmet(omitted)] : [])].map((text) => line(3, text));
 }
 

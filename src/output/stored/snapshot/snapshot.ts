@@ -9,20 +9,20 @@ export function renderSnapshot(executed: ExecutedScenario, runs: readonly Run[])
 
 /** Like {@link renderSnapshot}, but yields to the event loop, because thousands of steps take long to render. */
 export async function renderSnapshotAsync(executed: ExecutedScenario, runs: readonly Run[]): Promise<string> {
-  let all = '';
+  let snapshot = '';
   for (const { text } of snapshotPieces(executed, runs)) {
-    all += text;
+    snapshot += text;
     await yieldIfDue();
   }
-  return all;
+  return snapshot;
 }
 
 /** Maps a line of a snapshot to the scenario line that produced it, or to null. Both are 1-based. */
-export function scenarioLine(executed: ExecutedScenario, runs: readonly Run[], number: number): number | null {
-  let lines = 0;
+export function scenarioLine(executed: ExecutedScenario, runs: readonly Run[], snapshotLine: number): number | null {
+  let lineCount = 0;
   for (const { text, line } of snapshotPieces(executed, runs)) {
-    lines += text.split('\n').length - 1;
-    if (lines >= number) return line;
+    lineCount += text.split('\n').length - 1;
+    if (lineCount >= snapshotLine) return line;
   }
   return null;
 }

@@ -27,7 +27,7 @@ const shownCounts = storedLimits;
 
 /** The logs, tables, effects, replicas and groups that a step changed. Signs mark the changed rows. */
 export function stateLines(world: WorldState, events: readonly TraceEvent[]): string[] {
-  const committed = eventsOf(events, 'rows-committed');
+  const commits = eventsOf(events, 'rows-committed');
   const changedLogs = changedPartitions(world, events);
   const lines = changedLogs
     .slice(0, shownCounts.partitions)
@@ -36,11 +36,11 @@ export function stateLines(world: WorldState, events: readonly TraceEvent[]): st
     lines.push('', line(3, wording.furtherPartitions(changedLogs.length - shownCounts.partitions)));
   for (const [database, tables] of world.databases) {
     for (const [name, table] of tables) {
-      if (!changesTable(committed, database, name)) continue;
-      const shown = tableLines(`${database}.${name}`, table, removedRows(committed, database, name), world.step);
+      if (!changesTable(commits, database, name)) continue;
+      const renderedTable = tableLines(`${database}.${name}`, table, removedRows(commits, database, name), world.step);
       // An empty table takes one line. Consecutive ones get no empty line between them.
       const followsEmptyTable = lines.at(-1)?.endsWith(wording.noRows);
-      lines.push(...(shown.length === 1 && followsEmptyTable ? shown : ['', ...shown]));
+      lines.push(...(renderedTable.length === 1 && followsEmptyTable ? renderedTable : ['', ...renderedTable]));
     }
   }
   for (const ended of eventsOf(events, 'step-ended')) lines.push(...uncommittedLines(ended, world));
@@ -51,8 +51,8 @@ export function stateLines(world: WorldState, events: readonly TraceEvent[]): st
       ...grid(headers.ledger, ledgerRows(world, shownCounts.rows)),
     );
   }
-  if (world.replicas.size > 0 && committed.some(({ position }) => position !== undefined)) {
-    lines.push('', ...grid(headers.replicas, replicaRows(world, committed)));
+  if (world.replicas.size > 0 && commits.some(({ position }) => position !== undefined)) {
+    lines.push('', ...grid(headers.replicas, replicaRows(world, commits)));
   }
   const groups = touchesGroups(events) ? groupLines(world, events) : [];
   return groups.length > 0 ? [...lines, '', ...groups] : lines;
@@ -78,8 +78,8 @@ function titleLines(title: string, omitted: number): string[] {
 
 function grid(header: readonly string[], rows: readonly StoreRow[]): string[] {
   // Keep a row without columns visible.
-  const signed = rows.map(({ sign, values }) => ({ sign, cells: values.length === 0 ? ['()'] : values.map(cell) }));
-  return renderTable(3, header, signed);
+  const markedRows = rows.map(({ sign, values }) => ({ sign, cells: values.length === 0 ? ['()'] : values.map(cell) }));
+  return renderTable(3, header, markedRows);
 }
 
 function tableLines(name: string, table: TableRows, removed: readonly Row[], step: number): string[] {

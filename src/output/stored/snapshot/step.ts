@@ -38,46 +38,46 @@ function stepEventLines({ began, events }: StepEvents, world: WorldState): strin
   const units = new Set<string>();
   const unitOf = createUnitLookup(events);
   const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
-  const hidden: TraceEvent[] = [];
-  const transient = transientGroupStates(events);
+  const hiddenEvents: TraceEvent[] = [];
+  const transientStates = transientGroupStates(events);
   const participants = new Set(events.flatMap((event) => participantOf(event) ?? []));
   // Any other participant must be named, for example one that resumes during this step.
   const mainParticipant = began.actor ?? [...participants][0] ?? null;
-  let lastNamed: string | null = null;
+  let lastNamedParticipant: string | null = null;
   let positionCount = 0;
   const lines = events.flatMap((event): string[] => {
-    if (transient.has(event)) return [];
+    if (transientStates.has(event)) return [];
     const unit = unitOf(event);
     if (unit !== null) units.add(unit);
     if (unit !== null && !shownUnits.has(unit)) {
-      hidden.push(event);
+      hiddenEvents.push(event);
       return [];
     }
     // Position changes have no unit of work. Omit them once the limit on units is exceeded.
     if (event.kind === 'position-moved' && units.size > shownCounts.units) return [];
-    const shown = eventLines(event, { events, began }, world);
+    const renderedLines = eventLines(event, { events, began }, world);
     // The assignment line names the consumer, so the positions after it need no label.
-    if (event.kind === 'assignment-changed') lastNamed = event.process;
-    if (event.kind === 'position-moved' && shown.length > 0) {
+    if (event.kind === 'assignment-changed') lastNamedParticipant = event.process;
+    if (event.kind === 'position-moved' && renderedLines.length > 0) {
       positionCount++;
       if (positionCount > shownCounts.positions) return [];
     }
     // If several participants act, print a label whenever the participant changes.
     const participant = participantOf(event);
-    if (shown.length === 0 || participant === null) return shown;
+    if (renderedLines.length === 0 || participant === null) return renderedLines;
     const isOnlyParticipant = participants.size < 2 && participant === mainParticipant;
-    if (participant === lastNamed || isOnlyParticipant) return shown;
-    lastNamed = participant;
-    return [line(3, `${participant}:`), ...shown];
+    if (participant === lastNamedParticipant || isOnlyParticipant) return renderedLines;
+    lastNamedParticipant = participant;
+    return [line(3, `${participant}:`), ...renderedLines];
   });
   const clock = eventsOf(events, 'clock-advanced').at(-1);
-  const { total, list } = countOutcomes(hidden);
+  const { total, list } = countOutcomes(hiddenEvents);
   const closingNotes = [
     ...(positionCount > shownCounts.positions
       ? [wording.furtherPartitions(positionCount - shownCounts.positions)]
       : []),
-    ...(hidden.length > 0
-      ? [total > 0 ? wording.furtherUnits(total, list) : wording.furtherOperations(hidden.length)]
+    ...(hiddenEvents.length > 0
+      ? [total > 0 ? wording.furtherUnits(total, list) : wording.furtherOperations(hiddenEvents.length)]
       : []),
     ...(clock ? [wording.step.clock(isoInstant(clock.clock))] : []),
   ];

@@ -8,7 +8,7 @@ export const storedWords = {
   variant: 'variant',
   ofProcesses: (names: string) => ` (${names})`,
   wrongOnPurpose: 'wrong on purpose',
-  branch: (name: string, number: number, of: number) => `branch ${number} of ${of}: ${name}`,
+  branch: (name: string, number: number, total: number) => `branch ${number} of ${total}: ${name}`,
   question: (text: string) => `Question: ${text}`,
   end: 'end',
   parked: (group: string, record: string, event: string | null, copy: string) =>
@@ -47,8 +47,8 @@ export const storedWords = {
     `The scenario announces nothing of its own for ${variant}; it was held to what it says of its own variant.`,
   again: 'Again:',
   atEnd: {
-    unmetInStep: (branch: string | null, step: number, line: number, what: string) =>
-      `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${what}`,
+    unmetInStep: (branch: string | null, step: number, line: number, text: string) =>
+      `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${text}`,
     // Released snapshots do not count omitted evidence.
     furtherEvidence: (_count: number): string | null => null,
     furtherUnmet: (count: number) => `... ${count} more`,
@@ -58,7 +58,7 @@ export const storedWords = {
     howToExercise: 'What was not exercised: let it happen in the steps, or leave it out of the list "invariants".',
     inBranches: (verdict: 'not-as-announced' | 'inconclusive', names: string) =>
       `${{ 'not-as-announced': 'Branches that are not as announced', inconclusive: 'Branches that are inconclusive' }[verdict]}: ${names}.`,
-    inBranch: (branch: string, what: string) => `branch ${branch}: ${what}`,
+    inBranch: (branch: string, text: string) => `branch ${branch}: ${text}`,
   },
 };
 

@@ -15,8 +15,8 @@ export function kafkaEventText(event: TraceEvent): string | null {
     case 'offset-pending':
       return `group ${event.group}: offset ${event.offset} of ${log} waits for the transaction of ${event.transactionalId}`;
     case 'pause-changed': {
-      const why = event.cause === 'rebalance' ? ' (a revoked partition loses its pause)' : '';
-      return `${event.process}: paused partitions of ${event.topic}: [${event.partitions.join(', ')}]${why}`;
+      const causeNote = event.cause === 'rebalance' ? ' (a revoked partition loses its pause)' : '';
+      return `${event.process}: paused partitions of ${event.topic}: [${event.partitions.join(', ')}]${causeNote}`;
     }
     case 'log-compacted': {
       const shown = event.offsets.slice(0, storedLimits.records);
@@ -42,11 +42,11 @@ export function partialAssignmentText({
 }: AssignmentChanged): string | null {
   const names = (numbers: readonly number[]) => partitionNames(topic, numbers);
   if (cause === 'assigned' || cause === 'discovered') {
-    const gained = added ?? partitions;
-    const kept = partitions.filter((partition) => !gained.includes(partition));
-    return gained.length === 0
+    const gainedPartitions = added ?? partitions;
+    const keptPartitions = partitions.filter((partition) => !gainedPartitions.includes(partition));
+    return gainedPartitions.length === 0
       ? null
-      : `${process} is given ${names(gained)}${kept.length > 0 ? ` and keeps ${names(kept)}` : ''}`;
+      : `${process} is given ${names(gainedPartitions)}${keptPartitions.length > 0 ? ` and keeps ${names(keptPartitions)}` : ''}`;
   }
   const releasedPartitions = removed ? names(removed) : `its partitions of ${topic}`;
   const keptNote = partitions.length > 0 ? ` and keeps ${names(partitions)}` : '';

@@ -59,7 +59,8 @@ export function replyOf(event: OperationDone): Reply {
     return event.client === 'ok' ? [responseText(result)] : ['lost', `the client does not get ${responseText(result)}`];
   switch (event.client) {
     case 'ok': {
-      if (error?.exception !== null) return successReply(event);
+      const isErrorHidden = error?.exception === null;
+      if (!isErrorHidden) return successReply(event);
       const [reply] = successReply(event);
       return [reply, 'the application sees no error'];
     }

@@ -21,7 +21,7 @@ const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
 export const traceEn = {
   evidence: evidenceEn,
   unmetRows: (line: number, subject: string) => `line ${line}: ${subject} (- expected, + found):`,
-  line: (line: number, what: string) => `line ${line}: ${what}`,
+  line: (line: number, text: string) => `line ${line}: ${text}`,
   unexpectedError: (found: string) => `no error expected, found ${found}`,
   unmet: (subject: string, expected: string, found: string) => `${subject}: expected ${expected}, found ${found}`,
   furtherItems: (count: number) => `... ${count} more`,

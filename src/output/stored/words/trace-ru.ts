@@ -5,7 +5,7 @@ import type { TraceWords } from './trace-en.js';
 export const traceRu: TraceWords = {
   evidence: evidenceRu,
   unmetRows: (line, subject) => `строка ${line}: ${subject} (- ожидалось, + получено):`,
-  line: (line, what) => `строка ${line}: ${what}`,
+  line: (line, text) => `строка ${line}: ${text}`,
   unexpectedError: (found) => `ошибки не ожидалось, получено ${found}`,
   unmet: (subject, expected, found) => `${subject}: ожидалось ${expected}, получено ${found}`,
   furtherItems: (count) => `... ещё ${count}`,
